@@ -34,13 +34,13 @@ pub fn run(args: &[String]) -> Result<()> {
     let files = generate(&root)?;
     let orphans = orphaned_pages(&root, &files)?;
     match args {
-        [] => write(&root, &files, &orphans),
+        [] => write_files(&root, &files, &orphans),
         [flag] if flag == "--check" => check_up_to_date(&root, &files, &orphans),
         _ => bail!("usage: cargo xtask codegen [--check]"),
     }
 }
 
-fn write(root: &Path, files: &GeneratedFiles, orphans: &[String]) -> Result<()> {
+fn write_files(root: &Path, files: &GeneratedFiles, orphans: &[String]) -> Result<()> {
     for (path, text) in files {
         let path = root.join(path);
         fs::create_dir_all(path.parent().unwrap_or(root))?;
@@ -100,14 +100,14 @@ fn cluster_diagram(root: &Path, language: Language) -> Result<String> {
     let values = sources.add("by-address.yaml", fs::read_to_string(root.join("examples/by-address.yaml"))?);
     let report = pipeline::cluster(&sources, &[Input::File(values)], &RequestedRelease::default());
     let cluster = report.value.context("examples/by-address.yaml does not render")?;
-    let look = SvgOptions { width: Width::Wide, language, is_alone: true };
-    Ok(diagram::svg(&Diagram::from_cluster(&cluster, &report.diagnostics), look))
+    let options = SvgOptions { width: Width::Wide, language, is_alone: true };
+    Ok(diagram::svg(&Diagram::from_cluster(&cluster, &report.diagnostics), options))
 }
 
 /// Sets the crate's version in a plugin manifest. Helm installs a checkout unmodified, so the version must be
 /// committed.
-fn with_version(metadata: &str) -> String {
+fn with_version(manifest: &str) -> String {
     let version = concat!("version: ", env!("CARGO_PKG_VERSION"));
     let line = |line: &str| if line.starts_with("version:") { version.to_owned() } else { line.to_owned() };
-    metadata.lines().map(|text| line(text) + "\n").collect()
+    manifest.lines().map(|text| line(text) + "\n").collect()
 }

@@ -47,8 +47,8 @@ const DEFAULT_ROCKETMQ_VERSION: &str = rocketmq::E2E_SERVER_VERSIONS[0];
 
 /// Replaces this process with the e2e runner, so that signals from the terminal go only to the runner.
 pub fn run(args: &[String]) -> Result<()> {
-    let lists = args.iter().any(|arg| arg == "--list");
-    let mut program = if lists { Command::new(build_runner()?) } else { prepare_runner_command(args)? };
+    let is_listing = args.iter().any(|arg| arg == "--list");
+    let mut program = if is_listing { Command::new(build_runner()?) } else { prepare_runner_command(args)? };
     Err(program.args(args).exec()).context("cannot start the e2e runner")
 }
 
@@ -59,9 +59,9 @@ pub fn run_scenarios(args: &[&str]) -> Result<()> {
 }
 
 /// Applies manifest files to an empty API server, and runs the commands in a directory with a shell.
-pub fn apply_manifests(files: &[PathBuf], commands: &Path) -> Result<()> {
+pub fn apply_manifests(files: &[PathBuf], commands_dir: &Path) -> Result<()> {
     let mut args = vec!["manifests", "commands", "--commands"];
-    args.push(commands.to_str().context("a path is not valid UTF-8")?);
+    args.push(commands_dir.to_str().context("a path is not valid UTF-8")?);
     for file in files {
         args.extend(["--manifests", file.to_str().context("a path is not valid UTF-8")?]);
     }
@@ -79,9 +79,9 @@ pub fn fetch_tools() -> Result<()> {
 fn prepare_runner_command(args: &[String]) -> Result<Command> {
     prerequisites::require(PREREQUISITES)?;
     let program = build_runner()?;
-    let needed = String::from_utf8(process::output(Command::new(&program).arg("--tools").args(args))?)?;
+    let optional_tools = String::from_utf8(process::output(Command::new(&program).arg("--tools").args(args))?)?;
     let mut command = Command::new(program);
-    command.env("RMQ_E2E_TOOLS", build_tools(&needed)?.to_string());
+    command.env("RMQ_E2E_TOOLS", build_tools(&optional_tools)?.to_string());
     Ok(command)
 }
 
@@ -92,16 +92,16 @@ fn build_runner() -> Result<PathBuf> {
     Ok(build::target().join("debug/e2e"))
 }
 
-/// Returns the paths of the tools, as the JSON that tests/e2e/src/tools.rs reads. `needed` lists the optional tools
-/// that the selected scenarios use, one per line.
-fn build_tools(needed: &str) -> Result<serde_json::Value> {
+/// Builds the tools, and returns their paths as the JSON that tests/e2e/src/tools.rs reads. `optional_tools` names
+/// the additional tools that the selected scenarios use, one per line.
+fn build_tools(optional_tools: &str) -> Result<serde_json::Value> {
     let rmq = build::native_binary("rmq", Profile::Dev)?;
-    let has = |tool: &str| needed.lines().any(|line| line == tool);
-    let is_real = has("real-nodes");
-    if is_real {
+    let is_needed = |tool: &str| optional_tools.lines().any(|line| line == tool);
+    let uses_real_nodes = is_needed("real-nodes");
+    if uses_real_nodes {
         prerequisites::require(REAL_NODE_PREREQUISITES)?;
     }
-    let versions = needed.lines().filter_map(|line| line.strip_prefix("rocketmq "));
+    let versions = optional_tools.lines().filter_map(|line| line.strip_prefix("rocketmq "));
     let mut servers = BTreeMap::new();
     let mut drivers = BTreeMap::new();
     for version in versions.chain([DEFAULT_ROCKETMQ_VERSION]) {
@@ -110,15 +110,15 @@ fn build_tools(needed: &str) -> Result<serde_json::Value> {
     }
     Ok(json!({
         "project": process::project_root(),
-        "kubernetes": if is_real { nodes::link_control_plane()? } else { kubernetes::build()? },
-        "nodes": if is_real { nodes::fetch_node_tools()? } else { Value::Null },
+        "kubernetes": if uses_real_nodes { nodes::link_control_plane()? } else { kubernetes::build()? },
+        "nodes": if uses_real_nodes { nodes::fetch_node_tools()? } else { Value::Null },
         "types": crds::download_all()?,
-        "prometheus": if has("prometheus") { Some(prometheus::find_bin_dir()?) } else { None },
-        "helm": if has("helm") { helm_paths()? } else { Value::Null },
+        "prometheus": if is_needed("prometheus") { Some(prometheus::find_bin_dir()?) } else { None },
+        "helm": if is_needed("helm") { helm_paths()? } else { Value::Null },
         "javaHome": java_home()?,
         "rocketmq": servers,
         "driver": drivers,
-        "clients": if has("clients") { build_client_programs(&rmq)? } else { BTreeMap::new() },
+        "clients": if is_needed("clients") { build_client_programs(&rmq)? } else { BTreeMap::new() },
         "rmq": rmq,
     }))
 }

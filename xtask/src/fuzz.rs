@@ -153,17 +153,17 @@ fn recreate_empty_dir(dir: PathBuf) -> Result<PathBuf> {
 }
 
 /// Copies the workspace's Cargo.lock if it is newer, to fuzz the same crate versions. Cargo adds libFuzzer's crates.
-fn copy_lockfile(ours: &Path, copy: &Path) -> Result<()> {
-    let modified_at = |path: &Path| path.metadata().and_then(|about| about.modified()).ok();
-    if modified_at(copy) < modified_at(ours) {
-        std::fs::copy(ours, copy)?;
+fn copy_lockfile(workspace_lockfile: &Path, copy: &Path) -> Result<()> {
+    let modified_at = |path: &Path| path.metadata().and_then(|metadata| metadata.modified()).ok();
+    if modified_at(copy) < modified_at(workspace_lockfile) {
+        std::fs::copy(workspace_lockfile, copy)?;
     }
     Ok(())
 }
 
 /// Returns rustc's host target triple.
 fn host_target_triple() -> Result<String> {
-    let printed =
+    let stdout =
         process::output(Command::new("rustc").arg("--print").arg("host-tuple").current_dir(process::project_root()))?;
-    Ok(String::from_utf8(printed)?.trim().to_owned())
+    Ok(String::from_utf8(stdout)?.trim().to_owned())
 }

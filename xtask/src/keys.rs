@@ -14,28 +14,29 @@ const KEY_TABLES_DIR: &str = "src/rocketmq/keys/data";
 /// A config class: the name of its data file, its Java names across versions, and the artifact that contains it.
 struct ConfigClass {
     name: &'static str,
-    java: &'static [&'static str],
+    java_names: &'static [&'static str],
     artifact: &'static str,
 }
 
 const CONFIG_CLASSES: [ConfigClass; 10] = [
-    ConfigClass { name: "AuthConfig", java: &["auth.config.AuthConfig"], artifact: "auth" },
-    ConfigClass { name: "BrokerConfig", java: &["common.BrokerConfig"], artifact: "common" },
-    ConfigClass { name: "ControllerConfig", java: &["common.ControllerConfig"], artifact: "common" },
-    ConfigClass { name: "JraftConfig", java: &["common.JraftConfig"], artifact: "common" },
-    ConfigClass { name: "MessageStoreConfig", java: &["store.config.MessageStoreConfig"], artifact: "store" },
-    ConfigClass { name: "NamesrvConfig", java: &["common.namesrv.NamesrvConfig"], artifact: "common" },
-    ConfigClass { name: "NettyClientConfig", java: &["remoting.netty.NettyClientConfig"], artifact: "remoting" },
-    ConfigClass { name: "NettyServerConfig", java: &["remoting.netty.NettyServerConfig"], artifact: "remoting" },
-    ConfigClass { name: "ProxyConfig", java: &["proxy.config.ProxyConfig"], artifact: "proxy" },
+    ConfigClass { name: "AuthConfig", java_names: &["auth.config.AuthConfig"], artifact: "auth" },
+    ConfigClass { name: "BrokerConfig", java_names: &["common.BrokerConfig"], artifact: "common" },
+    ConfigClass { name: "ControllerConfig", java_names: &["common.ControllerConfig"], artifact: "common" },
+    ConfigClass { name: "JraftConfig", java_names: &["common.JraftConfig"], artifact: "common" },
+    ConfigClass { name: "MessageStoreConfig", java_names: &["store.config.MessageStoreConfig"], artifact: "store" },
+    ConfigClass { name: "NamesrvConfig", java_names: &["common.namesrv.NamesrvConfig"], artifact: "common" },
+    ConfigClass { name: "NettyClientConfig", java_names: &["remoting.netty.NettyClientConfig"], artifact: "remoting" },
+    ConfigClass { name: "NettyServerConfig", java_names: &["remoting.netty.NettyServerConfig"], artifact: "remoting" },
+    ConfigClass { name: "ProxyConfig", java_names: &["proxy.config.ProxyConfig"], artifact: "proxy" },
     ConfigClass {
         name: "TieredStoreConfig",
-        java: &["tieredstore.MessageStoreConfig", "tieredstore.common.TieredMessageStoreConfig"],
+        java_names: &["tieredstore.MessageStoreConfig", "tieredstore.common.TieredMessageStoreConfig"],
         artifact: "tiered-store",
     },
 ];
 
-/// Keys that default to an IP address or the host name. They vary by machine, but not between two dumps on one machine.
+/// Keys whose default is the IP address or host name of the machine. Comparing two dumps on one machine cannot
+/// detect that, so they are listed here.
 const HOST_DEPENDENT_KEYS: [&str; 5] = ["brokerIP1", "brokerIP2", "brokerName", "localServeAddr", "proxyName"];
 
 /// Type and default of a key in one version.
@@ -73,28 +74,29 @@ pub fn add_version(version: &str) -> Result<()> {
     Ok(())
 }
 
-/// Returns the keys of every class. Data files supply those of unpublished artifacts and releases that `is_read` skips.
+/// Returns the key table of every config class. Keys are dumped from the jars of the releases that `should_dump`
+/// selects. For other releases and for unpublished artifacts, they are copied from the existing data files.
 fn build_key_tables(
     releases: &[Release],
-    is_read: impl Fn(&Release) -> bool,
+    should_dump: impl Fn(&Release) -> bool,
 ) -> Result<BTreeMap<&'static str, KeyTable>> {
     let mut tables: BTreeMap<&str, KeyTable> =
         CONFIG_CLASSES.iter().map(|class| (class.name, KeyTable::new())).collect();
-    for (number, release) in releases.iter().enumerate().filter(|(_, release)| is_read(release)) {
+    for (release_index, release) in releases.iter().enumerate().filter(|(_, release)| should_dump(release)) {
         for (class, key, definition) in
             process::timed_step(&format!("keys of {}", release.version), || dump_config_keys(release))?
         {
             let definitions = tables.entry(class).or_default().entry(key).or_default();
             ensure!(
-                definitions.insert(number, definition).is_none(),
+                definitions.insert(release_index, definition).is_none(),
                 "{class} has a duplicate key in {}",
                 release.version
             );
         }
     }
     for class in &CONFIG_CLASSES {
-        let is_kept = |release: &Release| !(is_read(release) && release.has_published(class.artifact));
-        copy_existing_definitions(class.name, releases, is_kept, tables.entry(class.name).or_default())?;
+        let should_keep = |release: &Release| !(should_dump(release) && release.has_published(class.artifact));
+        copy_existing_definitions(class.name, releases, should_keep, tables.entry(class.name).or_default())?;
     }
     Ok(tables)
 }
@@ -119,7 +121,8 @@ fn write_or_check_tables(releases: &[Release], tables: &BTreeMap<&str, KeyTable>
     Ok(())
 }
 
-/// Dumps a release's keys with two JVM and environment settings. A default that differs is marked `computed`.
+/// Dumps a release's keys twice, with different JVM options and environments. A default that differs between the two
+/// dumps is marked `computed`.
 fn dump_config_keys(release: &Release) -> Result<Vec<(&'static str, String, KeyDefinition)>> {
     let first = dump_keys_in_environment(release, "first", &["-XX:ActiveProcessorCount=1", "-Xmx128m"])?;
     let second = dump_keys_in_environment(release, "second", &["-XX:ActiveProcessorCount=64", "-Xmx256m"])?;
@@ -134,15 +137,15 @@ fn dump_config_keys(release: &Release) -> Result<Vec<(&'static str, String, KeyD
 
 fn dump_keys_in_environment(
     release: &Release,
-    home: &str,
-    options: &[&str],
+    dummy_home: &str,
+    jvm_options: &[&str],
 ) -> Result<BTreeMap<(&'static str, String), KeyDefinition>> {
-    let user_home = format!("-Duser.home=/{home}");
-    let mut java = release.java_command("KeyDump", &[options, &[user_home.as_str()]].concat())?;
-    java.env("ROCKETMQ_HOME", format!("/{home}/rocketmq")).env("NAMESRV_ADDR", format!("{home}:1"));
+    let user_home = format!("-Duser.home=/{dummy_home}");
+    let mut java = release.java_command("KeyDump", &[jvm_options, &[user_home.as_str()]].concat())?;
+    java.env("ROCKETMQ_HOME", format!("/{dummy_home}/rocketmq")).env("NAMESRV_ADDR", format!("{dummy_home}:1"));
     for class in CONFIG_CLASSES.iter().filter(|class| release.has_published(class.artifact)) {
         let json = if class.artifact == "proxy" { "json:" } else { "" };
-        java.args(class.java.iter().map(|java| format!("{json}org.apache.rocketmq.{java}")));
+        java.args(class.java_names.iter().map(|java| format!("{json}org.apache.rocketmq.{java}")));
     }
     String::from_utf8(process::output(&mut java)?)?.lines().map(parse_dump_line).collect()
 }
@@ -153,37 +156,37 @@ fn parse_dump_line(line: &str) -> Result<((&'static str, String), KeyDefinition)
     let java = java.trim_start_matches("org.apache.rocketmq.");
     let class = CONFIG_CLASSES
         .iter()
-        .find(|class| class.java.contains(&java))
+        .find(|class| class.java_names.contains(&java))
         .context("the key dump names an unknown class")?;
     Ok(((class.name, key.to_owned()), (kind.to_owned(), default.to_owned())))
 }
 
-/// Copies the definitions of the releases that `is_kept` selects from the current data file.
+/// Copies the definitions of the releases that `should_keep` selects from the current data file.
 fn copy_existing_definitions(
     class: &str,
     releases: &[Release],
-    is_kept: impl Fn(&Release) -> bool,
+    should_keep: impl Fn(&Release) -> bool,
     table: &mut KeyTable,
 ) -> Result<()> {
     for line in std::fs::read_to_string(table_path(class))?.lines() {
         let fields: Vec<&str> = line.split('\t').collect();
         let [key, kind, versions, default] = fields[..] else { bail!("{class}.txt: {line}") };
-        for number in parse_version_range(releases, versions)?.filter(|number| is_kept(&releases[*number])) {
+        for release_index in parse_version_range(releases, versions)?.filter(|release_index| should_keep(&releases[*release_index])) {
             let definition = (kind.to_owned(), default.to_owned());
-            table.entry(key.to_owned()).or_default().insert(number, definition);
+            table.entry(key.to_owned()).or_default().insert(release_index, definition);
         }
     }
     Ok(())
 }
 
 fn parse_version_range(releases: &[Release], text: &str) -> Result<std::ops::RangeInclusive<usize>> {
-    let number = |version: &str| {
+    let release_index = |version: &str| {
         let index = releases.iter().position(|release| release.version == version);
         index.with_context(|| format!("no release {version}"))
     };
     let (first, last) = text.split_once("..").unwrap_or((text, text));
-    let first = if first.is_empty() { 0 } else { number(first)? };
-    let last = if last.is_empty() { releases.len() - 1 } else { number(last)? };
+    let first = if first.is_empty() { 0 } else { release_index(first)? };
+    let last = if last.is_empty() { releases.len() - 1 } else { release_index(last)? };
     Ok(first..=last)
 }
 
@@ -192,7 +195,7 @@ fn format_key_table(releases: &[Release], table: &KeyTable) -> String {
     let mut lines = Vec::new();
     for (key, definitions) in table {
         let definitions: Vec<(usize, &KeyDefinition)> =
-            definitions.iter().map(|(number, definition)| (*number, definition)).collect();
+            definitions.iter().map(|(release_index, definition)| (*release_index, definition)).collect();
         for run in definitions.chunk_by(|(a, definition), (b, next)| a + 1 == *b && definition == next) {
             let ((first, (kind, default)), (last, _)) = (run[0], run[run.len() - 1]);
             lines.push(format!("{key}\t{kind}\t{}\t{default}\n", format_version_range(releases, first, last)));

@@ -102,7 +102,7 @@ fn check_footer(footer: &[u8; FOOTER_LENGTH], length: u64) -> Result<u64, String
     let (magic, rest) = footer.split_at(MAGIC.len());
     let (version, rest) = rest.split_at(VERSION_LENGTH);
     let (platform, rest) = rest.split_at(PLATFORM_LENGTH);
-    let (stated_length, sum) = rest.split_at(8);
+    let (stated_length, stored_checksum) = rest.split_at(8);
     if magic != MAGIC {
         return Err("is not whole, or no file of this program".to_owned());
     }
@@ -115,7 +115,7 @@ fn check_footer(footer: &[u8; FOOTER_LENGTH], length: u64) -> Result<u64, String
     if stated_length != length.to_le_bytes() {
         return Err("is damaged: its length is not the one that it states".to_owned());
     }
-    Ok(sum.iter().rev().fold(0, |sum, byte| sum << 8 | u64::from(*byte)))
+    Ok(stored_checksum.iter().rev().fold(0, |stored_checksum, byte| stored_checksum << 8 | u64::from(*byte)))
 }
 
 fn checksum(mut bytes: impl Read) -> std::io::Result<u64> {

@@ -25,7 +25,7 @@ pub use host::run;
 #[derive(Clone, Debug, Default)]
 pub struct Invocation {
     /// The arguments, starting with the program name.
-    pub words: Vec<OsString>,
+    pub args: Vec<OsString>,
     /// The environment variables that the guest can read.
     pub environment: Vec<(OsString, OsString)>,
 }
@@ -58,7 +58,7 @@ impl Invocation {
         }
         let environment =
             args::env_variable_names().filter_map(|name| Some((name.into(), std::env::var_os(name)?))).collect();
-        Self { words: args, environment }
+        Self { args, environment }
     }
 }
 
@@ -87,20 +87,20 @@ fn artifact_path() -> Result<PathBuf, LaunchError> {
 mod tests {
     use super::*;
 
-    fn guest_args(call: &[&str]) -> Vec<OsString> {
-        Invocation::from_process(call.iter().map(OsString::from).collect()).words
+    fn guest_args(command_line: &[&str]) -> Vec<OsString> {
+        Invocation::from_process(command_line.iter().map(OsString::from).collect()).args
     }
 
     #[test]
     fn post_renderer_name_implies_the_subcommand() {
-        for (call, expected) in [
+        for (command_line, expected) in [
             (&["/a/kubectl-rmq", "render"][..], &["/a/kubectl-rmq", "render"][..]),
             (&["/a/rmq-post-renderer", "--harden"], &["/a/rmq-post-renderer", "post-render", "--harden"]),
             (&["rmq-post-renderer", "post-render", "-"], &["rmq-post-renderer", "post-render", "-"]),
             (&["rmq-post-renderer.exe"], &["rmq-post-renderer.exe", "post-render"]),
             (&[], &[]),
         ] {
-            assert_eq!(guest_args(call), expected);
+            assert_eq!(guest_args(command_line), expected);
         }
     }
 

@@ -9,15 +9,15 @@ use wasmtime::{Engine, ResourceLimiter};
 /// The resource limits of one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// The maximum guest memory, in bytes.
-    pub memory: usize,
-    /// The maximum CPU time of this process, in seconds.
-    pub seconds: u64,
+    /// The maximum size of guest memory.
+    pub memory_bytes: usize,
+    /// The maximum CPU time of this process.
+    pub cpu_seconds: u64,
 }
 
 impl Default for Limits {
     fn default() -> Self {
-        Self { memory: 1 << 30, seconds: 60 }
+        Self { memory_bytes: 1 << 30, cpu_seconds: 60 }
     }
 }
 
@@ -35,7 +35,7 @@ impl std::error::Error for OutOfMemory {}
 
 impl ResourceLimiter for Limits {
     fn memory_growing(&mut self, _: usize, desired: usize, _: Option<usize>) -> wasmtime::Result<bool> {
-        if desired > self.memory { Err(OutOfMemory.into()) } else { Ok(true) }
+        if desired > self.memory_bytes { Err(OutOfMemory.into()) } else { Ok(true) }
     }
 
     fn memory_grow_failed(&mut self, _: wasmtime::Error) -> wasmtime::Result<()> {
@@ -50,11 +50,11 @@ impl ResourceLimiter for Limits {
 /// How often the CPU time is checked.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Starts a thread that interrupts the guest once this process has used `seconds` of CPU time.
+/// Starts a thread that interrupts the guest once this process has used `cpu_seconds` of CPU time.
 ///
 /// Wall-clock time is not limited: the guest may wait for a prompt, a pager, a slow pipe or a busy CPU.
-pub(crate) fn enforce_cpu_limit(engine: &Engine, seconds: u64) {
-    let (engine, limit) = (engine.clone(), Duration::from_secs(seconds));
+pub(crate) fn enforce_cpu_limit(engine: &Engine, cpu_seconds: u64) {
+    let (engine, limit) = (engine.clone(), Duration::from_secs(cpu_seconds));
     std::thread::spawn(move || {
         loop {
             std::thread::sleep(POLL_INTERVAL);

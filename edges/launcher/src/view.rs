@@ -44,11 +44,11 @@ impl FilesystemView {
     /// wasi-libc ignores a leading `/` or `./` when it matches preopens, so `/a` together with `a` is an error.
     pub(crate) fn new(paths: Vec<PathArg>) -> Result<Self, LaunchError> {
         let mut view = Self::default();
-        let written = paths.iter().filter(|arg| arg.permission == Permission::Write && !arg.path.is_empty());
-        let parents = written
+        let output_files = paths.iter().filter(|arg| arg.permission == Permission::Write && !arg.path.is_empty());
+        let parents = output_files
             .map(|arg| PathArg { path: parent_dir(Path::new(&arg.path)).into(), permission: Permission::TempFiles });
         let parents: Vec<PathArg> = parents.collect();
-        // An argument that accepts a directory also accepts a file.
+        // A `ReadTree` argument may name a file instead of a directory, so also grant `Read`.
         let readable = paths.iter().filter(|arg| arg.permission == Permission::ReadTree && !arg.path.is_empty());
         let readable: Vec<PathArg> =
             readable.map(|arg| PathArg { path: arg.path.clone(), permission: Permission::Read }).collect();
@@ -77,8 +77,8 @@ impl FilesystemView {
 
 impl Preopen {
     /// Resolves a guest path that is relative to this preopen.
-    pub(crate) fn resolve(&self, rest: &[u8]) -> Result<ResolvedPath<'_>, Errno> {
-        match std::str::from_utf8(rest) {
+    pub(crate) fn resolve(&self, relative_path: &[u8]) -> Result<ResolvedPath<'_>, Errno> {
+        match std::str::from_utf8(relative_path) {
             Ok("" | ".") => Ok(ResolvedPath::Root(Path::new(&self.name))),
             Ok(name)
                 if is_file_name(name)

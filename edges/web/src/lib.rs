@@ -25,7 +25,7 @@ macro_rules! exports {
         /// The request is malformed.
         #[wasm_bindgen(js_name = $js)]
         pub fn $name(request: &str) -> Result<String, JsError> {
-            Ok(response::serve(request, calls::$group::$name::handle, response::OnError::$on_error)?)
+            Ok(response::handle_json_request(request, calls::$group::$name::handle, response::OnError::$on_error)?)
         }
     )+};
 }

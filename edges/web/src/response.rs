@@ -12,7 +12,7 @@ use crate::utf16::Utf16Index;
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Response<'a, T> {
-    /// The result; its fields are absent if [`OnError`] drops it.
+    /// The handler's result. Absent if the handler failed, or if [`OnError::Drop`] discards it after an error.
     #[serde(flatten)]
     value: Option<T>,
     diagnostics: Vec<Finding<'a>>,
@@ -44,13 +44,13 @@ pub(crate) struct Range {
 pub(crate) enum OnError {
     /// The result is dropped, as in the CLI.
     Drop,
-    /// The result is kept despite errors, because it summarises the findings, as the result of `lint` does.
+    /// The result is returned despite errors. `lint` needs this, because its result summarises the findings.
     #[cfg(feature = "later")]
     Keep,
 }
 
 /// Parses a request, runs the handler, and serialises its response.
-pub(crate) fn serve<Q: DeserializeOwned, T: Serialize>(
+pub(crate) fn handle_json_request<Q: DeserializeOwned, T: Serialize>(
     request: &str,
     handler: impl FnOnce(Q, &mut Sources) -> Report<T>,
     on_error: OnError,
@@ -64,12 +64,13 @@ pub(crate) fn serve<Q: DeserializeOwned, T: Serialize>(
     serde_json::to_string(&Response { value, diagnostics: findings_with_ranges(&sources, &diagnostics), exit_code })
 }
 
+/// Like [`handle_json_request`], with [`OnError::Drop`].
 #[cfg(test)]
 pub(crate) fn respond<Q: DeserializeOwned, T: Serialize>(
     request: &str,
     handler: impl FnOnce(Q, &mut Sources) -> Report<T>,
 ) -> serde_json::Result<String> {
-    serve(request, handler, OnError::Drop)
+    handle_json_request(request, handler, OnError::Drop)
 }
 
 fn findings_with_ranges<'a>(sources: &'a Sources, diagnostics: &'a Diagnostics) -> Vec<Finding<'a>> {

@@ -18,12 +18,12 @@ const CHECKPOINT_BYTES: usize = 1024;
 impl<'a> Utf16Index<'a> {
     pub(crate) fn new(text: &'a str) -> Self {
         let mut checkpoints = Vec::with_capacity(text.len() / CHECKPOINT_BYTES + 1);
-        let mut unit = 0;
-        for (byte, character) in text.char_indices() {
-            if byte >= checkpoints.len() * CHECKPOINT_BYTES {
-                checkpoints.push((byte, unit));
+        let mut utf16_offset = 0;
+        for (byte_offset, character) in text.char_indices() {
+            if byte_offset >= checkpoints.len() * CHECKPOINT_BYTES {
+                checkpoints.push((byte_offset, utf16_offset));
             }
-            unit += character.len_utf16();
+            utf16_offset += character.len_utf16();
         }
         Self { text, checkpoints }
     }
@@ -34,24 +34,24 @@ impl<'a> Utf16Index<'a> {
     }
 
     /// Converts a byte offset to UTF-16. It is clamped to the end of the text, and rounded down to a character start.
-    pub(crate) fn utf16_offset(&self, byte: usize) -> usize {
-        let next = self.checkpoints.partition_point(|(checkpoint, _)| *checkpoint <= byte);
-        let (start, unit) =
+    pub(crate) fn utf16_offset(&self, byte_offset: usize) -> usize {
+        let next = self.checkpoints.partition_point(|(checkpoint, _)| *checkpoint <= byte_offset);
+        let (start, utf16_offset) =
             next.checked_sub(1).and_then(|last| self.checkpoints.get(last)).copied().unwrap_or_default();
         let rest = self.text.get(start..).unwrap_or_default();
-        let ends_before = |(at, character): &(usize, char)| start + at + character.len_utf8() <= byte;
-        unit + rest.char_indices().take_while(ends_before).map(|(_, character)| character.len_utf16()).sum::<usize>()
+        let ends_before = |(at, character): &(usize, char)| start + at + character.len_utf8() <= byte_offset;
+        utf16_offset + rest.char_indices().take_while(ends_before).map(|(_, character)| character.len_utf16()).sum::<usize>()
     }
 }
 
 /// Converts a UTF-16 offset to bytes. It is clamped to the end of the text, and rounded down to a character boundary.
 #[cfg(any(feature = "later", test))]
-pub(crate) fn byte_offset(text: &str, unit: usize) -> usize {
+pub(crate) fn byte_offset(text: &str, utf16_offset: usize) -> usize {
     let mut units = 0;
-    for (byte, character) in text.char_indices() {
+    for (byte_offset, character) in text.char_indices() {
         units += character.len_utf16();
-        if units > unit {
-            return byte;
+        if units > utf16_offset {
+            return byte_offset;
         }
     }
     text.len()

@@ -33,22 +33,22 @@ const CASES: [(&str, usize, &[&str], InputWriter); 8] = [
 pub fn run_benchmark() -> Result<bool> {
     let rmq = build::native_binary("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, and peak memory in MB", "a quarter", "all", "ratio");
-    let mut is_met = true;
-    for (number, (name, size, arguments, input)) in CASES.into_iter().enumerate() {
-        let subject = |objects: usize| -> Result<BenchmarkSubject> {
-            let (rmq, paths) = (rmq.clone(), input(&format!("growth-{number}-{objects}"), objects)?);
-            let call = move || {
+    let mut within_budget = true;
+    for (number, (name, size, arguments, write_case_input)) in CASES.into_iter().enumerate() {
+        let subject = |object_count: usize| -> Result<BenchmarkSubject> {
+            let (rmq, paths) = (rmq.clone(), write_case_input(&format!("growth-{number}-{object_count}"), object_count)?);
+            let make_command = move || {
                 let mut command = Command::new(&rmq);
                 command.args(arguments).args(&paths);
                 command
             };
-            Ok(BenchmarkSubject { name: name.to_owned(), objects, call: Box::new(call) })
+            Ok(BenchmarkSubject { name: name.to_owned(), object_count, make_command: Box::new(make_command) })
         };
         let subjects = [subject(size / 4)?, subject(size)?];
         let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
         let [small_value, large_value] =
-            [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-        is_met &= report_budget_row(
+            [0, 1].map(|index: usize| samples.get(index).map_or(0.0, |samples| millis(samples.median())));
+        within_budget &= report_budget_row(
             name,
             &format!("{small_value:>8.1} {large_value:>8.1}"),
             large_value / small_value,
@@ -56,20 +56,20 @@ pub fn run_benchmark() -> Result<bool> {
         );
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
         let [small_value, large_value] =
-            subjects.map(|subject| measure::measure_peak_memory(&(subject.call)()).map(|bytes| bytes as f64 / 1e6));
+            subjects.map(|subject| measure::measure_peak_memory(&(subject.make_command)()).map(|bytes| bytes as f64 / 1e6));
         let (small_value, large_value) = (small_value?, large_value?);
-        is_met &= report_budget_row(
+        within_budget &= report_budget_row(
             "  memory",
             &format!("{small_value:>8.1} {large_value:>8.1}"),
             large_value / small_value,
             MAX_GROWTH_RATIO,
         );
     }
-    Ok(is_met)
+    Ok(within_budget)
 }
 
-fn write_repeated(name: &str, count: usize, piece: impl Fn(usize) -> String) -> Result<Vec<PathBuf>> {
-    Ok(vec![write_input(name, &(0..count).map(piece).collect::<String>())?])
+fn write_repeated(name: &str, count: usize, make_entry: impl Fn(usize) -> String) -> Result<Vec<PathBuf>> {
+    Ok(vec![write_input(name, &(0..count).map(make_entry).collect::<String>())?])
 }
 
 fn write_acl_accounts(name: &str, count: usize) -> Result<Vec<PathBuf>> {

@@ -11,27 +11,27 @@ use crate::support::build;
 use crate::tools::go::{self, BuildMode};
 
 /// Returns Helm in this version, built with the default compiler flags.
-pub fn install_optimised(module: &str) -> Result<PathBuf> {
+pub fn install_optimised(go_package: &str) -> Result<PathBuf> {
     prerequisites::require(&[Prerequisite::Go])?;
-    go::ensure_installed("helm", module, BuildMode::Default)
+    go::ensure_installed("helm", go_package, BuildMode::Default)
 }
 
-/// Returns a `helm template` command for the benchmark chart, with `extra` additional objects.
-pub fn template_command(helm: &Path, extra: usize) -> Command {
+/// Returns a `helm template` command for the benchmark chart, with `extra_objects` additional objects.
+pub fn template_command(helm: &Path, extra_objects: usize) -> Command {
     let home = build::target().join("bench").join("helm-home");
     let mut command = Command::new(helm);
     command.args(["template", "rocketmq"]).arg(process::project_root().join("xtask/bench/chart"));
-    command.arg("--set").arg(format!("extraConfigs={extra}"));
+    command.arg("--set").arg(format!("extraConfigs={extra_objects}"));
     for variable in ["HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME"] {
         command.env(variable, home.join(variable));
     }
     command
 }
 
-/// Returns how many extra objects the benchmark chart needs to render `objects` in total, or 0 if it has enough.
-pub fn extra_objects_needed(helm: &Path, objects: usize) -> Result<usize> {
+/// Returns how many extra objects the benchmark chart needs to render `object_count` in total, or 0 if it has enough.
+pub fn extra_objects_needed(helm: &Path, object_count: usize) -> Result<usize> {
     let fixed = count_objects(&process::output(&mut template_command(helm, 0))?);
-    Ok(objects.saturating_sub(fixed))
+    Ok(object_count.saturating_sub(fixed))
 }
 
 /// Counts the objects in multi-document YAML.

@@ -19,8 +19,8 @@ const MAX_COLD_CPU: Duration = Duration::from_secs(2);
 /// The CPU budget of later invocations, as a multiple of `helm version`.
 const MAX_HELM_VERSION_RATIO: f64 = 2.5;
 
-const COLD_CALLS: usize = 5;
-const WARM_CALLS: usize = 41;
+const COLD_RUN_COUNT: usize = 5;
+const WARM_RUN_COUNT: usize = 41;
 
 /// Prints the measurements, and returns whether every budget is met.
 pub fn run_benchmark() -> Result<bool> {
@@ -34,14 +34,14 @@ pub fn run_benchmark() -> Result<bool> {
 
     let isolated = IsolatedHelm { helm, home };
     let mut cold = Vec::new();
-    for _ in 0..COLD_CALLS {
+    for _ in 0..COLD_RUN_COUNT {
         let _ = std::fs::remove_dir_all(isolated.home.join("cache"));
         cold.push(measure::measure_cpu_time(&mut isolated.helm_command(&["rmq-wasm", "render"]))?);
     }
     cold.sort();
-    let cold = cold.get(COLD_CALLS / 2).copied().unwrap_or_default();
+    let cold = cold.get(COLD_RUN_COUNT / 2).copied().unwrap_or_default();
     let subjects = [isolated.clone().into_subject(&["rmq-wasm", "render"]), isolated.into_subject(&["version"])];
-    let samples = measure::measure_interleaved(&subjects, WARM_CALLS)?;
+    let samples = measure::measure_interleaved(&subjects, WARM_RUN_COUNT)?;
     let [warm, version] =
         [0, 1].map(|index: usize| samples.get(index).map_or(Duration::ZERO, measure::CpuTimeSamples::median));
     let ratio = warm.as_secs_f64() / version.as_secs_f64();
@@ -59,8 +59,8 @@ pub fn run_benchmark() -> Result<bool> {
         ),
     ];
     println!("\n{:<28} {:>10}   at most", "Helm 4, medians of CPU", "measured");
-    for (name, measured, budget, is_met) in &rows {
-        println!("{name:<28} {measured:>10}   {budget:<9} {}", if *is_met { "" } else { "MISSED" });
+    for (name, measured, budget, within_budget) in &rows {
+        println!("{name:<28} {measured:>10}   {budget:<9} {}", if *within_budget { "" } else { "MISSED" });
     }
     Ok(rows.iter().all(|row| row.3))
 }
@@ -87,8 +87,8 @@ impl IsolatedHelm {
     fn into_subject(self, args: &'static [&'static str]) -> BenchmarkSubject {
         BenchmarkSubject {
             name: format!("helm {}", args.join(" ")),
-            objects: 0,
-            call: Box::new(move || self.helm_command(args)),
+            object_count: 0,
+            make_command: Box::new(move || self.helm_command(args)),
         }
     }
 }

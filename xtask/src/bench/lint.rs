@@ -51,36 +51,36 @@ pub fn run_benchmark() -> Result<bool> {
         benchmark_subject("kubeconform", kubeconform, vec!["-schema-location".to_owned(), schemas], &file),
     ];
     let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
-    let [rmq_ms, quarter, other] =
-        [0, 1, 2].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
+    let [rmq_ms, quarter, kubeconform_ms] =
+        [0, 1, 2].map(|index: usize| samples.get(index).map_or(0.0, |samples| millis(samples.median())));
     println!(
-        "\nCPU in ms for 5 MB of manifests: rmq lint {rmq_ms:.0}, kubeconform {other:.0}, ratio {:.2}",
-        rmq_ms / other
+        "\nCPU in ms for 5 MB of manifests: rmq lint {rmq_ms:.0}, kubeconform {kubeconform_ms:.0}, ratio {:.2}",
+        rmq_ms / kubeconform_ms
     );
     println!("four times the clusters take {:.2} times as long, at most {MAX_GROWTH_RATIO}", rmq_ms / quarter);
-    Ok(rmq_ms < other && rmq_ms / quarter <= MAX_GROWTH_RATIO)
+    Ok(rmq_ms < kubeconform_ms && rmq_ms / quarter <= MAX_GROWTH_RATIO)
 }
 
 fn benchmark_subject(name: &str, program: PathBuf, arguments: Vec<String>, file: &Path) -> BenchmarkSubject {
     let file = file.to_owned();
-    let call = move || {
+    let make_command = move || {
         let mut command = Command::new(&program);
         command.args(&arguments).arg(&file);
         command
     };
-    BenchmarkSubject { name: name.to_owned(), objects: CLUSTER_COUNT * 5, call: Box::new(call) }
+    BenchmarkSubject { name: name.to_owned(), object_count: CLUSTER_COUNT * 5, make_command: Box::new(make_command) }
 }
 
 /// Writes a JSON Schema for each kind, including all definitions that it references.
 fn write_json_schemas(dir: &Path) -> Result<PathBuf> {
     let file = go::download_module(KUBERNETES_GO_MODULE)?.join("api/openapi-spec/swagger.json");
-    let all: Value = serde_json::from_str(&fs::read_to_string(&file).with_context(|| file.display().to_string())?)?;
+    let spec: Value = serde_json::from_str(&fs::read_to_string(&file).with_context(|| file.display().to_string())?)?;
     for (name, root) in SCHEMA_DEFINITIONS {
         let (mut needed, mut pending) = (BTreeMap::new(), vec![root.to_owned()]);
         while let Some(next) = pending.pop() {
             // Quantities and ports can be numbers or strings, but the specification declares them as strings.
             let is_int_or_string = ["IntOrString", "Quantity"].iter().any(|end| next.ends_with(end));
-            let definition = if is_int_or_string { &Value::Bool(true) } else { &all["definitions"][&next] };
+            let definition = if is_int_or_string { &Value::Bool(true) } else { &spec["definitions"][&next] };
             let text = definition.to_string();
             let inner =
                 text.split("\"#/definitions/").skip(1).filter_map(|rest| rest.split('"').next().map(str::to_owned));

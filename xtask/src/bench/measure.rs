@@ -14,9 +14,9 @@ pub struct BenchmarkSubject {
     /// The program's label in the results table.
     pub name: String,
     /// How many Kubernetes objects the program prints or processes.
-    pub objects: usize,
+    pub object_count: usize,
     /// Creates the command to run.
-    pub call: Box<dyn Fn() -> Command>,
+    pub make_command: Box<dyn Fn() -> Command>,
 }
 
 /// The CPU times of all runs of one subject, in ascending order.
@@ -24,9 +24,9 @@ pub struct BenchmarkSubject {
 pub struct CpuTimeSamples(Vec<Duration>);
 
 impl CpuTimeSamples {
-    fn new(mut list: Vec<Duration>) -> Self {
-        list.sort();
-        Self(list)
+    fn new(mut samples: Vec<Duration>) -> Self {
+        samples.sort();
+        Self(samples)
     }
 
     /// Returns the sample at a quantile between 0 and 1: 0.5 is the median.
@@ -46,19 +46,19 @@ impl CpuTimeSamples {
     }
 }
 
-/// Runs each subject `spawns` times, round-robin, and returns the samples in the order of the subjects.
-pub fn measure_interleaved(subjects: &[BenchmarkSubject], spawns: usize) -> Result<Vec<CpuTimeSamples>> {
-    const WARM_UP: usize = 3;
+/// Runs each subject `run_count` times, round-robin, and returns the samples in the order of the subjects.
+pub fn measure_interleaved(subjects: &[BenchmarkSubject], run_count: usize) -> Result<Vec<CpuTimeSamples>> {
+    const WARM_UP_ROUNDS: usize = 3;
     let mut samples = vec![Vec::new(); subjects.len()];
-    for round in 0..spawns + WARM_UP {
+    for round in 0..run_count + WARM_UP_ROUNDS {
         for (subject, samples) in subjects.iter().zip(&mut samples) {
-            let cpu = measure_cpu_time(&mut (subject.call)()).with_context(|| subject.name.clone())?;
-            if round >= WARM_UP {
+            let cpu = measure_cpu_time(&mut (subject.make_command)()).with_context(|| subject.name.clone())?;
+            if round >= WARM_UP_ROUNDS {
                 samples.push(cpu);
             }
         }
         if round % 25 == 0 {
-            eprintln!("    round {round} of {}", spawns + WARM_UP);
+            eprintln!("    round {round} of {}", run_count + WARM_UP_ROUNDS);
         }
     }
     Ok(samples.into_iter().map(CpuTimeSamples::new).collect())
@@ -84,16 +84,16 @@ fn to_duration(time: TimeVal) -> Duration {
     Duration::from_micros(time.num_microseconds().unsigned_abs())
 }
 
-/// The internal flag with which xtask runs itself. The kernel reports one peak for all children of a process, so each
-/// measurement needs a new parent.
+/// The internal flag with which xtask runs itself to measure memory. getrusage reports a single peak for all children
+/// of a process, so each measurement needs a new parent process.
 pub const PEAK_MEMORY_FLAG: &str = "--peak-memory";
 
 /// Returns the peak resident memory of a command, in bytes.
 pub fn measure_peak_memory(command: &Command) -> Result<u64> {
-    let mut measuring = Command::new(std::env::current_exe()?);
-    measuring.args(["bench", PEAK_MEMORY_FLAG]).arg(command.get_program()).args(command.get_args());
-    let printed = String::from_utf8(crate::process::output(&mut measuring)?)?;
-    Ok(printed.trim().parse()?)
+    let mut child_xtask = Command::new(std::env::current_exe()?);
+    child_xtask.args(["bench", PEAK_MEMORY_FLAG]).arg(command.get_program()).args(command.get_args());
+    let stdout = String::from_utf8(crate::process::output(&mut child_xtask)?)?;
+    Ok(stdout.trim().parse()?)
 }
 
 /// Runs a program and prints its peak resident memory, in bytes.
@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn quantiles_are_samples() {
+    fn quantile_returns_the_nearest_sample() {
         let samples = CpuTimeSamples::new([5, 1, 4, 2, 3].map(Duration::from_millis).to_vec());
         let millis = [0.0, 0.5, 0.9, 1.0].map(|fraction| samples.quantile(fraction).as_millis());
         assert_eq!(millis, [1, 3, 5, 5]);
@@ -128,7 +128,7 @@ mod tests {
             }
         };
         let subject =
-            |count: u32| BenchmarkSubject { name: count.to_string(), objects: 0, call: Box::new(loops(count)) };
+            |count: u32| BenchmarkSubject { name: count.to_string(), object_count: 0, make_command: Box::new(loops(count)) };
         let samples = measure_interleaved(&[subject(1), subject(100_000)], 3).unwrap();
         assert!(samples[1].median() > samples[0].median() * 2, "{samples:?}");
     }

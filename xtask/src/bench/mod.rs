@@ -33,7 +33,7 @@ const MAX_EMPTY_PROCESS_RATIO: f64 = 2.2;
 
 /// Builds the programs and prints the measurements. Fails if a budget is missed.
 pub fn run(args: &[String]) -> Result<()> {
-    let spawns = match args {
+    let run_count = match args {
         [status, rest @ ..] if status == measure::PEAK_MEMORY_FLAG => return measure::print_peak_memory(rest),
         [flag] if flag == "--page" => return page::run_benchmark().and_then(ensure_budgets_met),
         [flag] if flag == "--lint" => return lint::run_benchmark().and_then(ensure_budgets_met),
@@ -44,7 +44,7 @@ pub fn run(args: &[String]) -> Result<()> {
         [count] => count.parse().with_context(|| format!("not a number of spawns: {count}"))?,
         _ => bail!("usage: cargo xtask bench [SPAWNS | --page | --lint | --growth | --plan | --cluster]"),
     };
-    let is_quick = benchmark_render_cpu(spawns)?;
+    let is_render_met = benchmark_render_cpu(run_count)?;
     streams::check_all_images_rewritten()?;
     let is_post_render_met = streams::run_benchmark()?;
     let is_linear = scale::run_benchmark()? & growth::run_benchmark()? & plan::run_benchmark()?;
@@ -52,33 +52,33 @@ pub fn run(args: &[String]) -> Result<()> {
     println!();
     size::print_artifact_sizes()?;
     let is_plugin_met = helm_plugin::run_benchmark()?;
-    ensure_budgets_met(is_quick && is_post_render_met && is_linear && is_lint_met && is_plugin_met)
+    ensure_budgets_met(is_render_met && is_post_render_met && is_linear && is_lint_met && is_plugin_met)
 }
 
-fn ensure_budgets_met(is_met: bool) -> Result<()> {
-    if is_met { Ok(()) } else { bail!("a budget is missed") }
+fn ensure_budgets_met(within_budget: bool) -> Result<()> {
+    if within_budget { Ok(()) } else { bail!("a budget is missed") }
 }
 
-fn benchmark_render_cpu(spawns: usize) -> Result<bool> {
+fn benchmark_render_cpu(run_count: usize) -> Result<bool> {
     let subjects = Programs::build()?.subjects()?;
-    let samples = measure::measure_interleaved(&subjects, spawns)?;
-    println!("\nCPU (user + system) of a whole process in ms, {spawns} runs each, interleaved");
+    let samples = measure::measure_interleaved(&subjects, run_count)?;
+    println!("\nCPU (user + system) of a whole process in ms, {run_count} runs each, interleaved");
     println!("{:<26} {:>8} {:>9} {:>9} {:>9}", "", "objects", "median", "p10", "p90");
-    for (BenchmarkSubject { name, objects, .. }, samples) in subjects.iter().zip(&samples) {
-        let [median, low, high] = [0.5, 0.1, 0.9].map(|part| millis(samples.quantile(part)));
-        println!("{name:<26} {objects:>8} {median:>9.2} {low:>9.2} {high:>9.2}");
+    for (BenchmarkSubject { name, object_count, .. }, samples) in subjects.iter().zip(&samples) {
+        let [median, low, high] = [0.5, 0.1, 0.9].map(|fraction| millis(samples.quantile(fraction)));
+        println!("{name:<26} {object_count:>8} {median:>9.2} {low:>9.2} {high:>9.2}");
     }
     println!();
-    let is_fair = subjects.iter().skip(2).all(|subject| subject.objects == subjects[2].objects);
-    if !is_fair {
+    let is_comparable = subjects.iter().skip(2).all(|subject| subject.object_count == subjects[2].object_count);
+    if !is_comparable {
         println!("rmq and Helm render different numbers of objects, so the ratios are not comparable\n");
     }
-    Ok(report_cpu_budgets(&samples) && is_fair)
+    Ok(report_cpu_budgets(&samples) && is_comparable)
 }
 
-/// The measured programs. `empty` and `rmq` are built in both [`PROFILES`].
+/// The executables to benchmark. The do-nothing baseline and `rmq` are built in both [`PROFILES`].
 struct Programs {
-    empty: [PathBuf; 2],
+    empty_process: [PathBuf; 2],
     rmq: [PathBuf; 2],
     launcher: PathBuf,
     helm: [PathBuf; 2],
@@ -90,13 +90,13 @@ impl Programs {
     fn build() -> Result<Self> {
         let helm = [helm::install_optimised(HELM_PACKAGES[0])?, helm::install_optimised(HELM_PACKAGES[1])?];
         let launcher = launcher::build(Profile::Dist)?.join(launcher::PROGRAM_NAMES[0]);
-        Ok(Self { empty: build_release_and_dist("empty")?, rmq: build_release_and_dist("rmq")?, launcher, helm })
+        Ok(Self { empty_process: build_release_and_dist("empty")?, rmq: build_release_and_dist("rmq")?, launcher, helm })
     }
 
     /// Returns the subjects: empty and rmq in both profiles, the launcher, then both versions of Helm.
     fn subjects(self) -> Result<Vec<BenchmarkSubject>> {
         let mut subjects = Vec::new();
-        for (path, profile) in self.empty.into_iter().zip(PROFILES) {
+        for (path, profile) in self.empty_process.into_iter().zip(PROFILES) {
             subjects
                 .push(benchmark_subject(format!("empty process ({})", profile.name()), move || Command::new(&path))?);
         }
@@ -106,10 +106,10 @@ impl Programs {
         }
         let launcher = self.launcher;
         subjects.push(benchmark_subject("kubectl-rmq render (dist)".to_owned(), move || render_command(&launcher))?);
-        let objects = subjects.last().map_or(0, |subject| subject.objects);
-        for (path, module) in self.helm.into_iter().zip(HELM_PACKAGES) {
-            let name = format!("helm template ({})", module.rsplit('@').next().unwrap_or_default());
-            let extra = helm::extra_objects_needed(&path, objects)?;
+        let object_count = subjects.last().map_or(0, |subject| subject.object_count);
+        for (path, go_package) in self.helm.into_iter().zip(HELM_PACKAGES) {
+            let name = format!("helm template ({})", go_package.rsplit('@').next().unwrap_or_default());
+            let extra = helm::extra_objects_needed(&path, object_count)?;
             subjects.push(benchmark_subject(name, move || helm::template_command(&path, extra))?);
         }
         Ok(subjects)
@@ -117,9 +117,9 @@ impl Programs {
 }
 
 /// Runs the command once to count the objects that it prints.
-fn benchmark_subject(name: String, call: impl Fn() -> Command + 'static) -> Result<BenchmarkSubject> {
-    let objects = helm::count_objects(&process::output(&mut call())?);
-    Ok(BenchmarkSubject { name, objects, call: Box::new(call) })
+fn benchmark_subject(name: String, make_command: impl Fn() -> Command + 'static) -> Result<BenchmarkSubject> {
+    let object_count = helm::count_objects(&process::output(&mut make_command())?);
+    Ok(BenchmarkSubject { name, object_count, make_command: Box::new(make_command) })
 }
 
 fn build_release_and_dist(package: &str) -> Result<[PathBuf; 2]> {
@@ -135,15 +135,15 @@ fn render_command(rmq: &Path) -> Command {
 /// Prints each ratio with its budget, and returns whether all budgets are met.
 fn report_cpu_budgets(samples: &[CpuTimeSamples]) -> bool {
     let medians: Vec<f64> = samples.iter().map(|samples| millis(samples.median())).collect();
-    // The baseline is the dynamically linked empty process. Linked statically like `rmq`, it uses a quarter of the CPU.
-    let [empty, _, _, rmq, launcher, helm_3, helm_4] = medians[..] else { return false };
+    // The baseline is the dynamically linked empty process. The statically linked one uses a quarter as much CPU time.
+    let [empty_process, _, _, rmq, launcher, helm_3, helm_4] = medians[..] else { return false };
     let rows = [
         (
             "rmq / empty process",
-            rmq / empty,
+            rmq / empty_process,
             "at most",
             MAX_EMPTY_PROCESS_RATIO,
-            rmq / empty <= MAX_EMPTY_PROCESS_RATIO,
+            rmq / empty_process <= MAX_EMPTY_PROCESS_RATIO,
         ),
         ("Helm 3 / rmq", helm_3 / rmq, "at least", MIN_HELM_RATIO, helm_3 / rmq >= MIN_HELM_RATIO),
         ("Helm 4 / rmq", helm_4 / rmq, "at least", MIN_HELM_RATIO, helm_4 / rmq >= MIN_HELM_RATIO),
@@ -151,8 +151,8 @@ fn report_cpu_budgets(samples: &[CpuTimeSamples]) -> bool {
         sandboxed_budget_row("Helm 4 / kubectl-rmq", helm_4 / launcher),
     ];
     println!("{:<26} {:>10}   {:<14}  (as shipped)", "ratio of medians", "measured", "budget");
-    for (name, ratio, bound, budget, is_met) in rows {
-        println!("{name:<26} {ratio:>10.2}   {bound:<8} {budget:>5}  {}", if is_met { "met" } else { "MISSED" });
+    for (name, ratio, bound, budget, within_budget) in rows {
+        println!("{name:<26} {ratio:>10.2}   {bound:<8} {budget:>5}  {}", if within_budget { "met" } else { "MISSED" });
     }
     rows.iter().all(|row| row.4)
 }

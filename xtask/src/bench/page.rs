@@ -38,9 +38,11 @@ struct ColdLoad {
 #[serde(rename_all = "camelCase")]
 struct TypingLatency {
     name: String,
+    /// The number of keystrokes measured.
     keys: usize,
     p50: f64,
     p95: f64,
+    /// The baseline: the same latency with a web worker that only echoes its input.
     echo_p50: f64,
     echo_p95: f64,
 }
@@ -56,13 +58,13 @@ pub fn run_benchmark() -> Result<bool> {
     ])?;
     let built = web::build(Profile::Dist)?;
     let measured = measure_in_chromium(&built.site)?;
-    let is_small = report_download_sizes(&built.site, &measured.cold.loaded)?;
+    let is_size_met = report_download_sizes(&built.site, &measured.cold.loaded)?;
     println!("\nlatency from keystroke to preview in ms, Chromium {}, interleaved", measured.chromium);
     println!("{:<20} {:>6} {:>8} {:>8} {:>10} {:>10} {:>7}", "", "keys", "p50", "p95", "echo p50", "echo p95", "ratio");
-    let mut is_quick = true;
+    let mut is_latency_met = true;
     for (typing, (name, budget)) in measured.typing.iter().zip(MAX_TYPING_LATENCY_RATIOS) {
         let ratio = typing.p95 / typing.echo_p95;
-        is_quick &= ratio <= budget && typing.name == name;
+        is_latency_met &= ratio <= budget && typing.name == name;
         println!(
             "{:<20} {:>6} {:>8.1} {:>8.1} {:>10.1} {:>10.1} {ratio:>7.2}  budget at most {budget}: {}",
             typing.name,
@@ -75,15 +77,15 @@ pub fn run_benchmark() -> Result<bool> {
         );
     }
     println!("first preview of a new profile from loopback: {:.0} ms (median of 5)", measured.cold.milliseconds);
-    Ok(is_small && is_quick)
+    Ok(is_size_met && is_latency_met)
 }
 
 fn measure_in_chromium(site: &Path) -> Result<Measurements> {
     let script = process::project_root().join("tests/page/bench.mjs");
     let mut node = npm::node_command(&[]);
     node.arg(script).arg("--chromium").arg(chromium::find_browser()?).arg("--site").arg(site);
-    let printed = process::output(&mut node)?;
-    serde_json::from_slice(&printed).context("cannot parse the output of bench.mjs")
+    let stdout = process::output(&mut node)?;
+    serde_json::from_slice(&stdout).context("cannot parse the output of bench.mjs")
 }
 
 fn report_download_sizes(site: &Path, loaded: &[PathBuf]) -> Result<bool> {
@@ -91,9 +93,9 @@ fn report_download_sizes(site: &Path, loaded: &[PathBuf]) -> Result<bool> {
     let (mut wasm, mut other) = (0, 0);
     for file in loaded {
         let path = site.join(file);
-        let (raw, packed) = (std::fs::metadata(&path)?.len(), gzipped_size(&path)?);
-        println!("{:<40} {raw:>12} {packed:>12}", file.display());
-        *(if path.extension().is_some_and(|suffix| suffix == "wasm") { &mut wasm } else { &mut other }) += packed;
+        let (raw, gzipped) = (std::fs::metadata(&path)?.len(), gzipped_size(&path)?);
+        println!("{:<40} {raw:>12} {gzipped:>12}", file.display());
+        *(if path.extension().is_some_and(|suffix| suffix == "wasm") { &mut wasm } else { &mut other }) += gzipped;
     }
     println!(
         "wasm, gzip -9: {wasm} bytes, budget at most {MAX_WASM_BYTES}: {}",
@@ -107,6 +109,6 @@ fn report_download_sizes(site: &Path, loaded: &[PathBuf]) -> Result<bool> {
     Ok(wasm <= MAX_WASM_BYTES && other <= MAX_NON_WASM_BYTES)
 }
 
-fn budget_status_label(is_met: bool) -> &'static str {
-    if is_met { "met" } else { "MISSED" }
+fn budget_status_label(within_budget: bool) -> &'static str {
+    if within_budget { "met" } else { "MISSED" }
 }

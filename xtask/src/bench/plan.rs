@@ -27,31 +27,31 @@ const CASES: [Case; 2] =
 pub fn run_benchmark() -> Result<bool> {
     let rmq = build::native_binary("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, medians, by file size", "2.5 MiB", "10 MiB", "ratio");
-    let mut is_met = true;
-    for (number, (name, input)) in CASES.into_iter().enumerate() {
-        const SAMPLE: usize = 100;
-        let [sample, _] = input(&rmq, SAMPLE)?;
-        let quarter = LARGE_INPUT_BYTES / 4 * SAMPLE / sample.len();
-        let subject = |objects: usize| -> Result<(BenchmarkSubject, usize)> {
-            let [old, new] = input(&rmq, objects)?;
+    let mut within_budget = true;
+    for (number, (name, generate_pair)) in CASES.into_iter().enumerate() {
+        const SAMPLE_BROKER_COUNT: usize = 100;
+        let [sample, _] = generate_pair(&rmq, SAMPLE_BROKER_COUNT)?;
+        let quarter = LARGE_INPUT_BYTES / 4 * SAMPLE_BROKER_COUNT / sample.len();
+        let subject = |object_count: usize| -> Result<(BenchmarkSubject, usize)> {
+            let [old, new] = generate_pair(&rmq, object_count)?;
             let files = [
-                write_input(&format!("plan-{number}-{objects}-old"), &old)?,
-                write_input(&format!("plan-{number}-{objects}-new"), &new)?,
+                write_input(&format!("plan-{number}-{object_count}-old"), &old)?,
+                write_input(&format!("plan-{number}-{object_count}-new"), &new)?,
             ];
             let rmq = rmq.clone();
-            let call = move || {
+            let make_command = move || {
                 let mut command = Command::new(&rmq);
                 command.arg("plan").args(&files);
                 command
             };
-            Ok((BenchmarkSubject { name: name.to_owned(), objects, call: Box::new(call) }, old.len() + new.len()))
+            Ok((BenchmarkSubject { name: name.to_owned(), object_count, make_command: Box::new(make_command) }, old.len() + new.len()))
         };
         let ((small, _), (large, bytes)) = (subject(quarter)?, subject(quarter * 4)?);
-        let memory = measure::measure_peak_memory(&(large.call)())?;
+        let memory = measure::measure_peak_memory(&(large.make_command)())?;
         let samples = measure::measure_interleaved(&[small, large], RUN_COUNT)?;
         let [small_value, large_value] =
-            [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-        is_met &= report_budget_row(
+            [0, 1].map(|index: usize| samples.get(index).map_or(0.0, |samples| millis(samples.median())));
+        within_budget &= report_budget_row(
             name,
             &format!("{small_value:>8.1} {large_value:>8.1}"),
             large_value / small_value,
@@ -59,14 +59,14 @@ pub fn run_benchmark() -> Result<bool> {
         );
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
         let ratio = memory as f64 / bytes as f64;
-        is_met &= report_budget_row(
+        within_budget &= report_budget_row(
             "  peak memory / input",
             &format!("{:>14} MB", memory / 1_000_000),
             ratio,
             MAX_MEMORY_RATIO,
         );
     }
-    Ok(is_met)
+    Ok(within_budget)
 }
 
 /// Returns old and new third-party manifests in dense flow style. Every broker's image differs between the two.

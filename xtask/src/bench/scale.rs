@@ -11,8 +11,9 @@ use super::measure::{self, BenchmarkSubject};
 use super::millis;
 use crate::support::build::{self, Profile};
 
-/// The two input sizes. Four times as many objects may take slightly more than four times the CPU.
+/// The number of objects in the small and the large input.
 const OBJECT_COUNTS: [usize; 2] = [500, 2000];
+/// The maximum cost ratio of two inputs that differ fourfold in size: linear growth, plus 10 % tolerance.
 pub(super) const MAX_GROWTH_RATIO: f64 = 4.4;
 pub(super) const RUN_COUNT: usize = 5;
 
@@ -35,29 +36,29 @@ const CASES: [Case; 5] = [
 pub fn run_benchmark() -> Result<bool> {
     let rmq = build::native_binary("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, medians", OBJECT_COUNTS[0], OBJECT_COUNTS[1], "ratio");
-    let mut is_met = true;
+    let mut within_budget = true;
     for (number, (name, input, arguments)) in CASES.into_iter().enumerate() {
-        let call = |objects: usize| -> Result<BenchmarkSubject> {
-            let file = write_input(&format!("{number}-{objects}"), &input(objects))?;
+        let make_command = |object_count: usize| -> Result<BenchmarkSubject> {
+            let file = write_input(&format!("{number}-{object_count}"), &input(object_count))?;
             let rmq = rmq.clone();
-            let call = move || {
+            let make_command = move || {
                 let mut command = Command::new(&rmq);
                 command.args(arguments).arg(&file);
                 command
             };
-            Ok(BenchmarkSubject { name: name.to_owned(), objects, call: Box::new(call) })
+            Ok(BenchmarkSubject { name: name.to_owned(), object_count, make_command: Box::new(make_command) })
         };
-        let samples = measure::measure_interleaved(&[call(OBJECT_COUNTS[0])?, call(OBJECT_COUNTS[1])?], RUN_COUNT)?;
+        let samples = measure::measure_interleaved(&[make_command(OBJECT_COUNTS[0])?, make_command(OBJECT_COUNTS[1])?], RUN_COUNT)?;
         let [small_value, large_value] =
-            [0, 1].map(|side: usize| samples.get(side).map_or(0.0, |samples| millis(samples.median())));
-        is_met &= report_budget_row(
+            [0, 1].map(|index: usize| samples.get(index).map_or(0.0, |samples| millis(samples.median())));
+        within_budget &= report_budget_row(
             name,
             &format!("{small_value:>8.1} {large_value:>8.1}"),
             large_value / small_value,
             MAX_GROWTH_RATIO,
         );
     }
-    Ok(benchmark_list_memory(&rmq)? && is_met)
+    Ok(benchmark_list_memory(&rmq)? && within_budget)
 }
 
 fn benchmark_list_memory(rmq: &Path) -> Result<bool> {
@@ -71,6 +72,7 @@ fn benchmark_list_memory(rmq: &Path) -> Result<bool> {
     Ok(report_budget_row("memory / a list of 60 MB", &format!("{:>17}", ""), ratio, MAX_MEMORY_RATIO))
 }
 
+/// Prints one row of the results table, and returns whether `ratio` is within `budget`.
 pub(super) fn report_budget_row(name: &str, measured: &str, ratio: f64, budget: f64) -> bool {
     let status = if ratio <= budget { "met" } else { "MISSED" };
     println!("{name:<34} {measured} {ratio:>7.2}  budget at most {budget}: {status}");
@@ -93,8 +95,8 @@ fn broker_manifests(count: usize) -> String {
 /// Like [`broker_manifests`], with the store on PVCs, so that a restart loses no messages.
 pub(super) fn persistent_broker_manifests(count: usize) -> String {
     let mount = r#""volumeMounts": [{"name": "data", "mountPath": "/home/rocketmq/store"}, "#;
-    let claim = r#""volumeClaimTemplates": [{"metadata": {"name": "data"}}], "replicas""#;
-    broker_manifests(count).replace(r#""volumeMounts": ["#, mount).replace(r#""replicas""#, claim)
+    let claim_templates = r#""volumeClaimTemplates": [{"metadata": {"name": "data"}}], "replicas""#;
+    broker_manifests(count).replace(r#""volumeMounts": ["#, mount).replace(r#""replicas""#, claim_templates)
 }
 
 /// Like [`broker_manifests`], with the same `brokerName` for all brokers.
@@ -102,11 +104,11 @@ fn single_group_manifests(count: usize) -> String {
     grouped_broker_manifests(count, |index| (0, index))
 }
 
-/// Returns manifests for `count` brokers. `member` maps a broker's index to its group and `brokerId`.
-fn grouped_broker_manifests(count: usize, member: fn(usize) -> (usize, usize)) -> String {
+/// Returns manifests for `count` brokers. `group_and_id` maps a broker's index to its group and `brokerId`.
+fn grouped_broker_manifests(count: usize, group_and_id: fn(usize) -> (usize, usize)) -> String {
     let mut out = String::new();
     for index in 0..count {
-        let (group, id) = member(index);
+        let (group, id) = group_and_id(index);
         let _ = write!(
             out,
             "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {{name: conf-{index}}}\ndata:\n  broker.conf: |\n    \

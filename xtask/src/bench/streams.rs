@@ -27,7 +27,7 @@ const KUSTOMIZATION: &str = "resources: [in.yaml]\nimages: [{name: nginx, newNam
 struct Case {
     name: &'static str,
     /// Appends the document with this index.
-    push: fn(&mut String, usize),
+    push_document: fn(&mut String, usize),
     budget: Budget,
 }
 
@@ -39,10 +39,10 @@ enum Budget {
 }
 
 const CASES: [Case; 4] = [
-    Case { name: "unrelated ConfigMaps", push: push_config_map, budget: Budget::MaxRatioToCat(3.0) },
-    Case { name: "third-party CRDs", push: push_crd, budget: Budget::MaxRatioToCat(3.0) },
-    Case { name: "5 % of the documents edited", push: push_mixed_document, budget: Budget::MinKustomizeRatio(60.0) },
-    Case { name: "all documents edited", push: push_workload, budget: Budget::MinKustomizeRatio(8.0) },
+    Case { name: "unrelated ConfigMaps", push_document: push_config_map, budget: Budget::MaxRatioToCat(3.0) },
+    Case { name: "third-party CRDs", push_document: push_crd, budget: Budget::MaxRatioToCat(3.0) },
+    Case { name: "5 % of the documents edited", push_document: push_mixed_document, budget: Budget::MinKustomizeRatio(60.0) },
+    Case { name: "all documents edited", push_document: push_workload, budget: Budget::MinKustomizeRatio(8.0) },
 ];
 
 /// The maximum peak memory per byte of input, after subtracting the memory of an empty process.
@@ -51,17 +51,17 @@ const MAX_MEMORY_RATIO: f64 = 2.0;
 /// Prints the measurements, and returns whether every budget is met.
 pub fn run_benchmark() -> Result<bool> {
     let rmq = build::native_binary("rmq", Profile::Dist)?;
-    let empty = build::native_binary("empty", Profile::Dist)?;
+    let empty_program = build::native_binary("empty", Profile::Dist)?;
     let kustomize = go::ensure_installed("kustomize", go::KUSTOMIZE, BuildMode::Default)?;
     println!("\npost-render of about 5 MB of manifests, CPU of a whole process, medians");
     println!("{:<30} {:>9} {:>9} {:>9}  {:>8} {:>7}", "", "rmq ms", "peer ms", "ratio", "budget", "");
-    let mut is_met = true;
+    let mut within_budget = true;
     for case in &CASES {
         let dir = case.write_input_files()?;
-        is_met &= case.benchmark_cpu(&rmq, &kustomize, &dir)?;
-        is_met &= case.benchmark_memory(&rmq, &empty, &dir)?;
+        within_budget &= case.benchmark_cpu(&rmq, &kustomize, &dir)?;
+        within_budget &= case.benchmark_memory(&rmq, &empty_program, &dir)?;
     }
-    Ok(is_met)
+    Ok(within_budget)
 }
 
 impl Case {
@@ -78,7 +78,7 @@ impl Case {
         let mut out = String::new();
         for index in 0..DOCUMENT_COUNT {
             let _ = writeln!(out, "---\n# Source: shop/templates/part-{index}.yaml");
-            (self.push)(&mut out, index);
+            (self.push_document)(&mut out, index);
         }
         out
     }
@@ -93,8 +93,8 @@ impl Case {
     }
 
     fn benchmark_cpu(&self, rmq: &Path, kustomize: &Path, dir: &Path) -> Result<bool> {
-        let ours = benchmark_subject(&self.post_render_command(rmq, dir));
-        let (peer, spawns) = match self.budget {
+        let rmq_subject = benchmark_subject(&self.post_render_command(rmq, dir));
+        let (baseline, run_count) = match self.budget {
             Budget::MaxRatioToCat(_) => {
                 let mut cat = Command::new("cat");
                 cat.arg(dir.join("in.yaml"));
@@ -106,46 +106,47 @@ impl Case {
                 (build, KUSTOMIZE_RUN_COUNT)
             }
         };
-        let samples = measure::measure_interleaved(&[ours, benchmark_subject(&peer)], spawns)?;
-        let [ours, peer] = [millis(samples[0].median()), millis(samples[1].median())];
-        let (ratio, budget, is_met) = match self.budget {
-            Budget::MaxRatioToCat(maximum) => (ours / peer, format!("<= {maximum}"), ours / peer <= maximum),
-            Budget::MinKustomizeRatio(minimum) => (peer / ours, format!(">= {minimum}"), peer / ours >= minimum),
+        let samples = measure::measure_interleaved(&[rmq_subject, benchmark_subject(&baseline)], run_count)?;
+        let [rmq_ms, baseline_ms] = [millis(samples[0].median()), millis(samples[1].median())];
+        let (ratio, budget, within_budget) = match self.budget {
+            Budget::MaxRatioToCat(maximum) => (rmq_ms / baseline_ms, format!("<= {maximum}"), rmq_ms / baseline_ms <= maximum),
+            Budget::MinKustomizeRatio(minimum) => (baseline_ms / rmq_ms, format!(">= {minimum}"), baseline_ms / rmq_ms >= minimum),
         };
-        let status = if is_met { "met" } else { "MISSED" };
-        println!("{:<30} {ours:>9.2} {peer:>9.2} {ratio:>9.2}  {budget:>8} {status:>7}", self.name);
-        Ok(is_met)
+        let status = if within_budget { "met" } else { "MISSED" };
+        println!("{:<30} {rmq_ms:>9.2} {baseline_ms:>9.2} {ratio:>9.2}  {budget:>8} {status:>7}", self.name);
+        Ok(within_budget)
     }
 
-    fn benchmark_memory(&self, rmq: &Path, empty: &Path, dir: &Path) -> Result<bool> {
+    fn benchmark_memory(&self, rmq: &Path, empty_program: &Path, dir: &Path) -> Result<bool> {
         let size = std::fs::metadata(dir.join("in.yaml"))?.len();
-        let ours = measure::measure_peak_memory(&self.post_render_command(rmq, dir))?;
-        let base = measure::measure_peak_memory(&Command::new(empty))?;
+        let rmq_bytes = measure::measure_peak_memory(&self.post_render_command(rmq, dir))?;
+        let base = measure::measure_peak_memory(&Command::new(empty_program))?;
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
-        let ratio = ours.saturating_sub(base) as f64 / size as f64;
-        let is_met = ratio <= MAX_MEMORY_RATIO;
-        let status = if is_met { "met" } else { "MISSED" };
+        let ratio = rmq_bytes.saturating_sub(base) as f64 / size as f64;
+        let within_budget = ratio <= MAX_MEMORY_RATIO;
+        let status = if within_budget { "met" } else { "MISSED" };
         println!("{:<30} {:>9} {:>9} {ratio:>9.2}  {:>8} {status:>7}", "  memory / input", "", "", "<= 2");
-        Ok(is_met)
+        Ok(within_budget)
     }
 }
 
 fn benchmark_subject(command: &Command) -> BenchmarkSubject {
     let arguments: Vec<_> = std::iter::once(command.get_program()).chain(command.get_args()).map(Into::into).collect();
-    let call = move || -> Command {
+    let make_command = move || -> Command {
         let arguments: &[std::ffi::OsString] = &arguments;
         let mut command = Command::new(&arguments[0]);
         command.args(&arguments[1..]);
         command
     };
-    BenchmarkSubject { name: String::new(), objects: 0, call: Box::new(call) }
+    BenchmarkSubject { name: String::new(), object_count: 0, make_command: Box::new(make_command) }
 }
 
 fn push_mixed_document(out: &mut String, index: usize) {
     if index.is_multiple_of(WORKLOAD_INTERVAL) { push_workload(out, index) } else { push_config_map(out, index) }
 }
 
-/// Appends a CRD with text from real charts that the post-renderer's fast text search could mistake for RocketMQ.
+/// Appends an unrelated CRD. It has strings from real charts that could be false positives in the post-renderer's
+/// text search for RocketMQ.
 fn push_crd(out: &mut String, index: usize) {
     let _ = write!(
         out,
@@ -203,8 +204,8 @@ pub fn check_all_images_rewritten() -> Result<()> {
     let case = &CASES[3];
     let dir = case.write_input_files()?;
     let rmq = build::native_binary("rmq", Profile::Dist)?;
-    let ours = process::output(&mut case.post_render_command(&rmq, &dir))?;
-    let text = String::from_utf8(ours).context("not text")?;
+    let rmq_bytes = process::output(&mut case.post_render_command(&rmq, &dir))?;
+    let text = String::from_utf8(rmq_bytes).context("not text")?;
     let changed = text.matches("image: mirror.example/nginx:1.27").count();
     ensure!(changed == DOCUMENT_COUNT * 5, "rmq changed {changed} images of {}", DOCUMENT_COUNT * 5);
     Ok(())

@@ -47,7 +47,8 @@ pub fn generate(root: &Path) -> Result<GeneratedFiles> {
     Ok(files.into_iter().map(|(name, text)| (format!("{CHART_DIR}/{name}"), text)).collect())
 }
 
-/// Returns the `rmq init` values with everything after `version` commented out: any key here would count as user-set.
+/// Returns the chart's values.yaml: the `rmq init` output, commented out after `version`. Helm would pass any other
+/// key to `rmq` as if the user had set it.
 fn values_file() -> String {
     let starter = values::starter(&Starter {
         language: Language::English,
@@ -66,8 +67,7 @@ fn values_file() -> String {
     let pinned = lines.iter().position(|line| line.starts_with("version:")).map_or(0, |line| line + 1);
     let (head, rest) = lines.split_at(pinned);
     let commented = rest.iter().map(|line| if line.is_empty() { String::new() } else { format!("# {line}") });
-    // The default mode depends on the version, so `mode` stays unset: values that pin an old version keep their
-    // meaning.
+    // Leave `mode` unset: its default depends on `version`, so users who pin an old version keep their current mode.
     let kept = head.iter().map(|line| if line.starts_with("mode:") { format!("# {line}") } else { (*line).to_owned() });
     let lines: Vec<String> = kept.chain(commented).collect();
     format!("{VALUES_HEADER}{}\n", lines.join("\n"))

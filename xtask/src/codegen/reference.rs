@@ -9,14 +9,14 @@ use rmq::yaml::{Node, write};
 
 /// Returns the page in Markdown.
 pub fn render_values_reference(language: Language) -> String {
-    let mut page = Page { language, out: String::new(), sections: Vec::new() };
+    let mut page = ReferencePage { language, out: String::new(), pending_sections: Vec::new() };
     page.write_line(language.pick("# Values", "# 配置值（values）"));
     page.write_line("");
     page.write_line(language.pick(INTRO, INTRO_ZH));
     page.write_line(language.pick("## The whole cluster", "## 整个集群"));
     page.write_table(ROOT, "");
-    while !page.sections.is_empty() {
-        let (field, path) = page.sections.remove(0);
+    while !page.pending_sections.is_empty() {
+        let (field, path) = page.pending_sections.remove(0);
         page.write_section(field, &path);
     }
     page.write_line(language.pick("## Common fields", "## 公共字段"));
@@ -54,10 +54,10 @@ const SHARED_SECTIONS: [&str; 3] = ["jvm", "resources", "probes"];
 
 /// Collects the paths of the values sections that include the fields common to all components.
 fn collect_common_sections(fields: Fields, path: &str, paths: &mut Vec<String>) {
-    for field in fields.iter().filter(|slice| !is_common_field_set(slice)).copied().flatten() {
+    for field in fields.iter().filter(|field_set| !is_common_field_set(field_set)).copied().flatten() {
         let path = if path.is_empty() { field.name.to_owned() } else { format!("{path}.{}", field.name) };
         if let Kind::Section(children) = field.kind {
-            if children.iter().any(|slice| is_common_field_set(slice)) {
+            if children.iter().any(|field_set| is_common_field_set(field_set)) {
                 paths.push(format!("`{path}`"));
             }
             collect_common_sections(children, &path, paths);
@@ -65,14 +65,14 @@ fn collect_common_sections(fields: Fields, path: &str, paths: &mut Vec<String>) 
     }
 }
 
-struct Page {
+struct ReferencePage {
     language: Language,
     out: String,
     /// Top-level sections that are still to be written, each under its own heading.
-    sections: Vec<(&'static Field, String)>,
+    pending_sections: Vec<(&'static Field, String)>,
 }
 
-impl Page {
+impl ReferencePage {
     fn write_line(&mut self, line: &str) {
         self.out.push_str(line);
         self.out.push('\n');
@@ -101,11 +101,11 @@ impl Page {
 
     fn write_rows(&mut self, fields: Fields, path: &str) {
         let is_top = path.is_empty();
-        let slices = fields.iter().filter(|slice| is_top || !is_common_field_set(slice));
+        let slices = fields.iter().filter(|field_set| is_top || !is_common_field_set(field_set));
         for field in slices.copied().flatten() {
             let path = if path.is_empty() { field.name.to_owned() } else { format!("{path}.{}", field.name) };
             match field.kind.nested_fields() {
-                Some(_) if is_top => self.sections.push((field, path)),
+                Some(_) if is_top => self.pending_sections.push((field, path)),
                 _ => self.write_field(field, &path),
             }
         }
@@ -123,8 +123,8 @@ impl Page {
     fn write_row(&mut self, field: &Field, path: &str) {
         let default = formatted_default(field).unwrap_or_default();
         let doc = self.language.doc(field);
-        let words = choices_sentence(field, doc, self.language);
-        let _ = writeln!(self.out, "| `{path}` | {default} | {}{words} |", link_doc_paths(doc));
+        let choices = choices_sentence(field, doc, self.language);
+        let _ = writeln!(self.out, "| `{path}` | {default} | {}{choices} |", link_doc_paths(doc));
     }
 
     /// Writes a component's defaults for one of the [`SHARED_SECTIONS`] sections.
@@ -187,9 +187,9 @@ fn child_path_prefix(kind: &Kind, path: &str) -> String {
     }
 }
 
-fn is_common_field_set(slice: &[Field]) -> bool {
-    let names = |slice: &[Field]| slice.iter().map(|field| field.name).collect::<Vec<_>>();
-    names(slice) == names(COMMON)
+fn is_common_field_set(field_set: &[Field]) -> bool {
+    let names = |field_set: &[Field]| field_set.iter().map(|field| field.name).collect::<Vec<_>>();
+    names(field_set) == names(COMMON)
 }
 
 #[cfg(test)]

@@ -80,7 +80,7 @@ pub fn docs_directory(language: Language) -> &'static str {
     language.pick("docs/rules", "docs/zh/rules")
 }
 
-/// The source files of the documentation page of a rule that checks the cluster model, not only manifests.
+/// The source files of the documentation page for one rule in [`MODEL_RULES`].
 struct RuleDocs {
     code: Code,
     doc: String,
@@ -106,9 +106,9 @@ impl RuleDocs {
     /// Returns the severities that occur in the snapshots, highest first.
     fn severity_labels(&self, language: Language) -> String {
         let names = [("error", "错误"), ("warning", "警告"), ("info", "提示")];
-        let is_shown = |name: &str| self.findings.contains(&format!("{name}[{}]", self.code));
-        let shown = names.iter().filter(|(english, _)| is_shown(english));
-        shown
+        let occurs = |name: &str| self.findings.contains(&format!("{name}[{}]", self.code));
+        let occurring = names.iter().filter(|(english, _)| occurs(english));
+        occurring
             .map(|(english, chinese)| language.pick(english, chinese))
             .collect::<Vec<_>>()
             .join(language.pick(", ", "、"))

@@ -47,17 +47,17 @@ pub fn run() -> Result<()> {
     if dir.is_dir() {
         std::fs::remove_dir_all(&dir)?;
     }
-    let mut never_read: BTreeSet<String> = read_stress_case()?.settings.into_keys().collect();
+    let mut untested_keys: BTreeSet<String> = read_stress_case()?.settings.into_keys().collect();
     for version in ROCKETMQ_VERSIONS {
         let mut cases = read_example_cases()?;
         let stress = read_stress_case()?.without_unsupported_settings(version)?;
-        never_read.retain(|key| !stress.settings.contains_key(key));
+        untested_keys.retain(|key| !stress.settings.contains_key(key));
         cases.push(stress);
         let read = check_version_configs(&program, &dir.join(version), version, &cases);
         let CheckedCounts { files, keys } = read.with_context(|| format!("the config of RocketMQ {version}"))?;
         println!("    {version}: {} values, {files} files, {keys} keys read as they are written", cases.len());
     }
-    ensure!(never_read.is_empty(), "no version knows these keys of {STRESS_CASE_NAME}.yaml: {never_read:?}");
+    ensure!(untested_keys.is_empty(), "no version knows these keys of {STRESS_CASE_NAME}.yaml: {untested_keys:?}");
     Ok(())
 }
 
@@ -77,28 +77,28 @@ fn check_version_configs(program: &Path, dir: &Path, version: &str, cases: &[Cas
     let mut count = CheckedCounts::default();
     for (role, files) in &written {
         let paths: Vec<PathBuf> = files.keys().cloned().collect();
-        let findings = rocketmq::read_configs(version, role, &paths)?;
-        rocketmq::check_read_as_written(&findings)?;
+        let key_results = rocketmq::read_configs(version, role, &paths)?;
+        rocketmq::check_read_as_written(&key_results)?;
         for (path, (case, lines)) in files {
-            let in_file: Vec<&KeyReadResult> = findings.iter().filter(|finding| finding.file == *path).collect();
+            let in_file: Vec<&KeyReadResult> = key_results.iter().filter(|key_result| key_result.file == *path).collect();
             ensure!(in_file.len() == *lines, "{}: {lines} lines, {} keys", path.display(), in_file.len());
             if *role == "broker" {
                 check_settings(case, &in_file).with_context(|| path.display().to_string())?;
             }
         }
         count.files += files.len();
-        count.keys += findings.len();
+        count.keys += key_results.len();
     }
     Ok(count)
 }
 
 /// Fails if a setting changed on its way from the values, through rendering, to the Java properties parser.
-fn check_settings(case: &Case, findings: &[&KeyReadResult]) -> Result<()> {
+fn check_settings(case: &Case, key_results: &[&KeyReadResult]) -> Result<()> {
     for (key, value) in &case.settings {
-        let finding = findings.iter().find(|finding| finding.key == *key).with_context(|| format!("no {key}"))?;
+        let key_result = key_results.iter().find(|key_result| key_result.key == *key).with_context(|| format!("no {key}"))?;
         let quoted = value.replace('\\', "\\\\");
-        ensure!(finding.written == quoted, "{key} is {} instead of {quoted}", finding.written);
-        ensure!(finding.verdict == KeyVerdict::Ok, "{key} is {:?}", finding.verdict);
+        ensure!(key_result.written == quoted, "{key} is {} instead of {quoted}", key_result.written);
+        ensure!(key_result.verdict == KeyVerdict::Ok, "{key} is {:?}", key_result.verdict);
     }
     Ok(())
 }
@@ -143,7 +143,7 @@ fn read_example_cases() -> Result<Vec<Case>> {
 fn parse_broker_config(values: &str) -> Result<BTreeMap<String, String>> {
     let source = Sources::new().add("values.yaml", values);
     let node = parse(source, values, Span::new(0, values.len()), Duplicates::Refuse)
-        .map_err(|found| anyhow!("{:?}", found.iter().map(|found| found.message.clone()).collect::<Vec<_>>()))?;
+        .map_err(|diagnostics| anyhow!("{:?}", diagnostics.iter().map(|diagnostics| diagnostics.message.clone()).collect::<Vec<_>>()))?;
     let path = FieldPath::root().key("broker").key("config");
     let entries = node.at(&path).and_then(|config| config.as_mapping()).map(Mapping::iter).into_iter().flatten();
     entries.map(|entry| Ok((entry.key.clone(), scalar_to_string(&entry.value.value)?))).collect()
@@ -191,10 +191,10 @@ fn render_configs(program: &Path, version: &str, case: &Case) -> Result<BTreeMap
             _ => {}
         }
     }
-    let found: BTreeMap<&str, BTreeSet<String>> =
+    let rendered: BTreeMap<&str, BTreeSet<String>> =
         roles.iter().map(|(role, files)| (*role, files.keys().cloned().collect())).collect();
-    ensure!(found == referenced, "expected the files {referenced:?}, found {found:?}");
-    ensure!(found.contains_key("broker") && found.contains_key("namesrv"), "files for {:?}", found.keys());
+    ensure!(rendered == referenced, "expected the files {referenced:?}, found {rendered:?}");
+    ensure!(rendered.contains_key("broker") && rendered.contains_key("namesrv"), "files for {:?}", rendered.keys());
     Ok(roles)
 }
 
@@ -236,7 +236,7 @@ mod tests {
         Case { name: "case".to_owned(), values: VALUES.to_owned(), settings: parse_broker_config(VALUES).unwrap() }
     }
 
-    fn read(key: &str, verdict: KeyVerdict, written: &str) -> KeyReadResult {
+    fn key_result(key: &str, verdict: KeyVerdict, written: &str) -> KeyReadResult {
         let (key, written) = (key.to_owned(), written.to_owned());
         KeyReadResult { file: "broker.conf".into(), verdict, key, written, read: String::new() }
     }
@@ -252,13 +252,13 @@ mod tests {
     #[test]
     fn detects_an_altered_setting() {
         let case = case().without_unsupported_settings("4.9.3").unwrap();
-        let time = read("fileReservedTime", KeyVerdict::Ok, "48");
-        let region = read("regionId", KeyVerdict::Ok, "a\\\\b");
+        let time = key_result("fileReservedTime", KeyVerdict::Ok, "48");
+        let region = key_result("regionId", KeyVerdict::Ok, "a\\\\b");
         assert!(check_settings(&case, &[&time, &region]).is_ok());
         for wrong in [
-            read("regionId", KeyVerdict::Ok, "ab"),
-            read("regionId", KeyVerdict::Different, "a\\\\b"),
-            read("regionIds", KeyVerdict::Ok, "a\\\\b"),
+            key_result("regionId", KeyVerdict::Ok, "ab"),
+            key_result("regionId", KeyVerdict::Different, "a\\\\b"),
+            key_result("regionIds", KeyVerdict::Ok, "a\\\\b"),
         ] {
             assert!(check_settings(&case, &[&time, &wrong]).is_err(), "{wrong:?}");
         }

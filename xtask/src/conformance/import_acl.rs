@@ -38,44 +38,44 @@ type Requests = BTreeSet<String>;
 
 pub fn run() -> Result<()> {
     let rmq = build::native_binary("rmq", Profile::Dev)?;
-    let root = build::recreate_target_subdir("import-acl")?;
+    let work_dir = build::recreate_target_subdir("import-acl")?;
     let accounts = generate_plain_acl()?;
     let requests = generate_requests(&accounts);
-    fs::write(root.join("requests"), &requests)?;
-    fs::write(root.join("plain_acl.yml"), &accounts)?;
+    fs::write(work_dir.join("requests"), &requests)?;
+    fs::write(work_dir.join("plain_acl.yml"), &accounts)?;
     let topic = json!({"perm": 6, "writeQueueNums": 4});
     let metadata = json!({
         "topicConfigTable": {"orders": topic, "audit": topic},
         "subscriptionGroupTable": {"billing": {}, "readers": {}},
     });
-    fs::write(root.join("metadata.json"), metadata.to_string())?;
+    fs::write(work_dir.join("metadata.json"), metadata.to_string())?;
 
-    let mut old = Vec::new();
+    let mut allowed_before = Vec::new();
     for version in ACL_1_VERSIONS {
-        let home = root.join(version);
-        write(&home.join("conf/plain_acl.yml"), &accounts)?;
-        old.push((version, probe_allowed_requests(version, &root, &home)?));
+        let broker_home = work_dir.join(version);
+        write(&broker_home.join("conf/plain_acl.yml"), &accounts)?;
+        allowed_before.push((version, probe_allowed_requests(version, &work_dir, &broker_home)?));
     }
-    // Only an import with metadata can list the topics that a default permission covers.
+    // Import with and without metadata.json: `rmq import` needs it to expand a default permission into topic names.
     for (version, files) in
         ACL_2_VERSIONS.into_iter().zip([&["plain_acl.yml"][..], &["plain_acl.yml", "metadata.json"]])
     {
-        let home = root.join(version);
-        let warnings = run_rmq_import(&rmq, &root, &home, files)?;
-        configure_broker(&rmq, &home, version)?;
-        let mut new = probe_allowed_requests(version, &root, &home)?;
+        let broker_home = work_dir.join(version);
+        let warnings = run_rmq_import(&rmq, &work_dir, &broker_home, files)?;
+        configure_broker(&rmq, &broker_home, version)?;
+        let mut allowed_after = probe_allowed_requests(version, &work_dir, &broker_home)?;
         for gap in KNOWN_PERMISSION_GAINS {
-            let is_gap = new.remove(gap) && !old.iter().any(|(_, old)| old.contains(gap));
+            let is_gap = allowed_after.remove(gap) && !allowed_before.iter().any(|(_, allowed_before)| allowed_before.contains(gap));
             ensure!(is_gap, "`{gap}` is no gap in {version}: update docs/accounts.md");
         }
         let names: BTreeSet<&str> = requests.lines().filter_map(|request| request.split(' ').next()).collect();
         let exact = names.iter().filter(|name| !warnings.contains(&format!("`{name}`"))).count();
         ensure!(exact >= 40, "only {exact} accounts are imported without a warning");
         println!("    {exact} of {} accounts are imported without a warning", names.len());
-        for (old_version, old) in &old {
-            let lost = compare_permissions(old, &new, &warnings)
+        for (old_version, allowed_before) in &allowed_before {
+            let lost = compare_permissions(allowed_before, &allowed_after, &warnings)
                 .with_context(|| format!("from {old_version} to {version}"))?;
-            let (all, before, after) = (requests.lines().count(), old.len(), new.len());
+            let (all, before, after) = (requests.lines().count(), allowed_before.len(), allowed_after.len());
             println!(
                 "    {old_version} to {version}: {all} requests, {before} allowed before, {after} after, {lost} lost"
             );
@@ -97,15 +97,15 @@ fn generate_plain_acl() -> Result<String> {
     let cases = pairs.flat_map(|pair| kinds.iter().flat_map(move |kind| [(pair, kind, false), (pair, kind, true)]));
     for (number, ((default, named), (key, list, resource), admin)) in cases.enumerate() {
         let rule = if named.is_empty() { String::new() } else { format!("'{resource}={named}'") };
-        let login = format!("accessKey: account-{number}, secretKey: pw-account-{number}");
-        writeln!(text, "- {{{login}, admin: {admin}, {key}: '{default}', {list}: [{rule}]}}")?;
+        let credentials = format!("accessKey: account-{number}, secretKey: pw-account-{number}");
+        writeln!(text, "- {{{credentials}, admin: {admin}, {key}: '{default}', {list}: [{rule}]}}")?;
     }
     Ok(text)
 }
 
 fn generate_requests(accounts: &str) -> String {
     let field = |line: &str, key| Some(line.split_once(key)?.1.split(',').next()?.to_owned());
-    let logins = accounts.lines().filter_map(|line| Some((field(line, "accessKey: ")?, field(line, "secretKey: ")?)));
+    let all_credentials = accounts.lines().filter_map(|line| Some((field(line, "accessKey: ")?, field(line, "secretKey: ")?)));
     let mut actions: Vec<String> = CONSUMER_GROUPS.iter().map(|group| format!("retry {group}")).collect();
     actions.push("delete-group billing".to_owned());
     for topic in TOPICS {
@@ -113,51 +113,52 @@ fn generate_requests(accounts: &str) -> String {
         actions.extend(CONSUMER_GROUPS.map(|group| format!("pull {topic}/{group}")));
     }
     let mut lines = Requests::from(KNOWN_PERMISSION_GAINS.map(|request| format!("{request}\n")));
-    for (account, password) in logins {
+    for (account, password) in all_credentials {
         lines.extend(actions.iter().map(|action| format!("{account} {password} {action}\n")));
         lines.insert(format!("{account} wrong-password send orders\n"));
     }
     lines.into_iter().collect()
 }
 
-/// Runs `rmq import`, writing values.yaml and secrets.yaml to `home`. Returns its warnings and the values' comments.
-fn run_rmq_import(rmq: &Path, root: &Path, home: &Path, files: &[&str]) -> Result<String> {
-    fs::create_dir_all(home)?;
+/// Runs `rmq import`, and writes values.yaml and secrets.yaml to `broker_home`. Returns the import's warnings,
+/// followed by the comments in values.yaml.
+fn run_rmq_import(rmq: &Path, work_dir: &Path, broker_home: &Path, files: &[&str]) -> Result<String> {
+    fs::create_dir_all(broker_home)?;
     let mut import = Command::new(rmq);
-    import.arg("import").args(files).arg("--secrets").arg(home.join("secrets.yaml")).current_dir(root);
+    import.arg("import").args(files).arg("--secrets").arg(broker_home.join("secrets.yaml")).current_dir(work_dir);
     let output = import.output()?;
     let (values, warnings) = (String::from_utf8(output.stdout)?, String::from_utf8(output.stderr)?);
     ensure!(output.status.success(), "rmq import failed: {warnings}");
-    fs::write(home.join("values.yaml"), &values)?;
+    fs::write(broker_home.join("values.yaml"), &values)?;
     Ok(values.lines().filter(|line| line.starts_with('#')).fold(warnings, |text, line| text + line))
 }
 
 /// Renders the values, mounts the Secrets as the kubelet would, and runs the init container's script.
-fn configure_broker(rmq: &Path, home: &Path, version: &str) -> Result<()> {
+fn configure_broker(rmq: &Path, broker_home: &Path, version: &str) -> Result<()> {
     let mut render = Command::new(rmq);
     render.args(["render", "-q", "-f", "values.yaml", "-o", "json", "--set", &format!("version={version}")]);
     render.args(["--set", "mode=standalone,broker.replicas=1"]);
-    let rendered: Value = serde_json::from_slice(&process::output(render.current_dir(home))?)?;
+    let rendered: Value = serde_json::from_slice(&process::output(render.current_dir(broker_home))?)?;
     let objects = rendered["items"].as_array().context("no objects")?;
     let files =
         objects.iter().filter_map(|object| object["data"].as_object()).find(|data| data.contains_key("users.yml"));
     for (name, text) in files.context("no ConfigMap has users.yml")? {
-        write(&home.join("etc").join(name), text.as_str().unwrap_or_default())?;
+        write(&broker_home.join("etc").join(name), text.as_str().unwrap_or_default())?;
     }
     let is_broker =
         |object: &&Value| object["kind"] == "StatefulSet" && object["metadata"]["name"] == "rocketmq-broker";
-    mount_secrets(&objects.iter().find(is_broker).context("no broker")?["spec"]["template"]["spec"], home)?;
+    mount_secrets(&objects.iter().find(is_broker).context("no broker")?["spec"]["template"]["spec"], broker_home)?;
     let script = fs::read_to_string(process::project_root().join("templates/credentials.sh"))?;
     let script =
         script.replace("/secrets/", "../secrets/").replace("/etc/rocketmq", "../etc").replace("/run/rocketmq", "conf");
-    fs::create_dir_all(home.join("conf"))?;
-    process::output(Command::new("bash").args(["-c", &script]).env("POD_NAME", BROKER_POD_NAME).current_dir(home))?;
-    fs::rename(home.join("conf/users.yml"), home.join("conf/plain_acl.yml"))?;
-    Ok(fs::rename(home.join(format!("conf/{BROKER_POD_NAME}.conf")), home.join("broker.conf"))?)
+    fs::create_dir_all(broker_home.join("conf"))?;
+    process::output(Command::new("bash").args(["-c", &script]).env("POD_NAME", BROKER_POD_NAME).current_dir(broker_home))?;
+    fs::rename(broker_home.join("conf/users.yml"), broker_home.join("conf/plain_acl.yml"))?;
+    Ok(fs::rename(broker_home.join(format!("conf/{BROKER_POD_NAME}.conf")), broker_home.join("broker.conf"))?)
 }
 
-fn mount_secrets(pod: &Value, home: &Path) -> Result<()> {
-    let text = fs::read_to_string(home.join("secrets.yaml"))?;
+fn mount_secrets(pod: &Value, broker_home: &Path) -> Result<()> {
+    let text = fs::read_to_string(broker_home.join("secrets.yaml"))?;
     let source = rmq::diagnostic::source::Sources::new().add("secrets.yaml", "");
     let mut secrets = Vec::new();
     for document in rmq::k8s::documents::split(source, &text).ok().context("secrets.yaml is invalid")? {
@@ -170,7 +171,7 @@ fn mount_secrets(pod: &Value, home: &Path) -> Result<()> {
             secrets.iter().find(|secret| secret["metadata"]["name"] == *name).context("a Secret is missing")?;
         for item in list(&mounted["secret"]["items"]) {
             let (key, path) = item["key"].as_str().zip(item["path"].as_str()).context("no key or path")?;
-            write(&home.join("secrets").join(path), secret["stringData"][key].as_str().context("a key is missing")?)?;
+            write(&broker_home.join("secrets").join(path), secret["stringData"][key].as_str().context("a key is missing")?)?;
         }
     }
     Ok(())
@@ -181,30 +182,31 @@ fn write(path: &Path, text: &str) -> Result<()> {
     Ok(fs::write(path, text)?)
 }
 
-/// Returns the requests that a broker with the files in `home` allows.
-fn probe_allowed_requests(version: &str, root: &Path, home: &Path) -> Result<Requests> {
+/// Returns the requests that a broker with the files in `broker_home` allows.
+fn probe_allowed_requests(version: &str, work_dir: &Path, broker_home: &Path) -> Result<Requests> {
     let is_server = rocketmq::E2E_SERVER_VERSIONS.contains(&version);
     let jars: PathBuf =
         if is_server { rocketmq::fetch_server_jars(version)? } else { Release::find(version)?.fetch_jars()? };
-    let output = home.join("allowed");
-    process::output(rocketmq::acl_probe_command(version, &jars)?.arg(home).arg(root.join("requests")).arg(&output))?;
+    let output = broker_home.join("allowed");
+    process::output(rocketmq::acl_probe_command(version, &jars)?.arg(broker_home).arg(work_dir.join("requests")).arg(&output))?;
     let allowed: Requests = fs::read_to_string(output)?.lines().map(str::to_owned).collect();
     ensure!(allowed.contains("the-admin pw-the-admin delete orders"), "{version} rejects the administrator");
     ensure!(!allowed.iter().any(|request| request.contains("wrong-password")), "{version} checks no signature");
     Ok(allowed)
 }
 
-/// Fails for a gained permission and for a silently lost one. Returns the number of reported losses.
-fn compare_permissions(old: &Requests, new: &Requests, warnings: &str) -> Result<usize> {
+/// Fails if a permission is gained, or lost without a warning. Returns the number of lost permissions.
+fn compare_permissions(allowed_before: &Requests, allowed_after: &Requests, warnings: &str) -> Result<usize> {
     let account = |request: &str| request.split(' ').next().unwrap_or_default().to_owned();
-    // An ACL 1.0 broker that converts a password rejects the password as written, so accepting it gains no permission.
+    // ACL 1.0 may alter a password while loading it, and then rejects the literal password. `rmq import` warns about
+    // these accounts. ACL 2.0 accepts the literal password, which does not count as a gained permission.
     let is_other_password = |request: &str| warnings.contains(&format!("`{}` (secretKey)", account(request)));
-    let gained: Vec<&String> = new.difference(old).filter(|request| !is_other_password(request)).collect();
+    let gained: Vec<&String> = allowed_after.difference(allowed_before).filter(|request| !is_other_password(request)).collect();
     ensure!(gained.is_empty(), "{} permissions are gained: {gained:#?}", gained.len());
     let is_silent = |request: &&String| !warnings.contains(&format!("`{}`", account(request)));
-    let silent: Vec<&String> = old.difference(new).filter(is_silent).collect();
+    let silent: Vec<&String> = allowed_before.difference(allowed_after).filter(is_silent).collect();
     ensure!(silent.is_empty(), "{} permissions are lost without a warning: {silent:#?}", silent.len());
-    Ok(old.difference(new).count())
+    Ok(allowed_before.difference(allowed_after).count())
 }
 
 #[cfg(test)]
@@ -212,7 +214,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_gain_always_fails_and_a_loss_needs_a_warning() {
+    fn gained_permission_fails_and_lost_permission_needs_a_warning() {
         let (none, one) = (Requests::new(), Requests::from(["shop pw send orders".to_owned()]));
         assert!(compare_permissions(&none, &one, "`shop`").is_err());
         assert!(compare_permissions(&one, &none, "`shop-2`").is_err());

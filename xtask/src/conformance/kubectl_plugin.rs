@@ -20,7 +20,7 @@ const COMPLETION_CASES: &[(&[&str], &[&str])] = &[
     (&["rmq", "render", "--only", "bro"], &["broker"]),
     (&["rmq", "render", "-f", "values.yaml", "-o", ""], &["yaml", "json", "name"]),
     (&["rmq", "images", "--script", "n"], &["nerdctl"]),
-    // bash itself inserts these after the `=`.
+    // The completions omit the flag, because bash replaces only the text after `=`.
     (&["rmq", "images", "--script=n"], &["nerdctl"]),
     (&["rmq", "render", "-o=j"], &["json"]),
     (&["rmq", "completion", "k"], &["kubectl"]),
@@ -33,7 +33,7 @@ pub fn run() -> Result<()> {
     let native = build::native_binary("rmq", Profile::Dev)?;
     println!("    kubectl-rmq is {}", native.display());
     let fixture = Fixture::new(&native, &native)?;
-    fixture.write_completion()?;
+    fixture.install_completion_script()?;
     check(&fixture)?;
     let package = dist::build_and_unpack("kubectl-rmq", Profile::Dev, "kubectl-plugin")?;
     println!("    kubectl-rmq is from the archive, extracted to {}", package.display());
@@ -73,7 +73,7 @@ fn check(fixture: &Fixture) -> Result<()> {
     check_examples(fixture)?;
     check_errors_and_help(fixture)?;
     check_completion(fixture)?;
-    // The same commands must fail once each file is removed. Otherwise another program handled them.
+    // Negative control: without the plugin files the commands must fail, which shows that no other plugin ran them.
     fixture.remove("kubectl_complete-rmq")?;
     ensure!(
         fixture.query_bash_completions(&["rmq", "ren"])?.is_empty(),
@@ -102,7 +102,7 @@ impl Fixture {
     }
 
     /// Installs the completion script as documented.
-    fn write_completion(&self) -> Result<()> {
+    fn install_completion_script(&self) -> Result<()> {
         let script = self.run_kubectl(&["rmq", "completion", "kubectl"], Path::new("/dev/null"))?;
         let file = self.dir.join("kubectl_complete-rmq");
         std::fs::write(&file, &script.stdout)?;
@@ -131,15 +131,15 @@ impl Fixture {
 
     fn path_variable(&self) -> Result<OsString> {
         let path = std::env::var_os("PATH").unwrap_or_default();
-        let folders = std::iter::once(self.dir.clone()).chain(std::env::split_paths(&path));
-        std::env::join_paths(folders).context("a directory on the PATH contains a colon")
+        let directories = std::iter::once(self.dir.clone()).chain(std::env::split_paths(&path));
+        std::env::join_paths(directories).context("a directory on the PATH contains a colon")
     }
 
     /// Returns the completions that bash offers after `kubectl` and these words.
-    fn query_bash_completions(&self, words: &[&str]) -> Result<Vec<String>> {
+    fn query_bash_completions(&self, typed_args: &[&str]) -> Result<Vec<String>> {
         let script = process::project_root().join("tests/tools/kubectl/tab.sh");
         let mut bash = Command::new("bash");
-        bash.args(["--norc", "--noprofile"]).arg(script).arg("kubectl").args(words);
+        bash.args(["--norc", "--noprofile"]).arg(script).arg("kubectl").args(typed_args);
         bash.env_clear().env("PATH", self.path_variable()?).env("HOME", &self.dir);
         let output = String::from_utf8(process::output(&mut bash)?)?;
         Ok(output.lines().filter(|line| !line.is_empty()).map(str::to_owned).collect())
@@ -194,9 +194,9 @@ fn check_errors_and_help(fixture: &Fixture) -> Result<()> {
 }
 
 fn check_completion(fixture: &Fixture) -> Result<()> {
-    for (words, expected) in COMPLETION_CASES {
-        let actual = fixture.query_bash_completions(words)?;
-        ensure!(actual == *expected, "kubectl {} offers {actual:?} instead of {expected:?}", words.join(" "));
+    for (typed_args, expected) in COMPLETION_CASES {
+        let actual = fixture.query_bash_completions(typed_args)?;
+        ensure!(actual == *expected, "kubectl {} offers {actual:?} instead of {expected:?}", typed_args.join(" "));
     }
     Ok(())
 }

@@ -28,7 +28,7 @@ pub fn run() -> Result<()> {
     check_harden(&fixture)?;
     check_invalid_cluster_fails(&fixture)?;
     check_documented_commands(&fixture)?;
-    // The same command must fail once `rmq` is removed. Otherwise another program expanded the cluster.
+    // Negative control: without `rmq` the build must fail, which shows that no other program expanded the cluster.
     std::fs::remove_file(fixture.dir.join("bin/rmq"))?;
     let without = fixture.run_kustomize(&[&KUSTOMIZE_BUILD_ARGS[..], &["transformer"]].concat())?;
     ensure!(!without.status.success() && without.stdout.is_empty(), "kustomize expands a cluster without rmq");
@@ -112,9 +112,9 @@ impl Fixture {
     }
 }
 
-fn successful_stdout(output: &Output, call: &str) -> Result<String> {
+fn successful_stdout(output: &Output, description: &str) -> Result<String> {
     let stderr = String::from_utf8_lossy(&output.stderr);
-    ensure!(output.status.success(), "{call}: {}\n{stderr}", output.status);
+    ensure!(output.status.success(), "{description}: {}\n{stderr}", output.status);
     Ok(String::from_utf8(output.stdout.clone())?)
 }
 
@@ -125,14 +125,14 @@ fn check_documented_examples(fixture: &Fixture) -> Result<()> {
         fixture.read_all_files("transformer")?.into_iter().chain(fixture.read_all_files("generator")?).collect();
     ensure!(files.len() == 5, "expected 5 files in packaging/krm, found {}", files.len());
     for (path, text) in files {
-        let plain: String = text
+        let without_comments: String = text
             .lines()
             .filter(|line| !line.trim_start().starts_with('#'))
             .map(|line| line.to_owned() + "\n")
             .collect();
         let name = path.file_name().and_then(|name| name.to_str()).context("no name")?;
         ensure!(
-            page.contains(&format!("```yaml\n# {name}\n{plain}```\n")),
+            page.contains(&format!("```yaml\n# {name}\n{without_comments}```\n")),
             "{DOC_PAGE} does not show {}",
             path.display()
         );
@@ -157,7 +157,8 @@ fn check_transformer(fixture: &Fixture) -> Result<()> {
     Ok(())
 }
 
-/// The generator must match `rmq render`. `namePrefix` must still miss names inside configs, as the docs warn.
+/// Checks that the generator matches `rmq render`, and that `namePrefix` does not rename the names inside config
+/// files, as the docs warn.
 fn check_generator(fixture: &Fixture) -> Result<()> {
     fixture.write_files("plain-values", &[("values.yaml", "broker: {groups: 2}\n")])?;
     let rendered = fixture.run_rmq(&["render", "rocketmq", "-n", "mq", "-f", "plain-values/values.yaml"])?;
@@ -171,9 +172,9 @@ fn check_generator(fixture: &Fixture) -> Result<()> {
     let cluster = fixture.read("generator/cluster.yaml")?;
     let prefixed = "namePrefix: x-\ngenerators: [cluster.yaml]\n";
     fixture.write_files("prefixed", &[("cluster.yaml", &cluster), ("kustomization.yaml", prefixed)])?;
-    let wrong = fixture.kustomize_build("prefixed")?;
+    let prefixed_output = fixture.kustomize_build("prefixed")?;
     let is_inconsistent =
-        wrong.contains("name: x-rocketmq-broker\n") && !wrong.contains("brokerName=x-rocketmq-broker");
+        prefixed_output.contains("name: x-rocketmq-broker\n") && !prefixed_output.contains("brokerName=x-rocketmq-broker");
     ensure!(is_inconsistent, "kustomize renames generated objects consistently: remove the warning from {DOC_PAGE}");
     Ok(())
 }
@@ -186,15 +187,15 @@ fn check_kustomize_fn_run(fixture: &Fixture) -> Result<()> {
     let run = |results: &str| fixture.run_kustomize(&["fn", "run", "files", "--enable-exec", "--results-dir", results]);
     fixture.write_files("results", &[])?;
     successful_stdout(&run("results")?, "fn run")?;
-    let once = fixture.read_all_files("files")?;
-    ensure!(once.len() > 12, "kustomize wrote {} files", once.len());
+    let after_first_run = fixture.read_all_files("files")?;
+    ensure!(after_first_run.len() > 12, "kustomize wrote {} files", after_first_run.len());
     ensure!(fixture.read("files/cluster.yaml")? == cluster, "the file of the cluster was changed");
     ensure!(fixture.read("files/other.yaml")? == unrelated, "the unrelated file was changed");
     let results = fixture.read("results/results-0.yaml")?;
     ensure!(results.contains("expanded: ") && results.contains("path: cluster.yaml"), "unexpected results: {results}");
-    std::fs::write(fixture.dir.join("files/mq/statefulset_rocketmq-broker.yaml"), with_stale_replicas(&once)?)?;
+    std::fs::write(fixture.dir.join("files/mq/statefulset_rocketmq-broker.yaml"), with_stale_replicas(&after_first_run)?)?;
     successful_stdout(&run("results")?, "fn run")?;
-    ensure!(fixture.read_all_files("files")? == once, "the second run changed the files");
+    ensure!(fixture.read_all_files("files")? == after_first_run, "the second run changed the files");
     // A failed run must write only the results file.
     fixture.write_files("files", &[("cluster.yaml", &cluster.replace("groups", "grops"))])?;
     let (before, failed) = (fixture.read_all_files("files")?, run("results")?);

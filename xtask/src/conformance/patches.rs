@@ -24,14 +24,15 @@ const CASES_FILE: &str = "tests/tools/kubectl/patches.yaml";
 struct Case {
     name: String,
     kind: String,
+    /// The name of the object to patch.
     object: String,
-    /// `strategic`, `merge` or `json`.
+    /// The patch type: `strategic`, `merge` or `json`.
     part: String,
     patch: Value,
     /// True if both programs must reject the patch.
     #[serde(default)]
     refused: bool,
-    /// True for an injected fault: `rmq` gets a different patch, and the comparison must detect that.
+    /// True for a self-test of the comparison: `rmq` gets a different patch than kubectl, so the results must differ.
     #[serde(default)]
     planted: bool,
 }
@@ -45,21 +46,21 @@ pub fn run() -> Result<()> {
     if dir.is_dir() {
         std::fs::remove_dir_all(&dir)?;
     }
-    let plain =
+    let unpatched =
         programs.render_with_patches(&dir.join("plain"), &Value::Array(Vec::new()))?.context("rmq renders nothing")?;
     let mut failures = Vec::new();
     for (number, case) in cases.iter().enumerate() {
-        let home = dir.join(format!("{number:02}"));
-        let ours = programs.patch_with_rmq(case, &home).with_context(|| case.name.clone())?;
-        let theirs = programs.patch_with_kubectl(case, &plain, &home).with_context(|| case.name.clone())?;
+        let case_dir = dir.join(format!("{number:02}"));
+        let rmq_result = programs.patch_with_rmq(case, &case_dir).with_context(|| case.name.clone())?;
+        let kubectl_result = programs.patch_with_kubectl(case, &unpatched, &case_dir).with_context(|| case.name.clone())?;
         ensure!(
-            case.refused == theirs.is_none(),
+            case.refused == kubectl_result.is_none(),
             "{}: `refused` does not match the result of kubectl: {}",
             case.name,
-            home.display()
+            case_dir.display()
         );
-        if (ours == theirs) == case.planted {
-            failures.push(format!("{} ({})", case.name, home.display()));
+        if (rmq_result == kubectl_result) == case.planted {
+            failures.push(format!("{} ({})", case.name, case_dir.display()));
         }
     }
     for line in &failures {
@@ -89,9 +90,9 @@ struct Programs {
 
 impl Programs {
     /// Returns the objects rendered with these patches, or `None` if `rmq` rejects them.
-    fn render_with_patches(&self, home: &Path, patches: &Value) -> Result<Option<Vec<Value>>> {
-        std::fs::create_dir_all(home)?;
-        let values = home.join("values.yaml");
+    fn render_with_patches(&self, case_dir: &Path, patches: &Value) -> Result<Option<Vec<Value>>> {
+        std::fs::create_dir_all(case_dir)?;
+        let values = case_dir.join("values.yaml");
         std::fs::write(&values, serde_json::to_string_pretty(&serde_json::json!({ "patches": patches }))?)?;
         let output =
             Command::new(&self.rmq).args(["render", "mq", "-n", "mq", "-o", "json", "-f"]).arg(values).output()?;
@@ -102,22 +103,22 @@ impl Programs {
         Ok(list["items"].as_array().cloned())
     }
 
-    fn patch_with_rmq(&self, case: &Case, home: &Path) -> Result<Option<Value>> {
+    fn patch_with_rmq(&self, case: &Case, case_dir: &Path) -> Result<Option<Value>> {
         let patch =
             if case.planted { &serde_json::json!({"metadata": {"labels": {"planted": "x"}}}) } else { &case.patch };
         let target = serde_json::json!({ "kind": case.kind, "name": case.object });
         let patches = serde_json::json!([{ "target": target, case.part.as_str(): patch }]);
-        let objects = self.render_with_patches(home, &patches)?;
+        let objects = self.render_with_patches(case_dir, &patches)?;
         objects.map(|objects| case.find_target(&objects).cloned()).transpose()
     }
 
-    fn patch_with_kubectl(&self, case: &Case, plain: &[Value], home: &Path) -> Result<Option<Value>> {
-        let (object, patch) = (home.join("object.json"), home.join("patch.json"));
-        std::fs::write(&object, serde_json::to_string_pretty(case.find_target(plain)?)?)?;
+    fn patch_with_kubectl(&self, case: &Case, unpatched: &[Value], case_dir: &Path) -> Result<Option<Value>> {
+        let (object, patch) = (case_dir.join("object.json"), case_dir.join("patch.json"));
+        std::fs::write(&object, serde_json::to_string_pretty(case.find_target(unpatched)?)?)?;
         std::fs::write(&patch, serde_json::to_string_pretty(&case.patch)?)?;
         let mut kubectl = Command::new(&self.kubectl);
         kubectl.args(["patch", "--local", "-o", "json", "--type", &case.part, "-f"]).arg(object);
-        kubectl.arg("--patch-file").arg(patch).env_clear().env("HOME", home);
+        kubectl.arg("--patch-file").arg(patch).env_clear().env("HOME", case_dir);
         let output = kubectl.output()?;
         Ok(if output.status.success() { Some(serde_json::from_slice(&output.stdout)?) } else { None })
     }

@@ -17,71 +17,69 @@ const HELM_FILENAME_ANNOTATION: &str = "postrenderer.helm.sh/postrender-filename
 /// The result of post-rendering one input.
 pub(super) struct PostRenderAttempt {
     /// The output, or the input if post-rendering failed.
-    pub(super) after: String,
+    pub(super) output: String,
     /// Each document as `rmq` parsed it, with the objects that it should become. Stops at the first invalid document.
     planned: Vec<(Value, Vec<Value>)>,
-    /// An inconsistency that is evident without the Kubernetes parser.
+    /// A contradiction within `rmq`'s own results, such as the fast path disagreeing with full parsing.
     inconsistency: Option<&'static str>,
-    /// True if post-rendering produced diagnostics.
-    is_reported: bool,
+    has_diagnostics: bool,
 }
 
-/// The verdict on one input.
+/// Whether the post-renderer's output for one input is correct.
 pub(super) enum Verdict {
-    /// The input was edited as planned.
-    Edited,
+    EditedAsPlanned,
     /// The output equals the input.
-    Untouched,
+    Unchanged,
     /// The output is wrong for this reason.
-    Wrong(&'static str),
+    Failed(&'static str),
 }
 
 /// Post-renders an input twice, with the fast path that skips unrelated documents and with full parsing.
-pub(super) fn attempt_post_render(config: &Config, stream: &str) -> PostRenderAttempt {
+pub(super) fn attempt_post_render(config: &Config, input: &str) -> PostRenderAttempt {
     let mut sources = Sources::new();
-    let source = sources.add("mutant.yaml", stream);
+    let source = sources.add("mutant.yaml", input);
     let result = pipeline::post_render(&sources, source, config, &RequestedRelease::default());
     let full = pipeline::post_render_in_full(&sources, source, config, &RequestedRelease::default());
-    let (after, full_after) = (output_or_input(stream, &result), output_or_input(stream, &full));
-    let edited = result.value.as_ref().map_or_else(|| stream.to_owned(), |result| edit::apply(stream, &result.edits));
+    let (output, full_output) = (output_or_input(input, &result), output_or_input(input, &full));
+    let edited = result.value.as_ref().map_or_else(|| input.to_owned(), |result| edit::apply(input, &result.edits));
     // Only full parsing rejects input that cannot be split into documents. The fast path leaves that to Kubernetes.
-    let inconsistency = if after != full_after {
+    let inconsistency = if output != full_output {
         Some("the fast path differs from full parsing")
-    } else if edited != after {
+    } else if edited != output {
         Some("the reported edits do not produce the output")
     } else {
         None
     };
-    let is_reported = !result.diagnostics.is_empty() || !full.diagnostics.is_empty();
+    let has_diagnostics = !result.diagnostics.is_empty() || !full.diagnostics.is_empty();
     let planned =
-        full.value.as_ref().map(|result| planned_documents(source, stream, config, result)).unwrap_or_default();
-    PostRenderAttempt { after, planned, inconsistency, is_reported }
+        full.value.as_ref().map(|result| planned_documents(source, input, config, result)).unwrap_or_default();
+    PostRenderAttempt { output, planned, inconsistency, has_diagnostics }
 }
 
-fn output_or_input(stream: &str, result: &Report<PostRendered>) -> String {
-    result.value.as_ref().map_or_else(|| stream.to_owned(), |result| result.texts(stream).collect())
+fn output_or_input(input: &str, result: &Report<PostRendered>) -> String {
+    result.value.as_ref().map_or_else(|| input.to_owned(), |result| result.texts(input).collect())
 }
 
 fn planned_documents(
     source: SourceId,
-    stream: &str,
+    input: &str,
     config: &Config,
     result: &PostRendered,
 ) -> Vec<(Value, Vec<Value>)> {
-    let documents = documents::split(source, stream).unwrap_or_default();
+    let documents = documents::split(source, input).unwrap_or_default();
     let read = |(number, document): (usize, &Document<'_>)| Some((number, document.read().ok()?));
     let nodes = documents.iter().enumerate().map_while(read).filter(|(_, node)| !matches!(node.value, Tree::Null));
     nodes.map(|(number, node)| (node_to_json(&node), planned_objects(number, &node, config, result))).collect()
 }
 
 /// Returns the objects that Kubernetes should parse from the edited document.
-fn planned_objects(number: usize, node: &Node, config: &Config, result: &PostRendered) -> Vec<Value> {
-    let wanted = post_render::enabled(config);
+fn planned_objects(document_index: usize, node: &Node, config: &Config, result: &PostRendered) -> Vec<Value> {
+    let enabled_passes = post_render::enabled(config);
     let checksums = Checksums::default();
-    let context = Context { config, found: &result.found, checksums: &checksums, document: number, namespace: None };
+    let context = Context { config, found: &result.found, checksums: &checksums, document: document_index, namespace: None };
     let (mut after, mut new, mut appended) = (node.clone(), Vec::new(), Vec::new());
     for object in documents::objects(node) {
-        let plan = post_render::plan(&wanted, &context, &object);
+        let plan = post_render::plan(&enabled_passes, &context, &object);
         for change in plan.in_document(&object.path) {
             // `rmq` also skips a change whose path does not exist.
             let _ = Change::apply(&change, &mut after);
@@ -107,41 +105,41 @@ fn node_to_json(node: &Node) -> Value {
 
 /// Checks that the input and the output, as Kubernetes parses them, differ by exactly the planned edits.
 pub(super) fn assess_output(
-    stream: &str,
-    attempted: &PostRenderAttempt,
+    input: &str,
+    attempt: &PostRenderAttempt,
     before: &ParsedYaml,
     after: &ParsedYaml,
 ) -> Verdict {
-    if let Some(inconsistency) = attempted.inconsistency {
-        return Verdict::Wrong(inconsistency);
+    if let Some(inconsistency) = attempt.inconsistency {
+        return Verdict::Failed(inconsistency);
     }
-    if attempted.after == stream {
-        let is_missed = attempted
+    if attempt.output == input {
+        let is_missed = attempt
             .planned
             .iter()
             .any(|(before, after)| after.len() != 1 || !is_equivalent_json(before, after.first()));
-        return if is_missed && !attempted.is_reported {
-            Verdict::Wrong("a planned change was silently skipped")
+        return if is_missed && !attempt.has_diagnostics {
+            Verdict::Failed("a planned change was silently skipped")
         } else {
-            Verdict::Untouched
+            Verdict::Unchanged
         };
     }
     if before.is_rejected != after.is_rejected {
-        return Verdict::Wrong("Kubernetes rejects only one of input and output");
+        return Verdict::Failed("Kubernetes rejects only one of input and output");
     }
-    let pairs = before.documents.iter().zip(&attempted.planned);
-    if pairs.clone().any(|(theirs, (ours, _))| !is_equivalent_json(ours, Some(theirs))) {
-        return Verdict::Wrong("Kubernetes and rmq parse the input differently");
+    let pairs = before.documents.iter().zip(&attempt.planned);
+    if pairs.clone().any(|(kubernetes_value, (rmq_value, _))| !is_equivalent_json(rmq_value, Some(kubernetes_value))) {
+        return Verdict::Failed("Kubernetes and rmq parse the input differently");
     }
-    let wanted: Vec<&Value> = pairs.flat_map(|(_, (_, wanted))| wanted).collect();
-    let compared = wanted.len().min(after.documents.len());
-    let is_complete = before.is_rejected || compared == wanted.len();
+    let expected: Vec<&Value> = pairs.flat_map(|(_, (_, expected))| expected).collect();
+    let compared = expected.len().min(after.documents.len());
+    let is_complete = before.is_rejected || compared == expected.len();
     let is_as_planned =
-        wanted.iter().zip(&after.documents).all(|(wanted, theirs)| is_equivalent_json(wanted, Some(theirs)));
+        expected.iter().zip(&after.documents).all(|(expected, kubernetes_value)| is_equivalent_json(expected, Some(kubernetes_value)));
     if is_complete && is_as_planned {
-        Verdict::Edited
+        Verdict::EditedAsPlanned
     } else {
-        Verdict::Wrong("the output, as Kubernetes parses it, differs from the plan")
+        Verdict::Failed("the output, as Kubernetes parses it, differs from the plan")
     }
 }
 

@@ -17,7 +17,7 @@ use rmq::post_render::{Config, config::Images};
 use crate::process;
 use crate::tools::go_oracle::{self, ParsedYaml};
 use compare::{PostRenderAttempt, Verdict};
-use mutate::Random;
+use mutate::Rng;
 
 /// A fixed seed, so that every run tests the same inputs.
 const SEED: u64 = 5;
@@ -37,17 +37,17 @@ pub fn run_all() -> Result<()> {
 fn test_mutated_inputs(count: usize) -> Result<()> {
     let oracle = go_oracle::build()?;
     let seeds = read_seed_manifests()?;
-    let mut random = Random::new(SEED);
-    let mut streams: Vec<String> = seeds.clone();
-    streams.extend((0..count).map(|_| mutate::mutated_input(&seeds, &mut random)));
+    let mut rng = Rng::new(SEED);
+    let mut inputs: Vec<String> = seeds.clone();
+    inputs.extend((0..count).map(|_| mutate::mutated_input(&seeds, &mut rng)));
     let (mut edited, mut failed) = (0, Vec::new());
     for config in [image_mirror_config(), Config { harden: true, ..Config::default() }] {
-        for batch in streams.chunks(ORACLE_BATCH_SIZE) {
-            for (stream, verdict) in batch.iter().zip(post_render_and_assess(&oracle, &config, batch)?) {
+        for batch in inputs.chunks(ORACLE_BATCH_SIZE) {
+            for (input, verdict) in batch.iter().zip(post_render_and_assess(&oracle, &config, batch)?) {
                 match verdict {
-                    Verdict::Edited => edited += 1,
-                    Verdict::Untouched => {}
-                    Verdict::Wrong(cause) => failed.push((stream.clone(), cause, config.clone())),
+                    Verdict::EditedAsPlanned => edited += 1,
+                    Verdict::Unchanged => {}
+                    Verdict::Failed(cause) => failed.push((input.clone(), cause, config.clone())),
                 }
             }
         }
@@ -63,8 +63,8 @@ fn test_mutated_inputs(count: usize) -> Result<()> {
     for reason in &reasons {
         let matching = failed.iter().filter(|(_, cause, _)| cause == reason);
         eprintln!("    {} times: {reason}", matching.clone().count());
-        if let Some((stream, _, config)) = matching.min_by_key(|(stream, ..)| stream.len()) {
-            let smallest = minimise_failing_input(&oracle, config, stream, reason)?;
+        if let Some((input, _, config)) = matching.min_by_key(|(input, ..)| input.len()) {
+            let smallest = minimise_failing_input(&oracle, config, input, reason)?;
             eprintln!("    {smallest:?}\n{smallest}");
         }
     }
@@ -83,24 +83,24 @@ fn image_mirror_config() -> Config {
     Config { images, ..Config::default() }
 }
 
-fn post_render_and_assess(oracle: &Path, config: &Config, streams: &[String]) -> Result<Vec<Verdict>> {
+fn post_render_and_assess(oracle: &Path, config: &Config, inputs: &[String]) -> Result<Vec<Verdict>> {
     let attempts: Vec<PostRenderAttempt> =
-        streams.iter().map(|stream| compare::attempt_post_render(config, stream)).collect();
-    let before: Vec<&str> = streams.iter().map(String::as_str).collect();
-    let after: Vec<&str> = attempts.iter().map(|attempted| attempted.after.as_str()).collect();
+        inputs.iter().map(|input| compare::attempt_post_render(config, input)).collect();
+    let before: Vec<&str> = inputs.iter().map(String::as_str).collect();
+    let after: Vec<&str> = attempts.iter().map(|attempt| attempt.output.as_str()).collect();
     let parsed: Vec<(ParsedYaml, ParsedYaml)> = go_oracle::parse_yaml_streams(oracle, &before)?
         .into_iter()
         .zip(go_oracle::parse_yaml_streams(oracle, &after)?)
         .collect();
-    let judged = streams.iter().zip(&attempts).zip(&parsed);
-    Ok(judged
-        .map(|((stream, attempted), (before, after))| compare::assess_output(stream, attempted, before, after))
+    let cases = inputs.iter().zip(&attempts).zip(&parsed);
+    Ok(cases
+        .map(|((input, attempt), (before, after))| compare::assess_output(input, attempt, before, after))
         .collect())
 }
 
 /// Minimises a failing input by removing lines while it still fails for the same reason.
-fn minimise_failing_input(oracle: &Path, config: &Config, stream: &str, reason: &str) -> Result<String> {
-    let mut smallest = stream.to_owned();
+fn minimise_failing_input(oracle: &Path, config: &Config, input: &str, reason: &str) -> Result<String> {
+    let mut smallest = input.to_owned();
     loop {
         let lines: Vec<&str> = smallest.split_inclusive('\n').collect();
         let without =
@@ -110,7 +110,7 @@ fn minimise_failing_input(oracle: &Path, config: &Config, stream: &str, reason: 
         let failures = smaller
             .iter()
             .zip(verdicts)
-            .find(|(_, verdict)| matches!(verdict, Verdict::Wrong(cause) if *cause == reason));
+            .find(|(_, verdict)| matches!(verdict, Verdict::Failed(cause) if *cause == reason));
         let Some((next, _)) = failures else { return Ok(smallest) };
         smallest.clone_from(next);
     }
@@ -122,7 +122,7 @@ fn read_seed_manifests() -> Result<Vec<String>> {
     let entries = std::fs::read_dir(process::project_root().join("tests/data/streams"))?;
     let mut paths: Vec<_> = entries.map(|entry| Ok(entry?.path())).collect::<Result<_>>()?;
     paths.sort();
-    for path in paths.iter().filter(|path| path.extension().is_some_and(|found| found == "yaml")) {
+    for path in paths.iter().filter(|path| path.extension().is_some_and(|extension| extension == "yaml")) {
         seeds.push(std::fs::read_to_string(path)?);
     }
     Ok(seeds)

@@ -1,9 +1,9 @@
 //! Mutates valid multi-document YAML into invalid or unusual input.
 
 /// A deterministic pseudo-random number generator (`SplitMix64`).
-pub(super) struct Random(u64);
+pub(super) struct Rng(u64);
 
-impl Random {
+impl Rng {
     pub(super) fn new(seed: u64) -> Self {
         Self(seed)
     }
@@ -17,8 +17,8 @@ impl Random {
         usize::try_from((mixed ^ (mixed >> 31)) % limit).unwrap_or_default()
     }
 
-    pub(super) fn choose<'a, T>(&mut self, all: &'a [T]) -> Option<&'a T> {
-        all.get(self.next_below(all.len()))
+    pub(super) fn choose<'a, T>(&mut self, items: &'a [T]) -> Option<&'a T> {
+        items.get(self.next_below(items.len()))
     }
 }
 
@@ -29,36 +29,36 @@ const MUTATION_FRAGMENTS: [&str; 30] = [
 ];
 
 /// Takes one or two documents from the seeds, and applies up to three mutations.
-pub(super) fn mutated_input(seeds: &[String], random: &mut Random) -> String {
-    let mut stream = random_document(seeds, random);
-    if random.next_below(3) == 0 {
-        stream = format!("{stream}---\n{}", random_document(seeds, random));
+pub(super) fn mutated_input(seeds: &[String], rng: &mut Rng) -> String {
+    let mut input = random_document(seeds, rng);
+    if rng.next_below(3) == 0 {
+        input = format!("{input}---\n{}", random_document(seeds, rng));
     }
-    for _ in 0..=random.next_below(3) {
-        stream = mutate(&stream, random);
+    for _ in 0..=rng.next_below(3) {
+        input = mutate(&input, rng);
     }
-    stream
+    input
 }
 
-fn random_document(seeds: &[String], random: &mut Random) -> String {
-    let seed = random.choose(seeds).map_or("", String::as_str);
+fn random_document(seeds: &[String], rng: &mut Rng) -> String {
+    let seed = rng.choose(seeds).map_or("", String::as_str);
     let documents: Vec<&str> = seed.split("---\n").collect();
-    let text = (*random.choose(&documents).unwrap_or(&"")).to_owned();
+    let text = (*rng.choose(&documents).unwrap_or(&"")).to_owned();
     if text.is_empty() || text.ends_with('\n') { text } else { text + "\n" }
 }
 
-fn mutate(stream: &str, random: &mut Random) -> String {
-    let mut lines: Vec<String> = stream.split_inclusive('\n').map(str::to_owned).collect();
-    let offset = random.next_below(lines.len());
-    let fragment = random.choose(&MUTATION_FRAGMENTS).copied().unwrap_or_default();
-    match random.next_below(8) {
-        0 => return stream.replace('\n', "\r\n"),
-        1 => return stream.trim_end_matches('\n').to_owned(),
+fn mutate(input: &str, rng: &mut Rng) -> String {
+    let mut lines: Vec<String> = input.split_inclusive('\n').map(str::to_owned).collect();
+    let offset = rng.next_below(lines.len());
+    let fragment = rng.choose(&MUTATION_FRAGMENTS).copied().unwrap_or_default();
+    match rng.next_below(8) {
+        0 => return input.replace('\n', "\r\n"),
+        1 => return input.trim_end_matches('\n').to_owned(),
         2 => drop(lines.splice(offset..lines.len().min(offset + 1), [])),
-        3 => lines.insert(offset, random.choose(&lines.clone()).cloned().unwrap_or_default()),
-        kind => {
+        3 => lines.insert(offset, rng.choose(&lines.clone()).cloned().unwrap_or_default()),
+        mutation_kind => {
             if let Some(line) = lines.get_mut(offset) {
-                *line = mutate_line(line, kind, fragment, random);
+                *line = mutate_line(line, mutation_kind, fragment, rng);
             }
         }
     }
@@ -66,9 +66,9 @@ fn mutate(stream: &str, random: &mut Random) -> String {
 }
 
 /// Changes a line's indentation or scalar style, or inserts, replaces or deletes a character.
-fn mutate_line(line: &str, kind: usize, fragment: &str, random: &mut Random) -> String {
-    match (kind, line.trim_end().split_once(": ")) {
-        (4, _) => " ".repeat(random.next_below(4)) + line.strip_prefix("  ").unwrap_or(line),
+fn mutate_line(line: &str, mutation_kind: usize, fragment: &str, rng: &mut Rng) -> String {
+    match (mutation_kind, line.trim_end().split_once(": ")) {
+        (4, _) => " ".repeat(rng.next_below(4)) + line.strip_prefix("  ").unwrap_or(line),
         (5, Some((key, value))) => {
             let forms = [
                 format!("{key}: \"{value}\"\n"),
@@ -80,14 +80,14 @@ fn mutate_line(line: &str, kind: usize, fragment: &str, random: &mut Random) -> 
                 format!("{key}: >-\n              {value}\n"),
                 format!("{key}: {{a: {value}}}\n"),
             ];
-            random.choose(&forms).cloned().unwrap_or_default()
+            rng.choose(&forms).cloned().unwrap_or_default()
         }
         _ => {
             let offsets: Vec<usize> = line.char_indices().map(|(offset, _)| offset).collect();
-            let start = random.choose(&offsets).copied().unwrap_or_default();
+            let start = rng.choose(&offsets).copied().unwrap_or_default();
             let end = line.get(start..).and_then(|rest| rest.chars().next()).map_or(start, |c| start + c.len_utf8());
-            let end = if kind == 6 { end } else { start };
-            let fragment = if kind == 6 && random.next_below(2) == 0 { "" } else { fragment };
+            let end = if mutation_kind == 6 { end } else { start };
+            let fragment = if mutation_kind == 6 && rng.next_below(2) == 0 { "" } else { fragment };
             let mut line = line.to_owned();
             line.replace_range(start..end, fragment);
             line

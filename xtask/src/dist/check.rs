@@ -58,13 +58,13 @@ fn check_programs(artifacts: &Artifacts, platform: Platform, expected: &[u8]) ->
     ] {
         let dir = build::target().join(WORK_DIR).join(&archive);
         build::unpack(&artifacts.dir.join(&archive), &dir)?;
-        let mut call = native_or_emulated_command(platform, &dir.join(format!("{program}{}", platform.exe_suffix())))?;
-        let printed = if program.ends_with("post-renderer") {
-            process::output_with_input(&mut call, expected.to_vec())?
+        let mut command = native_or_emulated_command(platform, &dir.join(format!("{program}{}", platform.exe_suffix())))?;
+        let stdout = if program.ends_with("post-renderer") {
+            process::output_with_input(&mut command, expected.to_vec())?
         } else {
-            process::output(call.args(RENDER_ARGS))?
+            process::output(command.args(RENDER_ARGS))?
         };
-        ensure!(printed == expected, "{program} of {archive} differs from the native build");
+        ensure!(stdout == expected, "{program} of {archive} differs from the native build");
         let package = program.split_once('/').map_or(dir.clone(), |(name, _)| dir.join(name));
         ensure!(package.join("NOTICES.txt").is_file(), "{archive} has no NOTICES.txt");
     }
@@ -110,8 +110,8 @@ fn check_documented_install(artifacts: &Artifacts) -> Result<()> {
         let lines = lines.replace("sudo ", "").replace("/usr/local/bin", &bin.display().to_string());
         let mut shell = Command::new("sh");
         shell.args(["-e", "-c", &lines]).env("PATH", format!("{}:/usr/bin:/bin", bin.display())).current_dir(&dir);
-        let printed = String::from_utf8(process::output(&mut shell)?)?;
-        ensure!(printed.starts_with(&format!("rmq {VERSION}\n")), "{page}: the commands print\n{printed}");
+        let stdout = String::from_utf8(process::output(&mut shell)?)?;
+        ensure!(stdout.starts_with(&format!("rmq {VERSION}\n")), "{page}: the commands print\n{stdout}");
     }
     Ok(())
 }
@@ -132,15 +132,15 @@ fn check_render_in_image(image: &str, expected: &[u8]) -> Result<()> {
     let layer = manifest["layers"][0]["digest"].as_str().context("an image without a layer")?;
     let root = build::target().join(WORK_DIR).join("image-root");
     build::unpack(&dir.join(layer.trim_start_matches("sha256:")), &root)?;
-    let mut call = Command::new("chroot");
-    let printed = process::output(
-        call.args(["--userspec", "65532:65532"])
+    let mut command = Command::new("chroot");
+    let stdout = process::output(
+        command.args(["--userspec", "65532:65532"])
             .arg(&root)
             .arg("rmq")
             .args(RENDER_ARGS)
             .env("PATH", "/usr/local/bin:/usr/sbin:/usr/bin"),
     )?;
-    ensure!(printed == expected, "rmq in the image differs from the native build");
+    ensure!(stdout == expected, "rmq in the image differs from the native build");
     Ok(())
 }
 
@@ -153,8 +153,8 @@ fn check_krew(artifacts: &Artifacts, expected: &[u8]) -> Result<()> {
     let mut install = Command::new(krew);
     install.arg("install").arg("--manifest").arg(artifacts.dir.join("rmq.yaml")).arg("--archive").arg(archive);
     process::output(install.env("KREW_ROOT", &home))?;
-    let printed = process::output(Command::new(home.join("bin/kubectl-rmq")).args(RENDER_ARGS))?;
-    ensure!(printed == expected, "kubectl-rmq installed by krew differs from the native build");
+    let stdout = process::output(Command::new(home.join("bin/kubectl-rmq")).args(RENDER_ARGS))?;
+    ensure!(stdout == expected, "kubectl-rmq installed by krew differs from the native build");
     Ok(())
 }
 

@@ -23,12 +23,12 @@ pub const COMPLETION_FILES: [(&str, &str); 5] = [
 
 /// Returns the packages for these platforms. The platform-independent packages are built together with the Linux ones.
 pub fn package_specs(platforms: &[Platform]) -> Vec<PackageSpec> {
-    let spec = |name, root, platform, fill| PackageSpec { name, root, platform, fill };
+    let spec = |name, root, platform, add_files| PackageSpec { name, root, platform, add_files };
     let mut package_specs = Vec::new();
     for platform in platforms {
         package_specs.push(spec("rmq", ArchiveRoot::Directory, Some(*platform), add_helm_plugin as AddPackageFiles));
         package_specs.push(spec("rmq-post-renderer", ArchiveRoot::Directory, Some(*platform), add_post_renderer));
-        package_specs.push(spec("kubectl-rmq", ArchiveRoot::Top, Some(*platform), add_kubectl_plugin));
+        package_specs.push(spec("kubectl-rmq", ArchiveRoot::TopLevel, Some(*platform), add_kubectl_plugin));
     }
     if platforms.iter().any(|platform| platform.os == "linux") {
         package_specs.push(spec("rmq-wasm", ArchiveRoot::Directory, None, add_helm_wasm_plugin));
@@ -42,20 +42,20 @@ pub fn package_specs(platforms: &[Platform]) -> Vec<PackageSpec> {
 fn add_helm_plugin(package: &mut Package, profile: Profile, platform: Platform) -> Result<()> {
     let metadata = read_with_version("plugin.yaml")?;
     let (metadata, _) = metadata.split_once("\nhooks:").context("plugin.yaml has no hooks")?;
-    package.add("plugin.yaml", FileMode::Plain, format!("{metadata}\n"));
+    package.add("plugin.yaml", FileMode::Regular, format!("{metadata}\n"));
     package.copy("plugin.complete", FileMode::Executable, &process::project_root().join("plugin.complete"))?;
     add_native_binary(package, "bin/", "rmq", profile, platform)
 }
 
 fn add_post_renderer(package: &mut Package, profile: Profile, platform: Platform) -> Result<()> {
-    package.add("plugin.yaml", FileMode::Plain, read_with_version("packaging/rmq-post-renderer.plugin.yaml")?);
+    package.add("plugin.yaml", FileMode::Regular, read_with_version("packaging/rmq-post-renderer.plugin.yaml")?);
     add_launcher(package, "bin/", "rmq-post-renderer", profile, platform)
 }
 
 fn add_helm_wasm_plugin(package: &mut Package, profile: Profile, _: Platform) -> Result<()> {
-    package.add("plugin.yaml", FileMode::Plain, read_with_version("packaging/rmq-wasm.plugin.yaml")?);
-    package.add("completion.yaml", FileMode::Plain, generate_completion_yaml(&build::native_binary("rmq", profile)?)?);
-    package.copy("plugin.wasm", FileMode::Plain, &build::helm_wasm_plugin(profile)?)
+    package.add("plugin.yaml", FileMode::Regular, read_with_version("packaging/rmq-wasm.plugin.yaml")?);
+    package.add("completion.yaml", FileMode::Regular, generate_completion_yaml(&build::native_binary("rmq", profile)?)?);
+    package.copy("plugin.wasm", FileMode::Regular, &build::helm_wasm_plugin(profile)?)
 }
 
 /// The chart, as `helm package` packs it.
@@ -66,18 +66,18 @@ fn add_chart(package: &mut Package, _: Profile, _: Platform) -> Result<()> {
 /// The web UI, as a single HTML file and as a static site.
 fn add_web_ui(package: &mut Package, profile: Profile, _: Platform) -> Result<()> {
     let page = crate::web::build(profile)?;
-    package.copy("rmq-page.html", FileMode::Plain, &page.file)?;
+    package.copy("rmq-page.html", FileMode::Regular, &page.file)?;
     add_dir(package, "site/", &page.site)
 }
 
-fn add_dir(package: &mut Package, name: &str, dir: &Path) -> Result<()> {
+fn add_dir(package: &mut Package, prefix: &str, dir: &Path) -> Result<()> {
     for entry in std::fs::read_dir(dir).with_context(|| format!("cannot read {}", dir.display()))? {
         let path = entry?.path();
-        let name = format!("{name}{}", path.file_name().unwrap_or_default().to_string_lossy());
+        let name = format!("{prefix}{}", path.file_name().unwrap_or_default().to_string_lossy());
         if path.is_dir() {
             add_dir(package, &format!("{name}/"), &path)?;
         } else {
-            package.copy(&name, FileMode::Plain, &path)?;
+            package.copy(&name, FileMode::Regular, &path)?;
         }
     }
     Ok(())
@@ -87,8 +87,8 @@ fn add_kubectl_plugin(package: &mut Package, profile: Profile, platform: Platfor
     let rmq = build::native_binary("rmq", profile)?;
     for (shell, name) in COMPLETION_FILES {
         let script = process::output(Command::new(&rmq).args(["completion", shell]))?;
-        // kubectl executes its script, whereas shells source theirs.
-        let mode = if shell == "kubectl" { FileMode::Executable } else { FileMode::Plain };
+        // Only the kubectl completion script is executed; the shell completion scripts are sourced.
+        let mode = if shell == "kubectl" { FileMode::Executable } else { FileMode::Regular };
         package.add(&format!("completion/{name}"), mode, script);
     }
     add_launcher(package, "", "kubectl-rmq", profile, platform)
@@ -103,7 +103,7 @@ fn add_launcher(package: &mut Package, dir: &str, name: &str, profile: Profile, 
     package.copy(&format!("{dir}{name}"), FileMode::Executable, &built.join(name))?;
     package.copy(
         &format!("{dir}{}", launcher::MODULE_FILE_NAME),
-        FileMode::Plain,
+        FileMode::Regular,
         &built.join(launcher::MODULE_FILE_NAME),
     )
 }
@@ -130,16 +130,16 @@ fn generate_completion_yaml(rmq: &Path) -> Result<String> {
     Ok(text)
 }
 
-fn push_yaml_list(text: &mut String, key: &str, words: &[String]) {
-    if !words.is_empty() {
-        let _ = writeln!(text, "  {key}: [{}]", words.join(", "));
+fn push_yaml_list(text: &mut String, key: &str, items: &[String]) {
+    if !items.is_empty() {
+        let _ = writeln!(text, "  {key}: [{}]", items.join(", "));
     }
 }
 
 /// Returns the completions for the last word, without their descriptions.
-fn query_completions(rmq: &Path, words: &[&str]) -> Result<Vec<String>> {
-    let output = process::output(Command::new(rmq).arg("__complete").args(words))?;
+fn query_completions(rmq: &Path, args: &[&str]) -> Result<Vec<String>> {
+    let output = process::output(Command::new(rmq).arg("__complete").args(args))?;
     let lines = String::from_utf8(output)?;
-    let words = lines.lines().filter(|line| !line.starts_with(':')).filter_map(|line| line.split('\t').next());
-    Ok(words.map(str::to_owned).collect())
+    let completions = lines.lines().filter(|line| !line.starts_with(':')).filter_map(|line| line.split('\t').next());
+    Ok(completions.map(str::to_owned).collect())
 }

@@ -27,10 +27,10 @@ struct OciLayout(BTreeMap<String, Vec<u8>>);
 
 impl OciLayout {
     /// Adds a blob under its digest, and returns its descriptor.
-    fn add_blob(&mut self, kind: &str, bytes: Vec<u8>) -> Value {
-        let sum = sha256_hex(&bytes);
-        let descriptor = json!({"mediaType": kind, "digest": format!("sha256:{sum}"), "size": bytes.len()});
-        self.0.insert(format!("blobs/sha256/{sum}"), bytes);
+    fn add_blob(&mut self, media_type: &str, bytes: Vec<u8>) -> Value {
+        let digest = sha256_hex(&bytes);
+        let descriptor = json!({"mediaType": media_type, "digest": format!("sha256:{digest}"), "size": bytes.len()});
+        self.0.insert(format!("blobs/sha256/{digest}"), bytes);
         descriptor
     }
 }
@@ -41,13 +41,13 @@ pub fn build_image_archive(profile: Profile, platforms: &[Platform], notices: &s
     let (mut manifests, mut docker_entries) = (Vec::new(), Vec::new());
     for platform in platforms {
         let mut files = Package::new("image")?;
-        files.add("NOTICES.txt", FileMode::Plain, notices);
+        files.add("NOTICES.txt", FileMode::Regular, notices);
         files.copy(
             &format!("{BIN_DIR}/rmq"),
             FileMode::Executable,
             &build::binary_for_platform("rmq", "rmq", profile, *platform)?,
         )?;
-        let (manifest, docker) = add_platform(&mut layout, *platform, files.to_tar_gz(ArchiveRoot::Top)?)?;
+        let (manifest, docker) = add_platform(&mut layout, *platform, files.to_tar_gz(ArchiveRoot::TopLevel)?)?;
         manifests.push(manifest);
         docker_entries.push(docker);
     }
@@ -59,7 +59,7 @@ pub fn build_image_archive(profile: Profile, platforms: &[Platform], notices: &s
     layout.0.insert("index.json".into(), top.to_string().into());
     layout.0.insert("manifest.json".into(), Value::from(docker_entries).to_string().into());
     layout.0.insert("oci-layout".into(), json!({"imageLayoutVersion": "1.0.0"}).to_string().into());
-    write_tar(layout.0.iter().map(|(path, bytes)| (path.clone(), FileMode::Plain, bytes.as_slice())), Vec::new())
+    write_tar(layout.0.iter().map(|(path, bytes)| (path.clone(), FileMode::Regular, bytes.as_slice())), Vec::new())
 }
 
 /// Adds the image for one platform, and returns its entries for the OCI index and for Docker's manifest.json.

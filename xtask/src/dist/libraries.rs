@@ -37,9 +37,9 @@ pub struct Library {
 pub fn list_shipped_libraries() -> Result<BTreeSet<Library>> {
     let mut all = list_shipped_crates()?;
     npm::install()?;
-    let www = npm::web_ui_dir();
-    let lock = std::fs::read_to_string(www.join("package-lock.json"))?;
-    all.extend(list_shipped_npm_packages(&serde_json::from_str(&lock)?, &www)?);
+    let web_ui_dir = npm::web_ui_dir();
+    let lock = std::fs::read_to_string(web_ui_dir.join("package-lock.json"))?;
+    all.extend(list_shipped_npm_packages(&serde_json::from_str(&lock)?, &web_ui_dir)?);
     Ok(all)
 }
 
@@ -64,20 +64,20 @@ fn list_shipped_crates() -> Result<BTreeSet<Library>> {
 }
 
 /// Returns the web UI's npm packages, excluding dev dependencies.
-fn list_shipped_npm_packages(lock: &Value, www: &Path) -> Result<Vec<Library>> {
+fn list_shipped_npm_packages(lock: &Value, web_ui_dir: &Path) -> Result<Vec<Library>> {
     let packages = lock["packages"].as_object().context("package-lock.json lists no packages")?;
     let is_shipped = |(path, package): &(&String, &Value)| !path.is_empty() && package["dev"] != true;
     let to_library = |(path, package): (&String, &Value)| {
         let mut package = package.clone();
         package["name"] = path.rsplit("node_modules/").next().unwrap_or_default().into();
-        library_from_metadata("npm", &package, &www.join(path))
+        library_from_metadata("npm", &package, &web_ui_dir.join(path))
     };
     Ok(packages.iter().filter(is_shipped).map(to_library).collect())
 }
 
-fn library_from_metadata(kind: &str, package: &Value, dir: &Path) -> Library {
+fn library_from_metadata(purl_type: &str, package: &Value, dir: &Path) -> Library {
     let (name, version) = (string_field(package, "name"), string_field(package, "version"));
-    let purl = format!("pkg:{kind}/{}@{version}", name.replace('@', "%40"));
+    let purl = format!("pkg:{purl_type}/{}@{version}", name.replace('@', "%40"));
     // Old crates write `MIT/Apache-2.0`.
     let licence = string_field(package, "license").split('/').map(str::trim).collect::<Vec<_>>().join(" OR ");
     Library { purl, name, version, licence, dir: dir.to_owned() }

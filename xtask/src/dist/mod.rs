@@ -54,7 +54,7 @@ struct PackageSpec {
     root: ArchiveRoot,
     /// `None` if the package is platform-independent.
     platform: Option<Platform>,
-    fill: AddPackageFiles,
+    add_files: AddPackageFiles,
 }
 
 impl PackageSpec {
@@ -68,7 +68,7 @@ impl PackageSpec {
     fn assemble(&self, profile: Profile) -> Result<Package> {
         let mut package = Package::new(self.name)?;
         let platform = self.platform.map_or_else(Platform::host, Ok)?;
-        (self.fill)(&mut package, profile, platform)
+        (self.add_files)(&mut package, profile, platform)
             .with_context(|| format!("cannot assemble the package {}", self.name))?;
         Ok(package)
     }
@@ -76,7 +76,7 @@ impl PackageSpec {
     /// Returns the archive's file name. Helm derives the plugin name from the part before the version.
     fn archive_file_name(&self) -> String {
         let platform = self.platform.map_or_else(String::new, |platform| format!("-{}-{}", platform.os, platform.arch));
-        let suffix = if self.root == ArchiveRoot::Top { "tar.gz" } else { "tgz" };
+        let suffix = if self.root == ArchiveRoot::TopLevel { "tar.gz" } else { "tgz" };
         format!("{}-{VERSION}{platform}.{suffix}", self.name)
     }
 }
@@ -129,7 +129,7 @@ pub fn build_packages(profile: Profile, platforms: &[Platform], notices: Option<
     for spec in contents::package_specs(platforms) {
         let mut package = spec.assemble(profile)?;
         if let Some(notices) = notices {
-            package.add("NOTICES.txt", FileMode::Plain, notices);
+            package.add("NOTICES.txt", FileMode::Regular, notices);
         }
         write(&dir.join(spec.archive_file_name()), &package.to_tar_gz(spec.root)?)?;
         if spec.platform.is_none_or(|platform| Platform::host().is_ok_and(|host| platform == host)) {
@@ -141,7 +141,7 @@ pub fn build_packages(profile: Profile, platforms: &[Platform], notices: Option<
 
 /// Builds one package's archive, extracts it below target/packages/`subdir`, and returns the package's directory.
 ///
-/// Conformance tests use this, so that they get their files the same way as users do.
+/// Conformance tests use this function, so that they test the same files that users extract.
 pub fn build_and_unpack(name: &str, profile: Profile, subdir: &str) -> Result<PathBuf> {
     let spec = PackageSpec::find_for_host(name)?;
     let parent = build::target().join("packages").join(subdir);

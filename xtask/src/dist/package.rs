@@ -12,14 +12,14 @@ use crate::process;
 /// The permissions of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileMode {
-    Plain,
+    Regular,
     Executable,
 }
 
 impl FileMode {
     fn bits(self) -> u32 {
         match self {
-            Self::Plain => 0o644,
+            Self::Regular => 0o644,
             Self::Executable => 0o755,
         }
     }
@@ -31,7 +31,7 @@ pub enum ArchiveRoot {
     /// In a directory named after the package, as Helm expects.
     Directory,
     /// At the top level, as krew expects.
-    Top,
+    TopLevel,
 }
 
 /// Files by their path relative to the package root, with `/` as the separator on every platform.
@@ -45,7 +45,7 @@ impl Package {
     /// Returns a package that contains only LICENSE, which every package must have.
     pub fn new(name: &'static str) -> Result<Self> {
         let mut package = Self { name, files: BTreeMap::new() };
-        package.copy("LICENSE", FileMode::Plain, &process::project_root().join("LICENSE"))?;
+        package.copy("LICENSE", FileMode::Regular, &process::project_root().join("LICENSE"))?;
         Ok(package)
     }
 
@@ -78,7 +78,7 @@ impl Package {
         let gzip = GzBuilder::new().mtime(0).operating_system(255).write(Vec::new(), Compression::best());
         let prefix = match root {
             ArchiveRoot::Directory => format!("{}/", self.name),
-            ArchiveRoot::Top => String::new(),
+            ArchiveRoot::TopLevel => String::new(),
         };
         let files = self.files.iter().map(|(path, (mode, bytes))| (format!("{prefix}{path}"), *mode, bytes.as_slice()));
         Ok(write_tar(files, gzip)?.finish()?)
@@ -148,7 +148,7 @@ mod tests {
         // The timestamp and operating system fields of the gzip header.
         assert_eq!((&bytes[4..8], bytes[9]), (&[0; 4][..], 255));
         let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(&bytes[..]));
-        let mut seen = Vec::new();
+        let mut entries_read = Vec::new();
         for entry in archive.entries().unwrap() {
             let mut entry = entry.unwrap();
             let mut text = String::new();
@@ -156,10 +156,10 @@ mod tests {
             let header = entry.header();
             assert_eq!((header.uid().unwrap(), header.gid().unwrap(), header.mtime().unwrap()), (0, 0, 0));
             assert_eq!((header.username(), header.groupname()), (Ok(Some("")), Ok(Some(""))));
-            seen.push((entry.path().unwrap().display().to_string(), header.mode().unwrap(), text));
+            entries_read.push((entry.path().unwrap().display().to_string(), header.mode().unwrap(), text));
         }
         let expected = ["bin/rmq", "plugin.yaml"].map(|path| (format!("rmq/{path}"), 0o755, format!("#!{path}")));
-        assert_eq!(seen, expected);
+        assert_eq!(entries_read, expected);
     }
 
     #[test]

@@ -21,73 +21,73 @@ const HELM_METADATA_FILES: [&str; 2] = ["plugin.yaml", "Chart.yaml"];
 
 /// Runs the task, and prints the checksums.
 pub fn run(args: &[String]) -> Result<()> {
-    let (dir, url, key) = match args {
+    let (dir, url, gpg_key) = match args {
         [dir, url] => (Path::new(dir), url, None),
-        [dir, url, key] => (Path::new(dir), url, Some(key)),
+        [dir, url, gpg_key] => (Path::new(dir), url, Some(gpg_key)),
         _ => bail!("usage: cargo xtask release DIR https://… [KEY]"),
     };
     ensure!(url.starts_with("https://"), "the download URL must start with https://, found {url}");
-    write_checksums_and_signatures(dir, Some(url.trim_end_matches('/')), key.map(String::as_str))?;
+    write_checksums_and_signatures(dir, Some(url.trim_end_matches('/')), gpg_key.map(String::as_str))?;
     print!("{}", fs::read_to_string(dir.join(CHECKSUMS_FILE))?);
     Ok(())
 }
 
-/// Writes the checksums. With a download `url`, also writes the krew manifest; with a `key`, also the signatures.
-pub fn write_checksums_and_signatures(dir: &Path, url: Option<&str>, key: Option<&str>) -> Result<()> {
-    let mut sums = compute_checksums(dir)?;
+/// Writes the checksums. With a download `url`, also writes the krew manifest; with a `gpg_key`, also the signatures.
+pub fn write_checksums_and_signatures(dir: &Path, url: Option<&str>, gpg_key: Option<&str>) -> Result<()> {
+    let mut checksums = compute_checksums(dir)?;
     if let Some(url) = url {
-        let manifest = krew_manifest(&sums, url)?;
+        let manifest = krew_manifest(&checksums, url)?;
         write(&dir.join(KREW_MANIFEST_FILE), manifest.as_bytes())?;
-        sums.insert(KREW_MANIFEST_FILE.to_owned(), sha256_hex(manifest.as_bytes()));
+        checksums.insert(KREW_MANIFEST_FILE.to_owned(), sha256_hex(manifest.as_bytes()));
     }
     let mut lines = String::new();
-    for (name, sum) in &sums {
-        let _ = writeln!(lines, "{sum}  {name}");
+    for (name, checksum) in &checksums {
+        let _ = writeln!(lines, "{checksum}  {name}");
     }
     write(&dir.join(CHECKSUMS_FILE), lines.as_bytes())?;
-    let Some(key) = key else { return Ok(()) };
-    for (name, sum) in sums.iter().filter(|(name, _)| Path::new(name).extension() == Some(OsStr::new("tgz"))) {
+    let Some(gpg_key) = gpg_key else { return Ok(()) };
+    for (name, checksum) in checksums.iter().filter(|(name, _)| Path::new(name).extension() == Some(OsStr::new("tgz"))) {
         if let Some(metadata) = read_helm_metadata(&dir.join(name))? {
             // A Helm provenance file has the metadata, then `...`, then the checksums.
-            let text = format!("{metadata}\n...\nfiles:\n  {name}: sha256:{sum}\n");
-            write(&dir.join(format!("{name}.prov")), &sign_with_gpg(key, "--clearsign", text.into())?)?;
+            let text = format!("{metadata}\n...\nfiles:\n  {name}: sha256:{checksum}\n");
+            write(&dir.join(format!("{name}.prov")), &sign_with_gpg(gpg_key, "--clearsign", text.into())?)?;
         }
     }
-    write(&dir.join(format!("{CHECKSUMS_FILE}.asc")), &sign_with_gpg(key, "--detach-sign", lines.into())?)?;
+    write(&dir.join(format!("{CHECKSUMS_FILE}.asc")), &sign_with_gpg(gpg_key, "--detach-sign", lines.into())?)?;
     let mut export = Command::new("gpg");
-    write(&dir.join("rmq.gpg"), &process::output(export.args(["--batch", "--export", key]))?)
+    write(&dir.join("rmq.gpg"), &process::output(export.args(["--batch", "--export", gpg_key]))?)
 }
 
 /// Returns the checksum of each release file, excluding checksums and signatures.
 fn compute_checksums(dir: &Path) -> Result<BTreeMap<String, String>> {
-    let mut sums = BTreeMap::new();
+    let mut checksums = BTreeMap::new();
     for entry in fs::read_dir(dir).with_context(|| format!("cannot read {}", dir.display()))? {
         let path = entry?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let is_signature =
             path.extension().is_some_and(|suffix| SIGNATURE_EXTENSIONS.iter().any(|signed| suffix == *signed));
         if path.is_file() && name != CHECKSUMS_FILE && !is_signature {
-            sums.insert(name, sha256_hex(&fs::read(&path)?));
+            checksums.insert(name, sha256_hex(&fs::read(&path)?));
         }
     }
-    Ok(sums)
+    Ok(checksums)
 }
 
 /// Returns the krew manifest, with one platform entry for each `kubectl-rmq` archive.
-fn krew_manifest(sums: &BTreeMap<String, String>, url: &str) -> Result<String> {
+fn krew_manifest(checksums: &BTreeMap<String, String>, url: &str) -> Result<String> {
     // On GitHub, the release URL starts with the project's home page.
     let home = url.split("/releases/").next().unwrap_or(url);
     let template = read_with_version("packaging/krew/rmq.yaml")?.replace("{url}", url).replace("{home}", home);
     let (head, entry_template) =
         template.split_once("  - selector").context("the krew manifest template has no platform entry")?;
     let mut manifest = head.to_owned();
-    for (archive, sum) in sums {
+    for (archive, checksum) in checksums {
         let Some(platform) = archive.strip_prefix(&format!("kubectl-rmq-{VERSION}-")) else { continue };
         let platform = platform.strip_suffix(".tar.gz").and_then(|platform| platform.split_once('-'));
         let (os, arch) = platform.with_context(|| format!("{archive} names no platform"))?;
         let suffix = if os == "windows" { ".exe" } else { "" };
         let substitutions =
-            [("{os}", os), ("{arch}", arch), ("{archive}", archive), ("{sha256}", sum), ("{exe}", suffix)];
+            [("{os}", os), ("{arch}", arch), ("{archive}", archive), ("{sha256}", checksum), ("{exe}", suffix)];
         let entry = substitutions
             .iter()
             .fold(entry_template.to_owned(), |text, (placeholder, value)| text.replace(placeholder, value));
@@ -109,8 +109,8 @@ fn read_helm_metadata(archive: &Path) -> Result<Option<String>> {
     Ok(None)
 }
 
-fn sign_with_gpg(key: &str, mode: &str, text: Vec<u8>) -> Result<Vec<u8>> {
+fn sign_with_gpg(gpg_key: &str, mode: &str, text: Vec<u8>) -> Result<Vec<u8>> {
     let mut gpg = Command::new("gpg");
-    gpg.args(["--batch", "--armor", "--digest-algo", "SHA512", "--local-user", key, mode]);
+    gpg.args(["--batch", "--armor", "--digest-algo", "SHA512", "--local-user", gpg_key, mode]);
     process::output_with_input(&mut gpg, text)
 }

@@ -36,7 +36,7 @@ const FAULT_SCRIPTS: &[(&str, &[&str])] = &[
         &["cannot replace `out/Service-rocketmq-console.yaml`: it is in use", "old file is untouched", "\nout/Service-rocketmq-console.yaml\n0\n"],
     ),
     (
-        // Not every file system supports the immutable attribute.
+        // Falls back to a bind mount, because not every file system supports `chattr +i`.
         "rmq render -n old --output-dir out; held=out/Service-rocketmq-console.yaml
          chattr +i $held 2> /dev/null || mount --bind $held $held
          rmq render -n new --output-dir out | sed 's/: .*//'; chattr -i $held 2> /dev/null; grep -L 'namespace: new' out/Service*",

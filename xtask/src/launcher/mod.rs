@@ -91,8 +91,8 @@ fn replace_executable(from: &Path, to: &Path) -> Result<()> {
 /// Runs the launcher once, so that the build fails if the module imports a function that the launcher lacks.
 fn check_launcher_starts(dir: &Path) -> Result<()> {
     for name in PROGRAM_NAMES {
-        let printed = process::output(std::process::Command::new(dir.join(name)).arg("--help"))?;
-        ensure!(!printed.is_empty(), "{name} --help prints nothing");
+        let stdout = process::output(std::process::Command::new(dir.join(name)).arg("--help"))?;
+        ensure!(!stdout.is_empty(), "{name} --help prints nothing");
     }
     Ok(())
 }
@@ -104,8 +104,8 @@ fn excerpt(text: &str) -> String {
 
 /// Describes the first line in which the launcher's output differs.
 fn describe_first_difference(native: &str, launcher: &str) -> String {
-    let ends = |text: &str| text.lines().map(str::to_owned).chain(["(the end)".to_owned()]).collect::<Vec<_>>();
-    let (native, launcher) = (ends(native), ends(launcher));
+    let lines_with_end_marker = |text: &str| text.lines().map(str::to_owned).chain(["(the end)".to_owned()]).collect::<Vec<_>>();
+    let (native, launcher) = (lines_with_end_marker(native), lines_with_end_marker(launcher));
     let mismatch = native.iter().zip(&launcher).enumerate().find(|(_, (left, right))| left != right);
     let (line, (left, right)) = mismatch.unwrap_or((0, (&native[0], &launcher[0])));
     format!("line {} is `{left}`, and in the launcher `{right}`", line + 1)

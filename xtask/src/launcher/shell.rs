@@ -97,9 +97,9 @@ impl Fixture {
             bash.uid(NOBODY_UID).gid(NOBODY_UID);
         }
         let output = bash.current_dir(&dir).stdin(Stdio::null()).output().context("cannot start bash")?;
-        let mut left = BTreeMap::new();
-        snapshot_directory(&dir, &dir, &mut left)?;
-        Ok((String::from_utf8_lossy(&output.stdout).into_owned(), left))
+        let mut files = BTreeMap::new();
+        snapshot_directory(&dir, &dir, &mut files)?;
+        Ok((String::from_utf8_lossy(&output.stdout).into_owned(), files))
     }
 
     /// Recreates the working directory, and returns its path.
@@ -145,8 +145,8 @@ impl Fixture {
         symlink(outside.join("far.yaml"), dir.join("far.yaml"))?;
         symlink(&outside, dir.join("away"))?;
         chown_to_nobody(&self.root)?;
-        for closed in ["closed", "unreadable.yaml"] {
-            fs::set_permissions(dir.join(closed), fs::Permissions::from_mode(0o0))?;
+        for unreadable in ["closed", "unreadable.yaml"] {
+            fs::set_permissions(dir.join(unreadable), fs::Permissions::from_mode(0o0))?;
         }
         Ok(dir)
     }
@@ -165,20 +165,20 @@ fn chown_to_nobody(path: &Path) -> Result<()> {
 }
 
 /// Records a directory's files and link targets recursively, without the contents of unreadable entries.
-fn snapshot_directory(root: &Path, dir: &Path, left: &mut BTreeMap<PathBuf, String>) -> Result<()> {
+fn snapshot_directory(root: &Path, dir: &Path, files: &mut BTreeMap<PathBuf, String>) -> Result<()> {
     for entry in fs::read_dir(dir)? {
         let path = entry?.path();
         let name = path.strip_prefix(root)?.to_path_buf();
         let kind = path.symlink_metadata()?;
         if kind.is_symlink() {
-            left.insert(name, format!("-> {}", fs::read_link(&path)?.display()));
+            files.insert(name, format!("-> {}", fs::read_link(&path)?.display()));
         } else if kind.is_dir() {
-            left.insert(name, "folder".to_owned());
+            files.insert(name, "folder".to_owned());
             if kind.permissions().mode() & 0o700 != 0 {
-                snapshot_directory(root, &path, left)?;
+                snapshot_directory(root, &path, files)?;
             }
         } else if kind.is_file() {
-            left.insert(name, fs::read(&path).map_or_else(|_| "closed".to_owned(), |text| contents_or_size(&text)));
+            files.insert(name, fs::read(&path).map_or_else(|_| "closed".to_owned(), |text| contents_or_size(&text)));
         }
     }
     Ok(())

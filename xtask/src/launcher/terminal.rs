@@ -27,28 +27,28 @@ const TERMINAL_CASES: &[(&str, &str, &str)] = &[
 
 /// Runs every session with both programs.
 pub fn check(native: &Path, launcher: &Path) -> Result<()> {
-    for (call, typed, expected) in TERMINAL_CASES {
-        let (native, launcher) = (run_on_terminal(native, call, typed)?, run_on_terminal(launcher, call, typed)?);
-        ensure!(native.contains(expected), "`{call}` on a terminal shows no `{expected}`, but\n{}", excerpt(&native));
-        ensure!(native == launcher, "`{call}` on a terminal: {}", describe_first_difference(&native, &launcher));
+    for (args, typed_input, expected) in TERMINAL_CASES {
+        let (native, launcher) = (run_on_terminal(native, args, typed_input)?, run_on_terminal(launcher, args, typed_input)?);
+        ensure!(native.contains(expected), "`{args}` on a terminal shows no `{expected}`, but\n{}", excerpt(&native));
+        ensure!(native == launcher, "`{args}` on a terminal: {}", describe_first_difference(&native, &launcher));
     }
     println!("    {} terminal sessions are the same with the launcher and the native program", TERMINAL_CASES.len());
     Ok(())
 }
 
-fn run_on_terminal(program: &Path, call: &str, typed: &str) -> Result<String> {
+fn run_on_terminal(program: &Path, args: &str, typed_input: &str) -> Result<String> {
     let terminal = openpty(None, None)?;
     // Disable echo, because its order relative to the program's first output is not deterministic.
-    let mut silent = tcgetattr(&terminal.slave)?;
-    silent.local_flags.remove(LocalFlags::ECHO);
-    tcsetattr(&terminal.slave, SetArg::TCSANOW, &silent)?;
-    let side = || terminal.slave.try_clone().map(Stdio::from);
+    let mut termios = tcgetattr(&terminal.slave)?;
+    termios.local_flags.remove(LocalFlags::ECHO);
+    tcsetattr(&terminal.slave, SetArg::TCSANOW, &termios)?;
+    let slave_stdio = || terminal.slave.try_clone().map(Stdio::from);
     let mut command = Command::new(program);
-    command.arg0("rmq").args(call.split(' ')).env_clear().current_dir(process::project_root());
-    let mut child = command.stdin(side()?).stdout(side()?).stderr(side()?).spawn()?;
+    command.arg0("rmq").args(args.split(' ')).env_clear().current_dir(process::project_root());
+    let mut child = command.stdin(slave_stdio()?).stdout(slave_stdio()?).stderr(slave_stdio()?).spawn()?;
     drop((command, terminal.slave));
     let mut master = File::from(terminal.master);
-    master.write_all(typed.as_bytes())?;
+    master.write_all(typed_input.as_bytes())?;
     let mut output = Vec::new();
     // The read ends when the other side of the terminal is closed. Linux reports that as an error.
     let _ = master.read_to_end(&mut output);

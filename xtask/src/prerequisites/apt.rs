@@ -10,8 +10,8 @@ use crate::process;
 
 /// The package manager of this machine.
 pub struct PackageManager {
-    kind: InstallCapability,
-    updated: Cell<bool>,
+    capability: InstallCapability,
+    is_index_updated: Cell<bool>,
 }
 
 /// Whether this process can install a missing package.
@@ -28,14 +28,14 @@ pub enum InstallCapability {
 impl PackageManager {
     /// Detects the distribution, and whether this process runs as root.
     pub fn detect() -> Self {
-        let release = std::fs::read_to_string("/etc/os-release").unwrap_or_default();
-        let apt = is_debian_like(&release) && process::is_available("apt-get");
-        Self { kind: install_capability(apt, nix::unistd::Uid::effective().is_root()), updated: Cell::new(false) }
+        let os_release = std::fs::read_to_string("/etc/os-release").unwrap_or_default();
+        let has_apt = is_debian_like(&os_release) && process::is_available("apt-get");
+        Self { capability: install_capability(has_apt, nix::unistd::Uid::effective().is_root()), is_index_updated: Cell::new(false) }
     }
 
     /// Returns true when this process may install.
     pub fn may_install(&self) -> bool {
-        self.kind == InstallCapability::AptAsRoot
+        self.capability == InstallCapability::AptAsRoot
     }
 
     /// Returns the version of a package that apt would install.
@@ -54,7 +54,7 @@ impl PackageManager {
 
     /// Returns the instruction that tells a user how to install the packages.
     pub fn install_hint(&self, program: &str, packages: &[&str]) -> String {
-        match self.kind {
+        match self.capability {
             InstallCapability::Other => format!("install {program} from upstream or with the system's package manager"),
             InstallCapability::Apt | InstallCapability::AptAsRoot => {
                 format!("sudo apt-get install {}", packages.join(" "))
@@ -63,7 +63,7 @@ impl PackageManager {
     }
 
     fn update_index_once(&self) -> Result<()> {
-        if !self.updated.replace(true) {
+        if !self.is_index_updated.replace(true) {
             eprintln!("    apt-get update");
             process::output(&mut apt_get(&["update"]))?;
         }
@@ -77,8 +77,8 @@ fn apt_get(args: &[&str]) -> Command {
     command
 }
 
-fn install_capability(apt: bool, root: bool) -> InstallCapability {
-    match (apt, root) {
+fn install_capability(has_apt: bool, is_root: bool) -> InstallCapability {
+    match (has_apt, is_root) {
         (true, true) => InstallCapability::AptAsRoot,
         (true, false) => InstallCapability::Apt,
         (false, _) => InstallCapability::Other,
@@ -86,9 +86,9 @@ fn install_capability(apt: bool, root: bool) -> InstallCapability {
 }
 
 /// Returns whether `ID` or `ID_LIKE` in the contents of `/etc/os-release` names Debian or Ubuntu.
-fn is_debian_like(release: &str) -> bool {
+fn is_debian_like(os_release: &str) -> bool {
     let families =
-        release.lines().filter_map(|line| line.strip_prefix("ID=").or_else(|| line.strip_prefix("ID_LIKE=")));
+        os_release.lines().filter_map(|line| line.strip_prefix("ID=").or_else(|| line.strip_prefix("ID_LIKE=")));
     families.flat_map(|ids| ids.trim_matches('"').split(' ')).any(|id| id == "debian" || id == "ubuntu")
 }
 
@@ -98,7 +98,7 @@ mod tests {
 
     #[test]
     fn detects_debian_and_its_derivatives() {
-        for (release, expected) in [
+        for (os_release, expected) in [
             ("NAME=\"Debian GNU/Linux\"\nID=debian\n", true),
             ("ID=ubuntu\nID_LIKE=debian\n", true),
             ("ID=linuxmint\nID_LIKE=\"ubuntu debian\"\n", true),
@@ -106,19 +106,19 @@ mod tests {
             ("ID=alpine\n", false),
             ("", false),
         ] {
-            assert_eq!(is_debian_like(release), expected, "{release:?}");
+            assert_eq!(is_debian_like(os_release), expected, "{os_release:?}");
         }
     }
 
     #[test]
-    fn only_root_on_debian_installs() {
-        for (apt, root, expected) in [
+    fn installing_requires_apt_and_root() {
+        for (has_apt, is_root, expected) in [
             (true, true, InstallCapability::AptAsRoot),
             (true, false, InstallCapability::Apt),
             (false, true, InstallCapability::Other),
             (false, false, InstallCapability::Other),
         ] {
-            assert_eq!(install_capability(apt, root), expected, "apt {apt}, root {root}");
+            assert_eq!(install_capability(has_apt, is_root), expected, "apt {has_apt}, root {is_root}");
         }
     }
 }

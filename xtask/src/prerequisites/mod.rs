@@ -92,12 +92,12 @@ pub fn require(prerequisites: &[Prerequisite]) -> anyhow::Result<()> {
 /// Checks prerequisites, and caches each result for the rest of the run.
 pub struct PrerequisiteChecker {
     packages: PackageManager,
-    known: RefCell<BTreeMap<Prerequisite, Result<(), UnmetPrerequisite>>>,
+    results: RefCell<BTreeMap<Prerequisite, Result<(), UnmetPrerequisite>>>,
 }
 
 impl PrerequisiteChecker {
     pub fn new() -> Self {
-        Self { packages: PackageManager::detect(), known: RefCell::default() }
+        Self { packages: PackageManager::detect(), results: RefCell::default() }
     }
 
     /// Installs missing prerequisites if possible, and returns the first one that remains unmet.
@@ -106,8 +106,8 @@ impl PrerequisiteChecker {
     }
 
     fn ensure_one(&self, prerequisite: Prerequisite) -> Result<(), UnmetPrerequisite> {
-        if let Some(known) = self.known.borrow().get(&prerequisite) {
-            return known.clone();
+        if let Some(results) = self.results.borrow().get(&prerequisite) {
+            return results.clone();
         }
         let detected = match prerequisite {
             Prerequisite::RustToolchain => rust::ensure_installed(),
@@ -119,7 +119,7 @@ impl PrerequisiteChecker {
                 .filter(|program| program.prerequisite == prerequisite)
                 .try_for_each(|item| item.ensure_installed(&self.packages)),
         };
-        self.known.borrow_mut().insert(prerequisite, detected.clone());
+        self.results.borrow_mut().insert(prerequisite, detected.clone());
         detected
     }
 }
@@ -172,8 +172,8 @@ impl Requirement {
     /// Returns the oldest version that the version commands print, or `None` if one of them fails.
     fn installed_version(&self) -> Option<Version> {
         let mut oldest = None;
-        for probe in self.probes {
-            let version = version::parse(&probe_output(probe)?)?;
+        for probe in self.version_commands {
+            let version = version::parse(&command_output(probe)?)?;
             oldest = Some(oldest.map_or(version, |known: Version| known.min(version)));
         }
         oldest
@@ -201,8 +201,8 @@ impl Requirement {
 }
 
 /// Returns a command's stdout and stderr (`java -version` uses stderr), or `None` if it fails.
-fn probe_output(call: &[&str]) -> Option<String> {
-    let (program, args) = call.split_first()?;
+fn command_output(command_line: &[&str]) -> Option<String> {
+    let (program, args) = command_line.split_first()?;
     let output = Command::new(program).args(args).stdin(Stdio::null()).output().ok()?;
     let text = [output.stdout, output.stderr].concat();
     output.status.success().then(|| String::from_utf8_lossy(&text).into_owned())

@@ -10,7 +10,7 @@ use super::{Prerequisite, Requirement, UnmetPrerequisite};
 const REQUIRED_PROGRAMS: Requirement = Requirement {
     prerequisite: Prerequisite::Namespaces,
     name: "iproute2, nftables, util-linux, dig and OpenSSL",
-    probes: &[
+    version_commands: &[
         &["ip", "-V"],
         &["nft", "--version"],
         &["unshare", "--version"],

@@ -12,7 +12,7 @@ pub struct Requirement {
     pub prerequisite: Prerequisite,
     pub name: &'static str,
     /// Commands that print a version. Each must print at least `min_version`.
-    pub probes: &'static [&'static [&'static str]],
+    pub version_commands: &'static [&'static [&'static str]],
     pub min_version: Version,
     pub packages: &'static [&'static str],
 }
@@ -40,9 +40,9 @@ pub const REQUIRED_PROGRAMS: &[Requirement] = &[
 const fn requirement(
     prerequisite: Prerequisite,
     name: &'static str,
-    probes: &'static [&'static [&'static str]],
+    version_commands: &'static [&'static [&'static str]],
     min_version: Version,
     packages: &'static [&'static str],
 ) -> Requirement {
-    Requirement { prerequisite, name, probes, min_version, packages }
+    Requirement { prerequisite, name, version_commands, min_version, packages }
 }

@@ -35,11 +35,11 @@ pub fn check_host_support(packages: &PackageManager) -> Result<(), UnmetPrerequi
     unmet("the kernel allows no cgroup namespace or overlay mount", privileged)
 }
 
-fn can_create_cgroups(mounts: &Path) -> bool {
+fn can_create_cgroups(cgroup_root: &Path) -> bool {
     let is_writable = |path: &Path| nix::unistd::access(path, nix::unistd::AccessFlags::W_OK).is_ok();
-    let delegated = std::fs::read_to_string(mounts.join("cgroup.subtree_control"));
+    let delegated = std::fs::read_to_string(cgroup_root.join("cgroup.subtree_control"));
     ["cpu", "cpuset", "memory", "pids"].into_iter().all(|controller| match &delegated {
-        Ok(v2) => v2.split_whitespace().any(|item| item == controller) && is_writable(mounts),
-        Err(_) => is_writable(&mounts.join(controller)),
+        Ok(v2) => v2.split_whitespace().any(|item| item == controller) && is_writable(cgroup_root),
+        Err(_) => is_writable(&cgroup_root.join(controller)),
     })
 }

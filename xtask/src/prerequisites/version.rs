@@ -16,10 +16,10 @@ impl fmt::Display for Version {
 }
 
 /// Returns the first version in a program's output: `go version go1.26.8 linux/amd64` gives 1.26.
-pub fn parse(printed: &str) -> Option<Version> {
-    let plain = strip_colours(printed);
-    let start = plain.find(|c: char| c.is_ascii_digit())?;
-    let mut numbers = plain[start..].split(|c: char| !c.is_ascii_digit() && c != '.').next()?.split('.');
+pub fn parse(output: &str) -> Option<Version> {
+    let stripped = strip_colours(output);
+    let start = stripped.find(|c: char| c.is_ascii_digit())?;
+    let mut numbers = stripped[start..].split(|c: char| !c.is_ascii_digit() && c != '.').next()?.split('.');
     let major = numbers.next()?.parse().ok()?;
     let minor = numbers.next().and_then(|number| number.parse().ok()).unwrap_or(0);
     Some(Version(major, minor))
@@ -32,14 +32,14 @@ pub fn parse_apt_candidate(policy: &str) -> Option<Version> {
 }
 
 /// Removes ANSI colour codes, which Maven prints and which contain digits.
-fn strip_colours(printed: &str) -> String {
-    let mut plain = String::new();
-    let mut parts = printed.split("\u{1b}[");
-    plain.push_str(parts.next().unwrap_or_default());
+fn strip_colours(output: &str) -> String {
+    let mut stripped = String::new();
+    let mut parts = output.split("\u{1b}[");
+    stripped.push_str(parts.next().unwrap_or_default());
     for part in parts {
-        plain.push_str(part.split_once('m').map_or("", |(_, text)| text));
+        stripped.push_str(part.split_once('m').map_or("", |(_, text)| text));
     }
-    plain
+    stripped
 }
 
 #[cfg(test)]
@@ -48,7 +48,7 @@ mod tests {
 
     #[test]
     fn parses_version_output() {
-        for (printed, expected) in [
+        for (output, expected) in [
             ("v20.20.2\n", Some(Version(20, 20))),
             ("go version go1.26.8 linux/amd64", Some(Version(1, 26))),
             ("go version go1.27rc1 linux/amd64", Some(Version(1, 27))),
@@ -59,7 +59,7 @@ mod tests {
             ("command not found", None),
             ("", None),
         ] {
-            assert_eq!(parse(printed), expected, "{printed:?}");
+            assert_eq!(parse(output), expected, "{output:?}");
         }
     }
 

@@ -53,7 +53,8 @@ impl Profile {
         }
     }
 
-    /// Returns the profile for modules that a host compiles to machine code, which takes minutes for a debug build.
+    /// Returns the profile for WebAssembly modules that are compiled to machine code before they run. `Dev` becomes
+    /// `Guest`, because compiling an unoptimised module takes minutes.
     pub fn for_guest(self) -> Self {
         if self == Self::Dev { Self::Guest } else { self }
     }
@@ -125,7 +126,7 @@ pub enum BindgenTarget {
     /// Node.js, for tests.
     Node,
     /// The web UI, with TypeScript declarations.
-    Page,
+    Browser,
 }
 
 /// Which functions the web module exports.
@@ -152,7 +153,8 @@ pub fn web_module(profile: Profile, exports: Exports) -> Result<PathBuf> {
     let features: &[&str] = if exports == Exports::Initial { &["--no-default-features"] } else { &[] };
     build(&[&["--package", "rmq-web", "--target", "wasm32-unknown-unknown"], features].concat(), profile)?;
     let module = target().join("wasm32-unknown-unknown").join(profile.dir()).join("rmq_web.wasm");
-    // Cargo gives both variants the same path. Keep the file name, because the bindings are named after it.
+    // Copy the module, because cargo builds both `Exports` variants to the same path. Keep the file name, because
+    // wasm-bindgen names the bindings after it.
     let copy_path = target().join("web").join(profile.name()).join(exports.dir()).join("rmq_web.wasm");
     std::fs::create_dir_all(copy_path.parent().unwrap_or(&copy_path))?;
     std::fs::copy(&module, &copy_path).with_context(|| format!("cannot copy {}", module.display()))?;
@@ -161,7 +163,7 @@ pub fn web_module(profile: Profile, exports: Exports) -> Result<PathBuf> {
 
 /// Runs wasm-bindgen on a web module, which writes `rmq_web.js` and `rmq_web_bg.wasm` to a directory.
 pub fn generate_js_bindings(module: &Path, environment: BindgenTarget, dir: &Path) -> Result<()> {
-    let environment = if environment == BindgenTarget::Page { "page" } else { "node" };
+    let environment = if environment == BindgenTarget::Browser { "page" } else { "node" };
     process::timed_step("wasm-bindgen", || {
         process::run(build_tool_command("glue", &[])?.arg(module).arg(dir).arg(environment))
     })

@@ -18,31 +18,31 @@ pub struct Platform {
     /// The Rust target triple.
     pub target: &'static str,
     /// The operating system that builds for this platform, as Rust names it. Apple's toolchain runs only on macOS.
-    builder: &'static str,
+    build_os: &'static str,
 }
 
 #[rustfmt::skip]
 const RELEASE_PLATFORMS: [Platform; 5] = [
-    Platform { os: "linux", arch: "amd64", target: "x86_64-unknown-linux-musl", builder: "linux" },
-    Platform { os: "linux", arch: "arm64", target: "aarch64-unknown-linux-musl", builder: "linux" },
-    Platform { os: "windows", arch: "amd64", target: "x86_64-pc-windows-gnu", builder: "linux" },
-    Platform { os: "darwin", arch: "amd64", target: "x86_64-apple-darwin", builder: "macos" },
-    Platform { os: "darwin", arch: "arm64", target: "aarch64-apple-darwin", builder: "macos" },
+    Platform { os: "linux", arch: "amd64", target: "x86_64-unknown-linux-musl", build_os: "linux" },
+    Platform { os: "linux", arch: "arm64", target: "aarch64-unknown-linux-musl", build_os: "linux" },
+    Platform { os: "windows", arch: "amd64", target: "x86_64-pc-windows-gnu", build_os: "linux" },
+    Platform { os: "darwin", arch: "amd64", target: "x86_64-apple-darwin", build_os: "macos" },
+    Platform { os: "darwin", arch: "arm64", target: "aarch64-apple-darwin", build_os: "macos" },
 ];
 
 impl Platform {
     /// Returns the platform of this machine.
     pub fn host() -> Result<Self> {
-        let is_here = |platform: &Self| platform.rust_arch_and_os() == format!("{ARCH}-{OS}");
+        let is_host = |platform: &Self| platform.rust_arch_and_os() == format!("{ARCH}-{OS}");
         RELEASE_PLATFORMS
             .into_iter()
-            .find(is_here)
+            .find(is_host)
             .with_context(|| format!("there is no release platform for {OS} on {ARCH}"))
     }
 
     /// Returns the platforms that this machine can build for.
     pub fn buildable_on_host() -> Vec<Self> {
-        RELEASE_PLATFORMS.into_iter().filter(|platform| platform.builder == OS).collect()
+        RELEASE_PLATFORMS.into_iter().filter(|platform| platform.build_os == OS).collect()
     }
 
     /// Returns `ARCH-OS` as Rust names them, such as `aarch64-macos`.
@@ -70,7 +70,7 @@ impl Platform {
                 format!("CARGO_TARGET_{}_RUSTFLAGS", name.to_uppercase()),
                 "-Clinker=rust-lld -Clink-self-contained=yes",
             );
-            // One function of wasmtime is written in C.
+            // Wasmtime contains C code, so the build needs a C compiler for the target.
             let (arch, _) = self.target.split_once('-').unwrap_or_default();
             let compiler = if arch == ARCH { "cc".to_owned() } else { format!("{arch}-linux-gnu-gcc") };
             cargo.env(format!("CC_{name}"), compiler);

@@ -24,8 +24,8 @@ pub fn run_test_suite(args: &[String]) -> Result<()> {
 /// Runs the steps of `cargo xtask prove`, or those that the arguments name.
 pub fn run_prove_suite(args: &[String]) -> Result<()> {
     let (flags, rest): (Vec<String>, Vec<String>) = args.iter().cloned().partition(|arg| arg == "--all");
-    let long = if flags.is_empty() { Suite::ProveQuick } else { Suite::ProveAll };
-    run(&[Suite::Prove, long], &rest)
+    let variant = if flags.is_empty() { Suite::ProveQuick } else { Suite::ProveAll };
+    run(&[Suite::Prove, variant], &rest)
 }
 
 /// Runs steps and prints the summary.
@@ -49,21 +49,21 @@ fn run(suites: &[Suite], args: &[String]) -> Result<()> {
     let count = steps.len();
     for (number, (step, unmet)) in steps.into_iter().enumerate() {
         println!("==> [{}/{count}] {}: {}", number + 1, step.name, step.description);
-        summary.lines.push(run_timed(step.name, || unmet.map_or_else(|| run_step(step), Outcome::Skipped))?);
+        summary.steps.push(run_timed(step.name, || unmet.map_or_else(|| run_step(step), Outcome::Skipped))?);
     }
     // Wait for the prefetch thread, which can outlive a step that failed early.
     let _ = prefetch.join();
     println!("\n{summary}");
-    let strict = std::env::var_os("CI").is_some_and(|value| value == "true");
-    if summary.is_success(strict) { Ok(()) } else { bail!("not every step passed") }
+    let fail_on_skip = std::env::var_os("CI").is_some_and(|value| value == "true");
+    if summary.is_success(fail_on_skip) { Ok(()) } else { bail!("not every step passed") }
 }
 
 /// Runs a step, then prints and returns its outcome and duration.
 fn run_timed(name: &'static str, run: impl FnOnce() -> Outcome) -> Result<StepResult> {
-    let (start, cpu) = (Instant::now(), child_cpu_time()?);
+    let (start, cpu_seconds) = (Instant::now(), child_cpu_time()?);
     let outcome = run();
-    let (seconds, cpu) = (start.elapsed().as_secs_f64(), child_cpu_time()?.saturating_sub(cpu).as_secs_f64());
-    let line = StepResult { name, seconds, cpu, outcome };
+    let (seconds, cpu_seconds) = (start.elapsed().as_secs_f64(), child_cpu_time()?.saturating_sub(cpu_seconds).as_secs_f64());
+    let line = StepResult { name, seconds, cpu_seconds, outcome };
     println!("    {}", line.format_row());
     Ok(line)
 }

@@ -22,7 +22,7 @@ pub struct Step {
     pub name: &'static str,
     /// The suite that runs the step by default.
     pub suite: Suite,
-    /// What a successful run shows. Printed in progress output and by `--list`.
+    /// What the step verifies. Printed in progress output and by `--list`.
     pub description: &'static str,
     pub prerequisites: &'static [Prerequisite],
     /// Downloads and builds the step's tools while earlier steps run. `run` must work without it.
@@ -58,7 +58,7 @@ pub const STEPS: &[Step] = &[
     step("chart", Test, "Helm 4 renders the chart to the same objects as `rmq render`", RUST_AND_GO, helm_chart::run_quick)
         .with_prefetch(|| go::ensure_installed("helm", go::HELM_PACKAGES[1], BuildMode::Unoptimised).map(drop)),
     step("wasm", Test, "the builds for WASI and for browsers print the same bytes as the native one", &[RustToolchain, CCompiler, Node], parity::check_wasm_builds),
-    step("tour", Test, "the web UI works in a browser, from the initial questions to the download", web::CHECK_PREREQUISITES, web::tour)
+    step("tour", Test, "the web UI works in a browser, from the initial questions to the download", web::CHECK_PREREQUISITES, web::check_user_tour)
         .with_prefetch(npm::install),
     step("cluster", Test, "a real cluster accepts messages, and loses no acknowledged one when its master is killed", e2e::PREREQUISITES, || e2e::run_scenarios(&["master-killed"]))
         .with_prefetch(e2e::fetch_tools),
@@ -78,7 +78,7 @@ pub const STEPS: &[Step] = &[
     step("parity", Prove, "the launcher prints the same bytes as the native program", RUST, parity::check_launcher),
     step("parity-dist", ProveAll, "all release builds print the same bytes as the native program", &[RustToolchain, CCompiler, Node], parity::check_release_builds),
     step("page", Prove, "the web UI works with invalid input, by keyboard, on a phone, and in both languages", web::CHECK_PREREQUISITES, web::check),
-    step("page-dist", ProveAll, "like `page`, with the release build", web::CHECK_PREREQUISITES, web::check_shipped),
+    step("page-dist", ProveAll, "like `page`, with the release build", web::CHECK_PREREQUISITES, web::check_release_build),
     step("page-firefox", ProveAll, "the web UI works in Firefox", web::FIREFOX_PREREQUISITES, web::check_firefox),
     step("launcher", Prove, "the sandbox confines its guest, and the launcher behaves like the native program", RUST, launcher::check),
     step("faults", Prove, "full disks, bind mounts and immutable files cause no data loss", &[RustToolchain, CCompiler, Namespaces], launcher::faults::check),
@@ -96,7 +96,7 @@ pub const STEPS: &[Step] = &[
     step("kustomize", Prove, "`rmq` works as a KRM function in kustomize", RUST_AND_GO, kustomize::run),
     step("patches", Prove, "patches have the same effect as `kubectl patch`", RUST_AND_GO, patches::run),
     step("clients", Prove, "every program that `rmq client` prints compiles", &[RustToolchain, CCompiler, Go, Jdk, Maven, Python, Node, Npm], clients::run),
-    step("page-applied", Prove, "an API server accepts the web UI's downloads, and its commands run in a shell", web::APPLIED_PREREQUISITES, web::check_applied),
+    step("page-applied", Prove, "an API server accepts the web UI's downloads, and its commands run in a shell", web::API_SERVER_PREREQUISITES, web::check_on_api_server),
     step("e2e", ProveQuick, "real clusters work with injected faults, external clients, CoreDNS and Helm", e2e::PREREQUISITES, || e2e::run_scenarios(&[])),
     step("real-nodes", Prove, "on a real kubelet and Java 8: the README's commands, and a master deleted, killed and drained", e2e::REAL_NODE_PREREQUISITES, || e2e::run_scenarios(&["--real"]))
         .with_prefetch(tools::nodes::fetch),

@@ -20,21 +20,21 @@ pub struct StepResult {
     pub name: &'static str,
     /// Wall-clock time.
     pub seconds: f64,
-    /// CPU seconds of child processes, including concurrent prefetching. Exceeds `seconds` if several cores are busy.
-    pub cpu: f64,
+    /// CPU time of child processes, including concurrent prefetching. Exceeds `seconds` if several cores are busy.
+    pub cpu_seconds: f64,
     pub outcome: Outcome,
 }
 
 impl StepResult {
     /// Formats this result as a row of the summary.
     pub fn format_row(&self) -> String {
-        let Self { name, seconds, cpu, outcome } = self;
+        let Self { name, seconds, cpu_seconds, outcome } = self;
         let outcome = match outcome {
             Outcome::Passed => "passed".to_owned(),
             Outcome::Failed(error) => format!("FAILED: {}", first_line(error)),
             Outcome::Skipped(unmet) => format!("skipped: {unmet}"),
         };
-        format!("{name:<16} {seconds:>7.1} s  {cpu:>7.1} s of CPU  {outcome}")
+        format!("{name:<16} {seconds:>7.1} s  {cpu_seconds:>7.1} s of CPU  {outcome}")
     }
 }
 
@@ -42,31 +42,31 @@ impl StepResult {
 #[derive(Clone, Debug, Default)]
 pub struct Summary {
     /// The steps in the order in which they ran.
-    pub lines: Vec<StepResult>,
+    pub steps: Vec<StepResult>,
 }
 
 impl Summary {
-    /// Returns true when nothing failed and, if `strict`, nothing was skipped either.
-    pub fn is_success(&self, strict: bool) -> bool {
-        self.failed_count() == 0 && !(strict && self.skipped_count() > 0)
+    /// Returns true when nothing failed and, if `fail_on_skip`, nothing was skipped either.
+    pub fn is_success(&self, fail_on_skip: bool) -> bool {
+        self.failed_count() == 0 && !(fail_on_skip && self.skipped_count() > 0)
     }
 
     fn failed_count(&self) -> usize {
-        self.lines.iter().filter(|line| matches!(line.outcome, Outcome::Failed(_))).count()
+        self.steps.iter().filter(|line| matches!(line.outcome, Outcome::Failed(_))).count()
     }
 
     fn skipped_count(&self) -> usize {
-        self.lines.iter().filter(|line| matches!(line.outcome, Outcome::Skipped(_))).count()
+        self.steps.iter().filter(|line| matches!(line.outcome, Outcome::Skipped(_))).count()
     }
 }
 
 impl fmt::Display for Summary {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for line in &self.lines {
+        for line in &self.steps {
             writeln!(out, "{}", line.format_row())?;
         }
         let (failed, skipped) = (self.failed_count(), self.skipped_count());
-        write!(out, "{} passed, {failed} failed, {skipped} skipped", self.lines.len() - failed - skipped)
+        write!(out, "{} passed, {failed} failed, {skipped} skipped", self.steps.len() - failed - skipped)
     }
 }
 
@@ -79,8 +79,8 @@ mod tests {
     use super::*;
 
     fn summary(outcomes: &[Outcome]) -> Summary {
-        let line = |outcome: &Outcome| StepResult { name: "step", seconds: 1.25, cpu: 2.0, outcome: outcome.clone() };
-        Summary { lines: outcomes.iter().map(line).collect() }
+        let line = |outcome: &Outcome| StepResult { name: "step", seconds: 1.25, cpu_seconds: 2.0, outcome: outcome.clone() };
+        Summary { steps: outcomes.iter().map(line).collect() }
     }
 
     fn skipped() -> Outcome {

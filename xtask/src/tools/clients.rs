@@ -30,12 +30,12 @@ pub struct Program {
 
 /// Builds the client for a language and location, unless it is cached.
 ///
-/// `cluster` contains the `rmq` arguments that describe the cluster, separated by spaces.
-pub fn build_client(rmq: &Path, cluster: &str, location: &str, language: &str) -> Result<Program> {
-    let files = generate_files(rmq, cluster, location, language)?;
-    let mut recipe = vec![language];
-    recipe.extend(files.iter().flat_map(|(name, text)| [name.as_str(), text.as_str()]));
-    let dir = cache::get_or_build(&format!("client-{language}"), &recipe, |dir| {
+/// `cluster_args` contains the `rmq` arguments that describe the cluster, separated by spaces.
+pub fn build_client(rmq: &Path, cluster_args: &str, location: &str, language: &str) -> Result<Program> {
+    let files = generate_files(rmq, cluster_args, location, language)?;
+    let mut cache_key = vec![language];
+    cache_key.extend(files.iter().flat_map(|(name, text)| [name.as_str(), text.as_str()]));
+    let dir = cache::get_or_build(&format!("client-{language}"), &cache_key, |dir| {
         for (name, text) in &files {
             std::fs::write(dir.join(name), text)?;
         }
@@ -63,17 +63,17 @@ fn java_program(language: &str, dir: PathBuf) -> Result<Program> {
 
 fn script_program(dir: &Path, name: &str, (interpreter, libraries): (PathBuf, PathBuf)) -> Result<Program> {
     let mut folders = vec![dir.to_owned(), libraries];
-    // Test containers always have /usr mounted.
+    // Add the interpreter's directory unless it is below /usr, which the e2e containers always mount.
     folders.extend(Some(scripts::interpreter_prefix(&interpreter)?).filter(|home| !home.starts_with("/usr")));
     Ok(Program { command_line: vec![path_to_string(&interpreter)?, path_to_string(&dir.join(name))?], folders })
 }
 
 /// Returns the name and contents of each file that `rmq client` writes.
-fn generate_files(rmq: &Path, cluster: &str, location: &str, language: &str) -> Result<Vec<(String, String)>> {
+fn generate_files(rmq: &Path, cluster_args: &str, location: &str, language: &str) -> Result<Vec<(String, String)>> {
     let dir = std::env::temp_dir().join(format!("rmq-client-{}-{location}-{language}", std::process::id()));
     let mut command = Command::new(rmq);
     command.current_dir(process::project_root()).args(["client", "-q", "-n", NAMESPACE]);
-    command.args(["--lang", language, "--from", location]).args(cluster.split(' '));
+    command.args(["--lang", language, "--from", location]).args(cluster_args.split(' '));
     process::output(command.arg("--output-dir").arg(&dir))?;
     let files = read_files(&dir);
     std::fs::remove_dir_all(&dir)?;

@@ -20,7 +20,8 @@ const CASES_FILE: &str = "tests/corefile/words.json";
 /// Strings in the `case` labels of a plugin's setup.go that are arguments of an option, not options.
 const NON_OPTION_KEYWORDS: [&str; 7] =
     ["no_rec", "domain", "random", "round_robin", "sequential", "until-ready", "continuously"];
-/// A deliberate error in `whoami`, the plugin that CoreDNS sets up last. Reaching it means all other plugins are valid.
+/// A server block with a deliberate error in `whoami`, the plugin that CoreDNS sets up last. If CoreDNS reports this
+/// error, it has accepted all other plugins.
 const SENTINEL_SERVER_BLOCK: &str = "sentinel.test {\n    whoami stop\n}\n";
 
 /// Compares the plugin and option names, then starts CoreDNS with each Corefile.
@@ -29,8 +30,8 @@ pub fn check() -> Result<()> {
     let plugins = extract_quoted_strings(&read(&sources.join("core/dnsserver/zdirectives.go"))?, "\t\"");
     ensure!(plugins == PLUGINS.split(' ').map(str::to_owned).collect(), "the plugins of CoreDNS are {plugins:?}");
     for line in OPTIONS {
-        let (plugin, known) = line.split_once(' ').context("a plugin without options")?;
-        check_plugin_options(&sources, plugin, known).with_context(|| format!("the options of `{plugin}`"))?;
+        let (plugin, known_options) = line.split_once(' ').context("a plugin without options")?;
+        check_plugin_options(&sources, plugin, known_options).with_context(|| format!("the options of `{plugin}`"))?;
     }
     check_rejected_lines()
 }
@@ -40,8 +41,8 @@ fn coredns_source_dir() -> Result<PathBuf> {
     kubernetes::build()?;
     let mut go = Command::new("go");
     go.args(["list", "-m", "-f", "{{.Version}} {{.Dir}}", COREDNS_GO_MODULE]).current_dir(kubernetes::source_dir());
-    let printed = String::from_utf8(process::output(&mut go)?)?;
-    let (version, dir) = printed.trim().split_once(' ').context("`go list` printed no directory")?;
+    let stdout = String::from_utf8(process::output(&mut go)?)?;
+    let (version, dir) = stdout.trim().split_once(' ').context("`go list` printed no directory")?;
     ensure!(
         version.starts_with(&format!("v{VERSION}.")),
         "the plugin list is for CoreDNS {VERSION}, but go.mod pins {version}"
@@ -53,21 +54,21 @@ fn read(path: &Path) -> Result<String> {
     std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))
 }
 
-/// Returns the double-quoted strings on the lines that begin with `start`.
-fn extract_quoted_strings(text: &str, start: &str) -> BTreeSet<String> {
-    let lines = text.lines().filter(|line| line.starts_with(start));
+/// Returns the double-quoted strings on the lines that begin with `prefix`.
+fn extract_quoted_strings(text: &str, prefix: &str) -> BTreeSet<String> {
+    let lines = text.lines().filter(|line| line.starts_with(prefix));
     lines.flat_map(|line| line.split('"').skip(1).step_by(2)).map(str::to_owned).collect()
 }
 
-/// Every option in the plugin's setup.go must be in `known`, and every known option must appear in the plugin's code.
-fn check_plugin_options(sources: &Path, plugin: &str, known: &str) -> Result<()> {
+/// Checks that `known_options` has every option in the plugin's setup.go, and none that the plugin's code lacks.
+fn check_plugin_options(sources: &Path, plugin: &str, known_options: &str) -> Result<()> {
     let dir = sources.join("plugin").join(if plugin == "prometheus" { "metrics" } else { plugin });
     let setup = read(&dir.join("setup.go"))?;
     let setup: String = setup.lines().flat_map(|line| [line.trim_start(), "\n"]).collect();
-    let known: Vec<&str> = known.split(' ').collect();
+    let known_options: Vec<&str> = known_options.split(' ').collect();
     let new: Vec<String> = extract_quoted_strings(&setup, "case \"")
         .into_iter()
-        .filter(|word| !known.contains(&word.as_str()) && !NON_OPTION_KEYWORDS.contains(&word.as_str()))
+        .filter(|word| !known_options.contains(&word.as_str()) && !NON_OPTION_KEYWORDS.contains(&word.as_str()))
         .collect();
     ensure!(new.is_empty(), "unknown to rmq: {new:?}");
     let mut code = String::new();
@@ -78,7 +79,7 @@ fn check_plugin_options(sources: &Path, plugin: &str, known: &str) -> Result<()>
             code += &read(&path)?;
         }
     }
-    let removed: Vec<&&str> = known.iter().filter(|word| !code.contains(&format!("\"{word}\""))).collect();
+    let removed: Vec<&&str> = known_options.iter().filter(|word| !code.contains(&format!("\"{word}\""))).collect();
     ensure!(removed.is_empty(), "removed from CoreDNS: {removed:?}");
     Ok(())
 }

@@ -29,17 +29,17 @@ const CRD_SOURCES: [CrdSource; 2] = [
 
 /// Returns the directory with all CRD files.
 pub fn download_all() -> Result<PathBuf> {
-    let recipe: Vec<&str> =
+    let cache_key: Vec<&str> =
         CRD_SOURCES.iter().flat_map(|source| [source.module].into_iter().chain(source.files.iter().copied())).collect();
-    cache::get_or_build("types", &recipe, |dir| CRD_SOURCES.iter().try_for_each(|source| source.download_into(dir)))
+    cache::get_or_build("types", &cache_key, |dir| CRD_SOURCES.iter().try_for_each(|source| source.download_into(dir)))
 }
 
 impl CrdSource {
-    fn download_into(&self, into: &Path) -> Result<()> {
+    fn download_into(&self, target_dir: &Path) -> Result<()> {
         process::timed_step(&format!("go mod download {}", self.module), || {
             let from = go::download_module(self.module)?.join(self.dir);
             self.files.iter().try_for_each(|file| {
-                std::fs::copy(from.join(file), into.join(file))
+                std::fs::copy(from.join(file), target_dir.join(file))
                     .with_context(|| format!("the module has no {file}"))
                     .map(drop)
             })

@@ -37,8 +37,8 @@ impl BuildMode {
 
 /// Returns the output of `go version`, which is part of the cache key of every Go build.
 pub fn version() -> Result<String> {
-    let printed = process::output(Command::new("go").arg("version").env("GOTOOLCHAIN", "local"))?;
-    Ok(String::from_utf8(printed)?.trim().to_owned())
+    let stdout = process::output(Command::new("go").arg("version").env("GOTOOLCHAIN", "local"))?;
+    Ok(String::from_utf8(stdout)?.trim().to_owned())
 }
 
 /// Makes the compiler collect garbage less often, which uses more memory and saves a quarter of the compile time.
@@ -65,16 +65,16 @@ pub fn download_module(module: &str) -> Result<PathBuf> {
 }
 
 /// Runs `go install` for a pinned package unless it is cached, and returns the path of the executable.
-pub fn ensure_installed(program: &str, module: &str, mode: BuildMode) -> Result<PathBuf> {
+pub fn ensure_installed(program: &str, package: &str, mode: BuildMode) -> Result<PathBuf> {
     let go = version()?;
-    let dir = cache::get_or_build(program, &[module, mode.name(), &go], |dir| {
-        let title = format!("go install {module}");
-        process::timed_step(&title, || process::run_with_progress(module, &mut install_command(module, mode, dir)))
+    let dir = cache::get_or_build(program, &[package, mode.name(), &go], |dir| {
+        let title = format!("go install {package}");
+        process::timed_step(&title, || process::run_with_progress(package, &mut install_command(package, mode, dir)))
     })?;
     Ok(dir.join(program))
 }
 
-fn install_command(module: &str, mode: BuildMode, dir: &Path) -> Command {
+fn install_command(package: &str, mode: BuildMode, dir: &Path) -> Command {
     let mut go = match mode {
         BuildMode::Unoptimised => reproducible_command("install"),
         BuildMode::Default => Command::new("go"),
@@ -83,6 +83,6 @@ fn install_command(module: &str, mode: BuildMode, dir: &Path) -> Command {
         BuildMode::Unoptimised => go.args([UNOPTIMISED_GCFLAGS, "-ldflags=-s -w"]),
         BuildMode::Default => go.arg("install").env_remove("GOFLAGS").env_remove("CGO_ENABLED"),
     };
-    go.arg(module).env("GOBIN", dir);
+    go.arg(package).env("GOBIN", dir);
     go
 }

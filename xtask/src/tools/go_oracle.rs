@@ -33,8 +33,8 @@ pub struct ParsedYaml {
 pub fn build() -> Result<PathBuf> {
     let sources = process::project_root().join("tests/tools/go-oracle");
     let read = |name: &str| std::fs::read_to_string(sources.join(name)).with_context(|| format!("cannot read {name}"));
-    let recipe = [read("go.mod")?, read("go.sum")?, read("main.go")?, read("corefile.go")?, go::version()?];
-    let dir = cache::get_or_build("go-oracle", &recipe.each_ref().map(String::as_str), |dir| {
+    let cache_key = [read("go.mod")?, read("go.sum")?, read("main.go")?, read("corefile.go")?, go::version()?];
+    let dir = cache::get_or_build("go-oracle", &cache_key.each_ref().map(String::as_str), |dir| {
         process::run(
             go::reproducible_command("build").arg("-o").arg(dir.join("go-oracle")).arg(".").current_dir(&sources),
         )
@@ -43,15 +43,15 @@ pub fn build() -> Result<PathBuf> {
 }
 
 /// Runs the oracle on all test cases and on the output of the YAML writer, and checks or updates the golden files.
-pub fn check_golden_files(goldens: GoldenMode) -> Result<()> {
+pub fn check_golden_files(mode: GoldenMode) -> Result<()> {
     let (oracle, tests) = (build()?, process::project_root().join("tests"));
     let streams = |texts: &[&str]| raw_yaml_results(&oracle, texts);
     let corefiles = |texts: &[&str]| Ok(parse_corefiles(&oracle, texts)?.iter().map(server_block_lines).collect());
     let stale = [
-        check_cases(&tests.join("yaml/reading.txt"), streams, goldens)?,
-        check_writer_output(&oracle, &tests.join("yaml/written"), goldens)?,
-        check_cases(&tests.join("fuzz/corpus/reader.txt"), streams, goldens)?,
-        check_cases(&tests.join("corefile/cases.txt"), corefiles, goldens)?,
+        check_cases(&tests.join("yaml/reading.txt"), streams, mode)?,
+        check_writer_output(&oracle, &tests.join("yaml/written"), mode)?,
+        check_cases(&tests.join("fuzz/corpus/reader.txt"), streams, mode)?,
+        check_cases(&tests.join("corefile/cases.txt"), corefiles, mode)?,
     ];
     let stale: Vec<String> = stale.concat();
     if !stale.is_empty() {
@@ -63,17 +63,17 @@ pub fn check_golden_files(goldens: GoldenMode) -> Result<()> {
 /// Checks or updates the expected results in a file of test cases. Returns the names of the cases that are stale.
 fn check_cases(
     path: &Path,
-    answers: impl Fn(&[&str]) -> Result<Vec<Vec<String>>>,
-    goldens: GoldenMode,
+    query_oracle: impl Fn(&[&str]) -> Result<Vec<Vec<String>>>,
+    mode: GoldenMode,
 ) -> Result<Vec<String>> {
     let mut cases = casebook::read(path)?;
-    let answers = answers(&cases.iter().map(|case| case.text.as_str()).collect::<Vec<_>>())?;
+    let results = query_oracle(&cases.iter().map(|case| case.text.as_str()).collect::<Vec<_>>())?;
     let mut stale = Vec::new();
-    for (case, answer) in cases.iter_mut().zip(answers).filter(|(case, answer)| case.results != *answer) {
+    for (case, result) in cases.iter_mut().zip(results).filter(|(case, result)| case.results != *result) {
         stale.push(case.name.clone());
-        case.results = answer;
+        case.results = result;
     }
-    if goldens == GoldenMode::Bless {
+    if mode == GoldenMode::Bless {
         casebook::write(path, &cases)?;
         stale.clear();
     }
@@ -81,51 +81,51 @@ fn check_cases(
 }
 
 /// Returns one line per server block, or a single line if the oracle returned a status string.
-fn server_block_lines(answer: &Value) -> Vec<String> {
-    let word = answer.as_str().map(str::to_owned);
-    word.into_iter().chain(answer.as_array().into_iter().flatten().map(Value::to_string)).collect()
+fn server_block_lines(result: &Value) -> Vec<String> {
+    let status = result.as_str().map(str::to_owned);
+    status.into_iter().chain(result.as_array().into_iter().flatten().map(Value::to_string)).collect()
 }
 
 /// Parses each text with the CoreDNS parser.
 pub fn parse_corefiles(oracle: &Path, texts: &[&str]) -> Result<Vec<Value>> {
-    let answers = process::output_with_input(Command::new(oracle).arg("corefile"), serde_json::to_vec(texts)?)?;
-    Ok(serde_json::from_slice(&answers)?)
+    let results = process::output_with_input(Command::new(oracle).arg("corefile"), serde_json::to_vec(texts)?)?;
+    Ok(serde_json::from_slice(&results)?)
 }
 
 /// Checks or updates the golden file for the YAML writer's output. Returns its path if it is stale.
-fn check_writer_output(oracle: &Path, dir: &Path, goldens: GoldenMode) -> Result<Vec<String>> {
-    let answers = run_oracle(oracle, std::fs::read(dir.join("streams.json"))?)?;
+fn check_writer_output(oracle: &Path, dir: &Path, mode: GoldenMode) -> Result<Vec<String>> {
+    let results = run_oracle(oracle, std::fs::read(dir.join("streams.json"))?)?;
     let path = dir.join("answers.json");
-    if goldens == GoldenMode::Bless {
-        std::fs::write(&path, &answers)?;
+    if mode == GoldenMode::Bless {
+        std::fs::write(&path, &results)?;
     }
-    let is_current = std::fs::read(&path).is_ok_and(|golden| golden == answers);
+    let is_current = std::fs::read(&path).is_ok_and(|golden| golden == results);
     Ok((!is_current).then(|| path.display().to_string()).into_iter().collect())
 }
 
 /// Parses each multi-document YAML text with the Kubernetes parser.
-pub fn parse_yaml_streams(oracle: &Path, streams: &[&str]) -> Result<Vec<ParsedYaml>> {
-    raw_yaml_results(oracle, streams)?.iter().map(|lines| parse_result(lines)).collect()
+pub fn parse_yaml_streams(oracle: &Path, inputs: &[&str]) -> Result<Vec<ParsedYaml>> {
+    raw_yaml_results(oracle, inputs)?.iter().map(|lines| parse_result(lines)).collect()
 }
 
 /// Returns the oracle's raw output for each input: one line per document, and one for an error.
-fn raw_yaml_results(oracle: &Path, streams: &[&str]) -> Result<Vec<Vec<String>>> {
-    let answers: Vec<String> = serde_json::from_slice(&run_oracle(oracle, serde_json::to_vec(streams)?)?)?;
-    Ok(answers.iter().map(|answer| answer.split_terminator('\n').map(str::to_owned).collect()).collect())
+fn raw_yaml_results(oracle: &Path, inputs: &[&str]) -> Result<Vec<Vec<String>>> {
+    let results: Vec<String> = serde_json::from_slice(&run_oracle(oracle, serde_json::to_vec(inputs)?)?)?;
+    Ok(results.iter().map(|result| result.split_terminator('\n').map(str::to_owned).collect()).collect())
 }
 
 fn parse_result(lines: &[String]) -> Result<ParsedYaml> {
-    let mut reading = ParsedYaml::default();
+    let mut parsed = ParsedYaml::default();
     for line in lines {
         match line.strip_prefix("document ") {
-            Some(json) => reading.documents.push(serde_json::from_str(json)?),
-            None => reading.is_rejected = true,
+            Some(json) => parsed.documents.push(serde_json::from_str(json)?),
+            None => parsed.is_rejected = true,
         }
     }
-    Ok(reading)
+    Ok(parsed)
 }
 
 /// Sends a JSON array of inputs to the oracle, and returns the JSON array of its results.
-fn run_oracle(oracle: &Path, streams: Vec<u8>) -> Result<Vec<u8>> {
-    process::output_with_input(&mut Command::new(oracle), streams)
+fn run_oracle(oracle: &Path, inputs: Vec<u8>) -> Result<Vec<u8>> {
+    process::output_with_input(&mut Command::new(oracle), inputs)
 }

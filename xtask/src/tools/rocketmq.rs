@@ -70,9 +70,9 @@ impl Release {
     }
 
     /// Returns a command that runs a class of tests/tools/rocketmq with this version's jars on the class path.
-    pub fn java_command(&self, main_class: &str, options: &[&str]) -> Result<Command> {
+    pub fn java_command(&self, main_class: &str, jvm_options: &[&str]) -> Result<Command> {
         let mut command = Command::new("java");
-        command.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]).args(options);
+        command.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]).args(jvm_options);
         command.arg("-cp").arg(self.class_path()?).arg(main_class);
         Ok(command)
     }
@@ -149,9 +149,9 @@ fn compile_java_classes(tool: &str, sources: &str, version: &str, jars: &Path) -
     let mut paths = sorted_dir_entries(&process::project_root().join(sources))?;
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "java"));
     let texts = paths.iter().map(std::fs::read_to_string).collect::<Result<Vec<_>, _>>()?;
-    let mut recipe = vec![version];
-    recipe.extend(texts.iter().map(String::as_str));
-    cache::get_or_build(tool, &recipe, |dir| {
+    let mut cache_key = vec![version];
+    cache_key.extend(texts.iter().map(String::as_str));
+    cache::get_or_build(tool, &cache_key, |dir| {
         let mut javac = Command::new("javac");
         javac.args(["-nowarn", "-proc:none", "-encoding", "UTF-8", "-cp"]).arg(jars.join("*"));
         process::output(javac.arg("-d").arg(dir).args(&paths)).map(drop)
@@ -175,9 +175,9 @@ pub struct KeyReadResult {
     pub file: PathBuf,
     pub verdict: KeyVerdict,
     pub key: String,
-    /// The text in the file.
+    /// The value as written in the file.
     pub written: String,
-    /// The value in each class that read it.
+    /// The value that each config class holds after loading the file.
     pub read: String,
 }
 
@@ -189,22 +189,22 @@ pub fn read_configs(version: &str, role: &str, files: &[PathBuf]) -> Result<Vec<
     std::fs::write(&injected, INJECTED_FAULTS)?;
     let read = run_config_reader(version, role, files, &injected);
     std::fs::remove_file(&injected)?;
-    let (injected_findings, findings) = read?.into_iter().partition(|finding: &KeyReadResult| finding.file == injected);
-    check_injected_faults_detected(injected_findings)
+    let (injected_results, results) = read?.into_iter().partition(|result: &KeyReadResult| result.file == injected);
+    check_injected_faults_detected(injected_results)
         .with_context(|| format!("the config reader of {version} misses injected faults"))?;
     for file in files {
-        ensure!(findings.iter().any(|finding| finding.file == *file), "{} has no keys", file.display());
+        ensure!(results.iter().any(|result| result.file == *file), "{} has no keys", file.display());
     }
-    Ok(findings)
+    Ok(results)
 }
 
 fn run_config_reader(version: &str, role: &str, files: &[PathBuf], injected: &Path) -> Result<Vec<KeyReadResult>> {
     let mut java = Release::find(version)?.java_command("ConfigReader", &[])?;
     let output = process::output(java.arg(role).args(files).arg(injected))?;
-    String::from_utf8(output)?.lines().map(parse_finding).collect()
+    String::from_utf8(output)?.lines().map(parse_reader_line).collect()
 }
 
-fn parse_finding(line: &str) -> Result<KeyReadResult> {
+fn parse_reader_line(line: &str) -> Result<KeyReadResult> {
     let fields: Vec<&str> = line.split('\t').collect();
     let [file, verdict, key, written, read] = fields[..] else { bail!("the config reader printed: {line}") };
     let verdict = match verdict {
@@ -221,28 +221,28 @@ fn parse_finding(line: &str) -> Result<KeyReadResult> {
 const INJECTED_FAULTS: &str =
     "listenPort=12345\nlistenPorts=12345\nserverWorkerThreads=16 \nuseEpollNativeSelector=flase\n";
 
-fn check_injected_faults_detected(findings: Vec<KeyReadResult>) -> Result<()> {
-    let mut seen: Vec<(String, KeyVerdict)> =
-        findings.into_iter().map(|finding| (finding.key, finding.verdict)).collect();
-    seen.sort_by(|a, b| a.0.cmp(&b.0));
+fn check_injected_faults_detected(results: Vec<KeyReadResult>) -> Result<()> {
+    let mut verdicts: Vec<(String, KeyVerdict)> =
+        results.into_iter().map(|result| (result.key, result.verdict)).collect();
+    verdicts.sort_by(|a, b| a.0.cmp(&b.0));
     let expected = [
         ("listenPort", KeyVerdict::Ok),
         ("listenPorts", KeyVerdict::Unknown),
         ("serverWorkerThreads", KeyVerdict::Different),
         ("useEpollNativeSelector", KeyVerdict::Different),
     ];
-    let is_found = seen.iter().map(|(key, verdict)| (key.as_str(), *verdict)).eq(expected);
-    ensure!(is_found, "found {seen:?}");
+    let is_expected = verdicts.iter().map(|(key, verdict)| (key.as_str(), *verdict)).eq(expected);
+    ensure!(is_expected, "found {verdicts:?}");
     Ok(())
 }
 
 /// Prints every key that RocketMQ does not read as written, and fails if there are any.
-pub fn check_read_as_written(findings: &[KeyReadResult]) -> Result<()> {
-    let bad: Vec<&KeyReadResult> = findings.iter().filter(|finding| finding.verdict != KeyVerdict::Ok).collect();
-    for KeyReadResult { file, verdict, key, written, read } in &bad {
+pub fn check_read_as_written(results: &[KeyReadResult]) -> Result<()> {
+    let misread: Vec<&KeyReadResult> = results.iter().filter(|result| result.verdict != KeyVerdict::Ok).collect();
+    for KeyReadResult { file, verdict, key, written, read } in &misread {
         eprintln!("{}: {key}: {verdict:?}: written [{written}], read [{read}]", file.display());
     }
-    ensure!(bad.is_empty(), "{} keys are not read as they are written", bad.len());
+    ensure!(misread.is_empty(), "{} keys are not read as they are written", misread.len());
     Ok(())
 }
 

@@ -30,7 +30,7 @@ pub const FIREFOX_PREREQUISITES: &[Prerequisite] = &[
 ];
 
 /// The prerequisites of the browser tests, and of the control plane that their downloads are applied to.
-pub const APPLIED_PREREQUISITES: &[Prerequisite] = &[
+pub const API_SERVER_PREREQUISITES: &[Prerequisite] = &[
     Prerequisite::RustToolchain,
     Prerequisite::CCompiler,
     Prerequisite::Node,
@@ -65,24 +65,24 @@ pub fn run() -> Result<()> {
 }
 
 /// Runs all browser tests on the release build.
-pub fn run_shipped() -> Result<()> {
+pub fn run_on_release_build() -> Result<()> {
     run_all_browser_tests(Profile::Dist)
 }
 
 /// Applies the web UI's downloads to an API server, and runs its suggested commands in a shell.
-pub fn run_applied() -> Result<()> {
-    let out = build::target().join("page/applied");
-    run_tests(Profile::Dev, &out, &[&USER_TOUR_TESTS[..], &["commands: every tool"]].concat())?;
-    let downloads = ["site", "file"].map(|name| out.join(format!("download-{name}.yaml")));
+pub fn run_on_api_server() -> Result<()> {
+    let output_dir = build::target().join("page/applied");
+    run_tests(Profile::Dev, &output_dir, &[&USER_TOUR_TESTS[..], &["commands: every tool"]].concat())?;
+    let downloads = ["site", "file"].map(|name| output_dir.join(format!("download-{name}.yaml")));
     for download in &downloads {
         ensure!(download.is_file(), "the browser left no {}", download.display());
     }
-    e2e::apply_manifests(&downloads, &prepare_commands_dir(&out)?)
+    e2e::apply_manifests(&downloads, &prepare_commands_dir(&output_dir)?)
 }
 
 /// Returns the directory with the commands that the browser tests saved, after adding the files that they refer to.
-fn prepare_commands_dir(out: &Path) -> Result<PathBuf> {
-    let dir = out.join("commands");
+fn prepare_commands_dir(output_dir: &Path) -> Result<PathBuf> {
+    let dir = output_dir.join("commands");
     ensure!(dir.join("commands.json").is_file(), "the browser left no commands");
     dist::write_package_archive("rmq-post-renderer", Profile::Dev, &dir)?;
     std::fs::copy(argo_cd::application_crd()?, dir.join("application-crd.yaml"))?;
@@ -94,21 +94,21 @@ fn run_all_browser_tests(profile: Profile) -> Result<()> {
 }
 
 /// Runs the tests whose names contain one of the filters, or all tests if there are none.
-fn run_tests(profile: Profile, out: &Path, filters: &[&str]) -> Result<()> {
-    run_tests_in_browser(("--chromium", chromium::find_browser()?), profile, out, filters)
+fn run_tests(profile: Profile, output_dir: &Path, filters: &[&str]) -> Result<()> {
+    run_tests_in_browser(("--chromium", chromium::find_browser()?), profile, output_dir, filters)
 }
 
 fn run_tests_in_browser(
-    (browser, program): (&str, PathBuf),
+    (browser_flag, program): (&str, PathBuf),
     profile: Profile,
-    out: &Path,
+    output_dir: &Path,
     filters: &[&str],
 ) -> Result<()> {
     let native = build::native_binary("rmq", profile)?;
     let WebUiPaths { site, file } = super::build(profile)?;
     let mut node = Command::new("node");
     node.arg(process::project_root().join("tests/page/run.mjs"));
-    node.arg(browser).arg(program).arg("--site").arg(site).arg("--file").arg(file);
-    node.arg("--rmq").arg(native).arg("--out").arg(out).args(filters);
+    node.arg(browser_flag).arg(program).arg("--site").arg(site).arg("--file").arg(file);
+    node.arg("--rmq").arg(native).arg("--out").arg(output_dir).args(filters);
     process::run(&mut node)
 }

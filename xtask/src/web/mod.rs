@@ -15,8 +15,8 @@ use crate::support::wasm_opt::{self, OptimisationGoal};
 use crate::{cache, process};
 
 pub use check::{
-    APPLIED_PREREQUISITES, FIREFOX_PREREQUISITES, PREREQUISITES as CHECK_PREREQUISITES, run as check,
-    run_applied as check_applied, run_firefox as check_firefox, run_shipped as check_shipped, run_tour as tour,
+    API_SERVER_PREREQUISITES, FIREFOX_PREREQUISITES, PREREQUISITES as CHECK_PREREQUISITES, run as check,
+    run_on_api_server as check_on_api_server, run_firefox as check_firefox, run_on_release_build as check_release_build, run_tour as check_user_tour,
 };
 
 /// The paths of a built web UI.
@@ -37,8 +37,8 @@ pub fn run(args: &[String]) -> Result<()> {
         Prerequisite::Npm,
     ])?;
     match args {
-        [] => build(Profile::Release).map(|page| print_output_paths(&page)),
-        [flag] if flag == "dist" => build(Profile::Dist).map(|page| print_output_paths(&page)),
+        [] => build(Profile::Release).map(|paths| print_output_paths(&paths)),
+        [flag] if flag == "dist" => build(Profile::Dist).map(|paths| print_output_paths(&paths)),
         [flag] if flag == "--serve" => serve::run("5173"),
         [flag, port] if flag == "--serve" => serve::run(port),
         _ => bail!("usage: cargo xtask web [dist | --serve [PORT]]"),
@@ -50,14 +50,14 @@ pub fn run(args: &[String]) -> Result<()> {
 /// Concurrent steps share the output, so a lock lets one of them build it while the others wait.
 pub fn build(profile: Profile) -> Result<WebUiPaths> {
     let built = build::target().join("page");
-    let page = WebUiPaths { site: built.join("site"), file: built.join("rmq-page.html") };
+    let paths = WebUiPaths { site: built.join("site"), file: built.join("rmq-page.html") };
     std::fs::create_dir_all(&built)?;
     let _guard = cache::lock_exclusive(&built.join(".lock"), "the web UI")?;
     npm::install()?;
     let modules = build_modules(profile)?;
     let (stamp, sources) = (built.join(".sources"), input_digest(profile, &modules)?);
     if std::fs::read_to_string(&stamp).is_ok_and(|recorded| recorded == sources) {
-        return Ok(page);
+        return Ok(paths);
     }
     let _ = std::fs::remove_file(&stamp);
     write_bindings(profile, &modules)?;
@@ -72,7 +72,7 @@ pub fn build(profile: Profile) -> Result<WebUiPaths> {
         process::output(&mut npm::node_command(&["build/one-file.mjs"])).map(drop)
     })?;
     std::fs::write(stamp, sources)?;
-    Ok(page)
+    Ok(paths)
 }
 
 /// A variant of the web module, and its path.
@@ -88,7 +88,7 @@ fn build_modules(profile: Profile) -> Result<[Module; 2]> {
 fn write_bindings(profile: Profile, modules: &[Module]) -> Result<()> {
     for (exports, module) in modules {
         let dir = build::target().join("page/engine").join(exports.dir());
-        build::generate_js_bindings(module, BindgenTarget::Page, &dir)?;
+        build::generate_js_bindings(module, BindgenTarget::Browser, &dir)?;
         if profile == Profile::Dist {
             let (module, small) = (dir.join("rmq_web_bg.wasm"), dir.join("small.wasm"));
             wasm_opt::optimise(&module, &small, OptimisationGoal::CompressedSize)?;
@@ -126,6 +126,6 @@ fn collect_files(dir: &Path, files: &mut Vec<PathBuf>) -> Result<()> {
     Ok(())
 }
 
-fn print_output_paths(page: &WebUiPaths) {
-    println!("{}\n{}", page.site.display(), page.file.display());
+fn print_output_paths(paths: &WebUiPaths) {
+    println!("{}\n{}", paths.site.display(), paths.file.display());
 }

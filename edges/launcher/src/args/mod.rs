@@ -21,7 +21,7 @@ pub(crate) enum Permission {
     Write,
     /// Writes files directly into the directory, and creates it if necessary.
     WriteDirectory,
-    /// Accesses only `rmq`'s temporary files in the parent directory of an output file.
+    /// Accesses only `rmq`'s temporary files, which are in the directory of an output file.
     TempFiles,
 }
 
@@ -33,14 +33,14 @@ pub(crate) struct PathArg {
     pub(crate) permission: Permission,
 }
 
-/// The kind of value that an option, positional argument or variable accepts.
+/// Whether the value of an option, positional argument or environment variable contains paths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ArgKind {
     /// A value that is not a path.
     Value,
     Path(Permission),
     /// One or more `PATH=FILE` assignments, as in `--set-file`.
-    Expression,
+    FileAssignments,
 }
 
 /// Returns the names of the environment variables that `rmq` reads.
@@ -49,11 +49,11 @@ pub(crate) fn env_variable_names() -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns the paths in the arguments and environment variables of an invocation.
-pub(crate) fn path_args(call: &Invocation) -> Vec<PathArg> {
-    let mut scanner = Scanner { command: String::new(), position: 0, last: None, paths: Vec::new() };
-    scanner.scan(call.words.get(1..).unwrap_or_default());
+pub(crate) fn path_args(invocation: &Invocation) -> Vec<PathArg> {
+    let mut scanner = Scanner { command: String::new(), positional_count: 0, last_positional: None, paths: Vec::new() };
+    scanner.scan(invocation.args.get(1..).unwrap_or_default());
     scanner.scan_last_positional();
-    for (name, value) in &call.environment {
+    for (name, value) in &invocation.environment {
         let arg = format!("${}", name.to_string_lossy());
         let kinds = table_rows().filter(|(command, listed, _)| *command == scanner.command && *listed == arg);
         kinds.map(|(.., kind)| kind).for_each(|kind| scanner.paths.extend(paths_in_value(kind, value)));
@@ -72,7 +72,7 @@ fn table_rows() -> impl Iterator<Item = (&'static str, &'static str, ArgKind)> {
             "searched" => ArgKind::Path(Permission::ReadTree),
             "written" => ArgKind::Path(Permission::Write),
             "filled" => ArgKind::Path(Permission::WriteDirectory),
-            "expression" => ArgKind::Expression,
+            "expression" => ArgKind::FileAssignments,
             _ => ArgKind::Value,
         };
         Some((command, arg, kind))
@@ -83,10 +83,9 @@ fn table_rows() -> impl Iterator<Item = (&'static str, &'static str, ArgKind)> {
 struct Scanner<'a> {
     /// The command and its subcommands, joined by `/`.
     command: String,
-    /// The number of positional arguments so far.
-    position: usize,
-    /// The last positional argument so far.
-    last: Option<&'a OsStr>,
+    positional_count: usize,
+    /// The most recently scanned positional argument.
+    last_positional: Option<&'a OsStr>,
     paths: Vec<PathArg>,
 }
 
@@ -137,17 +136,17 @@ impl<'a> Scanner<'a> {
     }
 
     fn scan_positional(&mut self, arg: &'a OsStr) {
-        self.position += 1;
-        self.last = Some(arg);
-        let last = (1..=self.position).rev().find_map(|position| self.lookup_arg_kind(&format!("{position}+")));
-        let kind = self.lookup_arg_kind(&self.position.to_string()).or(last);
+        self.positional_count += 1;
+        self.last_positional = Some(arg);
+        let variadic_kind = (1..=self.positional_count).rev().find_map(|position| self.lookup_arg_kind(&format!("{position}+")));
+        let kind = self.lookup_arg_kind(&self.positional_count.to_string()).or(variadic_kind);
         self.paths.extend(kind.into_iter().flat_map(|kind| paths_in_value(kind, arg)));
     }
 
     /// Records the final positional argument as a path, if the argument table has a `last` row for this command.
     fn scan_last_positional(&mut self) {
-        if let Some((kind, last)) = self.lookup_arg_kind("last").zip(self.last) {
-            self.paths.extend(paths_in_value(kind, last));
+        if let Some((kind, last_positional)) = self.lookup_arg_kind("last").zip(self.last_positional) {
+            self.paths.extend(paths_in_value(kind, last_positional));
         }
     }
 
@@ -164,7 +163,7 @@ fn paths_in_value(kind: ArgKind, value: &OsStr) -> Vec<PathArg> {
         // `-` means stdin.
         ArgKind::Path(Permission::Read) if value == "-" => Vec::new(),
         ArgKind::Path(permission) => vec![PathArg { path: value.to_owned(), permission }],
-        ArgKind::Expression => {
+        ArgKind::FileAssignments => {
             let files = value.to_str().map(set::file_paths).and_then(Result::ok).unwrap_or_default();
             files.into_iter().map(|path| PathArg { path: path.into(), permission: Permission::Read }).collect()
         }

@@ -1,11 +1,11 @@
 use super::*;
 
 fn parse_invocation(command_line: &str) -> Invocation {
-    Invocation { words: command_line.split(' ').map(OsString::from).collect(), environment: Vec::new() }
+    Invocation { args: command_line.split(' ').map(OsString::from).collect(), environment: Vec::new() }
 }
 
-fn granted_permissions(call: &Invocation) -> Vec<(String, Permission)> {
-    path_args(call).into_iter().map(|arg| (arg.path.to_string_lossy().into_owned(), arg.permission)).collect()
+fn granted_permissions(invocation: &Invocation) -> Vec<(String, Permission)> {
+    path_args(invocation).into_iter().map(|arg| (arg.path.to_string_lossy().into_owned(), arg.permission)).collect()
 }
 
 #[test]
@@ -65,8 +65,8 @@ fn other_arguments_grant_no_access() {
 #[test]
 fn report_variable_applies_only_to_post_render() {
     let environment = vec![("RMQ_REPORT".into(), "r.txt".into()), ("LANG".into(), "/etc/passwd".into())];
-    let with = |command_line: &str| Invocation { environment: environment.clone(), ..parse_invocation(command_line) };
-    assert_eq!(granted_permissions(&with("rmq post-render")), [("r.txt".to_owned(), Permission::Write)]);
-    assert_eq!(granted_permissions(&with("rmq render")), []);
+    let with_env = |command_line: &str| Invocation { environment: environment.clone(), ..parse_invocation(command_line) };
+    assert_eq!(granted_permissions(&with_env("rmq post-render")), [("r.txt".to_owned(), Permission::Write)]);
+    assert_eq!(granted_permissions(&with_env("rmq render")), []);
     assert!(env_variable_names().any(|name| name == "NO_COLOR") && !env_variable_names().any(|name| name == "HOME"));
 }

@@ -148,11 +148,11 @@ fn metadata_filetype(metadata: &Metadata) -> Filetype {
     to_wasi_filetype(metadata.file_type())
 }
 
-fn to_wasi_filetype(kind: fs::FileType) -> Filetype {
-    match kind {
-        kind if kind.is_dir() => wasi::FILETYPE_DIRECTORY,
-        kind if kind.is_file() => wasi::FILETYPE_REGULAR_FILE,
-        kind if kind.is_symlink() => wasi::FILETYPE_SYMBOLIC_LINK,
+fn to_wasi_filetype(host_type: fs::FileType) -> Filetype {
+    match host_type {
+        host_type if host_type.is_dir() => wasi::FILETYPE_DIRECTORY,
+        host_type if host_type.is_file() => wasi::FILETYPE_REGULAR_FILE,
+        host_type if host_type.is_symlink() => wasi::FILETYPE_SYMBOLIC_LINK,
         _ => wasi::FILETYPE_UNKNOWN,
     }
 }

@@ -20,19 +20,19 @@ pub(super) struct OpenFlags {
 }
 
 impl OpenFlags {
-    fn has(self, flag: wasi::Oflags) -> bool {
+    fn has_flag(self, flag: wasi::Oflags) -> bool {
         self.flags & u32::from(flag) != 0
     }
 
     fn requests_write(self) -> bool {
-        self.rights & wasi::RIGHTS_FD_WRITE != 0 || self.has(wasi::OFLAGS_CREAT) || self.has(wasi::OFLAGS_TRUNC)
+        self.rights & wasi::RIGHTS_FD_WRITE != 0 || self.has_flag(wasi::OFLAGS_CREAT) || self.has_flag(wasi::OFLAGS_TRUNC)
     }
 
     fn to_open_options(self) -> OpenOptions {
         let mut options = OpenOptions::new();
         options.read(!self.requests_write() || self.rights & wasi::RIGHTS_FD_READ != 0).write(self.requests_write());
-        let (creates, is_new) = (self.has(wasi::OFLAGS_CREAT), self.has(wasi::OFLAGS_EXCL));
-        options.create(creates && !is_new).create_new(creates && is_new).truncate(self.has(wasi::OFLAGS_TRUNC));
+        let (create, exclusive) = (self.has_flag(wasi::OFLAGS_CREAT), self.has_flag(wasi::OFLAGS_EXCL));
+        options.create(create && !exclusive).create_new(create && exclusive).truncate(self.has_flag(wasi::OFLAGS_TRUNC));
         options
     }
 }
@@ -47,7 +47,7 @@ impl Host {
     /// Opens a file or lists a directory, if the permissions of the preopen allow it.
     pub(super) fn open(&self, dir_fd: u32, path: &[u8], open_flags: OpenFlags) -> Result<Descriptor, Errno> {
         let (preopen, target) = self.resolve(dir_fd, path)?;
-        if open_flags.has(wasi::OFLAGS_DIRECTORY) {
+        if open_flags.has_flag(wasi::OFLAGS_DIRECTORY) {
             return match target {
                 ResolvedPath::Root(directory) if preopen.allows(Permission::WriteDirectory) => {
                     descriptors::list_directory(directory, |_| true)
@@ -72,7 +72,7 @@ impl Host {
             }
             ResolvedPath::Root(path) => open_flags.to_open_options().open(path),
             ResolvedPath::Descendant(_) if open_flags.requests_write() => return Err(wasi::ERRNO_NOTCAPABLE),
-            ResolvedPath::Child(path) if is_link(&path) && !open_flags.has(wasi::OFLAGS_EXCL) => {
+            ResolvedPath::Child(path) if is_symlink(&path) && !open_flags.has_flag(wasi::OFLAGS_EXCL) => {
                 return Err(wasi::ERRNO_LOOP);
             }
             ResolvedPath::Child(path) | ResolvedPath::Descendant(path) => open_flags.to_open_options().open(path),
@@ -125,6 +125,6 @@ impl Host {
     }
 }
 
-fn is_link(path: &Path) -> bool {
+fn is_symlink(path: &Path) -> bool {
     fs::symlink_metadata(path).is_ok_and(|metadata| metadata.is_symlink())
 }

@@ -32,21 +32,21 @@ fn with_memory(mut context: Context<'_>, handler: impl FnOnce(&mut Host, &mut Me
 }
 
 fn define_process_functions(linker: &mut Linker<Host>) -> Result<()> {
-    linker.func_wrap(WASI_MODULE_NAME, "args_sizes_get", |context: Context, count: u32, size: u32| {
-        with_memory(context, |host, memory| write_count_and_size(memory, &host.nul_terminated_args(), count, size))
+    linker.func_wrap(WASI_MODULE_NAME, "args_sizes_get", |context: Context, count_ptr: u32, size_ptr: u32| {
+        with_memory(context, |host, memory| write_count_and_size(memory, &host.nul_terminated_args(), count_ptr, size_ptr))
     })?;
-    linker.func_wrap(WASI_MODULE_NAME, "args_get", |context: Context, list: u32, strings: u32| {
-        with_memory(context, |host, memory| write_strings(memory, &host.nul_terminated_args(), list, strings))
+    linker.func_wrap(WASI_MODULE_NAME, "args_get", |context: Context, pointers_ptr: u32, buffer_ptr: u32| {
+        with_memory(context, |host, memory| write_strings(memory, &host.nul_terminated_args(), pointers_ptr, buffer_ptr))
     })?;
-    linker.func_wrap(WASI_MODULE_NAME, "environ_sizes_get", |context: Context, count: u32, size: u32| {
+    linker.func_wrap(WASI_MODULE_NAME, "environ_sizes_get", |context: Context, count_ptr: u32, size_ptr: u32| {
         with_memory(context, |host, memory| {
-            write_count_and_size(memory, &host.nul_terminated_environment(), count, size)
+            write_count_and_size(memory, &host.nul_terminated_environment(), count_ptr, size_ptr)
         })
     })?;
-    linker.func_wrap(WASI_MODULE_NAME, "environ_get", |context: Context, list: u32, strings: u32| {
-        with_memory(context, |host, memory| write_strings(memory, &host.nul_terminated_environment(), list, strings))
+    linker.func_wrap(WASI_MODULE_NAME, "environ_get", |context: Context, pointers_ptr: u32, buffer_ptr: u32| {
+        with_memory(context, |host, memory| write_strings(memory, &host.nul_terminated_environment(), pointers_ptr, buffer_ptr))
     })?;
-    // Concurrent runs in one directory need different temporary file names.
+    // The guest needs random numbers, so that concurrent runs in one directory pick different temporary file names.
     linker.func_wrap(WASI_MODULE_NAME, "random_get", |context: Context, offset: u32, length: u32| {
         with_memory(context, |_, memory| {
             let random_bytes = || RandomState::new().hash_one(0).to_le_bytes();
@@ -77,8 +77,8 @@ fn define_descriptor_functions(linker: &mut Linker<Host>) -> Result<()> {
     )?;
     linker.func_wrap(WASI_MODULE_NAME, "fd_fdstat_get", |context: Context, fd: u32, offset: u32| {
         with_memory(context, |host, memory| {
-            let kind = host.descriptors.with_descriptor(fd, |descriptor| Ok(descriptor.filetype()))?;
-            write_fdstat(memory, offset, kind)
+            let filetype = host.descriptors.with_descriptor(fd, |descriptor| Ok(descriptor.filetype()))?;
+            write_fdstat(memory, offset, filetype)
         })
     })?;
     linker.func_wrap(WASI_MODULE_NAME, "fd_filestat_get", |context: Context, fd: u32, offset: u32| {
@@ -92,13 +92,13 @@ fn define_descriptor_functions(linker: &mut Linker<Host>) -> Result<()> {
     linker.func_wrap(
         WASI_MODULE_NAME,
         "fd_readdir",
-        |context: Context, fd: u32, offset: u32, capacity: u32, cookie: u64, used: u32| {
+        |context: Context, fd: u32, offset: u32, capacity: u32, cookie: u64, bytes_used_ptr: u32| {
             with_memory(context, |host, memory| {
                 let entries =
                     host.descriptors.with_descriptor(fd, |descriptor| encode_dir_entries(descriptor, cookie))?;
                 let truncated = entries.get(..entries.len().min(capacity as usize)).unwrap_or_default();
                 memory.write(offset, truncated)?;
-                memory.write_u32(used, length_as_u32(truncated)?)
+                memory.write_u32(bytes_used_ptr, length_as_u32(truncated)?)
             })
         },
     )?;
@@ -106,10 +106,10 @@ fn define_descriptor_functions(linker: &mut Linker<Host>) -> Result<()> {
 }
 
 fn define_io_functions(linker: &mut Linker<Host>) -> Result<()> {
-    linker.func_wrap(WASI_MODULE_NAME, "fd_read", |context: Context, fd: u32, list: u32, count: u32, read: u32| {
+    linker.func_wrap(WASI_MODULE_NAME, "fd_read", |context: Context, fd: u32, iovecs_ptr: u32, iovec_count: u32, read: u32| {
         with_memory(context, |host, memory| {
             let iovec =
-                memory.read_iovecs(list, count)?.into_iter().find(|(_, length)| *length > 0).unwrap_or_default();
+                memory.read_iovecs(iovecs_ptr, iovec_count)?.into_iter().find(|(_, length)| *length > 0).unwrap_or_default();
             let buffer = memory.bytes_mut(iovec.0, iovec.1)?;
             let bytes_read = host.descriptors.with_descriptor(fd, |descriptor| descriptor.read(buffer))?;
             memory.write_u32(read, u32::try_from(bytes_read).map_err(|_| wasi::ERRNO_OVERFLOW)?)
@@ -118,14 +118,14 @@ fn define_io_functions(linker: &mut Linker<Host>) -> Result<()> {
     linker.func_wrap(
         WASI_MODULE_NAME,
         "fd_write",
-        |context: Context, fd: u32, list: u32, count: u32, written: u32| {
+        |context: Context, fd: u32, iovecs_ptr: u32, iovec_count: u32, bytes_written_ptr: u32| {
             with_memory(context, |host, memory| {
-                let iovecs = memory.read_iovecs(list, count)?;
+                let iovecs = memory.read_iovecs(iovecs_ptr, iovec_count)?;
                 for (offset, length) in &iovecs {
                     let bytes = memory.bytes(*offset, *length)?;
                     host.descriptors.with_descriptor(fd, |descriptor| descriptor.write(bytes))?;
                 }
-                memory.write_u32(written, iovecs.iter().map(|(_, length)| length).sum())
+                memory.write_u32(bytes_written_ptr, iovecs.iter().map(|(_, length)| length).sum())
             })
         },
     )?;
@@ -140,48 +140,48 @@ fn define_path_functions(linker: &mut Linker<Host>) -> Result<()> {
          dir_fd: u32,
          _: u32,
          path: u32,
-         size: u32,
+         path_len: u32,
          flags: u32,
          rights: u64,
          _: u64,
          fd_flags: u32,
-         offset: u32| {
+         result_ptr: u32| {
             with_memory(context, |host, memory| {
                 if fd_flags & u32::from(wasi::FDFLAGS_APPEND) != 0 {
                     return Err(wasi::ERRNO_NOTSUP);
                 }
-                let descriptor = host.open(dir_fd, memory.bytes(path, size)?, OpenFlags { flags, rights })?;
-                memory.write_u32(offset, host.descriptors.add(descriptor)?)
+                let descriptor = host.open(dir_fd, memory.bytes(path, path_len)?, OpenFlags { flags, rights })?;
+                memory.write_u32(result_ptr, host.descriptors.add(descriptor)?)
             })
         },
     )?;
     linker.func_wrap(
         WASI_MODULE_NAME,
         "path_filestat_get",
-        |context: Context, dir_fd: u32, flags: u32, path: u32, size: u32, offset: u32| {
+        |context: Context, dir_fd: u32, flags: u32, path: u32, path_len: u32, result_ptr: u32| {
             with_memory(context, |host, memory| {
                 let follow_symlinks = flags & wasi::LOOKUPFLAGS_SYMLINK_FOLLOW != 0;
-                let stat = host.stat(dir_fd, memory.bytes(path, size)?, follow_symlinks)?;
-                write_filestat(memory, offset, stat)
+                let stat = host.stat(dir_fd, memory.bytes(path, path_len)?, follow_symlinks)?;
+                write_filestat(memory, result_ptr, stat)
             })
         },
     )?;
     linker.func_wrap(
         WASI_MODULE_NAME,
         "path_create_directory",
-        |context: Context, dir_fd: u32, path: u32, size: u32| {
-            with_memory(context, |host, memory| host.create_directory(dir_fd, memory.bytes(path, size)?))
+        |context: Context, dir_fd: u32, path: u32, path_len: u32| {
+            with_memory(context, |host, memory| host.create_directory(dir_fd, memory.bytes(path, path_len)?))
         },
     )?;
-    linker.func_wrap(WASI_MODULE_NAME, "path_unlink_file", |context: Context, dir_fd: u32, path: u32, size: u32| {
-        with_memory(context, |host, memory| host.remove_file(dir_fd, memory.bytes(path, size)?))
+    linker.func_wrap(WASI_MODULE_NAME, "path_unlink_file", |context: Context, dir_fd: u32, path: u32, path_len: u32| {
+        with_memory(context, |host, memory| host.remove_file(dir_fd, memory.bytes(path, path_len)?))
     })?;
     linker.func_wrap(
         WASI_MODULE_NAME,
         "path_rename",
-        |context: Context, dir_fd: u32, path: u32, size: u32, to: u32, to_path: u32, to_size: u32| {
+        |context: Context, dir_fd: u32, path: u32, path_len: u32, to: u32, to_path: u32, to_path_len: u32| {
             with_memory(context, |host, memory| {
-                let (from, to) = ((dir_fd, memory.bytes(path, size)?), (to, memory.bytes(to_path, to_size)?));
+                let (from, to) = ((dir_fd, memory.bytes(path, path_len)?), (to, memory.bytes(to_path, to_path_len)?));
                 host.rename(from, to)
             })
         },
@@ -191,11 +191,11 @@ fn define_path_functions(linker: &mut Linker<Host>) -> Result<()> {
 
 impl Host {
     fn nul_terminated_args(&self) -> Vec<Vec<u8>> {
-        self.call.words.iter().map(|arg| concat_nul_terminated(&[arg])).collect()
+        self.invocation.args.iter().map(|arg| concat_nul_terminated(&[arg])).collect()
     }
 
     fn nul_terminated_environment(&self) -> Vec<Vec<u8>> {
-        self.call
+        self.invocation
             .environment
             .iter()
             .map(|(name, value)| concat_nul_terminated(&[name, OsStr::new("="), value]))
@@ -218,27 +218,29 @@ fn length_as_u32(bytes: &[u8]) -> Result<u32, Errno> {
     u32::try_from(bytes.len()).map_err(|_| wasi::ERRNO_OVERFLOW)
 }
 
-fn write_count_and_size(memory: &mut Memory, strings: &[Vec<u8>], count: u32, size: u32) -> Result<(), Errno> {
-    memory.write_u32(count, u32::try_from(strings.len()).map_err(|_| wasi::ERRNO_OVERFLOW)?)?;
-    memory.write_u32(size, length_as_u32(&strings.concat())?)
+fn write_count_and_size(memory: &mut Memory, strings: &[Vec<u8>], count_ptr: u32, size_ptr: u32) -> Result<(), Errno> {
+    memory.write_u32(count_ptr, u32::try_from(strings.len()).map_err(|_| wasi::ERRNO_OVERFLOW)?)?;
+    memory.write_u32(size_ptr, length_as_u32(&strings.concat())?)
 }
 
-fn write_strings(memory: &mut Memory, strings: &[Vec<u8>], mut list: u32, mut offset: u32) -> Result<(), Errno> {
+/// Writes the strings at `buffer_ptr`, and a pointer to each string at `pointers_ptr`, as `args_get` requires.
+fn write_strings(memory: &mut Memory, strings: &[Vec<u8>], mut pointers_ptr: u32, mut buffer_ptr: u32) -> Result<(), Errno> {
     for string in strings {
-        memory.write_u32(list, offset)?;
-        memory.write(offset, string)?;
-        list += 4;
-        offset += length_as_u32(string)?;
+        memory.write_u32(pointers_ptr, buffer_ptr)?;
+        memory.write(buffer_ptr, string)?;
+        pointers_ptr += 4;
+        buffer_ptr += length_as_u32(string)?;
     }
     Ok(())
 }
 
-/// Writes a WASI `fdstat`. Every descriptor except a terminal reports all rights: each operation checks permissions.
-fn write_fdstat(memory: &mut Memory, offset: u32, kind: Filetype) -> Result<(), Errno> {
-    let is_terminal = kind == wasi::FILETYPE_CHARACTER_DEVICE;
+/// Writes a WASI `fdstat`. Descriptors other than terminals report all rights, because each operation checks
+/// permissions separately.
+fn write_fdstat(memory: &mut Memory, offset: u32, filetype: Filetype) -> Result<(), Errno> {
+    let is_terminal = filetype == wasi::FILETYPE_CHARACTER_DEVICE;
     let rights = if is_terminal { wasi::RIGHTS_FD_READ | wasi::RIGHTS_FD_WRITE } else { Rights::MAX };
     let mut bytes = [0; 24];
-    write_at(&mut bytes, 0, &[kind.raw()]);
+    write_at(&mut bytes, 0, &[filetype.raw()]);
     write_at(&mut bytes, 8, &rights.to_le_bytes());
     write_at(&mut bytes, 16, &Rights::MAX.to_le_bytes());
     memory.write(offset, &bytes)
@@ -247,9 +249,9 @@ fn write_fdstat(memory: &mut Memory, offset: u32, kind: Filetype) -> Result<(), 
 type Rights = wasi::Rights;
 
 /// Writes a `filestat` with the file type, the size and a link count of 1. Timestamps and device numbers stay hidden.
-fn write_filestat(memory: &mut Memory, offset: u32, (kind, size): (Filetype, u64)) -> Result<(), Errno> {
+fn write_filestat(memory: &mut Memory, offset: u32, (filetype, size): (Filetype, u64)) -> Result<(), Errno> {
     let mut bytes = [0; 64];
-    write_at(&mut bytes, 16, &[kind.raw()]);
+    write_at(&mut bytes, 16, &[filetype.raw()]);
     write_at(&mut bytes, 24, &1_u64.to_le_bytes());
     write_at(&mut bytes, 32, &size.to_le_bytes());
     memory.write(offset, &bytes)
@@ -259,13 +261,13 @@ fn write_filestat(memory: &mut Memory, offset: u32, (kind, size): (Filetype, u64
 fn encode_dir_entries(descriptor: &Descriptor, cookie: u64) -> Result<Vec<u8>, Errno> {
     let Descriptor::Directory(names) = descriptor else { return Err(wasi::ERRNO_NOTDIR) };
     let mut bytes = Vec::new();
-    for ((name, kind), next) in names.iter().zip(1_u64..).filter(|(_, next)| *next > cookie) {
+    for ((name, filetype), next) in names.iter().zip(1_u64..).filter(|(_, next)| *next > cookie) {
         let mut header = [0; 24];
         write_at(&mut header, 0, &next.to_le_bytes());
-        // The inode number. If it is 0, wasi-libc makes another call to get it.
+        // A fake non-zero inode number: for inode 0, wasi-libc would make an extra call to look up the real one.
         write_at(&mut header, 8, &next.to_le_bytes());
         write_at(&mut header, 16, &length_as_u32(name.as_bytes())?.to_le_bytes());
-        write_at(&mut header, 20, &[kind.raw()]);
+        write_at(&mut header, 20, &[filetype.raw()]);
         bytes.extend(header);
         bytes.extend(name.as_bytes());
     }

@@ -25,14 +25,14 @@ impl Memory<'_> {
         Ok(())
     }
 
-    pub(super) fn write_u32(&mut self, offset: u32, number: u32) -> Result<(), Errno> {
-        self.write(offset, &number.to_le_bytes())
+    pub(super) fn write_u32(&mut self, offset: u32, value: u32) -> Result<(), Errno> {
+        self.write(offset, &value.to_le_bytes())
     }
 
     /// Reads an array of `iovec`s as pairs of pointer and length.
     pub(super) fn read_iovecs(&self, offset: u32, count: u32) -> Result<Vec<(u32, u32)>, Errno> {
-        let list = self.bytes(offset, count.checked_mul(IOVEC_BYTES).ok_or(wasi::ERRNO_INVAL)?)?;
-        let (iovecs, _) = list.as_chunks::<{ IOVEC_BYTES as usize }>();
+        let array = self.bytes(offset, count.checked_mul(IOVEC_BYTES).ok_or(wasi::ERRNO_INVAL)?)?;
+        let (iovecs, _) = array.as_chunks::<{ IOVEC_BYTES as usize }>();
         let pair = |[a, b, c, d, e, f, g, h]: &[u8; 8]| {
             (u32::from_le_bytes([*a, *b, *c, *d]), u32::from_le_bytes([*e, *f, *g, *h]))
         };

@@ -21,7 +21,7 @@ use descriptors::Descriptors;
 
 /// The state that the WASI functions share.
 struct Host {
-    call: Invocation,
+    invocation: Invocation,
     view: FilesystemView,
     descriptors: Descriptors,
     limits: Limits,
@@ -45,10 +45,10 @@ impl std::error::Error for Exit {}
 /// # Errors
 ///
 /// The guest fails to start, exceeds a limit, or traps.
-pub fn run(engine: &Engine, module: &Module, call: &Invocation, limits: Limits) -> Result<u8, LaunchError> {
-    let view = FilesystemView::new(args::path_args(call))?;
+pub fn run(engine: &Engine, module: &Module, invocation: &Invocation, limits: Limits) -> Result<u8, LaunchError> {
+    let view = FilesystemView::new(args::path_args(invocation))?;
     let descriptors = Descriptors::new(view.preopen_count());
-    let host = Host { call: call.clone(), view, descriptors, limits, memory: None };
+    let host = Host { invocation: invocation.clone(), view, descriptors, limits, memory: None };
     let mut store = Store::new(engine, host);
     store.limiter(|host| &mut host.limits);
     store.set_epoch_deadline(1);
@@ -58,7 +58,7 @@ pub fn run(engine: &Engine, module: &Module, call: &Invocation, limits: Limits) 
     store.data_mut().memory = instance.get_memory(&mut store, "memory");
     let start =
         instance.get_typed_func::<(), ()>(&mut store, "_start").map_err(|error| LaunchError::from_engine(&error))?;
-    limits::enforce_cpu_limit(engine, limits.seconds);
+    limits::enforce_cpu_limit(engine, limits.cpu_seconds);
     match start.call(&mut store, ()) {
         Ok(()) => Ok(0),
         Err(error) => exit_code(&error, limits),
@@ -72,11 +72,11 @@ fn exit_code(error: &wasmtime::Error, limits: Limits) -> Result<u8, LaunchError>
     }
     let message = match error.downcast_ref() {
         _ if error.is::<OutOfMemory>() => {
-            format!("the work needs more than {} MiB, which is all that the sandbox gives", limits.memory >> 20)
+            format!("the work needs more than {} MiB, which is all that the sandbox gives", limits.memory_bytes >> 20)
         }
         Some(Trap::Interrupt) => format!(
             "the work takes more than {} s of the processor, which is all that the sandbox gives",
-            limits.seconds
+            limits.cpu_seconds
         ),
         Some(Trap::StackOverflow) => "the input is nested deeper than the sandbox allows".to_owned(),
         _ => format!("the program has broken down, which is a fault of it: {}", format_on_one_line(error)),

@@ -8,7 +8,7 @@ use common::process;
 
 use crate::{project, tools};
 
-/// The formatter uses these internal packages of javac.
+/// The internal javac packages that google-java-format needs the JVM to export.
 const JAVAC_PACKAGES: [&str; 6] = ["api", "code", "file", "parser", "tree", "util"];
 
 /// Formats these files and directories, or all of `agent/` if there are none.

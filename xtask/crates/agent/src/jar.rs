@@ -19,7 +19,7 @@ Premain-Class: dev.rmq.agent.Launcher
 ";
 
 /// Builds the jar. An unchanged file is not rewritten, because cargo would rebuild `rmq`.
-pub fn write() -> Result<()> {
+pub fn update_committed_jar() -> Result<()> {
     let jar = build()?;
     let path = project::agent_path(JAR_FILE_NAME);
     let is_current = std::fs::read(&path).is_ok_and(|committed| committed == jar);

@@ -51,7 +51,7 @@ fn run(args: &[&str]) -> Result<()> {
         ensure!(is_available, "`{program}` is not on the PATH: install JDK 17 or later, and Maven");
     }
     match args {
-        [] => jar::write(),
+        [] => jar::update_committed_jar(),
         ["fmt", files @ ..] => format::format_in_place(files),
         ["test", classes @ ..] => junit::run(classes),
         ["check"] => run_all_checks(),

@@ -17,13 +17,13 @@ pub fn root() -> Result<PathBuf> {
     Ok(root)
 }
 
-/// Returns the cache directory of a tool, named after a hash of `recipe`: all inputs that its contents depend on.
+/// Returns the cache directory of a tool, named after a hash of `cache_key`, which lists all build inputs.
 ///
-/// An existing directory is always complete, because `make` fills a temporary one that is renamed afterwards. If
+/// An existing directory is always complete, because `build` fills a temporary one that is renamed afterwards. If
 /// several processes request the same directory, one creates it and the others wait.
-pub fn get_or_build(tool: &str, recipe: &[&str], make: impl FnOnce(&Path) -> Result<()>) -> Result<PathBuf> {
+pub fn get_or_build(tool: &str, cache_key: &[&str], build: impl FnOnce(&Path) -> Result<()>) -> Result<PathBuf> {
     let root = root()?;
-    let name = format!("{tool}-{}", hash_cache_key(recipe));
+    let name = format!("{tool}-{}", hash_cache_key(cache_key));
     let dir = root.join(&name);
     if dir.is_dir() {
         return Ok(dir);
@@ -32,20 +32,20 @@ pub fn get_or_build(tool: &str, recipe: &[&str], make: impl FnOnce(&Path) -> Res
     if dir.is_dir() {
         return Ok(dir);
     }
-    let partial = root.join(format!(".{name}"));
-    crate::directories::recreate_dir(&partial)?;
-    let result = make(&partial);
+    let staging_dir = root.join(format!(".{name}"));
+    crate::directories::recreate_dir(&staging_dir)?;
+    let result = build(&staging_dir);
     if result.is_err() {
-        let _ = std::fs::remove_dir_all(&partial);
+        let _ = std::fs::remove_dir_all(&staging_dir);
     }
     result?;
-    std::fs::rename(&partial, &dir).with_context(|| format!("cannot rename to {}", dir.display()))?;
+    std::fs::rename(&staging_dir, &dir).with_context(|| format!("cannot rename to {}", dir.display()))?;
     Ok(dir)
 }
 
-/// Maps the temporary directory in which a tool is built to its final path in the cache.
-pub fn final_directory(partial: &Path) -> PathBuf {
-    partial.with_file_name(partial.file_name().unwrap_or_default().to_string_lossy().trim_start_matches('.'))
+/// Returns the path that a staging directory of [`get_or_build`] will have once the build is complete.
+pub fn final_directory(staging_dir: &Path) -> PathBuf {
+    staging_dir.with_file_name(staging_dir.file_name().unwrap_or_default().to_string_lossy().trim_start_matches('.'))
 }
 
 /// Takes an exclusive lock, held until the file is dropped. The kernel releases it if the process is killed.
@@ -58,9 +58,9 @@ pub fn lock_exclusive(path: &Path, tool: &str) -> Result<File> {
     Ok(file)
 }
 
-fn hash_cache_key(recipe: &[&str]) -> String {
+fn hash_cache_key(cache_key: &[&str]) -> String {
     let mut hash = Sha256::new();
-    for part in recipe {
+    for part in cache_key {
         hash.update(part.as_bytes());
         hash.update([0]);
     }

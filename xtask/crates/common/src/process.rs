@@ -90,11 +90,11 @@ pub fn run_with_progress(title: &str, command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Prints `title`, runs `work`, and prints its duration.
-pub fn timed_step<T>(title: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
+/// Prints `title`, runs `action`, and prints its duration.
+pub fn timed_step<T>(title: &str, action: impl FnOnce() -> Result<T>) -> Result<T> {
     eprintln!("==> {title}");
     let start = Instant::now();
-    let value = work().with_context(|| title.to_owned())?;
+    let value = action().with_context(|| title.to_owned())?;
     eprintln!("    {title}: {:.1} s", start.elapsed().as_secs_f64());
     Ok(value)
 }

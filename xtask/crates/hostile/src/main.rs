@@ -77,6 +77,6 @@ fn exhaust_memory() {
 }
 
 fn overflow_stack(depth: u64) -> u64 {
-    let host = std::hint::black_box([depth; 16]);
-    if depth == 0 { 0 } else { overflow_stack(depth - 1) + host[0] }
+    let frame = std::hint::black_box([depth; 16]);
+    if depth == 0 { 0 } else { overflow_stack(depth - 1) + frame[0] }
 }

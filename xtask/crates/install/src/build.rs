@@ -14,7 +14,7 @@ use anyhow::{Context, Result, anyhow, ensure};
 use crate::layout::MODULE_FILE_NAME;
 
 /// The built files to install.
-pub struct Plugins {
+pub struct BuiltPlugins {
     pub launcher: PathBuf,
     /// The module, compiled to machine code.
     pub module: PathBuf,
@@ -23,22 +23,22 @@ pub struct Plugins {
 /// The state that the concurrent builds share.
 #[derive(Default)]
 struct Progress {
-    crates: AtomicUsize,
+    compiled_crates: AtomicUsize,
     has_failed: AtomicBool,
 }
 
-pub fn build_plugins() -> Result<Plugins> {
+pub fn build_plugins() -> Result<BuiltPlugins> {
     let (start, progress) = (Instant::now(), Progress::default());
     eprintln!(
         "[1/3] Building rmq for WebAssembly, and its runtime. The first build takes about six minutes on two cores."
     );
-    // Each build has long phases that use one core, so two run at once.
+    // Build the module and the launcher concurrently, because each build has long single-threaded phases.
     let guest = || progress.build_executable("--package rmq --bin rmq --target wasm32-wasip1 --profile guest");
     let host =
         || Ok((progress.build_executable("--package sandbox")?, progress.build_executable("--package rmq-launcher")?));
     let (wasm, host): (Result<PathBuf>, Result<(PathBuf, PathBuf)>) = thread::scope(|scope| {
         let (guest, host) = (scope.spawn(guest), scope.spawn(host));
-        let status = || format!("{} crates compiled", progress.crates.load(Relaxed));
+        let status = || format!("{} crates compiled", progress.compiled_crates.load(Relaxed));
         print_progress_until(start, status, || guest.is_finished() && host.is_finished());
         let panicked = |_| anyhow!("a build thread panicked");
         (guest.join().map_err(panicked).flatten(), host.join().map_err(panicked).flatten())
@@ -55,7 +55,7 @@ pub fn build_plugins() -> Result<Plugins> {
     let mut child = command.spawn().with_context(|| format!("cannot run {}", compiler.display()))?;
     print_progress_until(start, || "still compiling".to_owned(), || !matches!(child.try_wait(), Ok(None)));
     ensure!(child.wait()?.success(), "cannot compile {}; nothing was installed", wasm.display());
-    Ok(Plugins { launcher, module })
+    Ok(BuiltPlugins { launcher, module })
 }
 
 /// Prints the elapsed time and a status line every 15 seconds.
@@ -90,7 +90,7 @@ impl Progress {
             if self.has_failed.load(Relaxed) {
                 child.kill()?;
             }
-            self.crates.fetch_add(usize::from(line.contains(r#""reason":"compiler-artifact""#)), Relaxed);
+            self.compiled_crates.fetch_add(usize::from(line.contains(r#""reason":"compiler-artifact""#)), Relaxed);
             program = parse_executable_path(&line).or(program);
         }
         ensure!(child.wait()?.success(), "see cargo's messages above");

@@ -7,32 +7,32 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
 
-use crate::build::Plugins;
-use crate::layout::{COMPLETION_SCRIPT_NAME, Layout, Link, MODULE_FILE_NAME, POST_RENDERER};
+use crate::build::BuiltPlugins;
+use crate::layout::{COMPLETION_SCRIPT_NAME, InstallLayout, CommandLink, MODULE_FILE_NAME, POST_RENDERER};
 
 const HELM_PLUGIN_YAML: &str = include_str!("../../../../packaging/rmq-post-renderer.plugin.yaml");
 
 /// What occupies the path where the installer wants to create a symbolic link.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum LinkPathState {
-    /// Nothing, or the link of an earlier installation.
-    Free,
+    /// The path does not exist, or holds the link from an earlier installation.
+    Available,
     /// A symbolic link to the native `rmq`, which older installation instructions told users to create.
     LinkToNative,
     OtherProgram,
 }
 
-fn inspect_link_path(link: &Link) -> LinkPathState {
+fn inspect_link_path(link: &CommandLink) -> LinkPathState {
     match fs::read_link(&link.path) {
-        Ok(target) if target == link.target => LinkPathState::Free,
+        Ok(target) if target == link.target => LinkPathState::Available,
         Ok(target) if link.is_required && target.ends_with("rmq") => LinkPathState::LinkToNative,
-        Err(_) if !link.path.exists() => LinkPathState::Free,
+        Err(_) if !link.path.exists() => LinkPathState::Available,
         _ => LinkPathState::OtherProgram,
     }
 }
 
 /// Fails if the installation would overwrite another program, or cannot write to its directories.
-pub fn check_installable(layout: &Layout) -> Result<()> {
+pub fn check_installable(layout: &InstallLayout) -> Result<()> {
     for link in layout.links().iter().filter(|link| link.is_required) {
         let path = link.path.display();
         ensure!(
@@ -40,7 +40,7 @@ pub fn check_installable(layout: &Layout) -> Result<()> {
             "{path} exists, and `cargo xtask install` did not create it; remove it, or pass --prefix DIR"
         );
     }
-    for directory in [&layout.bin, &layout.data] {
+    for directory in [&layout.bin_dir, &layout.data_dir] {
         // Test write access in the nearest existing ancestor, so that a failed build leaves no directories behind.
         let probe = directory.ancestors().find(|path| path.exists()).unwrap_or(directory).join(".rmq-install");
         let written = fs::write(&probe, "").and_then(|()| fs::remove_file(&probe));
@@ -50,7 +50,7 @@ pub fn check_installable(layout: &Layout) -> Result<()> {
 }
 
 /// Installs the plugins. Returns each symbolic link, with what occupied its path before the installation.
-pub fn install(layout: &Layout, plugins: &Plugins) -> Result<Vec<(Link, LinkPathState)>> {
+pub fn install(layout: &InstallLayout, plugins: &BuiltPlugins) -> Result<Vec<(CommandLink, LinkPathState)>> {
     check_installable(layout)?;
     for launcher in layout.launcher_paths() {
         replace_atomically(&launcher.with_file_name(MODULE_FILE_NAME), |temporary| {
@@ -77,7 +77,7 @@ pub fn install(layout: &Layout, plugins: &Plugins) -> Result<Vec<(Link, LinkPath
 }
 
 /// Runs the installed kubectl plugin, and returns its output.
-pub fn run_installed(layout: &Layout, args: &[&str]) -> Result<String> {
+pub fn run_installed(layout: &InstallLayout, args: &[&str]) -> Result<String> {
     let [program, _] = layout.launcher_paths();
     let output = Command::new(&program).args(args).stdin(Stdio::null()).stderr(Stdio::inherit()).output();
     let output = output.with_context(|| format!("cannot run {}", program.display()))?;
@@ -85,7 +85,8 @@ pub fn run_installed(layout: &Layout, args: &[&str]) -> Result<String> {
     Ok(String::from_utf8(output.stdout)?)
 }
 
-/// Creates a file under a temporary name and renames it: a running launcher has the old module mapped.
+/// Creates a file under a temporary name, then renames it. Overwriting in place would corrupt a running launcher,
+/// which has the old module memory-mapped.
 fn replace_atomically(path: &Path, create: impl FnOnce(&Path) -> io::Result<()>) -> Result<()> {
     let temporary = path.with_file_name(format!(".rmq-install-{}", std::process::id()));
     let result = fs::create_dir_all(path.parent().unwrap_or(path))
@@ -108,7 +109,7 @@ fn symlink(_: &Path, _: &Path) -> io::Result<()> {
 }
 
 /// Removes an installation, and returns the paths that it removed.
-pub fn uninstall(layout: &Layout) -> Result<Vec<PathBuf>> {
+pub fn uninstall(layout: &InstallLayout) -> Result<Vec<PathBuf>> {
     let links = layout.links().map(|link| (link.path, link.target));
     let registered =
         helm_plugin_directories().into_iter().map(|plugins| (plugins.join(POST_RENDERER), layout.helm_plugin_dir()));
@@ -121,8 +122,8 @@ pub fn uninstall(layout: &Layout) -> Result<Vec<PathBuf>> {
             Err(error) if error.kind() == ErrorKind::NotFound => {}
             Err(error) => return Err(error).with_context(|| format!("cannot remove {}", path.display())),
         }
-        for directory in path.ancestors().skip(1).take_while(|directory| directory.starts_with(&layout.data)) {
-            // Fails unless the directory is empty.
+        for directory in path.ancestors().skip(1).take_while(|directory| directory.starts_with(&layout.data_dir)) {
+            // Remove parent directories that are now empty; `remove_dir` fails for the others.
             let _ = fs::remove_dir(directory);
         }
     }
@@ -132,6 +133,6 @@ pub fn uninstall(layout: &Layout) -> Result<Vec<PathBuf>> {
 /// Returns the directories in which `helm plugin install` may have created a link to the plugin.
 fn helm_plugin_directories() -> Vec<PathBuf> {
     let output = Command::new("helm").args(["env", "HELM_PLUGINS"]).stdin(Stdio::null()).output();
-    let printed = output.map(|output| String::from_utf8_lossy(&output.stdout).into_owned()).unwrap_or_default();
-    std::env::split_paths(printed.trim()).filter(|path| path.is_absolute()).collect()
+    let stdout = output.map(|output| String::from_utf8_lossy(&output.stdout).into_owned()).unwrap_or_default();
+    std::env::split_paths(stdout.trim()).filter(|path| path.is_absolute()).collect()
 }

@@ -8,25 +8,27 @@ use anyhow::{Context, Result};
 pub const KUBECTL_PLUGIN_NAME: &str = "kubectl-rmq";
 pub const POST_RENDERER: &str = "rmq-post-renderer";
 pub const COMPLETION_SCRIPT_NAME: &str = "kubectl_complete-rmq";
-/// The launcher loads this file from its own directory.
+/// The precompiled WebAssembly module, which the launcher loads from its own directory.
 pub const MODULE_FILE_NAME: &str = "rmq.cwasm";
 
 /// The directories of an installation, as absolute paths.
-pub struct Layout {
-    /// The directory for commands, which are symbolic links into `data`.
-    pub bin: PathBuf,
+pub struct InstallLayout {
+    /// The directory for commands, which are symbolic links into `data_dir`.
+    pub bin_dir: PathBuf,
     /// The directory for the installed launchers, modules and plugin metadata.
-    pub data: PathBuf,
+    pub data_dir: PathBuf,
     /// The `--prefix` that was given.
     pub prefix: Option<PathBuf>,
 }
 
-/// A symbolic link that provides a command in [`Layout::bin`].
-pub struct Link {
+/// A symbolic link that provides a command in [`InstallLayout::bin_dir`].
+pub struct CommandLink {
     pub path: PathBuf,
     pub target: PathBuf,
+    /// The description that the installation summary prints.
     pub purpose: &'static str,
-    /// False if the link is skipped when another program, such as the native `rmq`, already has its name.
+    /// Whether installation fails if another program, such as the native `rmq`, has this name. If false, the link is
+    /// skipped instead.
     pub is_required: bool,
 }
 
@@ -34,27 +36,27 @@ pub fn home() -> Result<PathBuf> {
     std::env::home_dir().context("cannot find your home directory; pass --prefix DIR")
 }
 
-impl Layout {
+impl InstallLayout {
     pub fn new(prefix: Option<PathBuf>) -> Result<Self> {
         if let Some(prefix) = prefix {
             let prefix = std::path::absolute(prefix)?;
-            return Ok(Self { bin: prefix.join("bin"), data: prefix.join("share/rmq"), prefix: Some(prefix) });
+            return Ok(Self { bin_dir: prefix.join("bin"), data_dir: prefix.join("share/rmq"), prefix: Some(prefix) });
         }
         // Choose the bin directory as `cargo install` does. rustup has put that directory on the PATH.
         let mut roots = ["CARGO_INSTALL_ROOT", "CARGO_HOME"].into_iter().filter_map(std::env::var_os);
         let home = std::path::absolute(home()?)?;
         let root = roots.find(|root| !root.is_empty()).map_or_else(|| home.join(".cargo"), PathBuf::from);
-        Ok(Self { bin: std::path::absolute(root)?.join("bin"), data: home.join(".local/share/rmq"), prefix: None })
+        Ok(Self { bin_dir: std::path::absolute(root)?.join("bin"), data_dir: home.join(".local/share/rmq"), prefix: None })
     }
 
     /// Returns the directory with the kubectl plugin.
     pub fn kubectl_plugin_dir(&self) -> PathBuf {
-        self.data.join("kubectl")
+        self.data_dir.join("kubectl")
     }
 
     /// Returns the directory that `HELM_PLUGINS` must name for Helm 4.
     pub fn helm_4_plugins_dir(&self) -> PathBuf {
-        self.data.join("helm4")
+        self.data_dir.join("helm4")
     }
 
     /// Returns the directory of the Helm 4 plugin.
@@ -67,7 +69,7 @@ impl Layout {
         [self.kubectl_plugin_dir().join(KUBECTL_PLUGIN_NAME), self.helm_plugin_dir().join("bin").join(POST_RENDERER)]
     }
 
-    /// Returns every file in `data`.
+    /// Returns every file in `data_dir`.
     pub fn files(&self) -> Vec<PathBuf> {
         let programs = self
             .launcher_paths()
@@ -78,10 +80,10 @@ impl Layout {
             .collect()
     }
 
-    pub fn links(&self) -> [Link; 4] {
+    pub fn links(&self) -> [CommandLink; 4] {
         let [kubectl, post_renderer] = self.launcher_paths();
-        let link = |name: &str, target: &Path, purpose, is_required| Link {
-            path: self.bin.join(name),
+        let link = |name: &str, target: &Path, purpose, is_required| CommandLink {
+            path: self.bin_dir.join(name),
             target: target.to_owned(),
             purpose,
             is_required,

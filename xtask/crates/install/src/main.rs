@@ -16,7 +16,7 @@ use std::process::ExitCode;
 
 use anyhow::{Result, bail, ensure};
 
-use layout::Layout;
+use layout::InstallLayout;
 
 const USAGE: &str = "\
 usage: cargo xtask install [--prefix DIR]
@@ -44,7 +44,7 @@ fn run(args: &[OsString]) -> Result<()> {
         return Ok(());
     }
     ensure!(cfg!(unix), "the WebAssembly plugins need Linux or macOS; run `cargo install --path . --locked` instead");
-    let layout = Layout::new(parse_prefix_option(options)?)?;
+    let layout = InstallLayout::new(parse_prefix_option(options)?)?;
     if task == "uninstall" {
         report::print_uninstall_summary(&layout, &files::uninstall(&layout)?);
         return Ok(());

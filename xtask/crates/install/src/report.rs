@@ -5,13 +5,13 @@ use std::path::{Path, PathBuf};
 use anyhow::Result;
 
 use crate::files::{self, LinkPathState};
-use crate::layout::{Layout, Link, POST_RENDERER};
+use crate::layout::{InstallLayout, CommandLink, POST_RENDERER};
 
-pub fn print_install_summary(layout: &Layout, links: &[(Link, LinkPathState)]) -> Result<()> {
+pub fn print_install_summary(layout: &InstallLayout, links: &[(CommandLink, LinkPathState)]) -> Result<()> {
     let version = files::run_installed(layout, &["--version"])?;
-    println!("\nInstalled {} as WebAssembly in {}\n", version.trim(), layout.data.display());
-    let rows = links.iter().map(|(link, before)| match before {
-        LinkPathState::Free => (link.path.clone(), link.purpose.to_owned()),
+    println!("\nInstalled {} as WebAssembly in {}\n", version.trim(), layout.data_dir.display());
+    let rows = links.iter().map(|(link, previous_state)| match previous_state {
+        LinkPathState::Available => (link.path.clone(), link.purpose.to_owned()),
         LinkPathState::LinkToNative => {
             (link.path.clone(), format!("{}; replaces a link to the native rmq", link.purpose))
         }
@@ -41,15 +41,15 @@ If you use only Helm 4, run this once and omit HELM_PLUGINS:
 }
 
 /// Warns if the installed commands are not on the PATH, or if programs earlier on the PATH shadow them.
-fn warn_about_path(layout: &Layout, links: &[(Link, LinkPathState)]) {
+fn warn_about_path(layout: &InstallLayout, links: &[(CommandLink, LinkPathState)]) {
     let directories: Vec<PathBuf> = std::env::split_paths(&std::env::var_os("PATH").unwrap_or_default()).collect();
-    let bin = layout.bin.canonicalize().ok();
-    let Some(position) = directories.iter().position(|directory| directory.canonicalize().ok() == bin) else {
-        eprintln!("\nwarning: {} is not on your PATH. Add it:", layout.bin.display());
-        eprintln!("  export PATH={}:\"$PATH\"", shell_quote(&layout.bin));
+    let bin_dir = layout.bin_dir.canonicalize().ok();
+    let Some(position) = directories.iter().position(|directory| directory.canonicalize().ok() == bin_dir) else {
+        eprintln!("\nwarning: {} is not on your PATH. Add it:", layout.bin_dir.display());
+        eprintln!("  export PATH={}:\"$PATH\"", shell_quote(&layout.bin_dir));
         return;
     };
-    for (link, _) in links.iter().filter(|(_, before)| *before != LinkPathState::OtherProgram) {
+    for (link, _) in links.iter().filter(|(_, previous_state)| *previous_state != LinkPathState::OtherProgram) {
         let name = link.path.file_name().unwrap_or_default();
         if let Some(other) =
             directories.iter().take(position).map(|directory| directory.join(name)).find(|path| path.is_file())
@@ -59,20 +59,20 @@ fn warn_about_path(layout: &Layout, links: &[(Link, LinkPathState)]) {
     }
 }
 
-pub fn print_uninstall_summary(layout: &Layout, removed: &[PathBuf]) {
+pub fn print_uninstall_summary(layout: &InstallLayout, removed: &[PathBuf]) {
     for path in removed {
         println!("Removed {}", path.display());
     }
     if removed.is_empty() {
-        println!("Nothing is installed in {}. If you installed with --prefix, pass it again.", layout.data.display());
-    } else if layout.data.exists() {
-        println!("Kept {}: it contains other files.", layout.data.display());
+        println!("Nothing is installed in {}. If you installed with --prefix, pass it again.", layout.data_dir.display());
+    } else if layout.data_dir.exists() {
+        println!("Kept {}: it contains other files.", layout.data_dir.display());
     }
 }
 
-/// Returns a path as one word of a POSIX shell.
+/// Quotes a path for a POSIX shell, if necessary.
 fn shell_quote(path: &Path) -> String {
     let text = path.to_string_lossy();
-    let is_plain = text.chars().all(|ch| ch.is_alphanumeric() || "/._-+".contains(ch));
-    if is_plain { text.into_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }
+    let is_safe = text.chars().all(|ch| ch.is_alphanumeric() || "/._-+".contains(ch));
+    if is_safe { text.into_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }
 }

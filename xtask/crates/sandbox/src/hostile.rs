@@ -29,7 +29,7 @@ const FILE_ACCESS_CASES: &[(&str, &[&str])] = &[
         "render --output-dir out -- see out out/a out/link values.yaml out/../values.yaml {}/out out/sub/b",
         &["listed out: 3", "found out", "read out/a: 1", "found out/a", "found out/link"],
     ),
-    // A symbolic link may be renamed, but its target must not change.
+    // The guest may rename the symbolic link `out/link`, but must not write to its target.
     (
         "render --output-dir out -- write out/a out/link out/../values.yaml values.yaml out/sub/b {}/out/c /c",
         &["written out/a", "renamed out/a", "renamed out/link"],
@@ -50,23 +50,23 @@ const GUEST_ABORT_CASES: &[(&str, &str)] = &[
     ("break", "the program has broken down"),
 ];
 
-/// Runs all cases with the launcher in the directory `launcher`, and `module` as its guest.
-pub fn check_confinement(launcher: &Path, module: &Path, scratch: &Path) -> Result<()> {
-    let fixture = Fixture::new(launcher, module, scratch)?;
-    for (call, expected) in FILE_ACCESS_CASES {
+/// Runs all cases with the launcher in the directory `launcher_dir`, and `module` as its guest.
+pub fn check_confinement(launcher_dir: &Path, module: &Path, scratch_dir: &Path) -> Result<()> {
+    let fixture = Fixture::new(launcher_dir, module, scratch_dir)?;
+    for (command_line, expected) in FILE_ACCESS_CASES {
         fixture.reset()?;
-        let output = fixture.run_launcher(&call.replace("{}", &fixture.dir.display().to_string()))?;
+        let output = fixture.run_launcher(&command_line.replace("{}", &fixture.work_dir.display().to_string()))?;
         let text = String::from_utf8(output.stdout)?;
         let mut actual: Vec<&str> = text.lines().filter(|line| !line.starts_with("variable ")).collect();
         let mut expected: Vec<&str> = expected.to_vec();
         actual.sort_unstable();
         expected.sort_unstable();
-        ensure!(actual == expected, "a hostile guest, called with `{call}`, got {actual:?} instead of {expected:?}");
+        ensure!(actual == expected, "a hostile guest, called with `{command_line}`, got {actual:?} instead of {expected:?}");
         let variables: Vec<&str> = text.lines().filter(|line| line.starts_with("variable ")).collect();
-        ensure!(!call.contains("see") || variables == ["variable LANG=C"], "the guest sees {variables:?}");
+        ensure!(!command_line.contains("see") || variables == ["variable LANG=C"], "the guest sees {variables:?}");
         ensure!(
             fixture.are_protected_files_unchanged()?,
-            "a hostile guest, called with `{call}`, changed a file that it must not access"
+            "a hostile guest, called with `{command_line}`, changed a file that it must not access"
         );
     }
     for (action, expected) in GUEST_ABORT_CASES {
@@ -90,41 +90,41 @@ pub fn check_confinement(launcher: &Path, module: &Path, scratch: &Path) -> Resu
 /// A copy of the launcher with the hostile guest, and a working directory with files for the guest to try.
 struct Fixture {
     root: PathBuf,
-    dir: PathBuf,
+    work_dir: PathBuf,
 }
 
 impl Fixture {
-    fn new(launcher: &Path, module: &Path, root: &Path) -> Result<Self> {
+    fn new(launcher_dir: &Path, module: &Path, root: &Path) -> Result<Self> {
         fs::create_dir_all(root)?;
-        replace_executable(&launcher.join(KUBECTL_LAUNCHER_NAME), &root.join(KUBECTL_LAUNCHER_NAME))?;
+        replace_executable(&launcher_dir.join(KUBECTL_LAUNCHER_NAME), &root.join(KUBECTL_LAUNCHER_NAME))?;
         compile(module, &root.join(artifact::FILE_NAME), &artifact::platform())?;
-        Ok(Self { dir: root.join("place"), root: root.to_owned() })
+        Ok(Self { work_dir: root.join("place"), root: root.to_owned() })
     }
 
     fn reset(&self) -> Result<()> {
-        if self.dir.is_dir() {
-            fs::remove_dir_all(&self.dir)?;
+        if self.work_dir.is_dir() {
+            fs::remove_dir_all(&self.work_dir)?;
         }
-        fs::create_dir_all(self.dir.join("out/sub"))?;
+        fs::create_dir_all(self.work_dir.join("out/sub"))?;
         for file in ["values.yaml", "other.yaml"] {
-            fs::write(self.dir.join(file), "a: ")?;
+            fs::write(self.work_dir.join(file), "a: ")?;
         }
-        fs::write(self.dir.join("out/a"), "a")?;
-        fs::write(self.dir.join("out/sub/b"), "b")?;
-        Ok(symlink("../values.yaml", self.dir.join("out/link"))?)
+        fs::write(self.work_dir.join("out/a"), "a")?;
+        fs::write(self.work_dir.join("out/sub/b"), "b")?;
+        Ok(symlink("../values.yaml", self.work_dir.join("out/link"))?)
     }
 
     fn are_protected_files_unchanged(&self) -> Result<bool> {
-        let texts = ["values.yaml", "other.yaml", "out/sub/b"].map(|file| fs::read_to_string(self.dir.join(file)));
-        let names = fs::read_dir(&self.dir)?.count();
-        let new = usize::from(self.dir.join("new.yaml").exists());
+        let texts = ["values.yaml", "other.yaml", "out/sub/b"].map(|file| fs::read_to_string(self.work_dir.join(file)));
+        let names = fs::read_dir(&self.work_dir)?.count();
+        let new = usize::from(self.work_dir.join("new.yaml").exists());
         Ok(matches!(texts, [Ok(a), Ok(b), Ok(c)] if (&*a, &*b, &*c) == ("a: ", "a: ", "b")) && names == 3 + new)
     }
 
-    fn run_launcher(&self, words: &str) -> Result<Output> {
+    fn run_launcher(&self, command_line: &str) -> Result<Output> {
         let mut command = Command::new(self.root.join(KUBECTL_LAUNCHER_NAME));
-        command.args(words.split(' ')).env_clear().env("LANG", "C").env("SECRET", "1").env("HOME", "/");
-        command.current_dir(&self.dir).stdin(std::process::Stdio::null()).output().context("the launcher")
+        command.args(command_line.split(' ')).env_clear().env("LANG", "C").env("SECRET", "1").env("HOME", "/");
+        command.current_dir(&self.work_dir).stdin(std::process::Stdio::null()).output().context("the launcher")
     }
 
     /// Tests the time limit in this process, where it can be lowered from one minute to one second.
@@ -132,9 +132,9 @@ impl Fixture {
         let engine = Engine::new(&engine::config())?;
         let module = artifact::load(&engine, &self.root.join(artifact::FILE_NAME))
             .map_err(|error| anyhow::anyhow!("{error}"))?;
-        let words = ["rmq", "render", "--", "spin"].map(Into::into).to_vec();
-        let limits = Limits { seconds: 1, ..Limits::default() };
-        let outcome = rmq_launcher::run(&engine, &module, &Invocation { words, environment: Vec::new() }, limits);
+        let args = ["rmq", "render", "--", "spin"].map(Into::into).to_vec();
+        let limits = Limits { cpu_seconds: 1, ..Limits::default() };
+        let outcome = rmq_launcher::run(&engine, &module, &Invocation { args, environment: Vec::new() }, limits);
         let text = outcome.err().map(|error| error.to_string()).unwrap_or_default();
         ensure!(text.starts_with("the work takes more than 1 s"), "an infinite loop in the guest failed with `{text}`");
         Ok(())

@@ -11,33 +11,33 @@ use wasmtime::{Engine, ModuleVersionStrategy};
 
 use crate::{KUBECTL_LAUNCHER_NAME, LAUNCHER_NAMES, replace_executable};
 
-/// Copies the launcher from the directory `launcher` to `dir`, and runs it there with each invalid file.
-pub fn check(launcher: &Path, dir: &Path) -> Result<()> {
-    fs::create_dir_all(dir)?;
+/// Copies the launcher from the directory `launcher_dir` to `scratch_dir`, and runs it there with each invalid file.
+pub fn check(launcher_dir: &Path, scratch_dir: &Path) -> Result<()> {
+    fs::create_dir_all(scratch_dir)?;
     for name in LAUNCHER_NAMES {
-        replace_executable(&launcher.join(name), &dir.join(name))?;
+        replace_executable(&launcher_dir.join(name), &scratch_dir.join(name))?;
     }
-    let valid = fs::read(launcher.join(artifact::FILE_NAME))?;
+    let valid = fs::read(launcher_dir.join(artifact::FILE_NAME))?;
     let cases = invalid_module_cases(&valid)?;
     for (description, bytes, expected) in &cases {
-        let file = dir.join(artifact::FILE_NAME);
+        let file = scratch_dir.join(artifact::FILE_NAME);
         let _ = fs::remove_file(&file);
         if let Some(bytes) = bytes {
             fs::write(&file, bytes)?;
         }
         for name in LAUNCHER_NAMES {
-            check_rejected(&dir.join(name), expected).with_context(|| description.clone())?;
+            check_rejected(&scratch_dir.join(name), expected).with_context(|| description.clone())?;
         }
     }
-    check_runs_through_symlink(launcher, dir)?;
+    check_runs_through_symlink(launcher_dir, scratch_dir)?;
     println!("    {} invalid modules are rejected", cases.len());
     Ok(())
 }
 
 /// A description, the file's contents (`None` if it is missing), and a substring of the expected error.
-type Case = (String, Option<Vec<u8>>, &'static str);
+type InvalidModuleCase = (String, Option<Vec<u8>>, &'static str);
 
-fn invalid_module_cases(valid: &[u8]) -> Result<Vec<Case>> {
+fn invalid_module_cases(valid: &[u8]) -> Result<Vec<InvalidModuleCase>> {
     let mut cases = vec![
         ("no file".to_owned(), None, "is missing"),
         ("an empty file".to_owned(), Some(Vec::new()), "is not whole"),
@@ -47,29 +47,29 @@ fn invalid_module_cases(valid: &[u8]) -> Result<Vec<Case>> {
         ("a zeroed page".to_owned(), Some(with_zeroed_page(valid)), "is damaged"),
         ("another program".to_owned(), Some(fs::read("/bin/sh")?), "is not whole, or no file of this program"),
     ];
-    let body = valid.len() - 88;
-    for offset in [0, 5, 0x41, body / 7, body / 3, body / 2, body - 1, valid.len() - 12, valid.len() - 1] {
+    let code_length = valid.len() - 88;
+    for offset in [0, 5, 0x41, code_length / 7, code_length / 3, code_length / 2, code_length - 1, valid.len() - 12, valid.len() - 1] {
         let mut bytes = valid.to_vec();
         bytes[offset] ^= 1 << (offset % 8);
         cases.push((format!("byte {offset} flipped"), Some(bytes), "is damaged"));
     }
-    let (version, machine) = (artifact::VERSION, artifact::platform());
-    let sealed =
-        |code: &[u8], version: &str, machine: &str| Some(artifact::append_footer(code.to_vec(), version, machine));
-    cases.push(("another rmq".to_owned(), sealed(&valid[..body], "0.0.9", &machine), "is rmq 0.0.9"));
+    let (version, platform) = (artifact::VERSION, artifact::platform());
+    let with_footer =
+        |code: &[u8], version: &str, platform: &str| Some(artifact::append_footer(code.to_vec(), version, platform));
+    cases.push(("another rmq".to_owned(), with_footer(&valid[..code_length], "0.0.9", &platform), "is rmq 0.0.9"));
     cases.push((
         "another machine".to_owned(),
-        sealed(&valid[..body], version, "s390x-linux"),
+        with_footer(&valid[..code_length], version, "s390x-linux"),
         "is made for s390x-linux",
     ));
     cases.push((
         "another wasmtime".to_owned(),
-        sealed(&compile_as_other_wasmtime()?, version, &machine),
+        with_footer(&compile_as_other_wasmtime()?, version, &platform),
         "does not fit",
     ));
     cases.push((
         "other settings".to_owned(),
-        sealed(&compile_without_time_limit()?, version, &machine),
+        with_footer(&compile_without_time_limit()?, version, &platform),
         "does not fit",
     ));
     Ok(cases)
@@ -108,10 +108,10 @@ fn check_rejected(program: &Path, expected: &str) -> Result<()> {
 }
 
 /// krew runs the launcher through a symbolic link. The launcher must find its module next to the link's target.
-fn check_runs_through_symlink(launcher: &Path, dir: &Path) -> Result<()> {
-    let link = dir.join("linked");
+fn check_runs_through_symlink(launcher_dir: &Path, scratch_dir: &Path) -> Result<()> {
+    let link = scratch_dir.join("linked");
     let _ = fs::remove_file(&link);
-    symlink(launcher.join(KUBECTL_LAUNCHER_NAME), &link)?;
+    symlink(launcher_dir.join(KUBECTL_LAUNCHER_NAME), &link)?;
     let output = Command::new(&link).arg("version").output()?;
     ensure!(output.status.success(), "through a link: {}", String::from_utf8_lossy(&output.stderr));
     Ok(())

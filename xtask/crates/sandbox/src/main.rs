@@ -24,8 +24,8 @@ fn main() -> Result<()> {
     let args: Vec<PathBuf> = std::env::args_os().skip(1).map(PathBuf::from).collect();
     let paths: Vec<&Path> = args.iter().map(PathBuf::as_path).collect();
     match paths.as_slice() {
-        [task, module, file, machine] if task.as_os_str() == "compile" => {
-            compile::compile(module, file, &machine.to_string_lossy())
+        [task, module, file, platform] if task.as_os_str() == "compile" => {
+            compile::compile(module, file, &platform.to_string_lossy())
         }
         [task, launcher, scratch] if task.as_os_str() == "refusals" => invalid_modules::check(launcher, scratch),
         [task, launcher, module, scratch] if task.as_os_str() == "hostile" => {

@@ -90,15 +90,15 @@ fn compile(package: &str) -> io::Result<PathBuf> {
 fn run_with_progress(mut command: Command) -> io::Result<ExitStatus> {
     let start = Instant::now();
     let mut child = command.spawn()?;
-    let mut next = 2;
+    let mut next_report_seconds = 2;
     loop {
         if let Some(status) = child.try_wait()? {
             return Ok(status);
         }
         let seconds = start.elapsed().as_secs();
-        if seconds >= next {
+        if seconds >= next_report_seconds {
             eprintln!("    compiling xtask: {seconds} s so far");
-            next = seconds + 10;
+            next_report_seconds = seconds + 10;
         }
         sleep(Duration::from_millis(20));
     }

@@ -52,9 +52,9 @@ fn read_value_changes() -> Result<Vec<ValueChange>> {
     let table = std::fs::read_to_string(root.join("tests/rules/flips.txt"))?;
     let mut changes = Vec::new();
     for line in table.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
-        let mut words = line.splitn(2, ' ');
-        let paths = words.next().context("a row without a path")?;
-        let (base, value) = words.next().and_then(|rest| rest.trim_start().split_once(' ')).context("a short row")?;
+        let mut columns = line.splitn(2, ' ');
+        let paths = columns.next().context("a row without a path")?;
+        let (base, value) = columns.next().and_then(|rest| rest.trim_start().split_once(' ')).context("a short row")?;
         let value = value.trim_start();
         let (is_rejected, value) = value.strip_prefix("refused ").map_or((false, value), |value| (true, value));
         let base_file = root.join(format!("tests/rules/bases/{base}.yaml"));
@@ -70,10 +70,10 @@ fn read_value_changes() -> Result<Vec<ValueChange>> {
 
 /// Expands every `{a,b}` in a path, like a shell's brace expansion.
 fn expand_braces(path: &str) -> Vec<String> {
-    let Some((before, (words, after))) =
+    let Some((before, (alternatives, after))) =
         path.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
     else {
         return vec![path.to_owned()];
     };
-    words.split(',').flat_map(|word| expand_braces(&format!("{before}{word}{after}"))).collect()
+    alternatives.split(',').flat_map(|alternative| expand_braces(&format!("{before}{alternative}{after}"))).collect()
 }

@@ -14,14 +14,14 @@ const HELM_LABELS: [&str; 2] = ["app.kubernetes.io/managed-by", "helm.sh/chart"]
 const RESOURCE_POLICY_ANNOTATION: &str = "helm.sh/resource-policy";
 
 /// Parses multi-document YAML into objects, skipping empty documents.
-pub fn parse_objects(stream: &str) -> Result<Vec<Value>> {
+pub fn parse_objects(yaml: &str) -> Result<Vec<Value>> {
     let mut sources = Sources::new();
-    let source = sources.add("helm", stream);
+    let source = sources.add("helm", yaml);
     let documents =
-        documents::split(source, stream).map_err(|found| anyhow!("invalid multi-document YAML: {found:?}"))?;
+        documents::split(source, yaml).map_err(|diagnostics| anyhow!("invalid multi-document YAML: {diagnostics:?}"))?;
     let mut objects = Vec::new();
     for document in &documents {
-        let node = document.read().map_err(|found| anyhow!("invalid YAML: {found:?}\n{}", document.content()))?;
+        let node = document.read().map_err(|diagnostics| anyhow!("invalid YAML: {diagnostics:?}\n{}", document.content()))?;
         objects.push(serde_json::to_value(&node)?);
     }
     objects.retain(|object| !object.is_null());
@@ -29,14 +29,14 @@ pub fn parse_objects(stream: &str) -> Result<Vec<Value>> {
 }
 
 /// Fails unless Helm prints exactly the expected objects, each with Helm's metadata and otherwise unchanged.
-pub fn ensure_same_objects(expected: &[Value], printed: &[Value]) -> Result<()> {
-    let (expected, printed) = (index_by_name(expected)?, index_by_name(printed)?);
+pub fn ensure_same_objects(expected: &[Value], actual: &[Value]) -> Result<()> {
+    let (expected, actual) = (index_by_name(expected)?, index_by_name(actual)?);
     let names = |objects: &BTreeMap<String, Value>| objects.keys().cloned().collect::<Vec<_>>().join(", ");
-    ensure!(names(&expected) == names(&printed), "rmq renders {}; Helm prints {}", names(&expected), names(&printed));
+    ensure!(names(&expected) == names(&actual), "rmq renders {}; Helm prints {}", names(&expected), names(&actual));
     for (name, expected) in expected {
-        let printed = printed.get(&name).context("an object is missing")?;
-        ensure_helm_metadata(printed).with_context(|| name.clone())?;
-        ensure_equal(&without_helm_metadata(&expected), &without_helm_metadata(printed))
+        let actual = actual.get(&name).context("an object is missing")?;
+        ensure_helm_metadata(actual).with_context(|| name.clone())?;
+        ensure_equal(&without_helm_metadata(&expected), &without_helm_metadata(actual))
             .with_context(|| name.clone())?;
     }
     Ok(())
@@ -45,19 +45,19 @@ pub fn ensure_same_objects(expected: &[Value], printed: &[Value]) -> Result<()> 
 /// Fails unless the chart's test hook equals the smoke test, apart from its name and hook annotations.
 pub fn ensure_test_hook_matches(smoke_test: &[Value], hooks: &[Value]) -> Result<()> {
     let [expected] = smoke_test else { anyhow::bail!("the smoke test is not one object") };
-    let [printed] = hooks else { anyhow::bail!("there are {} hooks instead of one", hooks.len()) };
-    ensure_helm_metadata(printed)?;
-    let (mut expected, mut printed) = (without_helm_metadata(expected), without_helm_metadata(printed));
-    let annotations = printed["metadata"]["annotations"].as_object_mut().context("a hook without annotations")?;
+    let [actual] = hooks else { anyhow::bail!("there are {} hooks instead of one", hooks.len()) };
+    ensure_helm_metadata(actual)?;
+    let (mut expected, mut actual) = (without_helm_metadata(expected), without_helm_metadata(actual));
+    let annotations = actual["metadata"]["annotations"].as_object_mut().context("a hook without annotations")?;
     ensure!(annotations.remove("helm.sh/hook") == Some(json!("test")), "the hook is not a test hook");
     ensure!(annotations.remove("helm.sh/hook-delete-policy").is_some(), "the hook has no delete policy");
     if annotations.is_empty() {
-        remove_annotations(&mut printed);
+        remove_annotations(&mut actual);
     }
-    for object in [&mut expected, &mut printed] {
+    for object in [&mut expected, &mut actual] {
         object["metadata"]["name"] = Value::Null;
     }
-    ensure_equal(&expected, &printed).context("the test of the chart")
+    ensure_equal(&expected, &actual).context("the test of the chart")
 }
 
 fn index_by_name(objects: &[Value]) -> Result<BTreeMap<String, Value>> {
@@ -100,27 +100,27 @@ fn remove_annotations(object: &mut Value) {
     }
 }
 
-fn ensure_equal(expected: &Value, printed: &Value) -> Result<()> {
-    let mut found = Vec::new();
-    collect_differences(expected, printed, "", &mut found);
-    ensure!(found.is_empty(), "{}", found.join("\n"));
+fn ensure_equal(expected: &Value, actual: &Value) -> Result<()> {
+    let mut differences = Vec::new();
+    collect_differences(expected, actual, "", &mut differences);
+    ensure!(differences.is_empty(), "{}", differences.join("\n"));
     Ok(())
 }
 
-fn collect_differences(expected: &Value, printed: &Value, path: &str, found: &mut Vec<String>) {
-    match (expected, printed) {
+fn collect_differences(expected: &Value, actual: &Value, path: &str, differences: &mut Vec<String>) {
+    match (expected, actual) {
         (Value::Object(first), Value::Object(second)) => {
             let keys = first.keys().chain(second.keys().filter(|key| !first.contains_key(*key)));
             for key in keys {
-                collect_differences(&expected[key], &printed[key], &format!("{path}.{key}"), found);
+                collect_differences(&expected[key], &actual[key], &format!("{path}.{key}"), differences);
             }
         }
         (Value::Array(first), Value::Array(second)) if first.len() == second.len() => {
             for (index, (first, second)) in first.iter().zip(second).enumerate() {
-                collect_differences(first, second, &format!("{path}[{index}]"), found);
+                collect_differences(first, second, &format!("{path}[{index}]"), differences);
             }
         }
-        _ if expected == printed => {}
-        _ => found.push(format!("{path}: rmq renders {expected}, Helm prints {printed}")),
+        _ if expected == actual => {}
+        _ => differences.push(format!("{path}: rmq renders {expected}, Helm prints {actual}")),
     }
 }

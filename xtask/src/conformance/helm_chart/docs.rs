@@ -20,26 +20,26 @@ pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
     std::fs::copy(root.join("examples/two-groups.yaml"), dir.join("values.yaml"))?;
     for (page, min_count) in DOC_PAGES {
         let text = std::fs::read_to_string(root.join(page)).with_context(|| (*page).to_owned())?;
-        let calls: Vec<&str> = text.lines().filter(|line| line.starts_with("helm template ")).collect();
-        ensure!(calls.len() >= *min_count, "{page} shows {} calls of helm template", calls.len());
-        for call in calls.iter().filter(|call| applies_to_helm_version(helm, call)) {
-            check_command(helm, &dir, call).with_context(|| format!("{page}: {call}"))?;
+        let commands: Vec<&str> = text.lines().filter(|line| line.starts_with("helm template ")).collect();
+        ensure!(commands.len() >= *min_count, "{page} shows {} calls of helm template", commands.len());
+        for command in commands.iter().filter(|command| applies_to_helm_version(helm, command)) {
+            check_command(helm, &dir, command).with_context(|| format!("{page}: {command}"))?;
         }
     }
     Ok(())
 }
 
-fn applies_to_helm_version(helm: &Helm, call: &str) -> bool {
-    match call.split_once("--post-renderer ") {
+fn applies_to_helm_version(helm: &Helm, command: &str) -> bool {
+    match command.split_once("--post-renderer ") {
         None => true,
         Some((_, rest)) => rest.starts_with("rmq ") == (helm.name == "helm-3"),
     }
 }
 
-fn check_command(helm: &Helm, dir: &Path, call: &str) -> Result<()> {
-    let output = helm.run_shell(dir, call)?;
+fn check_command(helm: &Helm, dir: &Path, command: &str) -> Result<()> {
+    let output = helm.run_shell(dir, command)?;
     ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let printed = String::from_utf8_lossy(&output.stdout);
-    ensure!(printed.contains("kind: StatefulSet"), "it prints no cluster");
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    ensure!(stdout.contains("kind: StatefulSet"), "it prints no cluster");
     Ok(())
 }

@@ -25,11 +25,11 @@ pub struct Fixture {
 pub struct Helm {
     pub name: &'static str,
     /// False for Helm 4, which discards a post-renderer's stderr.
-    pub shows_errors: bool,
+    pub shows_post_renderer_errors: bool,
     program: PathBuf,
     home: PathBuf,
     rmq: PathBuf,
-    post_renderer: Vec<String>,
+    post_renderer_args: Vec<String>,
 }
 
 impl Fixture {
@@ -93,15 +93,15 @@ pub fn copy_dir(from: &Path, to: &Path) -> Result<()> {
 impl Helm {
     /// Sets up Helm 3, which takes the path of the post-renderer's executable.
     fn v3(dir: &Path, rmq: &Path, package: &Path) -> Result<Self> {
-        let post_renderer =
+        let post_renderer_args =
             ["--post-renderer".to_owned(), package.join("bin").join(POST_RENDERER_PLUGIN).display().to_string()];
         Ok(Self {
             name: "helm-3",
-            shows_errors: true,
+            shows_post_renderer_errors: true,
             program: go::ensure_installed("helm", go::HELM_PACKAGES[0], BuildMode::Unoptimised)?,
             home: dir.join("helm-3"),
             rmq: rmq.to_owned(),
-            post_renderer: post_renderer.to_vec(),
+            post_renderer_args: post_renderer_args.to_vec(),
         })
     }
 
@@ -109,20 +109,20 @@ impl Helm {
     fn v4(dir: &Path, rmq: &Path, package: &Path) -> Result<Self> {
         let helm = Self {
             name: "helm-4",
-            shows_errors: false,
+            shows_post_renderer_errors: false,
             program: go::ensure_installed("helm", go::HELM_PACKAGES[1], BuildMode::Unoptimised)?,
             home: dir.join("helm-4"),
             rmq: rmq.to_owned(),
-            post_renderer: ["--post-renderer", POST_RENDERER_PLUGIN].map(str::to_owned).to_vec(),
+            post_renderer_args: ["--post-renderer", POST_RENDERER_PLUGIN].map(str::to_owned).to_vec(),
         };
-        let installed = helm.call(&["plugin".to_owned(), "install".to_owned(), package.display().to_string()], None)?;
+        let installed = helm.run(&["plugin".to_owned(), "install".to_owned(), package.display().to_string()], None)?;
         ensure!(installed.status.success(), "helm plugin install: {}", stderr_text(&installed));
         Ok(helm)
     }
 
     /// Returns the output of `helm template` with the post-renderer.
     pub fn template(&self, chart: &Path, release: (&str, &str), args: &[String]) -> Result<String> {
-        self.template_without_post_renderer(chart, release, &[&self.post_renderer, args].concat())
+        self.template_without_post_renderer(chart, release, &[&self.post_renderer_args, args].concat())
     }
 
     /// Returns the output of `helm template` without the post-renderer.
@@ -132,7 +132,7 @@ impl Helm {
         release: (&str, &str),
         args: &[String],
     ) -> Result<String> {
-        let output = self.call(&Self::template_args(chart, release, args), None)?;
+        let output = self.run(&Self::template_args(chart, release, args), None)?;
         ensure!(output.status.success(), "helm template {}: {}", args.join(" "), stderr_text(&output));
         Ok(String::from_utf8(output.stdout)?)
     }
@@ -143,11 +143,11 @@ impl Helm {
         chart: &Path,
         release: (&str, &str),
         args: &[&str],
-        report: &Path,
+        report_file: &Path,
     ) -> Result<String> {
         let args: Vec<String> = args.iter().map(|arg| (*arg).to_owned()).collect();
-        let args = [&self.post_renderer[..], &args].concat();
-        let output = self.call(&Self::template_args(chart, release, &args), Some(report))?;
+        let args = [&self.post_renderer_args[..], &args].concat();
+        let output = self.run(&Self::template_args(chart, release, &args), Some(report_file))?;
         ensure!(!output.status.success(), "{} was accepted", args.join(" "));
         ensure!(output.stdout.is_empty(), "{} printed something", args.join(" "));
         Ok(stderr_text(&output))
@@ -155,7 +155,7 @@ impl Helm {
 
     /// Fails unless the chart passes `helm lint --strict`.
     pub fn lint(&self, chart: &Path) -> Result<()> {
-        let output = self.call(&["lint".to_owned(), "--strict".to_owned(), chart.display().to_string()], None)?;
+        let output = self.run(&["lint".to_owned(), "--strict".to_owned(), chart.display().to_string()], None)?;
         ensure!(
             output.status.success(),
             "helm lint: {}{}",
@@ -166,7 +166,7 @@ impl Helm {
     }
 
     /// Runs a shell command in a directory, with the `helm` and `rmq` under test on the PATH.
-    pub fn run_shell(&self, dir: &Path, line: &str) -> Result<Output> {
+    pub fn run_shell(&self, dir: &Path, command_line: &str) -> Result<Output> {
         let bin = self.home.join("bin");
         if !bin.is_dir() {
             std::fs::create_dir_all(&bin)?;
@@ -175,7 +175,7 @@ impl Helm {
         }
         let path = std::env::var("PATH").unwrap_or_default();
         let mut shell = Command::new("sh");
-        shell.args(["-ec", line]).env_clear().env("PATH", format!("{}:{path}", bin.display())).current_dir(dir);
+        shell.args(["-ec", command_line]).env_clear().env("PATH", format!("{}:{path}", bin.display())).current_dir(dir);
         self.set_isolated_home(&mut shell);
         Ok(shell.stdin(Stdio::null()).output()?)
     }
@@ -189,18 +189,18 @@ impl Helm {
     }
 
     fn template_args(chart: &Path, (name, namespace): (&str, &str), args: &[String]) -> Vec<String> {
-        let mut call = vec!["template".to_owned(), name.to_owned(), chart.display().to_string()];
-        call.extend(["-n".to_owned(), namespace.to_owned()]);
-        call.extend(args.iter().cloned());
-        call
+        let mut helm_args = vec!["template".to_owned(), name.to_owned(), chart.display().to_string()];
+        helm_args.extend(["-n".to_owned(), namespace.to_owned()]);
+        helm_args.extend(args.iter().cloned());
+        helm_args
     }
 
-    fn call(&self, args: &[String], report: Option<&Path>) -> Result<Output> {
+    fn run(&self, args: &[String], report_file: Option<&Path>) -> Result<Output> {
         let mut helm = Command::new(&self.program);
         helm.args(args).env_clear();
         self.set_isolated_home(&mut helm);
-        if let Some(report) = report {
-            helm.env("RMQ_REPORT", report);
+        if let Some(report_file) = report_file {
+            helm.env("RMQ_REPORT", report_file);
         }
         helm.stdin(Stdio::null()).output().context("cannot start helm")
     }

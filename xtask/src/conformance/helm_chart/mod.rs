@@ -29,7 +29,7 @@ pub fn run_quick() -> Result<()> {
     check_invalid_values(helm, &fixture)
 }
 
-/// Checks both Helm versions. Individual values are checked only with Helm 3, which has the same template engine.
+/// Checks both Helm versions. The per-value changes run only with Helm 3, because both share one template engine.
 ///
 /// Fails if the output differs from `rmq render`, or if an injected fault goes undetected.
 pub fn run() -> Result<()> {
@@ -43,7 +43,7 @@ pub fn run_all() -> Result<()> {
     check_all(&fixture, &fixture.helms)
 }
 
-fn check_all(fixture: &Fixture, value_helms: &[Helm]) -> Result<()> {
+fn check_all(fixture: &Fixture, helms_for_value_changes: &[Helm]) -> Result<()> {
     for helm in &fixture.helms {
         let check = || -> Result<()> {
             helm.lint(&fixture.chart)?;
@@ -55,15 +55,15 @@ fn check_all(fixture: &Fixture, value_helms: &[Helm]) -> Result<()> {
         };
         check().with_context(|| helm.name)?;
     }
-    let changes = changes::run(fixture, value_helms)?;
+    let changes = changes::run(fixture, helms_for_value_changes)?;
     println!("    {} examples, {changes} changed values", example_files()?.len());
     check_injected_faults(fixture)
 }
 
 /// Returns the regular objects and the hooks of a release with these values.
 fn render_release(helm: &Helm, chart: &Path, args: &[String]) -> Result<(Vec<Value>, Vec<Value>)> {
-    let printed = helm.template(chart, RELEASE_AND_NAMESPACE, args)?;
-    let objects = compare::parse_objects(&printed)?;
+    let manifests = helm.template(chart, RELEASE_AND_NAMESPACE, args)?;
+    let objects = compare::parse_objects(&manifests)?;
     Ok(objects.into_iter().partition(|object| object["metadata"]["annotations"]["helm.sh/hook"].is_null()))
 }
 
@@ -93,21 +93,21 @@ fn example_files() -> Result<Vec<PathBuf>> {
     Ok(files)
 }
 
-/// Without the post-renderer, the output must contain a kind whose name tells the user what is missing.
+/// Checks that without the post-renderer, the chart emits an `InstallWithRmqPostRenderer` object as a hint to the user.
 fn check_without_post_renderer(helm: &Helm, chart: &Path) -> Result<()> {
-    let plain = compare::parse_objects(&helm.template_without_post_renderer(chart, RELEASE_AND_NAMESPACE, &[])?)?;
-    let kinds: Vec<&str> = plain.iter().filter_map(|object| object["kind"].as_str()).collect();
+    let unprocessed = compare::parse_objects(&helm.template_without_post_renderer(chart, RELEASE_AND_NAMESPACE, &[])?)?;
+    let kinds: Vec<&str> = unprocessed.iter().filter_map(|object| object["kind"].as_str()).collect();
     ensure!(kinds == ["InstallWithRmqPostRenderer", "RocketMQCluster", "Job"], "without post-renderer: {kinds:?}");
     let (objects, hooks) = render_release(helm, chart, &[])?;
-    let is_ours = |object: &&Value| object["apiVersion"].as_str().is_some_and(|group| group.starts_with("rmq.dev/"));
+    let is_rmq_resource = |object: &&Value| object["apiVersion"].as_str().is_some_and(|group| group.starts_with("rmq.dev/"));
     ensure!(
-        !objects.iter().chain(&hooks).any(|object| is_ours(&object)),
+        !objects.iter().chain(&hooks).any(|object| is_rmq_resource(&object)),
         "an rmq.dev object remains after post-rendering"
     );
     Ok(())
 }
 
-/// Helm rejects schema violations itself. `rmq` rejects rule violations, but Helm 4 does not show its report.
+/// Checks that Helm rejects schema violations, and that `rmq` rejects rule violations. Helm 4 hides `rmq`'s errors.
 fn check_invalid_values(helm: &Helm, fixture: &Fixture) -> Result<()> {
     let report = fixture.dir.join(format!("{}-report.txt", helm.name));
     for (set, code) in [("broker.replicas=1", "RMQ404"), ("broker.config.flushDiskTyp=SYNC_FLUSH", "RMQ302")] {
@@ -116,7 +116,7 @@ fn check_invalid_values(helm: &Helm, fixture: &Fixture) -> Result<()> {
         let report_text = std::fs::read_to_string(&report)?;
         ensure!(report_text.contains(code), "--set {set}: the report lacks {code}:\n{report_text}");
         let is_shown = rejected.contains(code);
-        ensure!(is_shown == helm.shows_errors, "--set {set}: {} says\n{rejected}", helm.name);
+        ensure!(is_shown == helm.shows_post_renderer_errors, "--set {set}: {} says\n{rejected}", helm.name);
     }
     std::fs::write(&report, "")?;
     let rejected =

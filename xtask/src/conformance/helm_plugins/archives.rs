@@ -5,7 +5,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{CommandResult, Helm, Version, helm_homes_dir};
+use super::home::{CommandResult, Helm, HelmVersion, helm_homes_dir};
 use super::{Fixture, PLACEHOLDER_DOWNLOAD_URL, wasm};
 use crate::support::build;
 use crate::{dist, process};
@@ -14,7 +14,7 @@ use crate::{dist, process};
 pub const PLUGIN_NAMES: [&str; 3] = ["rmq", "rmq-post-renderer", "rmq-wasm"];
 
 pub fn check(fixture: &Fixture) -> Result<()> {
-    let helm = Helm::new(Version::Four, "archives")?;
+    let helm = Helm::new(HelmVersion::Four, "archives")?;
     for name in PLUGIN_NAMES {
         let archive = fixture.artifacts.archive_path(name)?;
         helm.install_plugin(&archive, &[])?.expect_failure(
@@ -25,8 +25,8 @@ pub fn check(fixture: &Fixture) -> Result<()> {
         helm.install_plugin(&archive, &["--verify=false"])?.expect_success(name)?;
     }
     wasm::check_plugin_list(&helm)?;
-    let rendered = helm.call(&["rmq-wasm", "render"])?.expect_success("helm rmq-wasm render")?;
-    ensure!(rendered == helm.call(&["rmq", "render"])?.expect_success("helm rmq render")?, "the two plugins differ");
+    let rendered = helm.run(&["rmq-wasm", "render"])?.expect_success("helm rmq-wasm render")?;
+    ensure!(rendered == helm.run(&["rmq", "render"])?.expect_success("helm rmq render")?, "the two plugins differ");
     check_contents(fixture)?;
     check_helm_3_install(fixture)?;
     check_krew(fixture)
@@ -34,12 +34,12 @@ pub fn check(fixture: &Fixture) -> Result<()> {
 
 /// Helm 3 installs only directories, so the documentation says to extract the archive first.
 fn check_helm_3_install(fixture: &Fixture) -> Result<()> {
-    let helm = Helm::new(Version::Three, "archives")?;
+    let helm = Helm::new(HelmVersion::Three, "archives")?;
     let archive = fixture.artifacts.archive_path("rmq")?;
     helm.install_plugin(&archive, &[])?.expect_failure(1, "expected plugin to be a folder", "an archive in Helm 3")?;
     let unpacked = unpack_archive(&archive, "unpacked-rmq")?;
     helm.install_plugin(&unpacked.join("rmq"), &[])?.expect_success("the unpacked archive in Helm 3")?;
-    helm.call(&["rmq", "render"])?.expect_success("helm rmq render").map(drop)
+    helm.run(&["rmq", "render"])?.expect_success("helm rmq render").map(drop)
 }
 
 /// Every archive must match its checksum and contain one licence. Helm plugins must contain exactly one plugin.yaml.

@@ -7,12 +7,12 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{CommandResult, Helm, VERSIONS, Version, rust_environment};
+use super::home::{CommandResult, Helm, HELM_VERSIONS, HelmVersion, rust_environment};
 use crate::process;
 use crate::support::build;
 
 /// Without cargo, the install hook must explain how to recover, and Helm must report the failure.
-pub fn check_without_cargo(version: Version) -> Result<()> {
+pub fn check_without_cargo(version: HelmVersion) -> Result<()> {
     let helm = Helm::new(version, "no-cargo")?;
     let (checkout, path) = (helm.home().join("checkout"), helm.home().join("path"));
     for file in ["plugin.yaml", "packaging/build-helm-plugin.sh"] {
@@ -30,7 +30,7 @@ pub fn check_without_cargo(version: Version) -> Result<()> {
         "the error does not say how to recover:\n{}",
         result.stderr
     );
-    helm.call(&["plugin", "uninstall", "rmq"])?.expect_success("the suggested uninstall command").map(drop)
+    helm.run(&["plugin", "uninstall", "rmq"])?.expect_success("the suggested uninstall command").map(drop)
 }
 
 /// The pages with installation commands.
@@ -38,23 +38,23 @@ const INSTALL_DOC_PAGES: [&str; 3] = ["docs/install.md", "docs/lint.md", "docs/g
 
 /// Runs each documented installation command outside the checkout, with a local Git URL.
 pub fn check_install_from_git() -> Result<()> {
-    let scratch = std::env::temp_dir().join(format!("rmq-from-git-{}", std::process::id()));
-    build::recreate_dir(&scratch)?;
-    let result = GitRepository::new(&scratch).and_then(|source| source.check_install_commands());
-    std::fs::remove_dir_all(&scratch)?;
+    let scratch_dir = std::env::temp_dir().join(format!("rmq-from-git-{}", std::process::id()));
+    build::recreate_dir(&scratch_dir)?;
+    let result = GitRepository::new(&scratch_dir).and_then(|source| source.check_install_commands());
+    std::fs::remove_dir_all(&scratch_dir)?;
     result
 }
 
 /// A Git repository with the files of the work tree.
 struct GitRepository<'a> {
-    scratch: &'a Path,
+    scratch_dir: &'a Path,
     url: String,
     commit: String,
 }
 
 impl<'a> GitRepository<'a> {
-    fn new(scratch: &'a Path) -> Result<Self> {
-        let repository = scratch.join("rmq");
+    fn new(scratch_dir: &'a Path) -> Result<Self> {
+        let repository = scratch_dir.join("rmq");
         let git = |args: &str| {
             let mut git = Command::new("git");
             git.arg("--git-dir").arg(repository.join(".git")).arg("--work-tree").arg(process::project_root());
@@ -65,7 +65,7 @@ impl<'a> GitRepository<'a> {
         git("add --all")?;
         git("commit --quiet --no-verify --message=test")?;
         let commit = String::from_utf8(git("rev-parse HEAD")?)?.trim().to_owned();
-        Ok(Self { scratch, url: format!("file://{}", repository.display()), commit })
+        Ok(Self { scratch_dir, url: format!("file://{}", repository.display()), commit })
     }
 
     fn check_install_commands(&self) -> Result<()> {
@@ -81,15 +81,15 @@ impl<'a> GitRepository<'a> {
             process::timed_step(line, || self.check_cargo_install(line))?;
         }
         let helm: Vec<&str> = lines().filter(|line| line.starts_with("helm plugin install \"$RMQ_URL\"")).collect();
-        ensure!(helm.len() == VERSIONS.len(), "expected one command for each Helm, found {helm:?}");
-        VERSIONS
+        ensure!(helm.len() == HELM_VERSIONS.len(), "expected one command for each Helm, found {helm:?}");
+        HELM_VERSIONS
             .into_iter()
             .zip(helm)
             .try_for_each(|(version, line)| process::timed_step(line, || self.check_helm_install(version, line)))
     }
 
     fn check_cargo_install(&self, line: &str) -> Result<()> {
-        let home = self.scratch.join("home");
+        let home = self.scratch_dir.join("home");
         build::recreate_dir(&home)?;
         self.run_shell(
             Command::new("sh").env("HOME", &home).env("CARGO_INSTALL_ROOT", home.join(".rmq")),
@@ -102,14 +102,14 @@ impl<'a> GitRepository<'a> {
         Ok(())
     }
 
-    fn check_helm_install(&self, version: Version, line: &str) -> Result<()> {
+    fn check_helm_install(&self, version: HelmVersion, line: &str) -> Result<()> {
         let helm = Helm::new(version, "from-git")?;
         // Both Helm versions use the same data directory, so that the second installation reuses the cargo build.
-        let data = self.scratch.join("helm");
+        let data = self.scratch_dir.join("helm");
         let run = |line: &str| {
             let mut shell = helm.isolated_command(Path::new("sh"));
             shell.env("PATH", helm.path_with_helm(&[])?).env("HELM_DATA_HOME", &data);
-            self.run_shell(&mut shell, line, self.scratch)
+            self.run_shell(&mut shell, line, self.scratch_dir)
         };
         run(line)?;
         let manifests = run("helm rmq render -n mq")?;

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{CommandResult, Helm, Version};
+use super::home::{CommandResult, Helm, HelmVersion};
 use super::{Fixture, archives::PLUGIN_NAMES};
 use crate::{dist, process};
 
@@ -17,7 +17,7 @@ const DOCUMENTED_PLATFORM: &str = "linux-amd64";
 pub fn check(fixture: &Fixture) -> Result<()> {
     let page = std::fs::read_to_string(process::project_root().join(DOC_PAGE))?;
     check_archive_names(&page)?;
-    for (version, heading) in [(Version::Three, "## In Helm 3\n"), (Version::Four, "## In Helm 4\n")] {
+    for (version, heading) in [(HelmVersion::Three, "## In Helm 3\n"), (HelmVersion::Four, "## In Helm 4\n")] {
         let (_, section) = page.split_once(heading).with_context(|| format!("{DOC_PAGE} has no section {heading}"))?;
         let section = section.split("\n## ").next().unwrap_or_default();
         let blocks: Vec<&str> = section.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();

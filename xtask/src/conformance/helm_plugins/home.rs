@@ -13,19 +13,19 @@ use crate::tools::go::{self, BuildMode};
 
 /// A major version of Helm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Version {
+pub enum HelmVersion {
     Three,
     Four,
 }
 
-pub const VERSIONS: [Version; 2] = [Version::Three, Version::Four];
+pub const HELM_VERSIONS: [HelmVersion; 2] = [HelmVersion::Three, HelmVersion::Four];
 
 /// A Helm executable and its isolated home directory.
 pub struct Helm {
-    version: Version,
+    version: HelmVersion,
     program: PathBuf,
     home: PathBuf,
-    path: Option<PathBuf>,
+    path_override: Option<PathBuf>,
 }
 
 /// The exit code and output of a command.
@@ -39,16 +39,16 @@ pub struct CommandResult {
 
 impl Helm {
     /// Sets up Helm with an empty home directory of this name.
-    pub fn new(version: Version, name: &str) -> Result<Self> {
-        let module = go::HELM_PACKAGES[usize::from(version == Version::Four)];
+    pub fn new(version: HelmVersion, name: &str) -> Result<Self> {
+        let go_package = go::HELM_PACKAGES[usize::from(version == HelmVersion::Four)];
         let home = helm_homes_dir().join(format!("{version:?}-{name}").to_lowercase());
         build::recreate_dir(&home)?;
-        Ok(Self { version, program: go::ensure_installed("helm", module, BuildMode::Unoptimised)?, home, path: None })
+        Ok(Self { version, program: go::ensure_installed("helm", go_package, BuildMode::Unoptimised)?, home, path_override: None })
     }
 
     /// Restricts the PATH to this directory.
     pub fn with_path(mut self, dir: PathBuf) -> Self {
-        self.path = Some(dir);
+        self.path_override = Some(dir);
         self
     }
 
@@ -59,7 +59,7 @@ impl Helm {
 
     /// Returns whether a post-renderer can add test hooks to a release.
     pub fn supports_injected_test_hooks(&self) -> bool {
-        self.version == Version::Four
+        self.version == HelmVersion::Four
     }
 
     /// Returns the home directory, which tests also use for their own files.
@@ -73,9 +73,9 @@ impl Helm {
     }
 
     /// Returns a PATH with these directories first, then this Helm, then the PATH of this process.
-    pub fn path_with_helm(&self, first: &[&Path]) -> Result<OsString> {
+    pub fn path_with_helm(&self, leading_dirs: &[&Path]) -> Result<OsString> {
         let rest = std::env::var_os("PATH").unwrap_or_default();
-        let leading = first.iter().copied().chain(self.program.parent()).map(Path::to_path_buf);
+        let leading = leading_dirs.iter().copied().chain(self.program.parent()).map(Path::to_path_buf);
         Ok(std::env::join_paths(leading.chain(std::env::split_paths(&rest)))?)
     }
 
@@ -90,8 +90,8 @@ impl Helm {
     pub fn isolated_command(&self, program: &Path) -> Command {
         let mut command = Command::new(program);
         command.env_clear().env("HOME", &self.home).current_dir(process::project_root());
-        match &self.path {
-            Some(path) => command.env("PATH", path),
+        match &self.path_override {
+            Some(path_override) => command.env("PATH", path_override),
             None => command.env("PATH", std::env::var_os("PATH").unwrap_or_default()),
         };
         command.env("HELM_DATA_HOME", self.home.join("data")).env("HELM_CONFIG_HOME", self.home.join("config"));
@@ -101,12 +101,12 @@ impl Helm {
     }
 
     /// Runs Helm with these arguments.
-    pub fn call(&self, args: &[&str]) -> Result<CommandResult> {
+    pub fn run(&self, args: &[&str]) -> Result<CommandResult> {
         CommandResult::from_command(&mut self.command(args))
     }
 
     /// Runs Helm with a file as stdin.
-    pub fn call_with_stdin(&self, args: &[&str], stdin: &Path) -> Result<CommandResult> {
+    pub fn run_with_stdin(&self, args: &[&str], stdin: &Path) -> Result<CommandResult> {
         let file = File::open(stdin).with_context(|| format!("cannot read {}", stdin.display()))?;
         CommandResult::from_command(self.command(args).stdin(file))
     }
@@ -114,11 +114,11 @@ impl Helm {
     /// Installs a plugin from a directory or an archive.
     pub fn install_plugin(&self, source: &Path, flags: &[&str]) -> Result<CommandResult> {
         let source = source.to_str().context("a path is not valid UTF-8")?;
-        self.call(&[&["plugin", "install", source], flags].concat())
+        self.run(&[&["plugin", "install", source], flags].concat())
     }
 }
 
-/// Returns the variables with which cargo finds this user's toolchain and crates although `HOME` is another directory.
+/// Returns the environment variables that let cargo find the user's toolchain and crates when `HOME` is overridden.
 pub fn rust_environment() -> Vec<(OsString, OsString)> {
     let home = std::env::home_dir().unwrap_or_default();
     let defaults = [("CARGO_HOME", ".cargo"), ("RUSTUP_HOME", ".rustup")]

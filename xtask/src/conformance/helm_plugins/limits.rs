@@ -4,7 +4,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{Helm, Version};
+use super::home::{Helm, HelmVersion};
 use super::{Fixture, guest, native};
 
 /// Plausible outputs of a WebAssembly post-renderer, each with Helm's exit code and error message.
@@ -23,7 +23,7 @@ pub fn check_helm_limitations(fixture: &Fixture) -> Result<()> {
 
 /// Helm 4 passes no manifests to a WebAssembly post-renderer, and cannot read any from its output.
 fn check_wasm_post_renderer() -> Result<()> {
-    let helm = Helm::new(Version::Four, "wasm-post-renderer")?;
+    let helm = Helm::new(HelmVersion::Four, "wasm-post-renderer")?;
     let dir = helm.home().join("wasm-post-renderer");
     std::fs::create_dir_all(&dir)?;
     let metadata =
@@ -31,33 +31,33 @@ fn check_wasm_post_renderer() -> Result<()> {
     std::fs::write(dir.join("plugin.yaml"), metadata)?;
     std::fs::write(dir.join("plugin.wasm"), guest::module_failing_with_input()?)?;
     helm.install_plugin(&dir, &[])?.expect_success("install a post-renderer in WebAssembly")?;
-    let call = ["template", "merged", "tests/tools/helm/chart", "--post-renderer", "wasm-post-renderer"];
+    let args = ["template", "merged", "tests/tools/helm/chart", "--post-renderer", "wasm-post-renderer"];
     let description = "a post-renderer in WebAssembly; if Helm now supports this, rmq can ship one";
-    helm.call(&call)?.expect_failure(1, r#"{"manifests":{},"extraArgs":[]}"#, description)?;
+    helm.run(&args)?.expect_failure(1, r#"{"manifests":{},"extraArgs":[]}"#, description)?;
     for (output, code, message) in POST_RENDERER_OUTPUT_CASES {
         std::fs::write(dir.join("plugin.wasm"), guest::module_with_output(output)?)?;
-        helm.call(&call)?.expect_failure(code, message, &format!("{description}: {output}"))?;
+        helm.run(&args)?.expect_failure(code, message, &format!("{description}: {output}"))?;
     }
     Ok(())
 }
 
 /// A plugin in the Helm 4 format disables all plugins of Helm 3, even if its installation fails.
 fn check_helm_3_incompatibility(fixture: &Fixture) -> Result<()> {
-    let helm = Helm::new(Version::Three, "new-form")?;
+    let helm = Helm::new(HelmVersion::Three, "new-form")?;
     native::install_unrelated_plugin(&helm)?;
     let package = fixture.artifacts.package_dir("rmq-wasm");
     let failed = helm.install_plugin(&package, &[])?;
     failed.expect_failure(1, "unknown field \"apiVersion\"", "a plugin in the Helm 4 format in Helm 3")?;
     let link = helm.plugins_dir().join("rmq-wasm");
     ensure!(link.is_symlink(), "the failed installation leaves nothing behind: docs/helm-plugins.md says it does");
-    helm.call(&["neighbour"])?.expect_failure(
+    helm.run(&["neighbour"])?.expect_failure(
         1,
         "unknown command \"neighbour\"",
         "plugins beside one in the Helm 4 format",
     )?;
-    helm.call(&["plugin", "list"])?.expect_failure(1, "unknown field \"apiVersion\"", "helm plugin list")?;
+    helm.run(&["plugin", "list"])?.expect_failure(1, "unknown field \"apiVersion\"", "helm plugin list")?;
     remove_link(&link)?;
-    helm.call(&["neighbour"])?.expect_success("plugins after the link is removed").map(drop)
+    helm.run(&["neighbour"])?.expect_success("plugins after the link is removed").map(drop)
 }
 
 fn remove_link(link: &Path) -> Result<()> {

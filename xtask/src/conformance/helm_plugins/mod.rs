@@ -1,7 +1,7 @@
 //! Installs the plugin packages into Helm 3 and Helm 4, and runs them as users do.
 //!
-//! Each Helm home is kept in target/helm-plugins for debugging. Helm's known limitations are tested too, so that this
-//! step fails when Helm lifts one and the packages can be improved.
+//! Each Helm home is kept in target/helm-plugins for debugging. Helm's known limitations are asserted too: when Helm
+//! removes one, this step fails to signal that the packages can be improved.
 
 mod archives;
 pub mod checkout;
@@ -25,12 +25,12 @@ use crate::dist::{self, Artifacts};
 use crate::process;
 use crate::support::build::{self, Profile};
 use crate::support::platform::Platform;
-use home::{CommandResult, VERSIONS};
+use home::{CommandResult, HELM_VERSIONS};
 
 /// A placeholder for the download URL of the packages.
 const PLACEHOLDER_DOWNLOAD_URL: &str = "https://packages.example/rmq";
 
-/// Development builds render every n-th example. Release builds render all of them.
+/// With development builds, only every n-th example is tested. With release builds, all examples are.
 const EXAMPLE_STRIDE: usize = 5;
 
 /// Checks packages of development builds.
@@ -53,7 +53,7 @@ fn check(profile: Profile) -> Result<()> {
         process::timed_step("reproducible packages", || check_reproducible(&fixture, profile))?;
     }
     process::timed_step("helm rmq, in Helm 3 and Helm 4", || {
-        VERSIONS.iter().try_for_each(|helm| native::check(&fixture, *helm))
+        HELM_VERSIONS.iter().try_for_each(|helm| native::check(&fixture, *helm))
     })?;
     process::timed_step("helm rmq-wasm", || wasm::check(&fixture))?;
     process::timed_step("the post-renderer", || post_renderer::check(&fixture))?;
@@ -61,7 +61,7 @@ fn check(profile: Profile) -> Result<()> {
     process::timed_step("signatures", || signed::check(&fixture))?;
     process::timed_step("the documented commands", || docs::check(&fixture))?;
     process::timed_step("a checkout that cannot be built", || {
-        VERSIONS.iter().try_for_each(|helm| checkout::check_without_cargo(*helm))
+        HELM_VERSIONS.iter().try_for_each(|helm| checkout::check_without_cargo(*helm))
     })?;
     process::timed_step("known limitations of Helm", || limits::check_helm_limitations(&fixture))?;
     println!("    {} examples, with identical output from both plugins", fixture.examples.len());

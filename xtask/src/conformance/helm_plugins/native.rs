@@ -5,7 +5,7 @@ use std::path::Path;
 use anyhow::{Context, Result, ensure};
 
 use super::Fixture;
-use super::home::{CommandResult, Helm, Version};
+use super::home::{CommandResult, Helm, HelmVersion};
 
 /// An unrelated plugin, in the format that both Helm versions read.
 const UNRELATED_PLUGIN_YAML: &str = "\
@@ -32,17 +32,17 @@ users: [{name: u, user: {}}]
 ";
 
 /// Checks the package with one Helm version.
-pub fn check(fixture: &Fixture, version: Version) -> Result<()> {
+pub fn check(fixture: &Fixture, version: HelmVersion) -> Result<()> {
     let helm = Helm::new(version, "rmq")?;
     install_unrelated_plugin(&helm)?;
-    helm.call(&["rmq", "render"])?.expect_failure(1, "unknown command \"rmq\"", "before the plugin is installed")?;
+    helm.run(&["rmq", "render"])?.expect_failure(1, "unknown command \"rmq\"", "before the plugin is installed")?;
     helm.install_plugin(&fixture.artifacts.package_dir("rmq"), &[])?.expect_success("install rmq")?;
-    let list = helm.call(&["plugin", "list"])?.expect_success("plugin list")?;
+    let list = helm.run(&["plugin", "list"])?.expect_success("plugin list")?;
     ensure!(list.contains("rmq ") || list.contains("rmq\t"), "plugin list does not show rmq:\n{list}");
     check_same_output(fixture, &helm)?;
     check_namespaces(fixture, &helm)?;
     check_completion(&helm)?;
-    let neighbour = helm.call(&["neighbour"])?.expect_success("the unrelated plugin")?;
+    let neighbour = helm.run(&["neighbour"])?.expect_success("the unrelated plugin")?;
     ensure!(neighbour == "good morning\n", "the unrelated plugin says {neighbour:?}");
     Ok(())
 }
@@ -52,7 +52,7 @@ pub fn install_unrelated_plugin(helm: &Helm) -> Result<()> {
     let dir = helm.plugins_dir().join("neighbour");
     std::fs::create_dir_all(&dir)?;
     std::fs::write(dir.join("plugin.yaml"), UNRELATED_PLUGIN_YAML)?;
-    helm.call(&["neighbour"])?.expect_success("the unrelated plugin").map(drop)
+    helm.run(&["neighbour"])?.expect_success("the unrelated plugin").map(drop)
 }
 
 /// Manifests, findings and exit codes must be the same through Helm as without it.
@@ -65,26 +65,26 @@ fn check_same_output(fixture: &Fixture, helm: &Helm) -> Result<()> {
     ensure_matches_native(fixture, helm, &["render", "--set", "broker.replicas=1"], None, 2)?;
     ensure_matches_native(fixture, helm, &["render", "-f", "nowhere.yaml", "--message-format", "json"], None, 2)?;
     ensure_matches_native(fixture, helm, &["version"], None, 0)?;
-    let text = helm.call(&["rmq", "render", "--help"])?.expect_success("helm rmq render --help")?;
+    let text = helm.run(&["rmq", "render", "--help"])?.expect_success("helm rmq render --help")?;
     ensure!(text.contains("Usage: helm rmq render"), "the help names another program:\n{text}");
-    let mistake = helm.call(&["rmq", "rendre"])?;
+    let mistake = helm.run(&["rmq", "rendre"])?;
     mistake.expect_failure(2, "Usage: helm rmq", "a misspelt subcommand")
 }
 
 fn ensure_matches_native(fixture: &Fixture, helm: &Helm, args: &[&str], stdin: Option<&Path>, code: i32) -> Result<()> {
     let expected = fixture.run_native_rmq(args, stdin)?;
     ensure!(expected.code == Some(code), "rmq {}: {:?}\n{}", args.join(" "), expected.code, expected.stderr);
-    let words = [&["rmq"], args].concat();
+    let helm_args = [&["rmq"], args].concat();
     let actual = match stdin {
-        Some(stdin) => helm.call_with_stdin(&words, stdin)?,
-        None => helm.call(&words)?,
+        Some(stdin) => helm.run_with_stdin(&helm_args, stdin)?,
+        None => helm.run(&helm_args)?,
     };
     let stderr = actual.stderr.strip_suffix(HELM_ERROR_LINE).unwrap_or(&actual.stderr).to_owned();
     let actual = CommandResult { stderr, ..actual };
     ensure!(
         actual == expected,
         "helm {} differs from rmq: {}",
-        words.join(" "),
+        helm_args.join(" "),
         describe_first_difference(&expected, &actual)
     );
     Ok(())
@@ -101,12 +101,12 @@ pub fn describe_first_difference(expected: &CommandResult, actual: &CommandResul
     format!("stderr is\n{}\ninstead of\n{}", actual.stderr, expected.stderr)
 }
 
-/// Helm consumes `-n` itself. The plugin must use the namespace that Helm passes to it.
+/// Checks that the plugin uses the namespace from its environment, because Helm strips `-n` from the arguments.
 fn check_namespaces(fixture: &Fixture, helm: &Helm) -> Result<()> {
     let kubeconfig = helm.home().join("kubeconfig");
     std::fs::write(&kubeconfig, KUBECONFIG)?;
     let kubeconfig = kubeconfig.to_str().context("a path is not valid UTF-8")?;
-    for (words, expected) in [
+    for (helm_args, expected) in [
         (&["render"][..], "default"),
         (&["render", "-n", "mq"], "mq"),
         (&["render", "--namespace=mq"], "mq"),
@@ -114,27 +114,27 @@ fn check_namespaces(fixture: &Fixture, helm: &Helm) -> Result<()> {
         (&["render", "--kubeconfig", kubeconfig], "from-context"),
         (&["render", "--kubeconfig", kubeconfig, "-n", "mq"], "mq"),
     ] {
-        let actual = helm.call(&[&["rmq"], words].concat())?.expect_success("helm rmq render")?;
+        let actual = helm.run(&[&["rmq"], helm_args].concat())?.expect_success("helm rmq render")?;
         let native = fixture.run_native_rmq(&["render", "-n", expected], None)?.expect_success("rmq render")?;
-        ensure!(actual == native, "helm rmq {} does not put objects into {expected}", words.join(" "));
+        ensure!(actual == native, "helm rmq {} does not put objects into {expected}", helm_args.join(" "));
     }
     Ok(())
 }
 
 fn check_completion(helm: &Helm) -> Result<()> {
-    for (words, expected) in [
+    for (helm_args, expected) in [
         (&["ren"][..], &["render"][..]),
         (&["render", "--on"], &["--only"]),
         (&["render", "-n", "mq", "-o", "j"], &["json"]),
         (&["completion", "z"], &["zsh"]),
     ] {
-        let result = helm.call(&[&["__complete", "rmq"], words].concat())?.expect_success("helm __complete")?;
+        let result = helm.run(&[&["__complete", "rmq"], helm_args].concat())?.expect_success("helm __complete")?;
         let choices = result.lines().take_while(|line| !line.starts_with(':'));
         let actual: Vec<&str> = choices.filter_map(|line| line.split('\t').next()).collect();
         ensure!(
             actual == expected,
             "helm __complete rmq {} offers {actual:?} instead of {expected:?}",
-            words.join(" ")
+            helm_args.join(" ")
         );
     }
     Ok(())

@@ -5,39 +5,39 @@ use std::collections::BTreeSet;
 use anyhow::{Context, Result, ensure};
 
 use super::Fixture;
-use super::home::{CommandResult, Helm, Version};
+use super::home::{CommandResult, Helm, HelmVersion};
 
 /// The Helm arguments that render a chart with a cluster, an unrelated object and a hook.
 pub const HELM_TEMPLATE_ARGS: [&str; 5] = ["template", "mq", "tests/tools/helm/cluster", "-n", "prod"];
 
 pub fn check(fixture: &Fixture) -> Result<()> {
     let package = fixture.artifacts.package_dir("rmq-post-renderer");
-    let four = Helm::new(Version::Four, "post-renderer")?;
+    let helm4 = Helm::new(HelmVersion::Four, "post-renderer")?;
     let flags = ["--post-renderer", "rmq-post-renderer"];
-    four.call(&[&HELM_TEMPLATE_ARGS[..], &flags].concat())?.expect_failure(
+    helm4.run(&[&HELM_TEMPLATE_ARGS[..], &flags].concat())?.expect_failure(
         1,
         "Type:postrenderer/v1} not found",
         "before the plugin is installed",
     )?;
-    four.install_plugin(&package, &[])?.expect_success("install rmq-post-renderer")?;
-    four.call(&["rmq-post-renderer"])?.expect_failure(1, "unknown command", "a post-renderer is not a command")?;
-    check_cluster_expanded(fixture, &four, &flags)?;
+    helm4.install_plugin(&package, &[])?.expect_success("install rmq-post-renderer")?;
+    helm4.run(&["rmq-post-renderer"])?.expect_failure(1, "unknown command", "a post-renderer is not a command")?;
+    check_cluster_expanded(fixture, &helm4, &flags)?;
     // Helm 4 discards a post-renderer's stderr.
-    check_invalid_values_fail(&four, &flags, |text| !text.contains("RMQ404") && text.contains("exited with error"))?;
+    check_invalid_values_fail(&helm4, &flags, |text| !text.contains("RMQ404") && text.contains("exited with error"))?;
 
-    let three = Helm::new(Version::Three, "post-renderer")?;
+    let helm3 = Helm::new(HelmVersion::Three, "post-renderer")?;
     let program = package.join("bin/rmq-post-renderer");
     let flags = ["--post-renderer", program.to_str().context("a path is not valid UTF-8")?];
-    check_cluster_expanded(fixture, &three, &flags)?;
-    check_invalid_values_fail(&three, &flags, |text| text.contains("RMQ404"))
+    check_cluster_expanded(fixture, &helm3, &flags)?;
+    check_invalid_values_fail(&helm3, &flags, |text| text.contains("RMQ404"))
 }
 
 /// The `RocketMQCluster` must be replaced by its objects, and all other objects must be preserved.
 fn check_cluster_expanded(fixture: &Fixture, helm: &Helm, flags: &[&str]) -> Result<()> {
-    let plain = helm.call(&HELM_TEMPLATE_ARGS)?.expect_success("helm template")?;
-    ensure!(object_names(&plain).contains("RocketMQCluster/mq"), "the chart holds no cluster:\n{plain}");
+    let unprocessed = helm.run(&HELM_TEMPLATE_ARGS)?.expect_success("helm template")?;
+    ensure!(object_names(&unprocessed).contains("RocketMQCluster/mq"), "the chart holds no cluster:\n{unprocessed}");
     let actual =
-        helm.call(&[&HELM_TEMPLATE_ARGS[..], flags].concat())?.expect_success("helm template --post-renderer")?;
+        helm.run(&[&HELM_TEMPLATE_ARGS[..], flags].concat())?.expect_success("helm template --post-renderer")?;
     let native = fixture.run_native_rmq(&["render", "mq", "-n", "prod"], None)?.expect_success("rmq render")?;
     let mut expected = object_names(&native);
     expected.extend(["ConfigMap/note", "Secret/hook"].map(str::to_owned));
@@ -65,11 +65,11 @@ fn object_names(manifests: &str) -> BTreeSet<String> {
 }
 
 /// With invalid values, Helm must fail and the report file must give the reason.
-fn check_invalid_values_fail(helm: &Helm, flags: &[&str], is_expected: fn(&str) -> bool) -> Result<()> {
+fn check_invalid_values_fail(helm: &Helm, flags: &[&str], is_expected_stderr: fn(&str) -> bool) -> Result<()> {
     let report = helm.home().join("report.txt");
     let mut command = helm.command(&[&HELM_TEMPLATE_ARGS[..], flags, &["--set", "broker.replicas=1"]].concat());
     let actual = CommandResult::from_command(command.env("RMQ_REPORT", &report))?;
-    let is_failure = actual.code == Some(1) && actual.stdout.is_empty() && is_expected(&actual.stderr);
+    let is_failure = actual.code == Some(1) && actual.stdout.is_empty() && is_expected_stderr(&actual.stderr);
     ensure!(is_failure, "an invalid cluster: exit code {:?}\n{}", actual.code, actual.stderr);
     let report = std::fs::read_to_string(&report).context("no report")?;
     ensure!(report.contains("RMQ404"), "the report does not say why:\n{report}");

@@ -5,12 +5,12 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use super::home::{Helm, Version, helm_homes_dir};
+use super::home::{Helm, HelmVersion, helm_homes_dir};
 use super::{Fixture, PLACEHOLDER_DOWNLOAD_URL, archives::PLUGIN_NAMES};
 use crate::support::build;
 use crate::{dist, process};
 
-/// A temporary `GNUPGHOME`, with a short path because of its sockets. Dropping it stops gpg-agent.
+/// A temporary `GNUPGHOME`. Its path is short, because Unix socket paths have a length limit. Stops gpg-agent on drop.
 struct TempGpgHome(PathBuf);
 
 impl TempGpgHome {
@@ -37,7 +37,7 @@ impl Drop for TempGpgHome {
 
 /// Signs copies of the archives as the release workflow does, and verifies them as docs/releases.md describes.
 pub fn check(fixture: &Fixture) -> Result<()> {
-    let helm = Helm::new(Version::Four, "signed")?;
+    let helm = Helm::new(HelmVersion::Four, "signed")?;
     let release = helm_homes_dir().join("signed-release");
     build::recreate_dir(&release)?;
     for name in PLUGIN_NAMES {
@@ -58,7 +58,7 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     for name in PLUGIN_NAMES {
         let archive = release.join(fixture.artifacts.archive_path(name)?.file_name().unwrap_or_default());
         helm.install_plugin(&archive, &["--keyring", &keyring])?.expect_success("a signed archive")?;
-        helm.call(&["plugin", "uninstall", name])?.expect_success("uninstall")?;
+        helm.run(&["plugin", "uninstall", name])?.expect_success("uninstall")?;
         append_byte(&archive)?;
         let rejected = helm.install_plugin(&archive, &["--keyring", &keyring])?;
         rejected.expect_failure(1, "sum does not match", "an archive that was changed after it was signed")?;

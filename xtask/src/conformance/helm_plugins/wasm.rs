@@ -4,7 +4,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{CommandResult, Helm, Version};
+use super::home::{CommandResult, Helm, HelmVersion};
 use super::post_renderer::HELM_TEMPLATE_ARGS;
 use super::{Fixture, native};
 
@@ -12,8 +12,8 @@ use super::{Fixture, native};
 const HELM_ERROR_LINE: &str = "Error: plugin error: rmq ends with exit code 2; the reason stands above\n";
 
 pub fn check(fixture: &Fixture) -> Result<()> {
-    let helm = Helm::new(Version::Four, "all")?;
-    helm.call(&["rmq-wasm", "render"])?.expect_failure(
+    let helm = Helm::new(HelmVersion::Four, "all")?;
+    helm.run(&["rmq-wasm", "render"])?.expect_failure(
         1,
         "unknown command \"rmq-wasm\"",
         "before the plugin is installed",
@@ -22,7 +22,7 @@ pub fn check(fixture: &Fixture) -> Result<()> {
         helm.install_plugin(&fixture.artifacts.package_dir(name), &[])?.expect_success(name)?;
     }
     check_plugin_list(&helm)?;
-    helm.call(&["rmq", "version"])?.expect_success("helm rmq alongside the other plugins")?;
+    helm.run(&["rmq", "version"])?.expect_success("helm rmq alongside the other plugins")?;
     for example in &fixture.examples {
         let file = example.to_str().context("a path is not valid UTF-8")?;
         for args in [&["render", "-f", "-"][..], &["render", "mq", "-f", "-", "-o", "json", "--message-format", "json"]]
@@ -35,7 +35,7 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     ensure_matches_native(fixture, &helm, &["init"], minimal)?;
     ensure_matches_native(fixture, &helm, &["images", "--script", "skopeo", "--to", "registry.example:5000"], minimal)?;
     let stream = helm.home().join("stream.yaml");
-    std::fs::write(&stream, helm.call(&HELM_TEMPLATE_ARGS)?.expect_success("helm template")?)?;
+    std::fs::write(&stream, helm.run(&HELM_TEMPLATE_ARGS)?.expect_success("helm template")?)?;
     ensure_matches_native(fixture, &helm, &["post-render"], &stream)?;
     check_namespaces(fixture, &helm)?;
     check_failures(fixture, &helm)?;
@@ -44,7 +44,7 @@ pub fn check(fixture: &Fixture) -> Result<()> {
 
 /// Fails unless `helm plugin list` shows all three plugins with the right version, type and API version.
 pub fn check_plugin_list(helm: &Helm) -> Result<()> {
-    let list = helm.call(&["plugin", "list"])?.expect_success("plugin list")?;
+    let list = helm.run(&["plugin", "list"])?.expect_success("plugin list")?;
     let rows: Vec<Vec<&str>> = list.lines().map(|line| line.split_whitespace().take(4).collect()).collect();
     let version = crate::dist::VERSION;
     for row in [
@@ -60,7 +60,7 @@ pub fn check_plugin_list(helm: &Helm) -> Result<()> {
 /// The same arguments and stdin must give the same result natively and in the sandbox.
 fn ensure_matches_native(fixture: &Fixture, helm: &Helm, args: &[&str], stdin: &Path) -> Result<()> {
     let expected = fixture.run_native_rmq(args, Some(stdin))?;
-    let actual = helm.call_with_stdin(&[&["rmq-wasm"], args].concat(), stdin)?;
+    let actual = helm.run_with_stdin(&[&["rmq-wasm"], args].concat(), stdin)?;
     ensure!(expected.code == Some(0) && !expected.stdout.is_empty(), "rmq {}: {}", args.join(" "), expected.stderr);
     ensure!(
         actual == expected,
@@ -72,12 +72,12 @@ fn ensure_matches_native(fixture: &Fixture, helm: &Helm, args: &[&str], stdin: &
 }
 
 fn check_namespaces(fixture: &Fixture, helm: &Helm) -> Result<()> {
-    for (words, expected) in
+    for (flags, expected) in
         [(&["-n", "mq"][..], "mq"), (&["--namespace=mq"], "mq"), (&["-nmq"], "mq"), (&[], "default")]
     {
-        let actual = helm.call(&[&["rmq-wasm", "render"], words].concat())?.expect_success("helm rmq-wasm render")?;
+        let actual = helm.run(&[&["rmq-wasm", "render"], flags].concat())?.expect_success("helm rmq-wasm render")?;
         let native = fixture.run_native_rmq(&["render", "-n", expected], None)?.expect_success("rmq render")?;
-        ensure!(actual == native, "helm rmq-wasm render {} does not put objects into {expected}", words.join(" "));
+        ensure!(actual == native, "helm rmq-wasm render {} does not put objects into {expected}", flags.join(" "));
     }
     Ok(())
 }
@@ -92,7 +92,7 @@ fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
         let native = fixture.run_native_rmq(args, None)?;
         ensure!(native.code == Some(2), "rmq {}: {:?}", args.join(" "), native.code);
         let expected = CommandResult { code: Some(1), stdout: Vec::new(), stderr: native.stderr + HELM_ERROR_LINE };
-        let actual = helm.call(&[&["rmq-wasm"], args].concat())?;
+        let actual = helm.run(&[&["rmq-wasm"], args].concat())?;
         ensure!(
             actual == expected,
             "helm rmq-wasm {}: {}",
@@ -100,7 +100,7 @@ fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
             native::describe_first_difference(&expected, &actual)
         );
     }
-    for (args, words) in [
+    for (args, message) in [
         (&["render", "-f", "examples/minimal.yaml"][..], "helm rmq-wasm render -f - < values.yaml"),
         (&["render", "--set-file", "broker.jvm.options[0]=LICENSE"], "Helm shows this plugin no files"),
         (&["init", "values.yaml"], "helm rmq-wasm … > FILE"),
@@ -108,8 +108,8 @@ fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
         (&["rendre"], "Usage: helm rmq-wasm"),
         (&[], "Usage: helm rmq-wasm"),
     ] {
-        let actual = helm.call(&[&["rmq-wasm"], args].concat())?;
-        actual.expect_failure(1, words, &format!("helm rmq-wasm {}", args.join(" ")))?;
+        let actual = helm.run(&[&["rmq-wasm"], args].concat())?;
+        actual.expect_failure(1, message, &format!("helm rmq-wasm {}", args.join(" ")))?;
         let is_complete =
             actual.stdout.is_empty() && actual.stderr.ends_with(HELM_ERROR_LINE) && !actual.stderr.contains("panic");
         ensure!(is_complete, "helm rmq-wasm {}:\n{}", args.join(" "), actual.stderr);
@@ -118,13 +118,13 @@ fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
 }
 
 fn check_help_and_completion(helm: &Helm) -> Result<()> {
-    let text = helm.call(&["rmq-wasm", "render", "--help"])?.expect_success("helm rmq-wasm render --help")?;
-    for words in ["Usage: helm rmq-wasm render", "helm rmq-wasm render mq -f - < values.yaml -n mq", "no files"] {
-        ensure!(text.contains(words), "the help does not say {words:?}:\n{text}");
+    let text = helm.run(&["rmq-wasm", "render", "--help"])?.expect_success("helm rmq-wasm render --help")?;
+    for message in ["Usage: helm rmq-wasm render", "helm rmq-wasm render mq -f - < values.yaml -n mq", "no files"] {
+        ensure!(text.contains(message), "the help does not say {message:?}:\n{text}");
     }
-    let commands = helm.call(&["__complete", "rmq-wasm", "ren"])?.expect_success("helm __complete")?;
+    let commands = helm.run(&["__complete", "rmq-wasm", "ren"])?.expect_success("helm __complete")?;
     ensure!(commands.starts_with("render\n"), "helm __complete rmq-wasm ren offers {commands}");
-    let flags = helm.call(&["__complete", "rmq-wasm", "render", "--on"])?.expect_success("helm __complete")?;
+    let flags = helm.run(&["__complete", "rmq-wasm", "render", "--on"])?.expect_success("helm __complete")?;
     ensure!(flags.starts_with("--only\n"), "helm __complete rmq-wasm render --on offers {flags}");
     Ok(())
 }

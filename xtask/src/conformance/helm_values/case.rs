@@ -42,11 +42,14 @@ pub struct Case {
     #[serde(default)]
     pub stdin: String,
     pub args: Vec<String>,
+    /// The expected merged values.
     values: Option<Value>,
+    /// True if the programs must reject the arguments.
     #[serde(default)]
     refused: bool,
     helm4: Option<Helm4Override>,
     pub rmq: Option<RmqDeviation>,
+    /// True if the expectation is deliberately wrong, to test that the comparison detects mismatches.
     #[serde(default)]
     pub planted: bool,
 }
@@ -65,7 +68,9 @@ struct Helm4Override {
 #[serde(deny_unknown_fields)]
 pub struct RmqDeviation {
     values: Option<Value>,
+    /// The error code with which `rmq` must reject the arguments.
     refused: Option<String>,
+    /// The reason for the deviation from Helm.
     because: String,
 }
 
@@ -91,16 +96,16 @@ pub fn read_cases() -> Result<Vec<Case>> {
 impl Case {
     /// Returns the expected result for one program.
     pub fn expected(&self, program: Program) -> Result<Expected> {
-        let usual = || parse_expectation(self.values.as_ref(), self.refused);
+        let default_expectation = || parse_expectation(self.values.as_ref(), self.refused);
         match (program, &self.helm4, &self.rmq) {
-            (Program::Helm3, ..) | (Program::Helm4, None, _) => usual(),
+            (Program::Helm3, ..) | (Program::Helm4, None, _) => default_expectation(),
             (Program::Helm4, Some(helm4), _) => parse_expectation(helm4.values.as_ref(), helm4.refused),
             (Program::Rmq, _, Some(deviation)) => deviation.expected(),
             // Where the Helm versions differ, rmq follows Helm 4.
             (Program::Rmq, Some(helm4), None) => {
                 parse_expectation(helm4.values.as_ref(), helm4.refused).map(Expected::without_empty_fields)
             }
-            (Program::Rmq, None, None) => usual().map(Expected::without_empty_fields),
+            (Program::Rmq, None, None) => default_expectation().map(Expected::without_empty_fields),
         }
     }
 }
@@ -134,9 +139,9 @@ mod tests {
 
     #[test]
     fn each_program_has_its_own_expectation() {
-        let usual = case(r#"{"case": "a", "args": [], "values": {"a": null, "b": 1}}"#);
-        assert_eq!(usual.expected(Program::Helm3).unwrap(), Expected::Values(serde_json::json!({"a": null, "b": 1})));
-        assert_eq!(usual.expected(Program::Rmq).unwrap(), Expected::Values(serde_json::json!({"b": 1})));
+        let default_expectation = case(r#"{"case": "a", "args": [], "values": {"a": null, "b": 1}}"#);
+        assert_eq!(default_expectation.expected(Program::Helm3).unwrap(), Expected::Values(serde_json::json!({"a": null, "b": 1})));
+        assert_eq!(default_expectation.expected(Program::Rmq).unwrap(), Expected::Values(serde_json::json!({"b": 1})));
         let newer = case(r#"{"case": "a", "args": [], "refused": true, "helm4": {"values": {}}}"#);
         assert_eq!(newer.expected(Program::Helm3).unwrap(), Expected::Rejected(None));
         assert_eq!(newer.expected(Program::Rmq).unwrap(), newer.expected(Program::Helm4).unwrap());

@@ -51,9 +51,9 @@ pub fn run() -> Result<()> {
 fn check_all(programs: &Programs, cases: &[Case], dir: &Path) -> Result<Vec<String>> {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let check_numbered = |(number, case): (usize, &Case)| {
-        let home = dir.join(format!("{:03}", number + 1));
-        let lines = check_case(programs, case, &home).with_context(|| case.name.clone())?;
-        Ok(lines.iter().map(|line| format!("{} ({}): {line}", case.name, home.display())).collect())
+        let case_dir = dir.join(format!("{:03}", number + 1));
+        let lines = check_case(programs, case, &case_dir).with_context(|| case.name.clone())?;
+        Ok(lines.iter().map(|line| format!("{} ({}): {line}", case.name, case_dir.display())).collect())
     };
     let check_shard = |first: usize| -> Result<Vec<Vec<String>>> {
         cases.iter().enumerate().skip(first).step_by(cores).map(check_numbered).collect()
@@ -67,14 +67,14 @@ fn check_all(programs: &Programs, cases: &[Case], dir: &Path) -> Result<Vec<Stri
 }
 
 /// Returns the failures of a case. A case with a deliberately wrong expectation fails if a program matches it.
-fn check_case(programs: &Programs, case: &Case, home: &Path) -> Result<Vec<String>> {
-    std::fs::create_dir_all(home)?;
+fn check_case(programs: &Programs, case: &Case, case_dir: &Path) -> Result<Vec<String>> {
+    std::fs::create_dir_all(case_dir)?;
     for (name, text) in &case.files {
-        std::fs::write(home.join(name), text).with_context(|| format!("cannot write {name}"))?;
+        std::fs::write(case_dir.join(name), text).with_context(|| format!("cannot write {name}"))?;
     }
     let mut failures = Vec::new();
     for program in Program::ALL {
-        let outcome = programs.run_case(program, case, home).with_context(|| program.name())?;
+        let outcome = programs.run_case(program, case, case_dir).with_context(|| program.name())?;
         let difference = case.expected(program)?.describe_mismatch(&outcome);
         failures.extend(match (difference, case.planted) {
             (None, true) => {
@@ -97,29 +97,29 @@ impl Programs {
         })
     }
 
-    fn run_case(&self, program: Program, case: &Case, home: &Path) -> Result<Outcome> {
+    fn run_case(&self, program: Program, case: &Case, case_dir: &Path) -> Result<Outcome> {
         match program {
-            Program::Helm3 => outcome::from_helm(&self.run_helm_template(0, case, home)?),
-            Program::Helm4 => outcome::from_helm(&self.run_helm_template(1, case, home)?),
+            Program::Helm3 => outcome::from_helm(&self.run_helm_template(0, case, case_dir)?),
+            Program::Helm4 => outcome::from_helm(&self.run_helm_template(1, case, case_dir)?),
             Program::Rmq => {
                 let mut rmq = Command::new(&self.rmq);
                 rmq.args(["render", "--show-values", "--message-format", "json"]);
-                outcome::from_rmq(&run_in_dir(rmq.args(&case.args), case, home)?)
+                outcome::from_rmq(&run_in_dir(rmq.args(&case.args), case, case_dir)?)
             }
         }
     }
 
-    fn run_helm_template(&self, index: usize, case: &Case, home: &Path) -> Result<Output> {
+    fn run_helm_template(&self, index: usize, case: &Case, case_dir: &Path) -> Result<Output> {
         let mut helm = Command::new(&self.helm[index]);
         helm.args(["template", "merged"]).arg(&self.chart).args(&case.args);
-        run_in_dir(&mut helm, case, home)
+        run_in_dir(&mut helm, case, case_dir)
     }
 }
 
 /// Runs a command in the case's directory, isolated from the user's settings.
-fn run_in_dir(command: &mut Command, case: &Case, home: &Path) -> Result<Output> {
-    let stdin = home.join(".stdin");
+fn run_in_dir(command: &mut Command, case: &Case, case_dir: &Path) -> Result<Output> {
+    let stdin = case_dir.join(".stdin");
     std::fs::write(&stdin, &case.stdin)?;
-    command.env_clear().env("HOME", home.join(".home")).current_dir(home);
+    command.env_clear().env("HOME", case_dir.join(".home")).current_dir(case_dir);
     Ok(command.stdin(Stdio::from(std::fs::File::open(stdin)?)).output()?)
 }

@@ -68,9 +68,9 @@ pub fn from_helm(output: &Output) -> Result<Outcome> {
     if !output.status.success() {
         return Ok(rejected_outcome(output, Vec::new()));
     }
-    let printed = String::from_utf8_lossy(&output.stdout);
-    let merged = printed.lines().find_map(|line| line.strip_prefix("merged: "));
-    Ok(Outcome::Values(serde_json::from_str(merged.with_context(|| format!("the chart printed {printed}"))?)?))
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    let merged = stdout.lines().find_map(|line| line.strip_prefix("merged: "));
+    Ok(Outcome::Values(serde_json::from_str(merged.with_context(|| format!("the chart printed {stdout}"))?)?))
 }
 
 /// Parses the output of `--show-values`, omitting defaults.
@@ -79,12 +79,12 @@ pub fn from_rmq(output: &Output) -> Result<Outcome> {
         ensure!(output.status.code() == Some(2) && output.stdout.is_empty(), "{output:?}");
         return Ok(rejected_outcome(output, parse_error_codes(&output.stderr)));
     }
-    let shown = std::str::from_utf8(&output.stdout)?;
+    let values_yaml = std::str::from_utf8(&output.stdout)?;
     let mut sources = Sources::new();
-    let source = sources.add("shown", shown);
-    let tree = parse(source, shown, Span::new(0, shown.len()), Duplicates::Refuse);
+    let source = sources.add("shown", values_yaml);
+    let tree = parse(source, values_yaml, Span::new(0, values_yaml.len()), Duplicates::Refuse);
     let tree = tree.map_err(|errors| anyhow!("the output of --show-values is invalid YAML: {errors:?}"))?;
-    let explicit_values = explicit_values(&tree, shown)?.unwrap_or_else(|| Value::Object(Map::new()));
+    let explicit_values = explicit_values(&tree, values_yaml)?.unwrap_or_else(|| Value::Object(Map::new()));
     Ok(Outcome::Values(strip_empty_fields(explicit_values)))
 }
 
@@ -103,24 +103,24 @@ fn parse_error_codes(stderr: &[u8]) -> Vec<String> {
 }
 
 /// Returns the values that the user set: all except those on lines that end with `# default`.
-fn explicit_values(node: &Node, shown: &str) -> Result<Option<Value>> {
+fn explicit_values(node: &Node, values_yaml: &str) -> Result<Option<Value>> {
     match &node.value {
         yaml::Value::Mapping(mapping) if !mapping.is_empty() => {
             let mut object = Map::new();
             for entry in mapping {
-                if let Some(value) = explicit_values(&entry.value, shown)? {
+                if let Some(value) = explicit_values(&entry.value, values_yaml)? {
                     object.insert(entry.key.clone(), value);
                 }
             }
             Ok((!object.is_empty()).then_some(Value::Object(object)))
         }
         yaml::Value::Sequence(items) if !items.is_empty() => {
-            let items = items.iter().map(|item| Ok(explicit_values(item, shown)?.unwrap_or(Value::Object(Map::new()))));
+            let items = items.iter().map(|item| Ok(explicit_values(item, values_yaml)?.unwrap_or(Value::Object(Map::new()))));
             items.collect::<Result<_>>().map(|items| Some(Value::Array(items)))
         }
         _ => {
             let end = node.location.context("a value without a location")?.span.range().end;
-            let rest = shown.get(end..).and_then(|rest| rest.lines().next()).unwrap_or_default();
+            let rest = values_yaml.get(end..).and_then(|rest| rest.lines().next()).unwrap_or_default();
             Ok(if rest.ends_with("  # default") { None } else { Some(serde_json::to_value(node)?) })
         }
     }
@@ -169,11 +169,11 @@ mod tests {
 
     #[test]
     fn omits_only_defaults() {
-        let shown =
+        let values_yaml =
             "a: 1  # default\nb:\n  c: x  # v.yaml:1:1\n  d: {}  # default\ne:\n- f: \"g  # default\"  # --set[0]\n";
         let mut sources = Sources::new();
-        let tree = parse(sources.add("shown", shown), shown, Span::new(0, shown.len()), Duplicates::Refuse).unwrap();
+        let tree = parse(sources.add("shown", values_yaml), values_yaml, Span::new(0, values_yaml.len()), Duplicates::Refuse).unwrap();
         let expected = serde_json::json!({"b": {"c": "x"}, "e": [{"f": "g  # default"}]});
-        assert_eq!(explicit_values(&tree, shown).unwrap(), Some(expected));
+        assert_eq!(explicit_values(&tree, values_yaml).unwrap(), Some(expected));
     }
 }

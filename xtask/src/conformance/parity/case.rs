@@ -29,7 +29,7 @@ pub const STDIN_FILE_NAME: &str = "<stdin>";
 pub struct Case {
     /// A unique name, also used for the case's directory.
     pub id: String,
-    pub expect: ExpectedOutcome,
+    pub expected_outcome: ExpectedOutcome,
     /// The input files, in the order of `-f`.
     pub files: Vec<File>,
     /// The arguments of `--set`.
@@ -45,7 +45,7 @@ pub struct Case {
     /// The output format for `-o`: yaml, json or name.
     pub format: &'static str,
     /// The arguments for a `post-render` case. Empty for `render`.
-    pub post_render: &'static [&'static str],
+    pub post_render_args: &'static [&'static str],
 }
 
 impl Case {
@@ -55,7 +55,7 @@ impl Case {
         let (set, set_string, set_json) = (Vec::new(), Vec::new(), Vec::new());
         Self {
             id,
-            expect: ExpectedOutcome::Renders,
+            expected_outcome: ExpectedOutcome::Renders,
             files,
             set,
             set_string,
@@ -63,24 +63,24 @@ impl Case {
             name: None,
             namespace: None,
             format: "yaml",
-            post_render: &[],
+            post_render_args: &[],
         }
     }
 
     /// Returns a case that runs `rmq` with these arguments and the manifests on stdin.
-    pub fn from_manifests(id: String, text: String, words: &'static [&'static str]) -> Self {
+    pub fn from_manifests(id: String, text: String, args: &'static [&'static str]) -> Self {
         let files = vec![File { name: STDIN_FILE_NAME.into(), text }];
-        Self { files, post_render: words, ..Self::from_values(id, String::new()) }
+        Self { files, post_render_args: args, ..Self::from_values(id, String::new()) }
     }
 
     /// Returns the arguments of the command line.
     pub fn args(&self) -> Vec<String> {
-        if !self.post_render.is_empty() {
+        if !self.post_render_args.is_empty() {
             return self
-                .post_render
+                .post_render_args
                 .iter()
                 .chain(&["--message-format", "json"])
-                .map(|word| (*word).to_owned())
+                .map(|arg| (*arg).to_owned())
                 .collect();
         }
         let mut args = vec!["render".to_owned()];

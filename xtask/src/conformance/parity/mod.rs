@@ -77,8 +77,8 @@ fn compare_with_native(profile: Profile, frontends: &[Frontend]) -> Result<()> {
     let dir = build::target().join("parity").join(profile.name());
     let streams = ParityRun { dir: dir.join("streams"), cases: streams::post_render_cases()? };
     // The web module does not export `post-render`.
-    let with_streams: Vec<_> = builds.iter().filter(|(frontend, _)| *frontend != Frontend::Web).cloned().collect();
-    process::timed_step("third-party manifests", || streams.compare(&native, &with_streams))?;
+    let post_render_builds: Vec<_> = builds.iter().filter(|(frontend, _)| *frontend != Frontend::Web).cloned().collect();
+    process::timed_step("third-party manifests", || streams.compare(&native, &post_render_builds))?;
     let seed = seed_from_env()?;
     let run = ParityRun { dir: dir.join("values"), cases: all_cases(seed)? };
     process::timed_step("values", || run.compare(&native, &builds))
@@ -225,19 +225,19 @@ impl ParityRun {
 fn describe_unexpected_outcome(case: &Case, output: Option<&Output>) -> Option<String> {
     let Some(output) = output else { return Some(format!("{}: no output", case.id)) };
     let code = String::from_utf8_lossy(&output.code);
-    let is_expected = match case.expect {
+    let is_expected = match case.expected_outcome {
         ExpectedOutcome::Renders => code == "0" && !output.stdout.is_empty(),
         ExpectedOutcome::Fails => code == "2" && output.stdout.is_empty() && !output.stderr.is_empty(),
     };
     let stderr_start = || String::from_utf8_lossy(&output.stderr).chars().take(300).collect::<String>();
-    (!is_expected).then(|| format!("{}: expected {:?}, exit code {code}: {}", case.id, case.expect, stderr_start()))
+    (!is_expected).then(|| format!("{}: expected {:?}, exit code {code}: {}", case.id, case.expected_outcome, stderr_start()))
 }
 
 /// Prints the first 20 failures, and fails if there are any.
-fn report_failures(lines: &[String], what: &str) -> Result<()> {
-    for line in lines.iter().take(20) {
+fn report_failures(failures: &[String], summary: &str) -> Result<()> {
+    for line in failures.iter().take(20) {
         eprintln!("    {line}");
     }
-    ensure!(lines.is_empty(), "{} {what}", lines.len());
+    ensure!(failures.is_empty(), "{} {summary}", failures.len());
     Ok(())
 }

@@ -76,8 +76,8 @@ pub fn self_test_comparison(outputs: &Outputs) -> Result<()> {
     for part in 0..3 {
         let mut altered = output.clone();
         corrupt_one_byte(altered.parts_mut()[part]);
-        let seen = describe_differences(outputs, &outputs.clone().into_iter().chain([(id.clone(), altered)]).collect());
-        anyhow::ensure!(seen.len() == 1, "an injected difference in {id} was detected {} times: {seen:?}", seen.len());
+        let differences = describe_differences(outputs, &outputs.clone().into_iter().chain([(id.clone(), altered)]).collect());
+        anyhow::ensure!(differences.len() == 1, "an injected difference in {id} was detected {} times: {differences:?}", differences.len());
     }
     Ok(())
 }

@@ -20,7 +20,7 @@ pub fn post_render_cases() -> Result<Vec<Case>> {
         let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
         cases.extend(
             POST_RENDER_VARIANTS
-                .map(|(variant, words)| Case::from_manifests(format!("{name}-{variant}"), text.clone(), words)),
+                .map(|(variant, args)| Case::from_manifests(format!("{name}-{variant}"), text.clone(), args)),
         );
     }
     ensure!(cases.len() >= POST_RENDER_VARIANTS.len(), "no manifests in {}", dir.display());

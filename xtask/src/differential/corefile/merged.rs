@@ -29,17 +29,17 @@ pub(super) fn run(oracle: &Path, seeds: &[String], inputs: &[String]) -> Result<
     let mut pairs = Vec::new();
     for text in seeds.iter().chain(inputs).take(COREFILE_COUNT) {
         for strategy in STRATEGIES {
-            let places = SourceMap::from_plain_text(Sources::new().add("Corefile", text.as_str()));
-            let merged = merge::merge(&cluster, text, &places, MergeAction::Put(strategy), None).value;
+            let source_map = SourceMap::from_plain_text(Sources::new().add("Corefile", text.as_str()));
+            let merged = merge::merge(&cluster, text, &source_map, MergeAction::Put(strategy), None).value;
             pairs.extend(merged.map(|merged| (text.as_str(), merged, strategy)));
         }
     }
     let before: Vec<&str> = pairs.iter().map(|(before, ..)| *before).collect();
     let after: Vec<&str> = pairs.iter().map(|(_, after, _)| after.as_str()).collect();
-    let answers =
+    let parsed =
         go_oracle::parse_corefiles(oracle, &before)?.into_iter().zip(go_oracle::parse_corefiles(oracle, &after)?);
     let mut failures = 0;
-    for ((text, merged, strategy), (before, after)) in pairs.iter().zip(answers) {
+    for ((text, merged, strategy), (before, after)) in pairs.iter().zip(parsed) {
         if before.as_str() != Some(NEEDS_IMPORTS_RESULT) && !is_expected_merge(&before, &after, *strategy) {
             if failures < 3 {
                 eprintln!("    {strategy:?} of {text:?}\n      is {merged:?}\n      read as {after}");
@@ -84,10 +84,10 @@ fn is_expected_merge(before: &Value, after: &Value, strategy: Strategy) -> bool 
 }
 
 /// Returns the number of tokens that a merge adds for six host names, including a new `hosts` block if there was none.
-fn added_token_count(strategy: Strategy, before: usize) -> usize {
+fn added_token_count(strategy: Strategy, existing_tokens: usize) -> usize {
     match strategy {
         Strategy::Rewrite => 6 * 7,
-        _ if before == 0 => 6 * 2 + "hosts { ttl 60 fallthrough }".split(' ').count(),
+        _ if existing_tokens == 0 => 6 * 2 + "hosts { ttl 60 fallthrough }".split(' ').count(),
         _ => 6 * 2,
     }
 }
@@ -96,10 +96,10 @@ fn token_count(tokens: &Value) -> usize {
     tokens.as_array().map_or(0, Vec::len)
 }
 
-/// Returns whether `tokens` is a subsequence of `others`.
-fn is_subsequence(tokens: &Value, others: &Value) -> bool {
-    let mut others = others.as_array().into_iter().flatten();
-    tokens.as_array().into_iter().flatten().all(|token| others.any(|other| other == token))
+/// Returns whether `tokens` is a subsequence of `sequence`.
+fn is_subsequence(tokens: &Value, sequence: &Value) -> bool {
+    let mut sequence = sequence.as_array().into_iter().flatten();
+    tokens.as_array().into_iter().flatten().all(|token| sequence.any(|other| other == token))
 }
 
 /// Returns the keys and directives of a server block, without line numbers.

@@ -6,7 +6,7 @@ mod merged;
 use anyhow::{Result, ensure};
 
 use super::answer::{self, INVALID_RESULT, NEEDS_IMPORTS_RESULT};
-use super::mutate::Random;
+use super::mutate::Rng;
 use crate::process;
 use crate::tools::go_oracle;
 
@@ -63,24 +63,24 @@ pub fn run() -> Result<()> {
     let oracle = go_oracle::build()?;
     let cases = casebook::read(&process::project_root().join("tests/corefile/cases.txt"))?;
     let seeds: Vec<String> = cases.into_iter().map(|case| case.text).collect();
-    let mut random = Random::new(SEED);
-    let texts: Vec<String> = (0..MUTATED_INPUT_COUNT).map(|_| mutated_input(&seeds, &mut random)).collect();
+    let mut rng = Rng::new(SEED);
+    let texts: Vec<String> = (0..MUTATED_INPUT_COUNT).map(|_| mutated_input(&seeds, &mut rng)).collect();
     let borrowed: Vec<&str> = texts.iter().map(String::as_str).collect();
     let (mut rejected, mut undecided, mut failures) = (0, 0, Vec::new());
-    for (text, theirs) in texts.iter().zip(go_oracle::parse_corefiles(&oracle, &borrowed)?) {
-        let ours = answer::parse_to_json(text);
-        rejected += usize::from(theirs.as_str() == Some(INVALID_RESULT));
-        undecided += usize::from(theirs.as_str() == Some(NEEDS_IMPORTS_RESULT));
-        if !answer::parsers_agree(text, &ours, &theirs) {
-            failures.push((text, ours, theirs));
+    for (text, coredns_result) in texts.iter().zip(go_oracle::parse_corefiles(&oracle, &borrowed)?) {
+        let rmq_result = answer::parse_to_json(text);
+        rejected += usize::from(coredns_result.as_str() == Some(INVALID_RESULT));
+        undecided += usize::from(coredns_result.as_str() == Some(NEEDS_IMPORTS_RESULT));
+        if !answer::parsers_agree(text, &rmq_result, &coredns_result) {
+            failures.push((text, rmq_result, coredns_result));
         }
     }
     println!(
         "    {MUTATED_INPUT_COUNT} mutated inputs: {rejected} rejected by both, {undecided} depend on files, {} wrong",
         failures.len()
     );
-    for (text, ours, theirs) in failures.iter().take(5) {
-        eprintln!("    {text:?}\n      ours   {ours}\n      theirs {theirs}");
+    for (text, rmq_result, coredns_result) in failures.iter().take(5) {
+        eprintln!("    {text:?}\n      ours   {rmq_result}\n      theirs {coredns_result}");
     }
     ensure!(failures.is_empty(), "{} Corefiles are parsed differently by CoreDNS", failures.len());
     ensure!(undecided * 20 < MUTATED_INPUT_COUNT, "{undecided} inputs are inconclusive, because they import files");
@@ -92,52 +92,52 @@ pub fn run() -> Result<()> {
 }
 
 /// Takes a seed, or splices two seeds together, and applies up to four mutations.
-fn mutated_input(seeds: &[String], random: &mut Random) -> String {
-    let seed = |random: &mut Random| random.choose(seeds).cloned().unwrap_or_default();
-    let mut text = seed(random);
-    if random.next_below(4) == 0 {
-        let other = seed(random);
-        let (head, tail) = (random_offset(&text, random), random_offset(&other, random));
+fn mutated_input(seeds: &[String], rng: &mut Rng) -> String {
+    let seed = |rng: &mut Rng| rng.choose(seeds).cloned().unwrap_or_default();
+    let mut text = seed(rng);
+    if rng.next_below(4) == 0 {
+        let other = seed(rng);
+        let (head, tail) = (random_offset(&text, rng), random_offset(&other, rng));
         text = text.get(..head).unwrap_or_default().to_owned() + other.get(tail..).unwrap_or_default();
     }
-    for _ in 0..=random.next_below(4) {
-        text = mutate(&text, random);
+    for _ in 0..=rng.next_below(4) {
+        text = mutate(&text, rng);
     }
     text
 }
 
 /// Returns a random character boundary.
-fn random_offset(text: &str, random: &mut Random) -> usize {
+fn random_offset(text: &str, rng: &mut Rng) -> usize {
     let offsets: Vec<usize> = text.char_indices().map(|(offset, _)| offset).chain([text.len()]).collect();
-    random.choose(&offsets).copied().unwrap_or_default()
+    rng.choose(&offsets).copied().unwrap_or_default()
 }
 
-fn mutate(text: &str, random: &mut Random) -> String {
-    let start = random_offset(text, random);
-    let fragment = random.choose(&MUTATION_FRAGMENTS).copied().unwrap_or_default();
+fn mutate(text: &str, rng: &mut Rng) -> String {
+    let start = random_offset(text, rng);
+    let fragment = rng.choose(&MUTATION_FRAGMENTS).copied().unwrap_or_default();
     let mut text = text.to_owned();
-    match random.next_below(10) {
+    match rng.next_below(10) {
         0 => return text.replace('\n', "\r\n"),
         1 => text.truncate(start),
         2 => {
-            let removed: usize = text.chars().skip(random.next_below(text.len())).take(2).map(char::len_utf8).sum();
+            let removed: usize = text.chars().skip(rng.next_below(text.len())).take(2).map(char::len_utf8).sum();
             if text.is_char_boundary(start + removed) {
                 text.replace_range(start..start + removed, "");
             }
         }
-        3 | 4 => return mutate_lines(&text, random),
-        5 => return mutate_whitespace(&text, random),
+        3 | 4 => return mutate_lines(&text, rng),
+        5 => return mutate_whitespace(&text, rng),
         _ => text.insert_str(start, fragment),
     }
     text
 }
 
 /// Removes a random line, or duplicates it at a random position.
-fn mutate_lines(text: &str, random: &mut Random) -> String {
+fn mutate_lines(text: &str, rng: &mut Rng) -> String {
     let mut lines: Vec<&str> = text.split_inclusive('\n').collect();
-    let (from, to) = (random.next_below(lines.len()), random.next_below(lines.len()));
+    let (from, to) = (rng.next_below(lines.len()), rng.next_below(lines.len()));
     let Some(line) = lines.get(from).copied() else { return text.to_owned() };
-    if random.next_below(2) == 0 {
+    if rng.next_below(2) == 0 {
         lines.remove(from);
     } else {
         lines.insert(to, line);
@@ -146,10 +146,10 @@ fn mutate_lines(text: &str, random: &mut Random) -> String {
 }
 
 /// Replaces a random space with a newline, or the reverse.
-fn mutate_whitespace(text: &str, random: &mut Random) -> String {
-    let (from, to) = if random.next_below(2) == 0 { (' ', '\n') } else { ('\n', ' ') };
+fn mutate_whitespace(text: &str, rng: &mut Rng) -> String {
+    let (from, to) = if rng.next_below(2) == 0 { (' ', '\n') } else { ('\n', ' ') };
     let offsets: Vec<usize> = text.match_indices(from).map(|(offset, _)| offset).collect();
-    let Some(offset) = random.choose(&offsets).copied() else { return text.to_owned() };
+    let Some(offset) = rng.choose(&offsets).copied() else { return text.to_owned() };
     let mut text = text.to_owned();
     text.replace_range(offset..=offset, &to.to_string());
     text

@@ -28,7 +28,7 @@ pub fn build() -> Result<PathBuf> {
     for pinned in go_mod_requirements() {
         ensure!(module.contains(&format!("\t{pinned}\n")), "go.mod lacks `{pinned}`: run `cargo xtask judges pin`");
     }
-    let recipe = [
+    let cache_key = [
         module,
         read("go.sum")?,
         read("main.go")?,
@@ -37,8 +37,8 @@ pub fn build() -> Result<PathBuf> {
         PROGRAMS.concat(),
         go::version()?,
     ];
-    let recipe: Vec<&str> = recipe.iter().map(String::as_str).chain([go::UNOPTIMISED_GCFLAGS]).collect();
-    cache::get_or_build("kubernetes", &recipe, |dir| {
+    let cache_key: Vec<&str> = cache_key.iter().map(String::as_str).chain([go::UNOPTIMISED_GCFLAGS]).collect();
+    cache::get_or_build("kubernetes", &cache_key, |dir| {
         process::timed_step(&format!("go build Kubernetes {KUBERNETES_VERSION}"), || compile(&sources, dir))
     })
 }

@@ -22,9 +22,9 @@ struct GoModDownload {
 
 /// Writes go.mod for the pinned versions, then runs `go mod tidy` to complete it and go.sum.
 pub fn pin() -> Result<()> {
-    let published = fetch_upstream_go_mod()?;
+    let upstream_go_mod = fetch_upstream_go_mod()?;
     let module = source_dir().join("go.mod");
-    std::fs::write(&module, generate_go_mod(&published)?)
+    std::fs::write(&module, generate_go_mod(&upstream_go_mod)?)
         .with_context(|| format!("cannot write {}", module.display()))?;
     process::run_with_progress("go mod tidy", go::reproducible_command("mod").arg("tidy").current_dir(source_dir()))
 }
@@ -39,9 +39,9 @@ fn fetch_upstream_go_mod() -> Result<String> {
     std::fs::read_to_string(&go_mod).with_context(|| format!("cannot read {}", go_mod.display()))
 }
 
-fn generate_go_mod(published: &str) -> Result<String> {
-    let version = published.lines().find(|line| line.starts_with("go ")).context("no line `go VERSION`")?;
-    let libraries: Vec<&str> = published.lines().filter_map(parse_staging_module).collect();
+fn generate_go_mod(upstream_go_mod: &str) -> Result<String> {
+    let version = upstream_go_mod.lines().find(|line| line.starts_with("go ")).context("no line `go VERSION`")?;
+    let libraries: Vec<&str> = upstream_go_mod.lines().filter_map(parse_staging_module).collect();
     ensure!(!libraries.is_empty(), "Kubernetes {KUBERNETES_VERSION} has no libraries of its own");
     let (_, minor_and_patch) = KUBERNETES_VERSION.split_once('.').context("a version without a dot")?;
     let replace = |library: &&str| format!("\t{library} => {library} v0.{minor_and_patch}\n");
@@ -64,17 +64,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_libraries_of_the_repository_are_replaced() {
-        let published = "module k8s.io/kubernetes\n\ngo 1.99.0\n\nreplace (\n\tk8s.io/api => ./staging/src/k8s.io/api\n\
+    fn only_staging_modules_are_replaced() {
+        let upstream_go_mod = "module k8s.io/kubernetes\n\ngo 1.99.0\n\nreplace (\n\tk8s.io/api => ./staging/src/k8s.io/api\n\
                          \texample.test/a => example.test/b v1.0.0\n)\n\nreplace k8s.io/kms => ./staging/src/k8s.io/kms\n";
-        let made = generate_go_mod(published).unwrap();
-        let (_, replaced) = made.split_once("replace (\n").unwrap();
+        let go_mod = generate_go_mod(upstream_go_mod).unwrap();
+        let (_, replaced) = go_mod.split_once("replace (\n").unwrap();
         let version = KUBERNETES_VERSION.replacen("1.", "0.", 1);
         assert_eq!(
             replaced,
             format!("\tk8s.io/api => k8s.io/api v{version}\n\tk8s.io/kms => k8s.io/kms v{version}\n)\n")
         );
-        assert!(made.contains("\ngo 1.99.0\n"));
+        assert!(go_mod.contains("\ngo 1.99.0\n"));
         assert!(generate_go_mod("module k8s.io/kubernetes\n\ngo 1.99.0\n").is_err());
     }
 }

@@ -24,7 +24,7 @@ const RUNTIME_CONDA_PACKAGES: [&str; 5] = [
 /// The conda package of JDK 8, the Java version in the official RocketMQ image.
 const JDK_CONDA_PACKAGE: &str = "openjdk=8.0.472";
 
-/// Downloads everything that the cache lacks.
+/// Downloads the node programs and builds the images, unless they are cached.
 pub fn fetch() -> Result<()> {
     fetch_node_tools().map(drop)
 }
@@ -35,8 +35,8 @@ pub fn fetch_node_tools() -> Result<Value> {
     Ok(json!({
         "programs": [runtime.join("bin"), download_containerd()?.join("usr/bin")],
         "cniPlugins": runtime.join("lib/cni"),
-        "images": image::archive(&create_conda_env("jdk-8", &["--no-deps", JDK_CONDA_PACKAGE])?)?,
-        "sandboxImage": image::SANDBOX,
+        "images": image::build_archive(&create_conda_env("jdk-8", &["--no-deps", JDK_CONDA_PACKAGE])?)?,
+        "sandboxImage": image::SANDBOX_IMAGE,
     }))
 }
 
@@ -59,7 +59,7 @@ fn create_conda_env(name: &str, packages: &[&str]) -> Result<PathBuf> {
         let mut create = Command::new("micromamba");
         create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--root-prefix"]);
         create.arg(cache::root()?.join("conda")).arg("--prefix").arg(directory.join("env"));
-        // runc finds its libraries by an absolute path.
+        // runc loads its libraries by absolute path, so use the environment's final path instead of the staging path.
         create.arg("--relocate-prefix").arg(cache::final_directory(directory).join("env")).args(packages);
         process::timed_step(&format!("download {}", packages.join(" ")), || process::output(&mut create).map(drop))
     })?;
@@ -70,12 +70,12 @@ fn download_containerd() -> Result<PathBuf> {
     let release = std::fs::read_to_string("/etc/os-release")?;
     cache::get_or_build("containerd", &[&release], |directory| {
         process::output(Command::new("apt-get").args(["download", "containerd"]).current_dir(directory))?;
-        let package = first_file(directory)?;
+        let package = downloaded_deb(directory)?;
         process::output(Command::new("dpkg-deb").arg("--extract").arg(&package).arg(directory))?;
         Ok(std::fs::remove_file(package)?)
     })
 }
 
-fn first_file(directory: &Path) -> Result<PathBuf> {
+fn downloaded_deb(directory: &Path) -> Result<PathBuf> {
     Ok(std::fs::read_dir(directory)?.next().context("apt-get has downloaded nothing")??.path())
 }

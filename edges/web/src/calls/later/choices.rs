@@ -14,16 +14,20 @@ pub(crate) struct Request {}
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
+    /// The ways in which CoreDNS can resolve host names, as for `--strategy`.
     strategies: &'static [&'static str],
     distributions: Vec<Choice>,
     languages: Vec<&'static str>,
+    /// The client locations, as for `--from`.
     positions: &'static [&'static str],
+    /// The operating systems, as for `--os`.
     systems: &'static [&'static str],
 }
 
 /// A valid value and its display name.
 #[derive(Debug, Serialize)]
 struct Choice {
+    /// The keyword that requests use, such as `java`.
     word: &'static str,
     title: &'static str,
 }

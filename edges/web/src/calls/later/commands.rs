@@ -16,6 +16,7 @@ pub(crate) struct Request {
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
+    /// The installation instructions for each supported tool, such as Helm 3.
     ways: Vec<InstallMethod>,
 }
 

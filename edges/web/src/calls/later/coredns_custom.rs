@@ -28,7 +28,7 @@ pub(crate) struct Request {
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
     output: String,
-    /// The explanatory comments, returned separately if the output format cannot contain comments.
+    /// Explanatory comments to show next to `output`, if its format cannot contain comments.
     beside: String,
 }
 

@@ -16,6 +16,7 @@ pub(crate) struct Request {
     cluster: Cluster,
     /// The Corefile, or manifests with the ConfigMap that holds it.
     file: File,
+    /// The change to make to the Corefile.
     #[serde(default)]
     job: Action,
     /// The value of `--strategy`. Defaults to the strategy in the values.

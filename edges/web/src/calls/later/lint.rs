@@ -22,7 +22,7 @@ pub(crate) struct Request {
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
-    /// How many RocketMQ components were found. With 0, the absence of findings means nothing.
+    /// The number of RocketMQ components found. If it is 0, nothing was checked, even though there are no findings.
     seen: usize,
     /// The components whose config could not be checked, each with the reason.
     unseen: Vec<String>,
@@ -32,20 +32,20 @@ pub(crate) struct Response {
 
 /// Adds files to `sources`, stripping terminal output that was pasted with them. Returns notices about what it strips.
 pub(super) fn add_pasted_files(files: Vec<File>, sources: &mut Sources) -> (Vec<SourceId>, Diagnostics) {
-    let mut notices = Diagnostics::new();
+    let mut paste_notices = Diagnostics::new();
     let add = |file: File| {
         let (source, diagnostics) = documents::add_pasted(sources, file.name, file.text);
-        notices.extend(diagnostics);
+        paste_notices.extend(diagnostics);
         source
     };
-    (files.into_iter().map(add).collect(), notices)
+    (files.into_iter().map(add).collect(), paste_notices)
 }
 
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
-    let (files, notices) = add_pasted_files(request.files, sources);
+    let (files, paste_notices) = add_pasted_files(request.files, sources);
     let mut result = pipeline::lint(sources, &files);
     if result.left.is_empty() {
-        result.findings.extend(notices);
+        result.findings.extend(paste_notices);
     }
     let tool = result.left.iter().find_map(|(_, skipped)| match skipped {
         SkippedFile::Template | SkippedFile::ChartValues => Some("helm"),

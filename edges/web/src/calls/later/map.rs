@@ -20,7 +20,7 @@ pub(crate) struct Request {
     /// The nodes and Pods that fail, as for `--without`. If empty, the failure of any one node is assessed.
     #[serde(default)]
     without: Vec<String>,
-    /// True if the nodes are examples, not the user's own.
+    /// True if the nodes in the values are placeholders instead of real nodes. The diagram marks them as examples.
     #[serde(default)]
     examples: bool,
 }
@@ -31,9 +31,9 @@ pub(crate) struct Response {
     svg: String,
     /// The report on the failure, or the reason why its outcome is unknown.
     outcome: String,
-    /// `None` if the outcome is unknown.
+    /// Whether the cluster tolerates the failure, or `None` if the outcome is unknown.
     is_survived: Option<bool>,
-    /// The requested nodes and Pods that still exist in the cluster.
+    /// The failed nodes and Pods: the request's `without`, minus names that do not exist in the cluster.
     without: Vec<String>,
 }
 
@@ -64,7 +64,7 @@ pub(crate) fn draw_with_failure_outcome(
 ) -> Response {
     let model = setup.model();
     let label = |name: &String| diagram.label(name, options.language).or_else(|| model.has(name).then(|| name.clone()));
-    // The user may have edited the input since selecting these names.
+    // Drop unknown node and Pod names: the user may have edited the input after selecting them.
     let without: Vec<String> = without.into_iter().filter(|name| label(name).is_some()).collect();
     let labels = without.iter().filter_map(label).collect();
     let [failure, labelled] = if without.is_empty() {

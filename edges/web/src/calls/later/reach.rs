@@ -22,10 +22,12 @@ pub(crate) struct Request {
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
     output: String,
+    /// Whether and how the client can connect.
     reach: Answer,
     /// The Chinese explanation of why the client can or cannot connect.
     #[serde(rename = "reasonZh")]
     reason_zh: &'static str,
+    /// The Chinese advice on how to make the cluster reachable.
     #[serde(rename = "remedyZh")]
     remedy_zh: Option<&'static str>,
 }

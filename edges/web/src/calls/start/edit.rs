@@ -15,7 +15,7 @@ use crate::utf16::Utf16Index;
 pub(crate) struct Request {
     text: String,
     path: Vec<PathSegment>,
-    /// If absent, the key is removed. An explicit `null` is written as a value.
+    /// The new value. If absent, the key at `path` is removed; an explicit `null` is written as YAML null.
     #[serde(default, deserialize_with = "deserialize_as_some")]
     value: Option<serde_json::Value>,
 }
@@ -25,7 +25,7 @@ pub(crate) struct Response {
     changes: Vec<Change>,
 }
 
-/// One replaced range.
+/// A text edit: replaces `range` with `insert`.
 #[derive(Debug, Serialize)]
 struct Change {
     #[serde(flatten)]

@@ -18,7 +18,7 @@ pub(crate) struct Request {
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
-    /// The range of the value, or else of its nearest ancestor. It is null if the text is not valid YAML.
+    /// The text range of the value, or of its nearest ancestor if the value is absent. `None` for invalid YAML.
     place: Option<Range>,
 }
 

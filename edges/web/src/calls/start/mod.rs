@@ -18,8 +18,8 @@ pub(crate) enum PathSegment {
     Key(String),
 }
 
-pub(crate) fn to_field_path(steps: Vec<PathSegment>) -> FieldPath {
-    steps.into_iter().fold(FieldPath::root(), |path, step| match step {
+pub(crate) fn to_field_path(segments: Vec<PathSegment>) -> FieldPath {
+    segments.into_iter().fold(FieldPath::root(), |path, segment| match segment {
         PathSegment::Index(index) => path.index(index),
         PathSegment::Key(name) => path.key(name),
     })

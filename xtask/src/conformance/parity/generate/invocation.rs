@@ -12,7 +12,7 @@ use crate::conformance::parity::case::{Case, File, STDIN_FILE_NAME};
 /// The form of a `render` invocation, without the values themselves.
 #[derive(Clone, Debug)]
 pub struct Invocation {
-    delivery: ValuesSource,
+    values_source: ValuesSource,
     style: Style,
     set: Vec<&'static str>,
     set_string: Vec<&'static str>,
@@ -43,15 +43,15 @@ const SET_JSON_ARGS: &[&str] = &[r#"broker.tolerations=[{"operator":"Exists"}]"#
 
 /// Generates a random invocation.
 pub fn arbitrary_invocation() -> impl Strategy<Value = Invocation> {
-    let delivery = select(vec![ValuesSource::File, ValuesSource::File, ValuesSource::Stdin, ValuesSource::TwoFiles]);
-    let text = (delivery, select(vec![Style::Block, Style::Block, Style::Windows, Style::Flow]));
+    let values_source = select(vec![ValuesSource::File, ValuesSource::File, ValuesSource::Stdin, ValuesSource::TwoFiles]);
+    let text = (values_source, select(vec![Style::Block, Style::Block, Style::BlockWithCrlf, Style::Flow]));
     let flags =
         (arbitrary_flag_subset(SET_ARGS), arbitrary_flag_subset(SET_STRING_ARGS), arbitrary_flag_subset(SET_JSON_ARGS));
     let release = (proptest::option::of(arbitrary_dns_label()), proptest::option::of(arbitrary_dns_label()));
     let format = select(vec!["yaml", "yaml", "yaml", "json", "name"]);
     (text, flags, release, format).prop_map(
-        |((delivery, style), (set, set_string, set_json), (name, namespace), format)| Invocation {
-            delivery,
+        |((values_source, style), (set, set_string, set_json), (name, namespace), format)| Invocation {
+            values_source,
             style,
             set,
             set_string,
@@ -86,7 +86,7 @@ impl Invocation {
 
     fn values_files(&self, values: &Value) -> Vec<File> {
         let file = |name: &str, value: &Value| File { name: name.into(), text: yaml::to_yaml(value, self.style) };
-        match self.delivery {
+        match self.values_source {
             ValuesSource::File => vec![file("values.yaml", values)],
             ValuesSource::Stdin => vec![file(STDIN_FILE_NAME, values)],
             ValuesSource::TwoFiles => {

@@ -15,9 +15,9 @@ use serde_json::Value;
 
 use super::case::{Case, ExpectedOutcome};
 
-/// How many random cases render.
+/// The number of random cases that must render successfully.
 pub const VALID_CASE_COUNT: usize = 200;
-/// How many random cases fail.
+/// The number of random cases that must be rejected.
 pub const INVALID_CASE_COUNT: usize = 50;
 
 /// Generates the cases for a seed.
@@ -31,7 +31,7 @@ pub fn random_cases(seed: u64) -> Result<Vec<Case>> {
     for number in 0..INVALID_CASE_COUNT {
         let (values, fault) = sample(&mut runner, &(valid_values(), fault::arbitrary_fault()))?;
         let case = Case::from_values(format!("fails-{number:03}"), String::new());
-        cases.push(Case { expect: ExpectedOutcome::Fails, ..fault.apply(case, values) });
+        cases.push(Case { expected_outcome: ExpectedOutcome::Fails, ..fault.apply(case, values) });
     }
     Ok(cases)
 }
@@ -66,7 +66,7 @@ mod tests {
     #[test]
     fn generates_enough_distinct_cases() {
         let cases = random_cases(1).unwrap();
-        let count = |expect| cases.iter().filter(|case| case.expect == expect).count();
+        let count = |expected_outcome| cases.iter().filter(|case| case.expected_outcome == expected_outcome).count();
         assert_eq!((count(ExpectedOutcome::Renders), count(ExpectedOutcome::Fails)), (200, 50));
         let calls: std::collections::BTreeSet<String> =
             cases.iter().map(|case| case.web_request().to_string()).collect();

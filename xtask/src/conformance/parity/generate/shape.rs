@@ -13,16 +13,16 @@ pub struct ClusterTopology {
     /// The number of brokers in each group (`broker.replicas`).
     pub replicas: u16,
     /// The number of name servers (`namesrv.replicas`).
-    pub namesrv: u16,
+    pub namesrv_replicas: u16,
     pub exposure: Exposure,
     /// The storage type of the brokers (`broker.persistence.type`).
-    pub store: &'static str,
+    pub storage_type: &'static str,
     /// The number of Kubernetes nodes in addition to the required ones.
     pub spare_nodes: u16,
     /// The heap of a broker, in MiB.
-    pub heap: u32,
+    pub heap_mib: u32,
     /// The direct memory of a broker, in MiB.
-    pub direct: u32,
+    pub direct_memory_mib: u32,
 }
 
 /// How external clients reach the cluster.
@@ -35,39 +35,39 @@ pub enum Exposure {
         /// The kind of address that brokers advertise (`external.advertise`).
         advertise: &'static str,
         /// The port of the first broker (`broker.port`).
-        base: u16,
+        base_port: u16,
         /// The distance between the ports of consecutive brokers (`broker.portStep`).
-        step: u16,
+        port_step: u16,
         /// The number of unused ports between consecutive broker groups.
-        slack: u16,
+        unused_ports: u16,
     },
 }
 
 impl ClusterTopology {
     /// Returns the length of `nodes`: enough for every replica and name server, or 0 if the values need no nodes.
     pub fn node_count(&self) -> u16 {
-        let is_needed = self.exposure != Exposure::None || self.store == "local";
-        if is_needed { self.replicas.max(self.namesrv) + self.spare_nodes } else { 0 }
+        let is_needed = self.exposure != Exposure::None || self.storage_type == "local";
+        if is_needed { self.replicas.max(self.namesrv_replicas) + self.spare_nodes } else { 0 }
     }
 }
 
-/// Generates a valid shape.
+/// Generates a valid topology.
 pub fn arbitrary_topology() -> impl Strategy<Value = ClusterTopology> {
     let version = select(vec![None, Some("4.9.7")]);
     let size = (1..=3u16, select(vec![1u16, 3, 5]), 1..=4u16);
-    let store = select(vec!["claim", "claim", "local", "hostPath", "emptyDir"]);
+    let storage_type = select(vec!["claim", "claim", "local", "hostPath", "emptyDir"]);
     let memory = (256..=4096u32, 128..=2048u32);
-    (version, size, arbitrary_exposure(), store, 0..=2u16, memory).prop_map(
-        |(version, (groups, replicas, namesrv), exposure, store, spare_nodes, (heap, direct))| ClusterTopology {
+    (version, size, arbitrary_exposure(), storage_type, 0..=2u16, memory).prop_map(
+        |(version, (groups, replicas, namesrv_replicas), exposure, storage_type, spare_nodes, (heap_mib, direct_memory_mib))| ClusterTopology {
             version,
             groups,
             replicas,
-            namesrv,
+            namesrv_replicas,
             exposure,
-            store,
+            storage_type,
             spare_nodes,
-            heap,
-            direct,
+            heap_mib,
+            direct_memory_mib,
         },
     )
 }
@@ -75,6 +75,6 @@ pub fn arbitrary_topology() -> impl Strategy<Value = ClusterTopology> {
 fn arbitrary_exposure() -> impl Strategy<Value = Exposure> {
     let advertise = select(vec!["", "address", "name"]);
     let node_port = (advertise, 30100..=31000u16, 4..=8u16, 0..=12u16)
-        .prop_map(|(advertise, base, step, slack)| Exposure::NodePort { advertise, base, step, slack });
+        .prop_map(|(advertise, base_port, port_step, unused_ports)| Exposure::NodePort { advertise, base_port, port_step, unused_ports });
     prop_oneof![Just(Exposure::None), node_port]
 }

@@ -1,4 +1,4 @@
-//! Generates valid random values, with one line per field.
+//! Proptest strategies that generate valid values files.
 
 use proptest::prelude::*;
 use serde_json::{Value, json};
@@ -29,17 +29,17 @@ const AMBIGUOUS_STRINGS: &[&str] = &[
 ];
 
 /// Generates valid values for a cluster with this topology and sizing.
-pub fn arbitrary_values(shape: &ClusterTopology) -> ValueStrategy {
+pub fn arbitrary_values(topology: &ClusterTopology) -> ValueStrategy {
     arbitrary_object(vec![
-        arbitrary_mode(shape),
-        ("version", Just(shape.version.map(Value::from)).boxed()),
-        ("acceptKnownDataLoss", Just((shape.store == "emptyDir").then_some(Value::Bool(true))).boxed()),
+        arbitrary_mode(topology),
+        ("version", Just(topology.version.map(Value::from)).boxed()),
+        ("acceptKnownDataLoss", Just((topology.storage_type == "emptyDir").then_some(Value::Bool(true))).boxed()),
         optional_field("clusterName", "[A-Za-z][A-Za-z0-9_-]{0,30}"),
-        optional_field("image", arbitrary_image(shape)),
+        optional_field("image", arbitrary_image(topology)),
         optional_field("timezone", one_of(&["Asia/Shanghai", "UTC", "Europe/Berlin"])),
-        required_field("nodes", node_list_strategy(shape.node_count())),
-        required_field("namesrv", arbitrary_namesrv(shape)),
-        required_field("broker", arbitrary_broker(shape)),
+        required_field("nodes", node_list_strategy(topology.node_count())),
+        required_field("namesrv", arbitrary_namesrv(topology)),
+        required_field("broker", arbitrary_broker(topology)),
         optional_field("console", arbitrary_console()),
         optional_field("metrics", arbitrary_metrics()),
         optional_field(
@@ -56,7 +56,7 @@ pub fn arbitrary_values(shape: &ClusterTopology) -> ValueStrategy {
                 optional_field("labels", arbitrary_labels()),
             ]),
         ),
-        required_field("external", arbitrary_external_access(shape.exposure)),
+        required_field("external", arbitrary_external_access(topology.exposure)),
         optional_field(
             "smokeTest",
             arbitrary_object(vec![
@@ -72,21 +72,21 @@ pub fn arbitrary_values(shape: &ClusterTopology) -> ValueStrategy {
 }
 
 /// Generates a mode that is valid for the version and the replica count.
-fn arbitrary_mode(shape: &ClusterTopology) -> FieldStrategy {
-    match (shape.version, shape.replicas) {
+fn arbitrary_mode(topology: &ClusterTopology) -> FieldStrategy {
+    match (topology.version, topology.replicas) {
         (Some(_), _) => optional_field("mode", one_of(&["dledger"])),
         (None, 1) => required_field("mode", Just("standalone")),
         (None, _) => optional_field("mode", one_of(&["controller", "replicated"])),
     }
 }
 
-fn arbitrary_image(shape: &ClusterTopology) -> ValueStrategy {
+fn arbitrary_image(topology: &ClusterTopology) -> ValueStrategy {
     arbitrary_object(vec![
         optional_field("registry", one_of(&["registry.example.com", "10.0.0.1:5000/mirror"])),
         optional_field("repository", one_of(&["apache/rocketmq", "team/rocketmq-custom"])),
         optional_field(
             "tag",
-            one_of(if shape.version.is_some() { &["", "4.9.7", "custom-1"] } else { &["", "5.5.0", "custom-1"] }),
+            one_of(if topology.version.is_some() { &["", "4.9.7", "custom-1"] } else { &["", "5.5.0", "custom-1"] }),
         ),
         optional_field("home", one_of(&["", "/opt/rocketmq"])),
         optional_field("pullPolicy", one_of(&["Always", "IfNotPresent", "Never"])),
@@ -99,9 +99,9 @@ fn node_list_strategy(count: u16) -> ValueStrategy {
     Just((0..count).map(node).collect::<Value>()).boxed()
 }
 
-fn arbitrary_namesrv(shape: &ClusterTopology) -> ValueStrategy {
+fn arbitrary_namesrv(topology: &ClusterTopology) -> ValueStrategy {
     let mut fields = vec![
-        required_field("replicas", Just(shape.namesrv)),
+        required_field("replicas", Just(topology.namesrv_replicas)),
         optional_field("port", 9876..=9900u16),
         optional_field(
             "jvm",
@@ -111,35 +111,35 @@ fn arbitrary_namesrv(shape: &ClusterTopology) -> ValueStrategy {
             ]),
         ),
     ];
-    if shape.exposure != Exposure::None {
+    if topology.exposure != Exposure::None {
         fields.push(optional_field("nodePort", 30001..=30050u16));
     }
     fields.extend(arbitrary_pod_settings());
     arbitrary_object(fields)
 }
 
-fn arbitrary_broker(shape: &ClusterTopology) -> ValueStrategy {
+fn arbitrary_broker(topology: &ClusterTopology) -> ValueStrategy {
     let mut fields = vec![
-        required_field("groups", Just(shape.groups)),
-        required_field("replicas", Just(shape.replicas)),
+        required_field("groups", Just(topology.groups)),
+        required_field("replicas", Just(topology.replicas)),
         optional_field("config", arbitrary_broker_config()),
         optional_field(
             "configUnchecked",
             arbitrary_string_map("[a-z]{3,8}Vendor", "[a-z0-9]([a-z0-9 ]{0,6}[a-z0-9])?"),
         ),
-        required_field("jvm", arbitrary_jvm(shape)),
-        required_field("resources", Just(broker_resources(shape))),
-        required_field("persistence", arbitrary_persistence(shape.store)),
+        required_field("jvm", arbitrary_jvm(topology)),
+        required_field("resources", Just(broker_resources(topology))),
+        required_field("persistence", arbitrary_persistence(topology.storage_type)),
         optional_field("antiAffinity", one_of(&["required", "preferred", "none"])),
         optional_field(
             "rollout",
             arbitrary_object(vec![optional_field("onConfigChange", one_of(&["restart", "manual"]))]),
         ),
     ];
-    if let Exposure::NodePort { base, step, slack, .. } = shape.exposure {
-        fields.push(required_field("port", Just(base)));
-        fields.push(required_field("portStep", Just(step)));
-        fields.push(required_field("groupPortStride", Just(step * shape.replicas + slack)));
+    if let Exposure::NodePort { base_port, port_step, unused_ports, .. } = topology.exposure {
+        fields.push(required_field("port", Just(base_port)));
+        fields.push(required_field("portStep", Just(port_step)));
+        fields.push(required_field("groupPortStride", Just(port_step * topology.replicas + unused_ports)));
     }
     fields.extend(arbitrary_pod_settings());
     arbitrary_object(fields)
@@ -156,10 +156,10 @@ fn arbitrary_broker_config() -> ValueStrategy {
     ])
 }
 
-fn arbitrary_jvm(shape: &ClusterTopology) -> ValueStrategy {
+fn arbitrary_jvm(topology: &ClusterTopology) -> ValueStrategy {
     arbitrary_object(vec![
-        required_field("heap", Just(format!("{}Mi", shape.heap))),
-        required_field("direct", Just(format!("{}Mi", shape.direct))),
+        required_field("heap", Just(format!("{}Mi", topology.heap_mib))),
+        required_field("direct", Just(format!("{}Mi", topology.direct_memory_mib))),
         optional_field("options", arbitrary_jvm_options()),
     ])
 }
@@ -169,20 +169,20 @@ fn arbitrary_jvm_options() -> impl Strategy<Value = Vec<String>> {
 }
 
 /// Returns the broker's resources. The memory limit leaves about half of the memory for the page cache.
-fn broker_resources(shape: &ClusterTopology) -> Value {
-    let used = shape.heap + shape.direct;
+fn broker_resources(topology: &ClusterTopology) -> Value {
+    let used = topology.heap_mib + topology.direct_memory_mib;
     json!({"requests": {"cpu": "500m", "memory": format!("{used}Mi")}, "limits": {"memory": format!("{}Mi", used * 2 + 512)}})
 }
 
-fn arbitrary_persistence(store: &'static str) -> ValueStrategy {
-    let mut fields = vec![required_field("type", Just(store))];
-    if store == "claim" || store == "local" {
+fn arbitrary_persistence(storage_type: &'static str) -> ValueStrategy {
+    let mut fields = vec![required_field("type", Just(storage_type))];
+    if storage_type == "claim" || storage_type == "local" {
         fields.push(optional_field("size", one_of(&["20Gi", "1.5Ti", "500G"])));
     }
-    if store == "claim" {
+    if storage_type == "claim" {
         fields.push(optional_field("storageClass", arbitrary_dns_label()));
     }
-    if store == "local" || store == "hostPath" {
+    if storage_type == "local" || storage_type == "hostPath" {
         fields.push(optional_field("path", one_of(&["/var/lib/rocketmq", "/data/mq"])));
     }
     arbitrary_object(fields)

@@ -8,7 +8,7 @@ pub enum Style {
     /// Indented blocks.
     Block,
     /// Indented blocks with a comment and CRLF line endings.
-    Windows,
+    BlockWithCrlf,
     /// One line of JSON.
     Flow,
 }
@@ -18,7 +18,7 @@ pub fn to_yaml(value: &Value, style: Style) -> String {
     match style {
         Style::Flow => format!("{value}\n"),
         Style::Block => to_block_yaml(value),
-        Style::Windows => format!("# 值 – values\n{}", to_block_yaml(value)).replace('\n', "\r\n"),
+        Style::BlockWithCrlf => format!("# 值 – values\n{}", to_block_yaml(value)).replace('\n', "\r\n"),
     }
 }
 
@@ -71,10 +71,10 @@ fn format_scalar(value: &Value) -> String {
 }
 
 fn is_safe_unquoted(text: &str) -> bool {
-    let one_of = |c: char| c.is_ascii_alphanumeric() || "._/-".contains(c);
+    let is_safe_char = |c: char| c.is_ascii_alphanumeric() || "._/-".contains(c);
     let reserved = ["true", "false", "null", "yes", "no", "on", "off", "y", "n", "nan", "inf"];
     text.starts_with(|c: char| c.is_ascii_alphabetic())
-        && text.chars().all(one_of)
+        && text.chars().all(is_safe_char)
         && !reserved.contains(&text.to_ascii_lowercase().as_str())
 }
 
@@ -89,7 +89,7 @@ mod tests {
         let value = json!({"a": {"b": [1, "x", {"c": "yes"}], "d": {}}, "e 1": "04"});
         let expected = "a:\n  b:\n    - 1\n    - x\n    -\n      c: \"yes\"\n  d: {}\n\"e 1\": \"04\"\n";
         assert_eq!(to_yaml(&value, Style::Block), expected);
-        assert_eq!(to_yaml(&value, Style::Windows), format!("# 值 – values\n{expected}").replace('\n', "\r\n"));
+        assert_eq!(to_yaml(&value, Style::BlockWithCrlf), format!("# 值 – values\n{expected}").replace('\n', "\r\n"));
         assert_eq!(to_yaml(&value, Style::Flow).trim_end(), value.to_string());
     }
 }
