@@ -142,7 +142,8 @@ fn only_flag_includes_the_agent_config_map_if_the_component_mounts_it() {
 #[test]
 fn legacy_config_map_names_work_in_patches_selectors_and_volumes() {
     for legacy_name in ["rocketmq-broker-g1-config-controller", "rocketmq-proxy-config"] {
-        let patch = format!("patches: [{{target: {{name: {legacy_name}}}, merge: {{metadata: {{labels: {{a: b}}}}}}}}]\n");
+        let patch =
+            format!("patches: [{{target: {{name: {legacy_name}}}, merge: {{metadata: {{labels: {{a: b}}}}}}}}]\n");
         let objects = expect_manifests(render_only(
             &format!("{ALL_COMPONENTS_VALUES}{patch}"),
             &[format!("ConfigMap/{legacy_name}")],
@@ -156,7 +157,10 @@ fn legacy_config_map_names_work_in_patches_selectors_and_volumes() {
         let volumes =
             json!([{"name": "a", "configMap": source["configMap"]}, {"name": "b", "projected": {"sources": [source]}}]);
         let objects = render_valid(&format!("{ALL_COMPONENTS_VALUES}toolbox: {{extraVolumes: {volumes}}}\n")).objects;
-        assert_eq!(pod_spec(&objects, "rocketmq-toolbox").to_string().matches(&format!("\"{legacy_name}-v2\"")).count(), 2);
+        assert_eq!(
+            pod_spec(&objects, "rocketmq-toolbox").to_string().matches(&format!("\"{legacy_name}-v2\"")).count(),
+            2
+        );
     }
 }
 

@@ -123,7 +123,11 @@ fn help_and_usage_errors_have_translations() {
 fn run_on_terminal(command_line: &str, locale: &str) -> String {
     let command_line = format!("'{}' {command_line} > /dev/null", env!("CARGO_BIN_EXE_rmq"));
     let mut terminal = Command::new("script");
-    terminal.args(["-qec", &command_line, "/dev/null"]).env("LC_ALL", locale).stdin(Stdio::piped()).stdout(Stdio::piped());
+    terminal
+        .args(["-qec", &command_line, "/dev/null"])
+        .env("LC_ALL", locale)
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped());
     let mut terminal = terminal.spawn().unwrap();
     let (mut stdin, mut stdout) = (terminal.stdin.take().unwrap(), BufReader::new(terminal.stdout.take().unwrap()));
     let mut text = String::new();

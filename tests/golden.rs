@@ -153,7 +153,8 @@ fn no_object_is_duplicated() {
 fn sync_wave(object: &Rendered) -> u32 {
     let document = parse_object(&object.text);
     let annotations = document.get("metadata").and_then(|meta| meta.get("annotations"));
-    let wave = annotations.and_then(|annotations| annotations.get("argocd.argoproj.io/sync-wave")).and_then(Node::as_str);
+    let wave =
+        annotations.and_then(|annotations| annotations.get("argocd.argoproj.io/sync-wave")).and_then(Node::as_str);
     wave.map_or(0, |wave| wave.parse().unwrap())
 }
 
@@ -174,7 +175,11 @@ fn sync_waves_do_not_block_brokers_and_order_dependencies_first() {
                 // A broker and its load balancer can each wait for the other, so they may share a wave.
                 let shares_broker_wave = object.component.role() == Some(Role::Broker)
                     && workload.is_some_and(|workload| sync_wave(workload) == sync_wave(object));
-                assert!(sync_wave(object) == last || shares_broker_wave, "{context} blocks wave {}", sync_wave(object) + 1);
+                assert!(
+                    sync_wave(object) == last || shares_broker_wave,
+                    "{context} blocks wave {}",
+                    sync_wave(object) + 1
+                );
             }
             for name in ["name", "serviceName", "serviceAccountName", "secretName"] {
                 let named = |other: &&&Rendered| object.text.contains(&format!(" {name}: {}\n", other.name));

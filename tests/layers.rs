@@ -29,7 +29,10 @@ fn project_files() -> Vec<String> {
             String::from_utf8_lossy(&output.stdout).split_terminator('\0').map(str::to_owned).collect()
         }
         // Without Git (as in a source archive), walk the directory tree instead.
-        _ => walk_files(project_root()).iter().map(|path| path.strip_prefix(project_root()).unwrap().display().to_string()).collect(),
+        _ => walk_files(project_root())
+            .iter()
+            .map(|path| path.strip_prefix(project_root()).unwrap().display().to_string())
+            .collect(),
     };
     files.retain(|path| project_root().join(path).is_file());
     files.iter().map(|path| path.replace('\\', "/")).collect()
@@ -76,7 +79,10 @@ fn module_imports() -> BTreeMap<String, BTreeSet<String>> {
         }
         let code = code(&path);
         assert!(!code.contains("crate::{"), "{path}: use one `use` per module, so that this test can read it");
-        imports.entry(module.to_owned()).or_default().extend(identifiers_after(&code, "crate::").filter(|other| other != module));
+        imports
+            .entry(module.to_owned())
+            .or_default()
+            .extend(identifiers_after(&code, "crate::").filter(|other| other != module));
     }
     imports
 }
@@ -119,7 +125,8 @@ fn only_compatibility_tests_use_legacy_modules() {
         .collect();
     assert!(legacy_modules.iter().any(|module| module == "foreign"), "{legacy_modules:?}");
     for path in files_under("", ".rs").iter().filter(|path| !path.starts_with("tests/api_compat/")) {
-        let used: Vec<String> = identifiers_after(&code(path), "rmq::").filter(|module| legacy_modules.contains(module)).collect();
+        let used: Vec<String> =
+            identifiers_after(&code(path), "rmq::").filter(|module| legacy_modules.contains(module)).collect();
         assert!(used.is_empty(), "{path} uses {used:?}");
     }
 }
@@ -137,12 +144,14 @@ fn paths_in_contributor_docs_exist() {
 
 #[test]
 fn crates_match_the_dependency_table() {
-    let listed: BTreeSet<String> = architecture_table("dependencies").iter().flat_map(|row| backticked_names(&row[0])).collect();
+    let listed: BTreeSet<String> =
+        architecture_table("dependencies").iter().flat_map(|row| backticked_names(&row[0])).collect();
     let mut used = BTreeSet::new();
     for path in files_under("", "Cargo.toml") {
         used.extend(dependency_names(&read(&path)));
     }
-    let workspace_crates: BTreeSet<String> = files_under("", "Cargo.toml").iter().filter_map(|path| package_name(&read(path))).collect();
+    let workspace_crates: BTreeSet<String> =
+        files_under("", "Cargo.toml").iter().filter_map(|path| package_name(&read(path))).collect();
     let external: BTreeSet<String> = used.difference(&workspace_crates).cloned().collect();
     assert_eq!(external, listed, "left: Cargo.toml files, right: docs/ARCHITECTURE.md");
 }

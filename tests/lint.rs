@@ -25,7 +25,11 @@ fn lint_findings(name: &str, text: &str) -> Vec<String> {
         .map(|finding| {
             support::chinese::assert_translated(finding);
             let location = finding.location.unwrap();
-            let line = sources.get(location.source).unwrap().position(u32::try_from(location.span.range().start).unwrap()).line;
+            let line = sources
+                .get(location.source)
+                .unwrap()
+                .position(u32::try_from(location.span.range().start).unwrap())
+                .line;
             format!("{} {} | {}", finding.severity.as_str(), finding.code, text.lines().nth(line - 1).unwrap().trim())
         })
         .collect();

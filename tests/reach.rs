@@ -95,7 +95,11 @@ fn every_exposure_has_the_expected_verdict_for_every_client_location() {
 fn name_servers_are_given_by_name_inside_and_by_address_outside() {
     for (values, position, first) in [
         (IN_CLUSTER_VALUES, OtherNamespace, "rocketmq-namesrv-0.rocketmq-namesrv-headless.mq.svc.cluster.local:9876"),
-        (ADVERTISE_NAME_VALUES, SameNamespace, "rocketmq-namesrv-0.rocketmq-namesrv-headless.mq.svc.cluster.local:9876"),
+        (
+            ADVERTISE_NAME_VALUES,
+            SameNamespace,
+            "rocketmq-namesrv-0.rocketmq-namesrv-headless.mq.svc.cluster.local:9876",
+        ),
         (ADVERTISE_NAME_VALUES, OtherCluster, "10.0.0.1:30001"),
         (ADVERTISE_DOMAIN_VALUES, Outside, "10.0.0.1:30001"),
         (ADVERTISE_ADDRESS_VALUES, Outside, "10.0.0.1:30001"),

@@ -106,8 +106,9 @@ fn replicas_listeners_and_addresses_match_the_cluster() {
                 }
                 assert_eq!(get("namesrvAddr"), *example.cluster.name_servers.address_list);
                 let listen_ports = example.inventory.listen_ports(component, member.ordinal).unwrap();
-                let port_of =
-                    |listener| listen_ports.iter().find(|(kind, _)| *kind == listener).map(|(_, port)| u32::from(*port));
+                let port_of = |listener| {
+                    listen_ports.iter().find(|(kind, _)| *kind == listener).map(|(_, port)| u32::from(*port))
+                };
                 assert_eq!(port_of(Listener::Main), Some(member.port));
                 assert_eq!(port_of(Listener::Vip), Some(member.port - 2));
                 // A broker without replicas still opens the replication port.

@@ -54,7 +54,9 @@ impl Session {
             io::language(),
         );
         if groups.len() > MAX_PRINTED_DIAGNOSTICS {
-            merged.extend(self.translate_diagnostics(omitted_findings_note(groups.len() - MAX_PRINTED_DIAGNOSTICS).into()));
+            merged.extend(
+                self.translate_diagnostics(omitted_findings_note(groups.len() - MAX_PRINTED_DIAGNOSTICS).into()),
+            );
         }
         self.format(&merged, is_terminal)
     }

@@ -52,7 +52,7 @@ pub struct Answer {
     pub(crate) is_partial: bool,
     /// An extra sentence to print: the general reason or remedy, kept when an obstacle replaces it in `reach`.
     #[serde(skip)]
-    pub(crate) context: Option<Localized>,
+    pub(crate) extra_note: Option<Localized>,
 }
 
 /// Clients that a NetworkPolicy or a load balancer admits.
@@ -137,9 +137,9 @@ impl Connectivity {
         let grpc = self.answer_via_grpc(position).reach.connections.pop();
         let brokers = self.answer_via_brokers(position);
         let proxy = self.access.reach_by_proxy(position).map(|reach| {
-            let context = Localized(reach.reason, reach.reason_zh);
+            let extra_note = Localized(reach.reason, reach.reason_zh);
             let answer = Answer::new(reach, self.obstacles_at(position).remoting.as_ref());
-            Answer { context: answer.reach.is_unsure.then_some(context), ..answer }
+            Answer { extra_note: answer.reach.is_unsure.then_some(extra_note), ..answer }
         });
         let is_better = |proxy: &Answer| match (brokers.reach.verdict, proxy.reach.verdict) {
             (_, Verdict::Fails) => false,
@@ -174,7 +174,8 @@ impl Connectivity {
 
 impl Answer {
     fn new(reach: Reach, obstacle: Option<&Obstacle>) -> Self {
-        let mut answer = Self { reach, only_from: Vec::new(), objects: Vec::new(), is_partial: false, context: None };
+        let mut answer =
+            Self { reach, only_from: Vec::new(), objects: Vec::new(), is_partial: false, extra_note: None };
         let Some(Obstacle { effect, reason, objects }) = obstacle else { return answer };
         let reach = &mut answer.reach;
         match effect {
@@ -186,8 +187,8 @@ impl Answer {
             _ => reach.is_unsure = true,
         }
         (reach.reason, reach.reason_zh) = (reason.text.0, reason.text.1);
-        answer.context = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| Localized(english, chinese));
-        if let Some(Localized(english, chinese)) = reason.remedy.or_else(|| answer.context.take()) {
+        answer.extra_note = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| Localized(english, chinese));
+        if let Some(Localized(english, chinese)) = reason.remedy.or_else(|| answer.extra_note.take()) {
             (reach.remedy, reach.remedy_zh) = (Some(english), Some(chinese));
         }
         if let ObstacleEffect::OnlyFrom(sources) = effect {

@@ -7,12 +7,12 @@ use crate::values::ServiceType;
 /// The minimum port offset between two brokers, so that no main port collides with another broker's VIP port.
 pub(crate) const MIN_PORT_STEP: u16 = 3;
 
-/// A node port, the name of the Service that uses it (`owner`), and a note on how the number is computed (`rule`).
+/// A node port, the name of the Service that uses it (`owner`), and a note on how the number is computed (`formula`).
 /// The number is a `u32` so that a lint rule can report a value above 65535.
 pub(crate) struct NodePort {
     pub(crate) port: Fact<u32>,
     pub(crate) owner: String,
-    pub(crate) rule: Message,
+    pub(crate) formula: Message,
 }
 
 pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
@@ -22,29 +22,33 @@ pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
         ports.extend((0..*cluster.name_servers.replicas).map(|ordinal| NodePort {
             port: first.with(u32::from(**first) + ordinal),
             owner: naming::pod(&naming::name_servers(release), ordinal),
-            rule: msg!("name server i has {} + i", **first),
+            formula: msg!("name server i has {} + i", **first),
         }));
     }
     let (first, stride, step) = (&brokers.first_port, *brokers.group_port_stride, *brokers.port_step);
-    let rule = msg!("member m of group g has {} + {} * g + {} * m, and the port two below it", **first, stride, step);
+    let formula =
+        msg!("member m of group g has {} + {} * g + {} * m, and the port two below it", **first, stride, step);
     for group in cluster.groups.iter().filter(|_| cluster.external.exposure.has_node_ports()) {
         for member in &group.members {
             for port in [member.port].into_iter().chain(group.vip_port(member)) {
-                ports.push(NodePort { port: first.with(port), owner: member.pod.clone(), rule: rule.clone() });
+                ports.push(NodePort { port: first.with(port), owner: member.pod.clone(), formula: formula.clone() });
             }
         }
     }
-    let single_port =
-        |port: &Fact<u16>, owner, rule: &str| NodePort { port: port.with(port.value.into()), owner, rule: rule.into() };
+    let single_port = |port: &Fact<u16>, owner, formula: &str| NodePort {
+        port: port.with(port.value.into()),
+        owner,
+        formula: formula.into(),
+    };
     if let Some(proxies) = &cluster.proxies
         && let Some(grpc) = &proxies.node_port
     {
-        let rule = "the proxies share two node ports, one for each protocol";
-        ports.extend([grpc, &proxies.remoting_port].map(|port| single_port(port, naming::proxies(release), rule)));
+        let formula = "the proxies share two node ports, one for each protocol";
+        ports.extend([grpc, &proxies.remoting_port].map(|port| single_port(port, naming::proxies(release), formula)));
     }
     if let Some(console) = cluster.console.as_ref().filter(|console| *console.service == ServiceType::NodePort) {
-        let rule = "the console has a node port of its own";
-        ports.extend(console.node_port.as_ref().map(|port| single_port(port, naming::console(release), rule)));
+        let formula = "the console has a node port of its own";
+        ports.extend(console.node_port.as_ref().map(|port| single_port(port, naming::console(release), formula)));
     }
     ports
 }

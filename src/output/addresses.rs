@@ -22,10 +22,14 @@ pub fn table_in(addresses: &[Address], translator: Translator) -> String {
     let suffix = common_domain(addresses);
     let title = translator.message(&msg!("Inside the Kubernetes cluster, where these names end in {}:", suffix));
     let rows = addresses.iter().map(|address| internal_row(address, &suffix, translator));
-    let internal = format!("{title}\n{}", format_table(["COMPONENT", "INSIDE", "FROM", "FOR"].map(translate_text), rows));
+    let internal =
+        format!("{title}\n{}", format_table(["COMPONENT", "INSIDE", "FROM", "FOR"].map(translate_text), rows));
     let rows = addresses.iter().filter_map(|address| external_row(address, translator));
     if rows.clone().next().is_none() {
-        return format!("{internal}\n{}\n", translate_text("Clients outside of the Kubernetes cluster cannot connect."));
+        return format!(
+            "{internal}\n{}\n",
+            translate_text("Clients outside of the Kubernetes cluster cannot connect.")
+        );
     }
     let external = format_table(["COMPONENT", "OUTSIDE", "AT", "FROM", "FOR"].map(translate_text), rows);
     let tests = port_test_commands(addresses);

@@ -98,11 +98,20 @@ fn sections(assessment: &Assessment, language: Language) -> Vec<Section> {
 }
 
 fn effect_detail_lines(effect: &Effect, language: Language) -> Vec<String> {
-    let overflow_note = |count: usize| count.checked_sub(MAX_LISTED).filter(|rest| *rest > 0).map(|rest| format!("… +{rest}"));
-    let objects =
-        effect.objects.iter().take(MAX_LISTED).map(|object| one_line(object)).chain(overflow_note(effect.objects.len()));
-    let changes =
-        effect.changes.iter().take(MAX_LISTED).map(|change| one_line(change)).chain(overflow_note(effect.changes.len()));
+    let overflow_note =
+        |count: usize| count.checked_sub(MAX_LISTED).filter(|rest| *rest > 0).map(|rest| format!("… +{rest}"));
+    let objects = effect
+        .objects
+        .iter()
+        .take(MAX_LISTED)
+        .map(|object| one_line(object))
+        .chain(overflow_note(effect.objects.len()));
+    let changes = effect
+        .changes
+        .iter()
+        .take(MAX_LISTED)
+        .map(|change| one_line(change))
+        .chain(overflow_note(effect.changes.len()));
     let mut lines = vec![objects.collect::<Vec<_>>().join(", ")];
     lines.retain(|line| !line.is_empty());
     lines.extend(changes.map(|change| format!("  {change}")));

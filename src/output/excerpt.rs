@@ -50,11 +50,14 @@ pub(super) fn extract(source: &Source, spans: &[Span], secrets: &[Span], find_ma
     let located_spans: Vec<LocatedSpan> = spans.iter().map(|span| locate_span(source, *span)).collect();
     let first = located_spans.iter().min_by_key(|located| located.line_number)?;
     let last = located_spans.iter().max_by_key(|located| located.line_number)?;
-    let mut excerpt = Excerpt { first_line: first.line_number, text: String::new(), ranges: vec![0..0; located_spans.len()] };
+    let mut excerpt =
+        Excerpt { first_line: first.line_number, text: String::new(), ranges: vec![0..0; located_spans.len()] };
     let mut start = first.line_start;
     for line_number in first.line_number..=last.line_number {
         let masked = masked_line(&source.text, start, secrets, find_masks)?;
-        for (located, range) in located_spans.iter().zip(&mut excerpt.ranges).filter(|(located, _)| located.line_number == line_number) {
+        for (located, range) in
+            located_spans.iter().zip(&mut excerpt.ranges).filter(|(located, _)| located.line_number == line_number)
+        {
             let span = masked_range(&masked, start, located.span);
             *range = excerpt.text.len() + span.start..excerpt.text.len() + span.end;
         }
@@ -132,7 +135,8 @@ mod tests {
     fn secrets_are_masked_in_every_line_they_touch() {
         let text = "a: one\nb: |\n  two\n  three\nc: 1\n";
         let secrets = [Span::new(3, 6), Span::new(10, 26)];
-        for (at, expected) in [(0, "a: ********"), (7, "b: ********"), (12, "  ********"), (18, "  ********"), (26, "c: 1")]
+        for (at, expected) in
+            [(0, "a: ********"), (7, "b: ********"), (12, "  ********"), (18, "  ********"), (26, "c: 1")]
         {
             assert_eq!(masked_line(text, at, &secrets, NO_MASKS).unwrap().text, expected, "at {at}");
         }

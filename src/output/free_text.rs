@@ -31,7 +31,7 @@ impl<'a> ExcerptMasker<'a> {
         let quoted = texts.flat_map(|text| text.split('`').skip(1).step_by(2)).flat_map(word_texts);
         Self {
             code: finding.code.number,
-            masker: FreeTextMasker { public: quoted.collect(), is_setting: is_config_key },
+            masker: FreeTextMasker { public_words: quoted.collect(), is_public_config_key: is_config_key },
         }
     }
 

@@ -122,11 +122,7 @@ fn to_finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Find
 }
 
 fn message_entry(message: &Message) -> MessageEntry<'_> {
-    MessageEntry {
-        text: message,
-        template: message.template(),
-        gaps: message.args().iter().map(arg_entry).collect(),
-    }
+    MessageEntry { text: message, template: message.template(), gaps: message.args().iter().map(arg_entry).collect() }
 }
 
 fn arg_entry(arg: &MessageArg) -> ArgEntry<'_> {

@@ -88,7 +88,8 @@ mod tests {
     #[test]
     fn each_document_names_its_template() {
         let objects = [object("v1", "Service", "a"), object("v1", "Service", "b")];
-        let expected = "---\n# Source: rmq/templates/test.yaml\nname: a\n---\n# Source: rmq/templates/test.yaml\nname: b\n";
+        let expected =
+            "---\n# Source: rmq/templates/test.yaml\nname: a\n---\n# Source: rmq/templates/test.yaml\nname: b\n";
         assert_eq!(yaml(&objects), expected);
         assert_eq!(yaml(&[]), "");
     }

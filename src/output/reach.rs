@@ -17,7 +17,7 @@ pub fn answer_text(answer: &Answer, language: Language) -> String {
     let only = Localized("works only from {}", "仅以下来源可以连接：{}")
         .format(language, &[&one_line(&sources.join(separator))]);
     let mut text = verdict_lines(&answer.reach, Some(only.as_str()).filter(|_| !sources.is_empty()), language);
-    text.extend(answer.context.map(|context| SENTENCE_TEMPLATE.format(language, &[context.text(language)])));
+    text.extend(answer.extra_note.map(|extra_note| SENTENCE_TEMPLATE.format(language, &[extra_note.text(language)])));
     if !answer.objects.is_empty() {
         let line = if answer.is_partial {
             Localized("  Only some Pods are affected. See {}.\n", "  只影响部分 Pod。相关对象：{}。\n")

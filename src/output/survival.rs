@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::{json, one_line};
 use crate::analysis::survival::{
-    Assessment, Assumption, Cause, CutOff, Failure, GroupOutcome, Messages, Outcome, Reason, Sending,
+    Assessment, Assumption, CutOff, Failure, GroupOutcome, LossCause, Messages, Outcome, Reason, Sending,
 };
 use crate::i18n::{Language, Localized};
 
@@ -214,28 +214,28 @@ fn describe_reason(reason: Reason) -> Localized {
     }
 }
 
-fn describe_loss_cause(cause: Cause) -> Localized {
+fn describe_loss_cause(cause: LossCause) -> Localized {
     match cause {
-        Cause::EphemeralStore => {
+        LossCause::EphemeralStore => {
             Localized("The message store is deleted with its Pod (RMQ601).", "消息存储会随 Pod 一起删除（RMQ601）。")
         }
-        Cause::DledgerRecovery => Localized(
+        LossCause::DledgerRecovery => Localized(
             "DLedger on this version loses messages after an unclean restart (RMQ301).",
             "此版本的 DLedger 在非正常重启后会丢失消息（RMQ301）。",
         ),
-        Cause::ReplicationDefect => Localized(
+        LossCause::ReplicationDefect => Localized(
             "On this version, the new master can lack topics or messages (RMQ405).",
             "在此版本上，新的主 Broker 可能缺少主题或消息（RMQ405）。",
         ),
-        Cause::IncompleteReplicas => Localized(
+        LossCause::IncompleteReplicas => Localized(
             "A config key leaves replicas without some messages (RMQ406).",
             "某个配置项导致副本缺少部分消息（RMQ406）。",
         ),
-        Cause::Unreplicated => Localized(
+        LossCause::Unreplicated => Localized(
             "The master acknowledges messages before the replica that succeeds it has them.",
             "主 Broker 确认消息时，接替它的副本可能还没有收到该消息。",
         ),
-        Cause::Unflushed => Localized(
+        LossCause::Unflushed => Localized(
             "Every broker that has the latest messages can fail before it flushes them to disk.",
             "保存最新消息的 Broker 可能在刷盘之前全部故障。",
         ),
@@ -290,7 +290,7 @@ pub fn report_json(assessment: &Assessment) -> String {
         answer: OutcomeEntry<'a>,
         conditional: bool,
         pause_measured: bool,
-        loss_causes: &'a [Cause],
+        loss_causes: &'a [LossCause],
         loss_findings: Vec<String>,
         worst_nodes: &'a [String],
         pending_pods: &'a [String],

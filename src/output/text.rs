@@ -124,7 +124,8 @@ fn excerpt_elements<'a>(
     locations: &[LabelledLocation<'a>],
     diagnostic: &Diagnostic,
 ) -> Vec<Element<'a>> {
-    let source = locations.first().and_then(|(location, _)| Some((location.source, context.sources.get(location.source)?)));
+    let source =
+        locations.first().and_then(|(location, _)| Some((location.source, context.sources.get(location.source)?)));
     let Some((id, source)) = source else { return Vec::new() };
     let secrets = context.secrets.iter().filter(|secret| secret.source == id);
     let secrets: Vec<Span> = secrets.map(|secret| secret.span).collect();
@@ -218,7 +219,8 @@ mod tests {
         let mut sources = Sources::new();
         let text = format!("{}bad\u{1b}[31m{}", "a".repeat(4000), "b".repeat(4000));
         let location = at(&mut sources, "v\u{1b}.yaml", &text, "bad");
-        let output = plain(&sources, Diagnostic::error(code::INVALID_YAML, "no \u{1b}[31m").at(location).help("a\u{7}b"));
+        let output =
+            plain(&sources, Diagnostic::error(code::INVALID_YAML, "no \u{1b}[31m").at(location).help("a\u{7}b"));
         assert!(!output.contains(['\u{1b}', '\u{7}']), "{output:?}");
         assert_snapshot!(output);
     }

@@ -91,7 +91,12 @@ pub(super) struct ExpandedCluster {
 }
 
 /// Renders the cluster of a document. `add_test_hook` adds the smoke test as a Helm hook.
-pub(super) fn expand(sources: &Sources, input: Input, release: &RequestedRelease, add_test_hook: bool) -> Report<ExpandedCluster> {
+pub(super) fn expand(
+    sources: &Sources,
+    input: Input,
+    release: &RequestedRelease,
+    add_test_hook: bool,
+) -> Report<ExpandedCluster> {
     let Report { value, mut diagnostics } = super::cluster(sources, &[input], release);
     let Some(mut cluster) = value else { return Report { value: None, diagnostics } };
     let mut unwrap_report = |report: Report<Vec<Rendered>>| {

@@ -173,7 +173,7 @@ fn render_selected(cluster: &Cluster, only: &[String]) -> Report<Vec<Rendered>> 
         objects.retain(|object| {
             only.is_empty()
                 || only.iter().any(|selector| object.matches(selector))
-                || (needs_agent && object.is_agent())
+                || (needs_agent && object.is_agent_config_map())
         });
         Ok(objects)
     });

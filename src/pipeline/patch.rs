@@ -29,7 +29,7 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
             let first = || parse_without_locations(&object.text).map(|node| (node.clone(), node));
             let Some((before, current)) = tree.take().or_else(first) else { continue };
             let report = patch.apply(&current, &format!("{}/{}", object.kind, object.name));
-            if object.is_agent() && patch.target.name.is_none() {
+            if object.is_agent_config_map() && patch.target.name.is_none() {
                 *tree = Some((before, agent::with_metadata_of(current, report.value.as_ref())));
                 continue;
             }

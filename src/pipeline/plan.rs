@@ -80,7 +80,9 @@ fn to_manifests(
     rendered: &mut Sources,
 ) -> Result<ManifestSource, Diagnostics> {
     let text = match manifest_file {
-        Some(file) if super::cluster_documents(sources, file).is_empty() => return Ok(ManifestSource::UserProvided(file)),
+        Some(file) if super::cluster_documents(sources, file).is_empty() => {
+            return Ok(ManifestSource::UserProvided(file));
+        }
         Some(file) => {
             let report = super::post_render(sources, file, &Config::default(), release);
             report.value.ok_or(report.diagnostics)?.texts(sources.text(file)).collect()

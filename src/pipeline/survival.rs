@@ -152,7 +152,8 @@ mod tests {
     fn outcome(text: &str, failure: &Failure) -> Outcome {
         let mut sources = Sources::default();
         let file = sources.add("values.yaml", text);
-        let report = survival(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(failure));
+        let report =
+            survival(&sources, &[Input::File(file)], &RequestedRelease::default(), std::slice::from_ref(failure));
         let outcomes = report.value.unwrap_or_else(|| panic!("{text}: {:?}", report.diagnostics));
         outcomes.into_iter().next().unwrap()
     }

@@ -74,7 +74,8 @@ pub struct Checksums {
 }
 
 fn checksum(context: &Context<'_>, config_maps: Vec<(&ConfigMap, MountedKeySet)>) -> Checksum {
-    let files: Vec<Rc<ConfigMapFiles>> = config_maps.iter().map(|(map, _)| ConfigMapFiles::get_or_load(context, map)).collect();
+    let files: Vec<Rc<ConfigMapFiles>> =
+        config_maps.iter().map(|(map, _)| ConfigMapFiles::get_or_load(context, map)).collect();
     let mounted: Vec<(ObjectPath, MountedKeySet)> =
         config_maps.into_iter().map(|(map, keys)| (map.place.clone(), keys)).collect();
     if let Some(cached) = context.checksums.hashes.borrow().get(&mounted) {

@@ -161,7 +161,8 @@ enum EntryAction {
 
 /// Corrects a config file. Returns `None` if the keys of the version are unknown.
 fn correct_file(text: &str, kind: ConfigFile, version: Version) -> Option<CorrectedFile> {
-    let mut out = CorrectedFile { text: text.to_owned(), corrections: Vec::new(), skipped: Vec::new(), effect: Effect::None };
+    let mut out =
+        CorrectedFile { text: text.to_owned(), corrections: Vec::new(), skipped: Vec::new(), effect: Effect::None };
     let matched = keys::for_version(version);
     let table = matched.table()?;
     let is_exact_version = matches!(matched, TableMatch::Exact(_));
@@ -185,7 +186,14 @@ fn correct_file(text: &str, kind: ConfigFile, version: Version) -> Option<Correc
     Some(out)
 }
 
-fn choose_action(table: Table, kind: ConfigFile, is_exact_version: bool, version: Version, name: &str, value: &str) -> EntryAction {
+fn choose_action(
+    table: Table,
+    kind: ConfigFile,
+    is_exact_version: bool,
+    version: Version,
+    name: &str,
+    value: &str,
+) -> EntryAction {
     let excerpt: String = lint::redacted_key(name, value).chars().take(80).collect();
     let Some(key) = table.key(kind, name) else {
         if !is_exact_version {
@@ -202,7 +210,7 @@ fn choose_action(table: Table, kind: ConfigFile, is_exact_version: bool, version
 fn removal_reason(table: Table, kind: ConfigFile, version: Version, name: &str) -> Message {
     let candidates: Vec<&str> = table.keys(kind).map(|key| key.name).collect();
     let reason = match table.absence(kind, name) {
-        Some(absence) => msg!("`{}` {}", name, lint::describe_absence(absence)),
+        Some(absence) => msg!("`{}` {}", name, lint::describe_key_absence(absence)),
         None => msg!("{} does not read `{}`", version, name),
     };
     match nearest(name, candidates) {
@@ -223,7 +231,11 @@ fn correct_value(key: &Key, value: &str, version: Version, problem: ValueProblem
         }
         ValueProblem::OuterBlanks => trim_whitespace(key, value.trim(), version),
         ValueProblem::ControlCharacter('\t') if value.trim() != value => trim_whitespace(key, value.trim(), version),
-        _ => EntryAction::Skip(msg!("`{}` is not read as it is written: {}", name, lint::describe_expected(problem))),
+        _ => EntryAction::Skip(msg!(
+            "`{}` is not read as it is written: {}",
+            name,
+            lint::describe_expected_value(problem)
+        )),
     }
 }
 
@@ -236,7 +248,11 @@ fn trim_whitespace(key: &Key, trimmed: &str, version: Version) -> EntryAction {
     }
     if IDENTITY_KEYS.contains(&name) || is_text && name.starts_with("storePath") {
         let current_state = if is_text { "the blanks are part of it today" } else { "the blanks hide it today" };
-        return EntryAction::Skip(msg!("`{}` keeps its blanks: {}, and others rely on what it is", name, current_state));
+        return EntryAction::Skip(msg!(
+            "`{}` keeps its blanks: {}, and others rely on what it is",
+            name,
+            current_state
+        ));
     }
     if check_value(key, trimmed).is_err() {
         return EntryAction::Skip(msg!("`{}` cannot be read, with or without its blanks", name));

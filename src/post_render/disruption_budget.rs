@@ -24,8 +24,7 @@ fn has_scale_subresource(kind: WorkloadKind) -> bool {
 }
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(target) =
-        TargetWorkload::new(context, object).filter(|target| target.runs_any_role(&ANTI_AFFINITY_ROLES))
+    let Some(target) = TargetWorkload::new(context, object).filter(|target| target.runs_any_role(&ANTI_AFFINITY_ROLES))
     else {
         return;
     };

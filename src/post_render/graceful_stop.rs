@@ -88,7 +88,13 @@ enum CommandChange {
 }
 
 impl CommandChange {
-    fn apply(self, container_path: &FieldPath, container_spec: view::Container<'_>, target: &TargetWorkload<'_>, steps: &mut Steps) {
+    fn apply(
+        self,
+        container_path: &FieldPath,
+        container_spec: view::Container<'_>,
+        target: &TargetWorkload<'_>,
+        steps: &mut Steps,
+    ) {
         let reason = "its shell becomes Java, which then gets SIGTERM";
         match self {
             Self::ShellScript(field, text) => {
@@ -202,7 +208,11 @@ fn survives_word_splitting(arguments: &str, container_spec: view::Container<'_>)
 }
 
 /// Returns the `java` command that the official start scripts finally run, up to the main class.
-fn java_command(container: &Container, container_spec: view::Container<'_>, program: &Program) -> Result<String, Message> {
+fn java_command(
+    container: &Container,
+    container_spec: view::Container<'_>,
+    program: &Program,
+) -> Result<String, Message> {
     let image = container.image.as_deref().filter(|image| image.is_official());
     let version = image.ok_or("a script of an image that is not the official one starts it")?.version();
     let version = version.ok_or("the tag of its image names no version")?;

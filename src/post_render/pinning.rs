@@ -21,14 +21,15 @@ pub(super) fn find_anti_affinity_conflict(
 ) -> Option<Message> {
     let workload = target.workload;
     let is_large = inventory.large_group(workload).is_some();
-    let group = if is_large { vec![workload] } else { inventory.group_of(workload).ok()? };
+    let group = if is_large { vec![workload] } else { inventory.replica_workloads(workload).ok()? };
     // A broker group with very many workloads is not compared pairwise, so any pinned Pod is a possible conflict.
     let large_group_conflict = || {
         let node = pinned_nodes(inventory, workload).next().filter(|_| is_large)?;
         Some(msg!("its Pod is pinned to the node `{}`, which other members of its group may use too", node))
     };
     let possible_conflict = || {
-        let reason = shared_pvc_conflict(&group).or_else(|| pod_affinity_conflict(target)).or_else(large_group_conflict)?;
+        let reason =
+            shared_pvc_conflict(&group).or_else(|| pod_affinity_conflict(target)).or_else(large_group_conflict)?;
         Some(msg!("{}; list `placement` under `passes` to add anti-affinity anyway", reason))
     };
     shared_node_conflict(inventory, &group)

@@ -22,8 +22,7 @@ pub(super) const PASS: Pass = Pass {
 pub(super) const ANTI_AFFINITY_ROLES: [Role; 3] = [Role::NameServer, Role::Broker, Role::Controller];
 
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let Some(target) =
-        TargetWorkload::new(context, object).filter(|target| target.runs_any_role(&ANTI_AFFINITY_ROLES))
+    let Some(target) = TargetWorkload::new(context, object).filter(|target| target.runs_any_role(&ANTI_AFFINITY_ROLES))
     else {
         return;
     };
@@ -34,7 +33,9 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         Ok(missing) if missing.is_empty() => {}
         Ok(_) if keeps_chart_placement(context, target.workload) => steps.skip(HAS_PDB_SKIP_REASON),
         Ok(missing) => {
-            if let Some(reason) = pinning::find_anti_affinity_conflict(context.found, &target, is_pass_requested(context)) {
+            if let Some(reason) =
+                pinning::find_anti_affinity_conflict(context.found, &target, is_pass_requested(context))
+            {
                 return steps.skip(reason);
             }
             if let Err(reason) = avoid_surge(object, target.workload, steps) {
@@ -76,7 +77,7 @@ fn missing_selectors<'a>(context: &Context<'a>, target: &TargetWorkload<'a>) -> 
         let is_covered = target.workload.apart.iter().any(|rule| rule.covers(selector));
         return Ok(if is_covered { Vec::new() } else { vec![selector] });
     }
-    let group = context.found.group_of(target.workload)?;
+    let group = context.found.replica_workloads(target.workload)?;
     if group.iter().map(|member| member.count()).sum::<u32>() < 2 {
         return Err("there is one member, so there is nothing to keep apart".into());
     }

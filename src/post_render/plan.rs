@@ -93,7 +93,13 @@ impl Steps {
     }
 
     /// Sets a field, and records the reason for the report.
-    pub fn set_because(&mut self, path: FieldPath, value: impl Into<Value>, effect: Effect, reason: impl Into<Message>) {
+    pub fn set_because(
+        &mut self,
+        path: FieldPath,
+        value: impl Into<Value>,
+        effect: Effect,
+        reason: impl Into<Message>,
+    ) {
         self.changes.push((Change::Set(path, Node::generated(value)), effect, Some(reason.into())));
     }
 
@@ -182,7 +188,14 @@ impl ObjectPlan {
             let display =
                 |node: Option<&Node>| node.map(|node| format_masked_value(&path, node, before.as_ref()).into());
             let (before, after) = (display(before.as_ref()), display(after.as_ref()));
-            self.planned.push(PlannedChange { pass, path: path.to_string().into(), before, after, why: reason, effect });
+            self.planned.push(PlannedChange {
+                pass,
+                path: path.to_string().into(),
+                before,
+                after,
+                why: reason,
+                effect,
+            });
             self.changes.push(change);
         }
         self.changed = Some(next);
@@ -234,8 +247,8 @@ fn format_masked_value(path: &FieldPath, node: &Node, original: Option<&Node>) -
         original.filter(|_| names().any(|name| matches!(name, "args" | "command" | "env" | "lifecycle")))
     {
         let original = write::flow(original);
-        let public = word_texts(&text).filter(|word| !original.contains(word) && !word.contains(MASK)).collect();
-        text = FreeTextMasker { public, is_setting: |_| false }.mask_text(&text);
+        let public_words = word_texts(&text).filter(|word| !original.contains(word) && !word.contains(MASK)).collect();
+        text = FreeTextMasker { public_words, is_public_config_key: |_| false }.mask_text(&text);
     }
     match text.char_indices().nth(MAX_VALUE_CHARS) {
         Some((end, _)) => format!("{}…", text.get(..end).unwrap_or_default()),

@@ -86,7 +86,8 @@ impl ExternalService<'_> {
 
     /// Returns which broker listener uses a port, if it is the same in all selected Pods; `None` otherwise.
     fn listener_on_port(&self, container_port: u16) -> Result<Option<Listener>, Message> {
-        let pods = self.service.ordinal(self.workload).map_or_else(|| pod_ordinals(self.workload), |ordinal| vec![ordinal]);
+        let pods =
+            self.service.ordinal(self.workload).map_or_else(|| pod_ordinals(self.workload), |ordinal| vec![ordinal]);
         let listen_ports: Option<Vec<ListenPorts>> =
             pods.into_iter().map(|ordinal| self.inventory.listen_ports(self.broker, ordinal)).collect();
         let listen_ports = listen_ports.ok_or_else(|| self.broker.why_ports_are_unknown())?;
@@ -154,7 +155,12 @@ impl ExternalService<'_> {
             ));
         }
         if let Some(owner) = inventory.node_ports.get(&container_port).filter(|owner| **owner != service.identity) {
-            return steps.skip(msg!("port {} cannot be {} on the nodes, which {} has", port_label, container_port, owner));
+            return steps.skip(msg!(
+                "port {} cannot be {} on the nodes, which {} has",
+                port_label,
+                container_port,
+                owner
+            ));
         }
         let path = FieldPath::from(["spec", "ports"]).index(port.index).key("nodePort");
         let reason = msg!("name servers tell clients port {} of the {}", container_port, broker.role.as_str());
@@ -172,7 +178,12 @@ fn pod_ordinals(workload: &Workload) -> Vec<u32> {
 }
 
 /// Removes internal ports from a Service.
-fn remove_service_ports(service: &Service, object: &Object<'_>, internal_ports: Vec<(usize, Listener)>, steps: &mut Steps) {
+fn remove_service_ports(
+    service: &Service,
+    object: &Object<'_>,
+    internal_ports: Vec<(usize, Listener)>,
+    steps: &mut Steps,
+) {
     let list = FieldPath::from(["spec", "ports"]);
     let count = object.node.at(&list).and_then(Node::as_sequence).map_or(0, <[Node]>::len);
     if !internal_ports.is_empty() && internal_ports.len() == count {
@@ -197,8 +208,11 @@ fn remove_stale_container_ports(
     let containers = target.containers(object);
     for (component, container, node) in &containers {
         let is_shared = containers.iter().filter(|(_, other, _)| other.path == container.path).count() > 1;
-        let listen_ports = pod_ordinals(target.workload).into_iter().map(|ordinal| inventory.listen_ports(component, ordinal));
-        let Some(listen_ports) = listen_ports.collect::<Option<Vec<ListenPorts>>>().filter(|_| !is_shared) else { continue };
+        let listen_ports =
+            pod_ordinals(target.workload).into_iter().map(|ordinal| inventory.listen_ports(component, ordinal));
+        let Some(listen_ports) = listen_ports.collect::<Option<Vec<ListenPorts>>>().filter(|_| !is_shared) else {
+            continue;
+        };
         let stale_ports = ports_without_listener(*node, &listen_ports);
         match port_opening_option(node) {
             Some(option) if !stale_ports.is_empty() => {
@@ -231,7 +245,8 @@ fn remove_unreferenced_ports(
     stale_ports: Vec<DeclaredPort<'_>>,
     steps: &mut Steps,
 ) {
-    let is_used = |name: Option<&str>| name.is_some_and(|name| is_referenced(inventory, target.workload, &container, name));
+    let is_used =
+        |name: Option<&str>| name.is_some_and(|name| is_referenced(inventory, target.workload, &container, name));
     let (used, unused): (Vec<_>, Vec<_>) = stale_ports.into_iter().partition(|(_, name, _)| is_used(*name));
     for (_, name, number) in used {
         let name = name.unwrap_or_default();

@@ -77,7 +77,8 @@ impl TargetContainer<'_> {
     }
 
     fn set_security_field(&self, field_path: &[&str], value: impl Into<Value>, steps: &mut Steps) {
-        let path = field_path.iter().fold(self.container.path.clone().key("securityContext"), |path, name| path.key(*name));
+        let path =
+            field_path.iter().fold(self.container.path.clone().key("securityContext"), |path, name| path.key(*name));
         steps.set(path, value, self.target.effect);
     }
 
@@ -126,8 +127,11 @@ impl TargetContainer<'_> {
             self.set_security_field(&["allowPrivilegeEscalation"], false, steps);
         }
         let capabilities = |field: &str| {
-            let list =
-                self.container_spec.security_context("capabilities").and_then(|all| all.get(field)).and_then(Node::as_sequence);
+            let list = self
+                .container_spec
+                .security_context("capabilities")
+                .and_then(|all| all.get(field))
+                .and_then(Node::as_sequence);
             list.unwrap_or_default().iter().filter_map(Node::as_str).map(str::to_ascii_uppercase).collect::<Vec<_>>()
         };
         if !capabilities("add").is_empty() {
@@ -194,8 +198,13 @@ impl TargetContainer<'_> {
 /// Returns the directories of a broker's message store. `config_value` looks up a key in the broker's config file.
 fn store_directories(config_value: impl Fn(&str) -> Option<String>) -> Vec<String> {
     let root = config_value("storePathRootDir").unwrap_or_else(|| format!("{IMAGE_HOME_DIR}/store"));
-    let path_keys = ["storePathCommitLog", "storePathDLedgerCommitLog", "storePathEpochFile", "storePathBrokerIdentity"];
-    [root].into_iter().chain(path_keys.into_iter().filter_map(config_value)).map(|path| path.trim().to_owned()).collect()
+    let path_keys =
+        ["storePathCommitLog", "storePathDLedgerCommitLog", "storePathEpochFile", "storePathBrokerIdentity"];
+    [root]
+        .into_iter()
+        .chain(path_keys.into_iter().filter_map(config_value))
+        .map(|path| path.trim().to_owned())
+        .collect()
 }
 
 /// Sets `fsGroup` to the image's group, unless another container uses the same PVCs.

@@ -115,7 +115,7 @@ impl Rendered {
     }
 
     /// Returns true for the ConfigMap that holds the Java agent.
-    pub(crate) fn is_agent(&self) -> bool {
+    pub(crate) fn is_agent_config_map(&self) -> bool {
         self.template == objects::AGENT_TEMPLATE
     }
 

@@ -46,7 +46,9 @@ pub(super) fn merge(base: yaml::Value, overlay: &yaml::Value, list_merge: ListMe
             }
             base.into()
         }
-        (yaml::Value::Sequence(mut base), yaml::Value::Sequence(items)) if matches!(list_merge, ListMerge::Concatenate) => {
+        (yaml::Value::Sequence(mut base), yaml::Value::Sequence(items))
+            if matches!(list_merge, ListMerge::Concatenate) =>
+        {
             base.extend(items.iter().cloned());
             base.into()
         }

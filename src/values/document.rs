@@ -214,7 +214,11 @@ fn unknown_key_error(entry: &Entry, key: &str) -> Diagnostic {
 }
 
 /// Merges `metadata.name` or `metadata.namespace` from a later file. Reports an error if the files disagree.
-pub(super) fn merge_metadata_field(current: &mut Option<Located>, incoming: Option<Located>, path: &str) -> Diagnostics {
+pub(super) fn merge_metadata_field(
+    current: &mut Option<Located>,
+    incoming: Option<Located>,
+    path: &str,
+) -> Diagnostics {
     let Some(incoming) = incoming else { return Diagnostics::new() };
     let conflict = current.as_ref().filter(|old| old.text != incoming.text).map(|old| {
         let message = msg!("`{}` is {}, but another file says {}", path, quote(&incoming.text), quote(&old.text));

@@ -122,7 +122,8 @@ fn decode_block_scalar(raw: &str) -> Option<String> {
     let indent = lines()
         .find(|(line, _)| leading_spaces(line) < line.len())
         .map_or(usize::MAX, |(line, _)| leading_spaces(line));
-    let (mut out, mut last_break, mut blank_lines, mut was_indented) = (String::new(), String::new(), String::new(), false);
+    let (mut out, mut last_break, mut blank_lines, mut was_indented) =
+        (String::new(), String::new(), String::new(), false);
     for (line, end) in lines() {
         let text = line.get(leading_spaces(line).min(indent)..)?;
         let end: String = end.chars().map(normalize_break).collect();

@@ -48,8 +48,8 @@ pub(super) fn read(
 ) -> Result<(), ParseError> {
     let input_start = range.start;
     let original = with_final_newline(text.get(range.clone()).unwrap_or_default());
-    let has_unicode_breaks =
-        check_characters(&original, input_start)? && !is_leading_json(text.get(..input_start).unwrap_or_default(), &original);
+    let has_unicode_breaks = check_characters(&original, input_start)?
+        && !is_leading_json(text.get(..input_start).unwrap_or_default(), &original);
     let input =
         if has_unicode_breaks { breaks::replace_unicode_breaks(&original).into() } else { Cow::Borrowed(&*original) };
     let options = granit_parser::options! {
@@ -61,7 +61,14 @@ pub(super) fn read(
         block_nesting_limit: MAX_DEPTH,
     };
     let original = has_unicode_breaks.then_some(&*original);
-    let mut converter = EventConverter { input: &input, original, input_start, end: range.end, flow_stack: Vec::new(), previous_end: 0 };
+    let mut converter = EventConverter {
+        input: &input,
+        original,
+        input_start,
+        end: range.end,
+        flow_stack: Vec::new(),
+        previous_end: 0,
+    };
     for parsed in Parser::new_from_str_with_options(&input, options) {
         let (parsed, span) = parsed.map_err(|error| error::from_scan_error(&error, text, input_start))?;
         if matches!(parsed, Parsed::DocumentEnd) {
@@ -154,8 +161,11 @@ impl<'a> EventConverter<'a> {
         if !is_block_scalar(style) {
             return range;
         }
-        let header =
-            self.input.get(self.previous_end..range.start).and_then(find_block_header).map(|offset| self.previous_end + offset);
+        let header = self
+            .input
+            .get(self.previous_end..range.start)
+            .and_then(find_block_header)
+            .map(|offset| self.previous_end + offset);
         let start = header.unwrap_or(range.start);
         let length = self.input.get(start..range.end).unwrap_or_default().trim_end().len();
         start..start + length

@@ -70,7 +70,8 @@ impl AliasBudget {
         if self.copied_bytes > MAX_COPIED_BYTES {
             return Err("the aliases repeat more than 64 MiB");
         }
-        let is_excessive = self.aliased_values > 100 && self.decoded_values > 1000 && self.aliased_ratio() > self.allowed_ratio();
+        let is_excessive =
+            self.aliased_values > 100 && self.decoded_values > 1000 && self.aliased_ratio() > self.allowed_ratio();
         if is_excessive { Err("nearly the whole document consists of repeated aliases") } else { Ok(()) }
     }
 

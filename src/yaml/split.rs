@@ -69,7 +69,11 @@ struct UnfinishedChunk {
 
 impl UnfinishedChunk {
     fn close(&self, end: usize) -> Chunk {
-        Chunk { whole: Span::new(self.start, end), content: Span::new(self.content_start, end), separated: self.separated }
+        Chunk {
+            whole: Span::new(self.start, end),
+            content: Span::new(self.content_start, end),
+            separated: self.separated,
+        }
     }
 }
 

@@ -97,7 +97,9 @@ fn hosts_files_and_corefiles_keep_their_encoding() {
         (&["coredns", "merge", "x", "-"], COREFILE),
         (&["coredns", "merge", "x", "-"], config_map),
     ] {
-        let run = |extra_args: &[&str], text: Vec<u8>| rmq(args.iter().chain(&values).chain(extra_args)).stdin(text).run_bytes();
+        let run = |extra_args: &[&str], text: Vec<u8>| {
+            rmq(args.iter().chain(&values).chain(extra_args)).stdin(text).run_bytes()
+        };
         let (code, expected) = run(&[], text.into());
         let expected = String::from_utf8(expected).unwrap();
         assert!(code == 0 && expected.contains("rocketmq-broker-2") || expected.contains("x-broker-2"), "{expected}");

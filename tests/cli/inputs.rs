@@ -6,7 +6,8 @@ use crate::rmq;
 #[test]
 fn every_unreadable_file_is_reported() {
     let dir = TempDir::new().with_file("file", "");
-    let command = rmq(["render", "-f", "missing.yaml", "-f", ".", "-f", "file/below.yaml", "--set-file", "patches=gone"]);
+    let command =
+        rmq(["render", "-f", "missing.yaml", "-f", ".", "-f", "file/below.yaml", "--set-file", "patches=gone"]);
     assert_snapshot!(command.current_dir(dir.path()).run().failure(), @r"
     error[RMQ007]: cannot read `.`: it is a folder
      |

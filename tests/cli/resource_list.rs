@@ -189,7 +189,10 @@ fn a_local_config_cluster_is_kept_and_its_objects_are_updated() {
         assert_ne!(old, once);
         let (regenerated, _) = post_render(&old);
         assert_eq!(regenerated.matches("name: mq-toolbox\n").count(), once.matches("name: mq-toolbox\n").count());
-        assert!(regenerated.contains("config.kubernetes.io/path: t.yaml") && !regenerated.contains("replicas: 7"), "{regenerated}");
+        assert!(
+            regenerated.contains("config.kubernetes.io/path: t.yaml") && !regenerated.contains("replicas: 7"),
+            "{regenerated}"
+        );
     }
 }
 

@@ -228,7 +228,8 @@ fn no_report_leaks_a_secret_of_third_party_manifests() {
     for harden in [&[][..], &["--harden"]] {
         for report_format in ["text", "json"] {
             for format in MESSAGE_FORMATS {
-                let args = ["post-render", "--report", "-", "--report-format", report_format, "--message-format", format];
+                let args =
+                    ["post-render", "--report", "-", "--report-format", report_format, "--message-format", format];
                 let output = rmq(args.iter().chain(harden)).stdin(MANIFESTS).run();
                 assert!(output.code == 0 && output.stdout.contains(SECRET), "{}", output.transcript());
                 assert!(!output.stderr.contains(SECRET), "{}", output.stderr);

@@ -69,9 +69,12 @@ fn colocated_or_unschedulable_pods_give_a_failing_verdict() {
         format!("{component}: {{affinity: {{nodeAffinity: {rule}}}}}")
     };
     let pinned = "namesrv: {nodeSelector: {kubernetes.io/hostname: node1}}";
-    for values in
-        [pinned, &patch("namesrv", "{nodeName: node1}"), &patch("namesrv", "{affinity: null}"), &node_affinity("namesrv", "a")]
-    {
+    for values in [
+        pinned,
+        &patch("namesrv", "{nodeName: node1}"),
+        &patch("namesrv", "{affinity: null}"),
+        &node_affinity("namesrv", "a"),
+    ] {
         assert_eq!(survives_verdict(values, ""), (1, OUTAGE_VERDICT.to_owned()), "{values}");
     }
     assert_eq!(
@@ -80,7 +83,9 @@ fn colocated_or_unschedulable_pods_give_a_failing_verdict() {
     );
     assert!(run_survives(pinned, "").1.contains("The worst case is the failure of node1."));
     assert_eq!(survives_verdict(&node_affinity("broker", "a, b, c"), "").0, 0);
-    for values in [&node_affinity("broker", "a, b"), "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}]"] {
+    for values in
+        [&node_affinity("broker", "a, b"), "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}]"]
+    {
         let (code, text) = run_survives(values, "");
         assert!(code == 1 && text.contains("leaves no node for them: rocketmq-broker-2."), "{text}");
     }

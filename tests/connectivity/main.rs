@@ -20,10 +20,17 @@ const MANIFESTS: &str = include_str!("cluster.yaml");
 const CLIENT_LOCATIONS: [Position; 4] =
     [Position::SameNamespace, Position::OtherNamespace, Position::OtherCluster, Position::Outside];
 
-fn run_pipeline<T>(text: &str, pipeline_fn: impl FnOnce(&Sources, &[Input], &RequestedRelease) -> Report<T>) -> Report<T> {
+fn run_pipeline<T>(
+    text: &str,
+    pipeline_fn: impl FnOnce(&Sources, &[Input], &RequestedRelease) -> Report<T>,
+) -> Report<T> {
     let mut sources = Sources::new();
     let input = Input::File(sources.add("input.yaml", text));
-    pipeline_fn(&sources, &[input], &RequestedRelease { namespace: Some("mq".to_owned()), ..RequestedRelease::default() })
+    pipeline_fn(
+        &sources,
+        &[input],
+        &RequestedRelease { namespace: Some("mq".to_owned()), ..RequestedRelease::default() },
+    )
 }
 
 fn analyze_connectivity(text: &str) -> Connectivity {

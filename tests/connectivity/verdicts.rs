@@ -146,11 +146,9 @@ fn routes_from_outside_are_checked() {
         ("nodePort: 30911", "nodePort: 30900".to_owned(), "may may no"),
         ("    brokerIP1=192.0.2.2\n", String::new(), "yes yes may"),
     ];
-    check_verdicts(
-        cases.map(|(old, new, expected)| {
-            (format!("{old} -> {new}"), apply_replacements(&exposed, &[(old, &new)]), expected)
-        }),
-    );
+    check_verdicts(cases.map(|(old, new, expected)| {
+        (format!("{old} -> {new}"), apply_replacements(&exposed, &[(old, &new)]), expected)
+    }));
     let cases = [
         ("[{}]", "yes yes yes"),
         ("[{from: [{namespaceSelector: {}}]}]", "may may no"),

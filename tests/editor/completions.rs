@@ -66,7 +66,10 @@ fn values_are_offered_after_their_keys() {
         ("broker:\n  config:\n    autoCreateTopicEnable: f▮", &["false"]),
     ] {
         let (labels, text) = complete_at_cursor(text_with_cursor);
-        assert!(offered.iter().all(|expected| labels.iter().any(|label| label == expected)), "{text_with_cursor}: {labels:?}");
+        assert!(
+            offered.iter().all(|expected| labels.iter().any(|label| label == expected)),
+            "{text_with_cursor}: {labels:?}"
+        );
         assert!(text.contains(": "), "{text}");
     }
     for (text_with_cursor, after) in [

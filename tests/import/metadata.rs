@@ -73,13 +73,18 @@ fn only_real_system_topics_are_skipped() {
             |(name, perm, queues): &(&str, u8, u8)| format!(r#""{name}":{{"perm":{perm},"writeQueueNums":{queues}}}"#);
         topic_table_json(&rows.iter().map(row).collect::<Vec<_>>().join(","))
     };
-    let v4_system_topics = [("TBW102", 7, 8), ("prod", 7, 16), ("prod_REPLY_TOPIC", 6, 1), ("b-a", 7, 1), ("%RETRY%g", 6, 1)];
+    let v4_system_topics =
+        [("TBW102", 7, 8), ("prod", 7, 16), ("prod_REPLY_TOPIC", 6, 1), ("b-a", 7, 1), ("%RETRY%g", 6, 1)];
     let v5_system_topics = [("rmq_sys_REVIVE_LOG_prod", 6, 8), ("rmq_sys_SYNC_BROKER_MEMBER_b-a", 1, 1)];
     let similar = [("DefaultHeartBeatSyncerTopic2", 6, 1), ("pay_REPLY_TOPIC", 6, 1)];
     let pay = [("pay", 7, 1)];
     for (rows, expected, warning) in [
         ([&v4_system_topics[..], &similar].concat(), "DefaultHeartBeatSyncerTopic2 pay_REPLY_TOPIC", ""),
-        ([&v4_system_topics[..], &v5_system_topics, &pay, &similar[1..]].concat(), "pay pay_REPLY_TOPIC", "imported: `pay` (perm: 7)"),
+        (
+            [&v4_system_topics[..], &v5_system_topics, &pay, &similar[1..]].concat(),
+            "pay pay_REPLY_TOPIC",
+            "imported: `pay` (perm: 7)",
+        ),
         // In a RocketMQ 4 export, either `b-a` or `pay` could be the system topic named after the broker.
         ([&v4_system_topics[..], &pay].concat(), "b-a pay", "`b-a` (perm: 7), `pay` (perm: 7)"),
     ] {
@@ -93,12 +98,15 @@ fn only_real_system_topics_are_skipped() {
 #[test]
 fn differences_and_repetitions_between_files_are_reported() {
     let importer = Importer::new("between");
-    let [read_only, read_write] = [4, 6].map(|perm| topic_table_json(&format!(r#""t":{{"perm":{perm},"writeQueueNums":4}}"#)));
+    let [read_only, read_write] =
+        [4, 6].map(|perm| topic_table_json(&format!(r#""t":{{"perm":{perm},"writeQueueNums":4}}"#)));
     let (values, warnings) = importer.import(&[&read_only, &read_write]);
     assert_eq!(values, "topics:\n- name: t\n  queues: 8\n  allow: sub\n");
     assert!(warnings.contains("`t` (perm)"), "{warnings}");
     assert!(importer.import(&[&read_write, &read_write]).1.contains("counted again: `1:1`"));
-    assert!(importer.import(&[&format!("{read_write}\n---\n\noffsetTable: {{a: 1}}\n")]).1.contains("(offsetTable, 0:4)"));
+    assert!(
+        importer.import(&[&format!("{read_write}\n---\n\noffsetTable: {{a: 1}}\n")]).1.contains("(offsetTable, 0:4)")
+    );
 }
 
 #[test]

@@ -3,7 +3,13 @@
 use crate::run::{Case, Expected, check_pass, run_pass};
 
 /// Returns a broker StatefulSet with its headless Service and its ConfigMap.
-fn broker_manifests(namespace_field: &str, replicas: u32, conf_file: &str, config_data: &str, service_fields: &str) -> String {
+fn broker_manifests(
+    namespace_field: &str,
+    replicas: u32,
+    conf_file: &str,
+    config_data: &str,
+    service_fields: &str,
+) -> String {
     format!(
         "apiVersion: v1
 kind: ConfigMap

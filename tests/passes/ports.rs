@@ -204,7 +204,9 @@ fn replication_and_raft_ports_are_removed_from_external_services() {
 #[test]
 fn container_ports_without_a_listener_are_removed() {
     let declared = |extra_lines: &str| {
-        format!("        ports:\n        - containerPort: 10911   # main\n        - containerPort: 10912\n{extra_lines}")
+        format!(
+            "        ports:\n        - containerPort: 10911   # main\n        - containerPort: 10912\n{extra_lines}"
+        )
     };
     let cluster_ip = service_spec("ClusterIP", &["{port: 10911, targetPort: old}"]);
     let stale = "        - containerPort: 20911\n          hostPort: 20911\n        - containerPort: 10909\n";

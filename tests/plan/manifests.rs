@@ -20,13 +20,18 @@ fn messages_are_lost_when_the_store_moves_to_another_directory() {
     const PVC_SOURCE: &str = "persistentVolumeClaim: {claimName: one}";
     const STORE_ROOT: &str = "storePathRootDir=/data/store";
     let with_volume = |source: &str| HANDWRITTEN_MANIFESTS.replace(PVC_SOURCE, source);
-    let (host_path, nfs) = (with_volume("hostPath: {path: /mnt/mq}"), with_volume("nfs: {server: nas.example, path: /mq}"));
+    let (host_path, nfs) =
+        (with_volume("hostPath: {path: /mnt/mq}"), with_volume("nfs: {server: nas.example, path: /mq}"));
     let by_script = HANDWRITTEN_MANIFESTS.replace("[sh, mqbroker, -c, /conf/broker.conf]", "[sh, /start.sh]");
     let old = HANDWRITTEN_MANIFESTS.replace("5.3.0", "4.9.0").replace("mountPath: /data", "mountPath: /home/rocketmq");
     let old = old.replace("/data/store", "/home/rocketmq/other");
     for (before, edits, is_lost) in [
         (HANDWRITTEN_MANIFESTS, &[("claimName: one", "claimName: two")][..], true),
-        (HANDWRITTEN_MANIFESTS, &[(STORE_ROOT, "storePathRootDir=/data/store\n    storePathCommitLog=/data/log")], true),
+        (
+            HANDWRITTEN_MANIFESTS,
+            &[(STORE_ROOT, "storePathRootDir=/data/store\n    storePathCommitLog=/data/log")],
+            true,
+        ),
         (HANDWRITTEN_MANIFESTS, &[("mountPath: /data", "mountPath: /data, subPath: mq")], true),
         (HANDWRITTEN_MANIFESTS, &[(PVC_SOURCE, "emptyDir: {}")], true),
         (HANDWRITTEN_MANIFESTS, &[(STORE_ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true")], true),
@@ -44,7 +49,11 @@ fn messages_are_lost_when_the_store_moves_to_another_directory() {
         ),
         (HANDWRITTEN_MANIFESTS, &[("mountPath: /data", "mountPath: /data/store, subPath: store")], false),
         // With a trailing space, Java parses `true ` as false.
-        (HANDWRITTEN_MANIFESTS, &[(STORE_ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true ")], false),
+        (
+            HANDWRITTEN_MANIFESTS,
+            &[(STORE_ROOT, "storePathRootDir=/data/store\n    enableDLegerCommitLog=true ")],
+            false,
+        ),
         (&host_path, &[("/mnt/mq", "/mnt"), ("mountPath: /data", "mountPath: /data, subPath: mq")], false),
         (&nfs, &[("path: /mq", "path: /mq, readOnly: false")], false),
         (&by_script, &[("name: data", "name: disk")], false),

@@ -121,7 +121,8 @@ pub(crate) fn assert_finding_style(finding: &Diagnostic, case: &str) {
     assert_translated(finding);
     let help = finding.help.as_deref().unwrap_or_else(|| panic!("{case}: no help: {}", finding.message));
     for text in finding.notes.iter().chain([&finding.message]).map(String::as_str).chain([help]) {
-        let has_valid_start = text.starts_with(|c: char| c.is_lowercase() || c.is_ascii_digit() || c == '`' || c == '-');
+        let has_valid_start =
+            text.starts_with(|c: char| c.is_lowercase() || c.is_ascii_digit() || c == '`' || c == '-');
         let is_name = ["RocketMQ", "Raft", "Java", "DLedger", "Kubernetes"].iter().any(|name| text.starts_with(name));
         assert!(has_valid_start || (is_name && text != finding.message), "{case}: begins with a capital: {text}");
         assert!(!text.ends_with('.') && !text.is_empty(), "{case}: ends with a period: {text}");

@@ -35,7 +35,8 @@ fn edit_fixture(name: &str, edits: &[(&str, &str)]) -> String {
 #[track_caller]
 fn assert_findings(name: &str, text: &str, expected: &[&str]) {
     let actual = lint_findings(&[(name, text)]);
-    let is_same = actual.len() == expected.len() && actual.iter().zip(expected).all(|(actual, expected)| actual.contains(expected));
+    let is_same = actual.len() == expected.len()
+        && actual.iter().zip(expected).all(|(actual, expected)| actual.contains(expected));
     assert!(is_same, "want {expected:#?}, got {actual:#?}");
 }
 

@@ -10,8 +10,9 @@ const NODES: &str =
 
 /// Returns a `RocketMQCluster` whose ports start at `port_thousands` times 1000.
 fn cluster_document(name: &str, exposure: &str, port_thousands: u16) -> String {
-    let ports =
-        format!("broker: {{port: {port_thousands}011, persistence: {{type: local}}}}, namesrv: {{nodePort: {port_thousands}001}}");
+    let ports = format!(
+        "broker: {{port: {port_thousands}011, persistence: {{type: local}}}}, namesrv: {{nodePort: {port_thousands}001}}"
+    );
     let spec = format!("{{external: {{type: {exposure}}}, {NODES}, {ports}}}");
     format!(
         "---\napiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {{name: {name}, namespace: mq}}\nspec: {spec}\n"

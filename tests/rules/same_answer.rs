@@ -141,7 +141,8 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
         let expected = answer(&from_values);
         differences.extend(expected.as_ref().err().map(|reason| format!("{failure:?} is unknown: {reason}")));
         for (name, actual) in other_setups.iter().map(|(name, other)| (name, answer(other))) {
-            differences.extend((actual != expected).then(|| format!("{failure:?}: {expected:?}, but {name}: {actual:?}")));
+            differences
+                .extend((actual != expected).then(|| format!("{failure:?}: {expected:?}, but {name}: {actual:?}")));
         }
     }
     differences

@@ -88,7 +88,11 @@ fn heap_headroom_check_allows_small_jvms() {
              resources: {{limits: {{memory: {limit}}}}}\n"
         );
         let findings = findings_with_code("RMQ306", manifests);
-        assert_eq!(findings.first().and_then(|line| line.split(' ').next()), expected, "{heap} in {limit}: {findings:?}");
+        assert_eq!(
+            findings.first().and_then(|line| line.split(' ').next()),
+            expected,
+            "{heap} in {limit}: {findings:?}"
+        );
     }
 }
 

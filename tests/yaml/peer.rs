@@ -23,7 +23,8 @@ fn serde_yaml_silently_disagrees_with_kubernetes() {
         if oracle_result.error.is_some() || oracle_result.documents.is_empty() {
             continue;
         }
-        let parsed: Result<Vec<Json>, _> = oracle_result.documents.iter().map(|text| serde_json::from_str(text)).collect();
+        let parsed: Result<Vec<Json>, _> =
+            oracle_result.documents.iter().map(|text| serde_json::from_str(text)).collect();
         // The cases with deep nesting exceed the depth limit of serde_json too.
         let Ok(expected) = parsed else { continue };
         match parse_with_serde_yaml(&case.text) {

@@ -34,12 +34,16 @@ const DEVIATIONS: &[(&str, Deviation, &str)] = &[
 fn cases_are_parsed_as_kubernetes_parses_them() {
     let mut failures = String::new();
     for case in crate::cases() {
-        let (name, oracle_result, rmq_result) = (&case.name, kubernetes_result(case), ParseResult::from_rmq(&case.text));
+        let (name, oracle_result, rmq_result) =
+            (&case.name, kubernetes_result(case), ParseResult::from_rmq(&case.text));
         let actual = compare_results(&rmq_result, &oracle_result);
         let expected = DEVIATIONS.iter().find(|(case, ..)| case == name).map(|(_, deviation, _)| Ok(*deviation));
         if actual != expected {
-            writeln!(failures, "{name}: {actual:?}, expected {expected:?}\n  ours   {rmq_result:?}\n  theirs {oracle_result:?}")
-                .unwrap();
+            writeln!(
+                failures,
+                "{name}: {actual:?}, expected {expected:?}\n  ours   {rmq_result:?}\n  theirs {oracle_result:?}"
+            )
+            .unwrap();
         }
     }
     assert!(failures.is_empty(), "{failures}");

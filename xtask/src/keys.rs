@@ -171,7 +171,9 @@ fn copy_existing_definitions(
     for line in std::fs::read_to_string(table_path(class))?.lines() {
         let fields: Vec<&str> = line.split('\t').collect();
         let [key, kind, versions, default] = fields[..] else { bail!("{class}.txt: {line}") };
-        for release_index in parse_version_range(releases, versions)?.filter(|release_index| should_keep(&releases[*release_index])) {
+        for release_index in
+            parse_version_range(releases, versions)?.filter(|release_index| should_keep(&releases[*release_index]))
+        {
             let definition = (kind.to_owned(), default.to_owned());
             table.entry(key.to_owned()).or_default().insert(release_index, definition);
         }

@@ -40,7 +40,8 @@ impl<'a> Utf16Index<'a> {
             next.checked_sub(1).and_then(|last| self.checkpoints.get(last)).copied().unwrap_or_default();
         let rest = self.text.get(start..).unwrap_or_default();
         let ends_before = |(at, character): &(usize, char)| start + at + character.len_utf8() <= byte_offset;
-        utf16_offset + rest.char_indices().take_while(ends_before).map(|(_, character)| character.len_utf16()).sum::<usize>()
+        utf16_offset
+            + rest.char_indices().take_while(ends_before).map(|(_, character)| character.len_utf16()).sum::<usize>()
     }
 }
 

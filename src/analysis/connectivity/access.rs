@@ -28,11 +28,12 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
         .find_map(|component| inventory.workload(component))?;
     let mut assumptions = Assumptions::default();
     let (inferred_namespace, domain) = infer_namespace_and_domain(topology);
-    let namespace = workload.identity.namespace.as_deref().or(namespace).or(inferred_namespace.as_deref()).unwrap_or_else(|| {
-        let message = "assuming the namespace `default`: these manifests do not name one";
-        assumptions.dns.push(assumption_warning(message.into()).help("pass the namespace with `-n`"));
-        "default"
-    });
+    let namespace =
+        workload.identity.namespace.as_deref().or(namespace).or(inferred_namespace.as_deref()).unwrap_or_else(|| {
+            let message = "assuming the namespace `default`: these manifests do not name one";
+            assumptions.dns.push(assumption_warning(message.into()).help("pass the namespace with `-n`"));
+            "default"
+        });
     let cluster_domain = domain.unwrap_or_else(|| {
         let message = "assuming the cluster domain `cluster.local`: these manifests do not show it";
         assumptions
@@ -45,8 +46,12 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
     let instance = workload.labels.get("app.kubernetes.io/instance");
     let instance = instance.filter(|_| topology.object(&workload.place).is_some_and(is_rendered_by_rmq));
     let name = instance.unwrap_or(&workload.identity.name).clone();
-    let rendered: Vec<Object<'_>> =
-        topology.documents.iter().flat_map(documents::objects).filter(|object| is_rendered_by_rmq(object.node)).collect();
+    let rendered: Vec<Object<'_>> = topology
+        .documents
+        .iter()
+        .flat_map(documents::objects)
+        .filter(|object| is_rendered_by_rmq(object.node))
+        .collect();
     let cluster_name = topology.servers_with_role(Role::Broker).find_map(|broker| broker.setting("brokerClusterName"));
     let has_assigned_port =
         |server| topology.external_route(server, Listener::Main).is_some_and(|route| route.port.is_none());

@@ -117,10 +117,9 @@ pub(super) fn cut_off_workloads<'b>(
         format!("{} {}", server.workload.identity.key(), server.port(Listener::Main).unwrap_or(default))
     }));
     let (mut counts, mut cut_off) = (BTreeMap::<String, usize>::new(), BTreeMap::new());
-    for connection in blocked
-        .iter()
-        .filter(|connection| connection.is_certain && (connection.from_role, connection.to_role) == (from_role, to_role))
-    {
+    for connection in blocked.iter().filter(|connection| {
+        connection.is_certain && (connection.from_role, connection.to_role) == (from_role, to_role)
+    }) {
         let count = counts.entry(connection.from.key()).or_default();
         *count += usize::from(targets.contains(&format!("{} {}", connection.to.key(), connection.port)));
         if *count == targets.len() || (connection.port == DNS_PORT && to_role == Role::NameServer) {
@@ -130,7 +129,12 @@ pub(super) fn cut_off_workloads<'b>(
     cut_off
 }
 
-fn decide_connection<'p>(policies: &'p Policies, from: &Pod<'_>, to: &Pod<'_>, link: &RequiredConnection) -> Decision<'p> {
+fn decide_connection<'p>(
+    policies: &'p Policies,
+    from: &Pod<'_>,
+    to: &Pod<'_>,
+    link: &RequiredConnection,
+) -> Decision<'p> {
     let (egress, ingress) = (
         policies.decide_egress(from, Peer::Pod(to), link.port),
         policies.decide_ingress(to, Peer::Pod(from), link.port),
@@ -203,7 +207,8 @@ impl<'a> ServerIndex<'a> {
         if !links.is_empty() || ["localhost", "127."].iter().any(|host| list.starts_with(host)) {
             return links;
         }
-        let in_namespace = self.name_servers_by_namespace.get(&from.namespace()).or_else(|| self.name_servers_by_namespace.get(&None));
+        let in_namespace =
+            self.name_servers_by_namespace.get(&from.namespace()).or_else(|| self.name_servers_by_namespace.get(&None));
         let link = |to: &usize| {
             let port = topology.servers.get(*to)?.port(Listener::Main);
             let role = Role::NameServer;
@@ -216,7 +221,8 @@ impl<'a> ServerIndex<'a> {
     /// metadata.
     fn replication_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
         let is_elected = from.has_master_election();
-        let group = group_key(from).filter(|_| is_elected || from.is_slave()).and_then(|key| self.brokers_by_group.get(&key));
+        let group =
+            group_key(from).filter(|_| is_elected || from.is_slave()).and_then(|key| self.brokers_by_group.get(&key));
         let mut links = Vec::new();
         for to in group.into_iter().flatten().take(MAX_FAN_OUT).copied() {
             let Some(master) = topology.servers.get(to).filter(|server| is_elected || !server.is_slave()) else {
@@ -225,7 +231,14 @@ impl<'a> ServerIndex<'a> {
             let needs_dns = master.setting("brokerIP2").is_some_and(|host| host.parse::<IpAddr>().is_err());
             let port = master.port(Listener::Replication);
             if port.is_some() || !master.is_config_known {
-                links.push(RequiredConnection { to, role: Role::Broker, port, needs_dns, may_use_nat: false, is_certain: true });
+                links.push(RequiredConnection {
+                    to,
+                    role: Role::Broker,
+                    port,
+                    needs_dns,
+                    may_use_nat: false,
+                    is_certain: true,
+                });
             }
             links.extend(advertised_address_link(topology, to, Listener::Vip));
         }
@@ -252,8 +265,14 @@ fn resolve_links<'a, 't>(
         Resolution::Servers(servers) => servers,
         Resolution::Unreachable | Resolution::Unknown => Vec::new(),
     });
-    let link =
-        |(to, port)| RequiredConnection { to, role, port: Some(port), needs_dns: true, may_use_nat: false, is_certain: true };
+    let link = |(to, port)| RequiredConnection {
+        to,
+        role,
+        port: Some(port),
+        needs_dns: true,
+        may_use_nat: false,
+        is_certain: true,
+    };
     servers.take(MAX_FAN_OUT).map(link).collect()
 }
 
@@ -265,5 +284,12 @@ fn advertised_address_link(topology: &Topology<'_>, to: usize, listener: Listene
         AdvertisedHost::Cluster(..) => (true, false),
         AdvertisedHost::External(host) => (host.parse::<IpAddr>().is_err(), true),
     };
-    Some(RequiredConnection { to, role: Role::Broker, port: broker.port(listener), needs_dns, may_use_nat, is_certain: true })
+    Some(RequiredConnection {
+        to,
+        role: Role::Broker,
+        port: broker.port(listener),
+        needs_dns,
+        may_use_nat,
+        is_certain: true,
+    })
 }

@@ -60,8 +60,12 @@ impl<'a> EndpointBuilder<'_, 'a> {
         let is_internal_port = |(other, _): &&(Listener, u16)| {
             *other != listener && (other.is_internal() || *other == Listener::Vip) && !self.is_single_replica(server)
         };
-        let mut inner: Vec<_> =
-            server.ports().iter().filter(is_internal_port).map(|(listener, port)| (*listener, u32::from(*port))).collect();
+        let mut inner: Vec<_> = server
+            .ports()
+            .iter()
+            .filter(is_internal_port)
+            .map(|(listener, port)| (*listener, u32::from(*port)))
+            .collect();
         // `Endpoint::is_grpc` needs the protocol of a proxy port if the number does not imply it.
         if role == Role::Proxy && (listener == Listener::Grpc) != (service_port == ports::PROXY_GRPC) {
             inner.push((listener, u32::from(service_port)));

@@ -129,8 +129,9 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         let no_name_server = brokers.next().filter(|_| !self.topology.has_name_servers);
         let no_name_server =
             no_name_server.map(|broker| maybe_blocked_by(reasons::NO_NAME_SERVER, &broker.workload.identity));
-        let through_proxies =
-            |listener| combine_checks([to(Role::Proxy, listener), self.cluster_obstacle.clone(), self.proxy_obstacle.clone()]);
+        let through_proxies = |listener| {
+            combine_checks([to(Role::Proxy, listener), self.cluster_obstacle.clone(), self.proxy_obstacle.clone()])
+        };
         RouteObstacles {
             brokers: combine_checks([
                 to(Role::Broker, Listener::Main),

@@ -50,7 +50,8 @@ impl<'a> Topology<'a> {
     pub(super) fn new(inventory: &'a Inventory, documents: &'a [Node]) -> Self {
         let (backends, pods, services) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
         let has_name_servers = inventory.parts.iter().any(|component| component.role == Role::NameServer);
-        let mut topology = Self { inventory, documents, servers: Vec::new(), has_name_servers, backends, pods, services };
+        let mut topology =
+            Self { inventory, documents, servers: Vec::new(), has_name_servers, backends, pods, services };
         for service in &inventory.services {
             let identity = &service.identity;
             topology.services.entry(&identity.name).or_default().insert(identity.namespace.as_deref(), service);
@@ -170,7 +171,11 @@ impl<'a> Topology<'a> {
         let Some(name) = self.parse_cluster_dns_name(host, from.namespace()) else { return Resolution::Unknown };
         let Some(service) = name.service else {
             let is_same_namespace = from.namespace().is_some() && name.namespace.as_deref() == from.namespace();
-            return if is_same_namespace && self.has_services() { Resolution::Unreachable } else { Resolution::Unknown };
+            return if is_same_namespace && self.has_services() {
+                Resolution::Unreachable
+            } else {
+                Resolution::Unknown
+            };
         };
         if service.selector.is_empty() || service.kind.as_str() == "ExternalName" {
             return Resolution::Unknown;
@@ -186,10 +191,12 @@ impl<'a> Topology<'a> {
         let destination = |index: &usize| {
             let server = self.servers.get(*index)?;
             let target = if is_direct { port } else { server.target_port(mapped?)? };
-            let listens = server.ports().is_empty() || server.ports().iter().any(|(_, listen_port)| *listen_port == target);
+            let listens =
+                server.ports().is_empty() || server.ports().iter().any(|(_, listen_port)| *listen_port == target);
             (listens || !server.has_readable_config()).then_some((*index, target))
         };
-        let servers: Vec<(usize, u16)> = indexes.into_iter().flatten().take(MAX_FAN_OUT).filter_map(destination).collect();
+        let servers: Vec<(usize, u16)> =
+            indexes.into_iter().flatten().take(MAX_FAN_OUT).filter_map(destination).collect();
         if servers.is_empty() { Resolution::Unreachable } else { Resolution::Servers(servers) }
     }
 

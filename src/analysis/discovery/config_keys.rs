@@ -11,9 +11,9 @@ use crate::diagnostic::source::{Location, Sources, Span};
 
 /// The entries of config files in order, with lookups that follow RocketMQ's rules.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Entries(pub(crate) Vec<ConfigEntry>);
+pub(crate) struct ConfigEntries(pub(crate) Vec<ConfigEntry>);
 
-impl Entries {
+impl ConfigEntries {
     /// Returns the entry for a key. The last one wins, as in RocketMQ.
     pub(crate) fn get(&self, key: &str) -> Option<&ConfigEntry> {
         self.0.iter().rfind(|entry| entry.key.value == key)
@@ -47,7 +47,7 @@ impl Entries {
     }
 }
 
-impl Deref for Entries {
+impl Deref for ConfigEntries {
     type Target = [ConfigEntry];
 
     fn deref(&self) -> &[ConfigEntry] {
@@ -70,17 +70,17 @@ pub(crate) fn config_entries(
     inventory: &Inventory,
     sources: &Sources,
     component: &DiscoveredComponent,
-) -> Known<Entries> {
-    let (files, is_template) = (component.likely_files(), matches!(component.config, Config::Unknown(_)));
+) -> Known<ConfigEntries> {
+    let (files, is_template) = (component.config_files_or_templates(), matches!(component.config, Config::Unknown(_)));
     if let (Config::Unknown(reason), []) = (&component.config, files) {
         return Err(reason.clone());
     }
     let mut seen: BTreeSet<String> = BTreeSet::new();
     let has_placeholder = |value: &str| is_template && value.contains(['{', '$', '<', '%', '@']);
     let entries = files.iter().filter_map(|file| inventory.file(*file)).flat_map(|file| file_entries(sources, file));
-    let distinct =
-        entries.filter(|entry| !has_placeholder(&entry.value) && seen.insert(format!("{}={}", *entry.key, *entry.value)));
-    Ok(Entries(distinct.collect()))
+    let distinct = entries
+        .filter(|entry| !has_placeholder(&entry.value) && seen.insert(format!("{}={}", *entry.key, *entry.value)));
+    Ok(ConfigEntries(distinct.collect()))
 }
 
 /// Returns the entries of one config file.

@@ -99,10 +99,12 @@ impl Container {
         let mounts = volume::mounts(&node, |text| variables.expanded(text));
         let ports = declared_ports(node, &path);
         let install_dir = layout::install_directory(node, &mounts, image.as_deref());
-        let home = home::home_directory(home::run_as_user(node, pod.spec), image.as_deref(), install_dir.as_deref(), &mounts);
+        let home =
+            home::home_directory(home::run_as_user(node, pod.spec), image.as_deref(), install_dir.as_deref(), &mounts);
         let from_env = |key| variables.setting(key).filter(|value| !value.is_empty()).map(str::to_owned);
         let broker_name = from_env("brokerName");
-        let env_settings = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, from_env(key)?))).collect();
+        let env_settings =
+            ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, from_env(key)?))).collect();
         let has_usual_layout = install_dir.is_some();
         // Setting `ROCKETMQ_HOME` in the manifest does not change the image's working directory.
         let image_default =
@@ -139,7 +141,8 @@ impl Container {
         }
         let config_arg = |program: &Program| container.resolve_config_arg(program, &variables, pod.volumes);
         let config_args: Vec<ConfigArg> = container.start.programs.iter().map(config_arg).collect();
-        container.config_args = if config_args.is_empty() { vec![container.fallback_config_arg()] } else { config_args };
+        container.config_args =
+            if config_args.is_empty() { vec![container.fallback_config_arg()] } else { config_args };
         if container.config_args.contains(&ConfigArg::Unknown(OTHER_VOLUME_REASON)) {
             container.init_mounts =
                 pod.spec.init_containers().flat_map(|init| volume::mounts(&init, str::to_owned)).collect();
@@ -231,7 +234,8 @@ impl Container {
                 _ => ConfigArg::None,
             };
         };
-        let expanded_path = self.start.line.as_ref().map_or(Some(argument.to_owned()), |_| variables.in_shell(argument));
+        let expanded_path =
+            self.start.line.as_ref().map_or(Some(argument.to_owned()), |_| variables.in_shell(argument));
         let Some(path) = expanded_path else {
             return ConfigArg::Unknown("its path is put together by a shell");
         };
@@ -265,7 +269,9 @@ impl Container {
             {
                 ConfigArg::ImageDefault
             }
-            FileSource::Image if !may_be_generated && self.image_lacks_path(&path) => ConfigArg::Missing(IN_IMAGE_REASON),
+            FileSource::Image if !may_be_generated && self.image_lacks_path(&path) => {
+                ConfigArg::Missing(IN_IMAGE_REASON)
+            }
             FileSource::Image => unknown(IN_IMAGE_REASON, may_be_generated),
         }
     }

@@ -74,7 +74,9 @@ impl Environment {
 
     /// Returns the names of the `ConfigMaps` that the container reads environment variables from.
     pub(super) fn config_maps(&self) -> impl Iterator<Item = &String> {
-        self.env_from_maps.iter().chain(self.variables.iter().filter_map(|variable| Some(&variable.key_ref.as_ref()?.0)))
+        self.env_from_maps
+            .iter()
+            .chain(self.variables.iter().filter_map(|variable| Some(&variable.key_ref.as_ref()?.0)))
     }
 
     /// Resolves the values that come from `ConfigMaps`.
@@ -84,7 +86,8 @@ impl Environment {
             let text = files.config_map(workload, map).and_then(|map| map.entries.iter().find(|text| text.key == *key));
             variable.value = text.map(|text| text.text.clone());
         }
-        let env_from_maps: Vec<_> = self.env_from_maps.iter().filter_map(|name| files.config_map(workload, name)).collect();
+        let env_from_maps: Vec<_> =
+            self.env_from_maps.iter().filter_map(|name| files.config_map(workload, name)).collect();
         self.has_more |= env_from_maps.len() < self.env_from_maps.len();
         let from_maps = env_from_maps.iter().flat_map(|map| &map.entries).map(|text| Variable {
             name: text.key.clone(),

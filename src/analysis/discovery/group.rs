@@ -91,11 +91,11 @@ impl Inventory {
     ///
     /// Returns the reason why the manifests do not determine the group.
     pub fn group<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, String> {
-        self.group_of(workload).map_err(String::from)
+        self.replica_workloads(workload).map_err(String::from)
     }
 
     /// Returns the same workloads as [`Self::group`], but with a translatable error message.
-    pub(crate) fn group_of<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, Message> {
+    pub(crate) fn replica_workloads<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, Message> {
         if self.components_of(workload).any(|component| matches!(component.role, Role::NameServer | Role::Controller)) {
             return Ok(vec![workload]);
         }
@@ -182,7 +182,7 @@ impl Inventory {
     ///
     /// This also applies to a config template that a startup script completes.
     fn is_complete_raft_group(&self, broker: &DiscoveredComponent, workload: &Workload) -> bool {
-        let files = broker.likely_files();
+        let files = broker.config_files_or_templates();
         let peers = |file: &FileId| self.setting(*file, "dLegerPeers").map(|peers| peers.split(';').count());
         let mut counts = files.iter().map(peers);
         let count = usize::try_from(workload.count()).ok();

@@ -82,7 +82,8 @@ fn lookup_keys(workload: &Workload) -> Vec<String> {
 
 impl InventoryIndex {
     fn new<'a>(inventory: &'a Inventory) -> Self {
-        let mut index = Self { workloads_by_config_map: index_by_mounted_map(inventory.workloads.iter()), ..Self::default() };
+        let mut index =
+            Self { workloads_by_config_map: index_by_mounted_map(inventory.workloads.iter()), ..Self::default() };
         for (position, workload) in inventory.workloads.iter().enumerate() {
             for key in lookup_keys(workload) {
                 index.workloads.add(namespace_of(&workload.identity), &key, position);
@@ -174,7 +175,12 @@ impl InventoryIndex {
     }
 
     /// Counts the Pods that the selector of a workload matches.
-    fn count_selected_pods(&self, inventory: &Inventory, workload: &Workload, selector: &Selector) -> SelectedPodIndexes {
+    fn count_selected_pods(
+        &self,
+        inventory: &Inventory,
+        workload: &Workload,
+        selector: &Selector,
+    ) -> SelectedPodIndexes {
         let mut selection = SelectedPodIndexes::default();
         for (position, other) in self.selected_workloads(inventory, workload, selector) {
             selection.first = selection.first.or(Some(position));
@@ -248,7 +254,10 @@ impl Inventory {
     }
 
     /// Returns the components of the workload at this position in the input.
-    pub fn components_at<'a>(&'a self, object_path: &ObjectPath) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
+    pub fn components_at<'a>(
+        &'a self,
+        object_path: &ObjectPath,
+    ) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
         let position =
             find_by_object_path(&self.workloads, object_path, |workload| &workload.place).map(|(position, _)| position);
         let start = self.parts.partition_point(|component| Some(component.workload) < position);

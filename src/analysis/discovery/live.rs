@@ -41,7 +41,7 @@ impl LiveObjects {
             let label = |key: &&str| at(["metadata", "labels"])?.get(key)?.scalar_to_string();
             self.nodes.push(NodeStatus {
                 name: identity.name.clone(),
-                domains: FAILURE_DOMAIN_LABELS.iter().filter_map(label).collect(),
+                failure_domains: FAILURE_DOMAIN_LABELS.iter().filter_map(label).collect(),
                 is_cordoned: at(["spec", "unschedulable"]).is_some_and(|flag| flag.value == Value::Bool(true)),
                 is_ready: object.get("status").and_then(ready_condition) != Some(false),
             });

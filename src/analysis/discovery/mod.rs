@@ -48,7 +48,7 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub use config::{Config, ConfigMap, ConfigText, FileId};
-pub(crate) use config_keys::{ConfigLocator, ELECTION_KEYS, Entries, config_entries, file_entries};
+pub(crate) use config_keys::{ConfigEntries, ConfigLocator, ELECTION_KEYS, config_entries, file_entries};
 pub use container::Container;
 pub use environment::{Environment, Variable, refers_to};
 pub use evidence::{Evidence, EvidenceKind};
@@ -233,7 +233,7 @@ impl DiscoveredComponent {
     }
 
     /// Returns the config files that the component reads or, if they are unknown, its [`templates`](Self::templates).
-    pub(crate) fn likely_files(&self) -> &[FileId] {
+    pub(crate) fn config_files_or_templates(&self) -> &[FileId] {
         if let Config::Files(files) = &self.config { files } else { self.templates() }
     }
 

@@ -46,7 +46,8 @@ const CONTROL_KEYWORDS: [&str; 18] = [
 
 /// Parses a shell script.
 pub fn read(text: &str) -> Script {
-    let mut parser = Parser { text, offset: 0, script: Script { is_plain: true, ..Script::default() }, current_command: None };
+    let mut parser =
+        Parser { text, offset: 0, script: Script { is_plain: true, ..Script::default() }, current_command: None };
     while let Some(character) = parser.peek() {
         parser.parse_token(character);
     }

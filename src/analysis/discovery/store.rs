@@ -73,11 +73,11 @@ impl Inventory {
     ///
     /// Returns the reason why the manifests do not determine the storage type.
     pub fn store(&self, component: &DiscoveredComponent) -> Result<(PersistenceType, Option<&Volume>), String> {
-        self.store_of(component).map_err(String::from)
+        self.store_volume(component).map_err(String::from)
     }
 
     /// Returns the same storage as [`Self::store`], but with a translatable error message.
-    pub(crate) fn store_of(
+    pub(crate) fn store_volume(
         &self,
         component: &DiscoveredComponent,
     ) -> Result<(PersistenceType, Option<&Volume>), Message> {
@@ -123,7 +123,8 @@ impl Inventory {
         };
         let store = StoreResolver::new(container, workload, false);
         let file = pod_config_file(component, ordinal).or(component.templates().first().copied());
-        let directories = |home| StoreResolver { home: Some(home), ..store }.directories(|key| self.setting(file?, key));
+        let directories =
+            |home| StoreResolver { home: Some(home), ..store }.directories(|key| self.setting(file?, key));
         let homes = store.home.map_or_else(|| vec![IMAGE_HOME, ROOT_HOME], |home| vec![home]);
         let all = homes.into_iter().flat_map(directories).flatten();
         let mut persistent: Vec<String> = all.filter_map(|directory| store.backing_path(&directory, ordinal)).collect();
@@ -141,7 +142,8 @@ impl Inventory {
         let file = component.files().first();
         let directory = store.directories(|key| self.setting(*file?, key)).into_iter().next()?;
         let is_config_known = !matches!(component.config, Config::Unknown(_)) && container.has_standard_home();
-        let directory = directory.or_else(|| store.default_directories().into_iter().next().filter(|_| is_config_known))?;
+        let directory =
+            directory.or_else(|| store.default_directories().into_iter().next().filter(|_| is_config_known))?;
         let root = directory.rsplit_once('/').map_or(directory.as_str(), |(root, _)| root).to_owned();
         // A volume mounted at `root` would hide the RocketMQ installation, so it cannot be suggested.
         if root.contains('$') || "/home/rocketmq/rocketmq".starts_with(&format!("{root}/")) {
@@ -183,7 +185,7 @@ impl Inventory {
     fn runs_controller(&self, component: &DiscoveredComponent) -> bool {
         let is_on = |file: &FileId| self.setting(*file, "enableControllerInNamesrv").is_some_and(|flag| is_true(&flag));
         component.role == Role::Controller
-            || (component.role == Role::NameServer && component.likely_files().iter().any(is_on))
+            || (component.role == Role::NameServer && component.config_files_or_templates().iter().any(is_on))
     }
 }
 

@@ -145,7 +145,11 @@ impl Workload {
             volumes,
             variables: Vec::new(),
             node: pod_spec.and_then(pinned::required_node),
-            nodes: if kind == Some(WorkloadKind::DaemonSet) { NodeConstraint::Chosen } else { node_constraint(pod_template) },
+            nodes: if kind == Some(WorkloadKind::DaemonSet) {
+                NodeConstraint::Chosen
+            } else {
+                node_constraint(pod_template)
+            },
             apart: required_anti_affinity(pod_spec.map(PodSpec::node))
                 .iter()
                 .filter_map(anti_affinity_selector)
@@ -245,7 +249,9 @@ fn anti_affinity_selector(term: &Node) -> Option<Selector> {
 }
 
 fn has_cluster_dns(pod_template: &Node) -> bool {
-    let field = |name: &str| pod_template.get("spec").and_then(|spec| spec.get(name)).filter(|field| field.value != Value::Null);
+    let field = |name: &str| {
+        pod_template.get("spec").and_then(|spec| spec.get(name)).filter(|field| field.value != Value::Null)
+    };
     let policy = field("dnsPolicy").and_then(Node::as_str);
     policy.is_none_or(|policy| policy == "ClusterFirst") && field("dnsConfig").is_none()
 }
@@ -262,7 +268,8 @@ fn has_reloader_annotation(node: &Node) -> bool {
 const UNIVERSAL_NODE_LABELS: [&str; 2] = ["kubernetes.io/os", "kubernetes.io/arch"];
 
 fn node_constraint(pod_template: &Node) -> NodeConstraint {
-    let at = |path: &[&str]| pod_template.at(&path.iter().fold(FieldPath::from(["spec"]), |path, name| path.key(*name)));
+    let at =
+        |path: &[&str]| pod_template.at(&path.iter().fold(FieldPath::from(["spec"]), |path, name| path.key(*name)));
     let mut labels = at(&["nodeSelector"]).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
     let rules: [&[&str]; 2] =
         [&["nodeName"], &["affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]];

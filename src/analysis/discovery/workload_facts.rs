@@ -70,8 +70,11 @@ impl Inventory {
 
     /// Returns true when required Pod affinity puts all Pods of a workload on one node.
     pub(super) fn is_colocated(&self, workload: &Workload) -> bool {
-        let mut affinity_selectors =
-            self.workload_facts.get(&workload.place).into_iter().flat_map(|workload_facts| &workload_facts.affinity_selectors);
+        let mut affinity_selectors = self
+            .workload_facts
+            .get(&workload.place)
+            .into_iter()
+            .flat_map(|workload_facts| &workload_facts.affinity_selectors);
         affinity_selectors.any(|selector| selector.matches(&workload.labels))
     }
 

@@ -53,10 +53,9 @@ impl<'a> LintContext<'a> {
         files: &[(Role, ConfigText)],
     ) -> Self {
         let object = |path: &ObjectPath| documents.get(path.document)?.at(&path.path);
-        let servers = inventory
-            .parts
-            .iter()
-            .filter_map(|component| Server::new(inventory, sources, component, object(&inventory.workload(component)?.place)?));
+        let servers = inventory.parts.iter().filter_map(|component| {
+            Server::new(inventory, sources, component, object(&inventory.workload(component)?.place)?)
+        });
         let mut servers: Vec<Server<'a>> = servers.collect();
         servers.shrink_to_fit();
         let read_locations: BTreeSet<_> = servers
@@ -64,8 +63,9 @@ impl<'a> LintContext<'a> {
             .flat_map(|server| server.component.files())
             .filter_map(|id| inventory.file(*id)?.text.location)
             .collect();
-        let standalone_files =
-            files.iter().filter(|(_, file)| file.text.location.is_none_or(|location| !read_locations.contains(&location)));
+        let standalone_files = files
+            .iter()
+            .filter(|(_, file)| file.text.location.is_none_or(|location| !read_locations.contains(&location)));
         // The RocketMQ operator mounts the broker config at run time, so check unmounted files against the version of
         // the operator's brokers.
         let mut managed = inventory.workloads.iter().filter_map(|workload| workload.operated.as_ref());
@@ -81,7 +81,9 @@ impl<'a> LintContext<'a> {
                 .iter()
                 .filter_map(|path| UnmountedConfigMap::new(sources, path, object(path)?, version))
                 .collect(),
-            standalone_files: standalone_files.map(|(role, file)| ServerConfig::from_file(sources, *role, file)).collect(),
+            standalone_files: standalone_files
+                .map(|(role, file)| ServerConfig::from_file(sources, *role, file))
+                .collect(),
             documents,
             servers_by_workload: BTreeMap::new(),
             servers_by_service: BTreeMap::new(),
@@ -213,7 +215,9 @@ impl UnmountedConfigMap {
         let files = map
             .entries
             .iter()
-            .filter_map(|text| Some(ServerConfig { version, ..ServerConfig::from_file(sources, config_role(text)?, text) }))
+            .filter_map(|text| {
+                Some(ServerConfig { version, ..ServerConfig::from_file(sources, config_role(text)?, text) })
+            })
             .collect();
         Some(Self { map, files })
     }

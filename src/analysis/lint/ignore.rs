@@ -41,7 +41,8 @@ pub fn apply_ignores(sources: &Sources, files: &[SourceId], findings: &Diagnosti
                 (*flag, is_used) = (true, true);
             }
         }
-        warnings.extend(ignore.unknown_codes.iter().map(|token| unknown_code_warning(token).at(ignore.location)).collect());
+        warnings
+            .extend(ignore.unknown_codes.iter().map(|token| unknown_code_warning(token).at(ignore.location)).collect());
         let (message, help) = match ignore {
             _ if is_used || !ignore.unknown_codes.is_empty() => continue,
             IgnoreDirective { ref codes, .. } if codes.is_empty() => {
@@ -95,7 +96,8 @@ fn parse_ignores(file: SourceId, text: &str) -> Vec<IgnoreDirective<'_>> {
 /// Parses the codes and the reason of an ignore directive. A bare number is a code only as the first token; later, it
 /// starts the reason.
 fn parse_directive(text: &str, span: Span, location: Location) -> IgnoreDirective<'_> {
-    let mut ignore = IgnoreDirective { codes: Vec::new(), unknown_codes: Vec::new(), has_reason: false, span, location };
+    let mut ignore =
+        IgnoreDirective { codes: Vec::new(), unknown_codes: Vec::new(), has_reason: false, span, location };
     let tokens = text.split([' ', '\t', ',', '，', ':', '：', '"', '\'', '\n', '\r']).filter(|token| !token.is_empty());
     for (index, token) in tokens.enumerate() {
         let number = token.split_at_checked(3).filter(|(prefix, _)| prefix.eq_ignore_ascii_case("rmq"));

@@ -47,7 +47,8 @@ pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic))
     let mut findings = Vec::new();
     let servers = |roles: &'static [Role]| context.servers.iter().filter(|server| roles.contains(&server.role));
     let config = || servers(SERVER_ROLES).map(|server| &server.config).chain(context.unreferenced_configs());
-    let per_pod: Vec<ServerConfig> = servers(SERVER_ROLES).flat_map(|server| per_pod_configs(context, server)).collect();
+    let per_pod: Vec<ServerConfig> =
+        servers(SERVER_ROLES).flat_map(|server| per_pod_configs(context, server)).collect();
     // Adjacent `Check::Setting` entries share one pass over the config lines. Any other batch is a single check.
     for batch in MANIFEST_CHECKS.chunk_by(|left, right| matches!((left, right), (Check::Setting(_), Check::Setting(_))))
     {

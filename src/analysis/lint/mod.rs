@@ -50,10 +50,10 @@ pub use relevance::is_relevant;
 #[cfg(feature = "cli")]
 pub(crate) use relevance::{Relevance, classify_relevance, is_ambiguous_values};
 pub use rules::acl_file_unreadable::check_acl_file;
-pub(crate) use rules::broker_value_type::describe_expected;
+pub(crate) use rules::broker_value_type::describe_expected_value;
 pub use rules::object_twice::duplicate_workload_finding;
 pub use rules::removed_api::check_missing_api_version;
-pub(crate) use rules::unknown_broker_key::describe_absence;
+pub(crate) use rules::unknown_broker_key::describe_key_absence;
 use settings::Completeness;
 pub(crate) use shared::config_keys::redacted_key;
 pub use tables::{CODES, MODEL_RULES};

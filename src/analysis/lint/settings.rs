@@ -5,8 +5,8 @@ use std::ops::Deref;
 
 use crate::analysis::discovery::volume::{Mount, Volume};
 use crate::analysis::discovery::{
-    Config, ConfigLocator, ConfigText, Container, DiscoveredComponent, Entries, Inventory, Scripts, config_entries,
-    file_entries,
+    Config, ConfigEntries, ConfigLocator, ConfigText, Container, DiscoveredComponent, Inventory, Scripts,
+    config_entries, file_entries,
 };
 use crate::cluster::{ConfigEntry, Role};
 use crate::diagnostic::source::{Location, Sources};
@@ -20,7 +20,7 @@ const MAX_CONFIG_ENTRIES: usize = 2000;
 pub(super) struct ServerConfig {
     pub(super) role: Role,
     pub(super) version: Option<Version>,
-    pub(super) entries: Entries,
+    pub(super) entries: ConfigEntries,
     pub(super) completeness: Completeness,
     /// True if the model checks already validate this config's keys, so manifest checks must not report them again.
     pub(super) is_checked_by_model: bool,
@@ -51,7 +51,7 @@ impl ServerConfig {
         Self {
             role,
             version: None,
-            entries: Entries(entries),
+            entries: ConfigEntries(entries),
             completeness: Completeness::Complete,
             is_checked_by_model: false,
             json_error,
@@ -65,8 +65,10 @@ impl ServerConfig {
         component: &DiscoveredComponent,
         scripts: &Scripts,
     ) -> Self {
-        let (version, file_config) =
-            (component.image().and_then(Image::likely_version), config_entries(inventory, sources, component).map(|all| all.0));
+        let (version, file_config) = (
+            component.image().and_then(Image::likely_version),
+            config_entries(inventory, sources, component).map(|all| all.0),
+        );
         let has_table = version.is_some_and(|version| keys::for_version(version).table().is_some());
         let mut is_checked_by_model = component.role == Role::Broker
             && has_table
@@ -90,7 +92,14 @@ impl ServerConfig {
         entries.truncate(MAX_CONFIG_ENTRIES);
         entries.shrink_to_fit();
         let json_error = component.files().first().and_then(|id| locate_json_error(sources, inventory.file(*id)?));
-        Self { role: component.role, version, entries: Entries(entries), completeness, is_checked_by_model, json_error }
+        Self {
+            role: component.role,
+            version,
+            entries: ConfigEntries(entries),
+            completeness,
+            is_checked_by_model,
+            json_error,
+        }
     }
 
     /// Returns true if `key` is certainly unset or empty.
@@ -118,9 +127,9 @@ impl ServerConfig {
 }
 
 impl Deref for ServerConfig {
-    type Target = Entries;
+    type Target = ConfigEntries;
 
-    fn deref(&self) -> &Entries {
+    fn deref(&self) -> &ConfigEntries {
         &self.entries
     }
 }
@@ -145,7 +154,11 @@ pub(super) fn has_placeholder(text: &str) -> bool {
 }
 
 /// Returns the config entries that no script modifies, plus the entries that scripts write once with a literal value.
-fn apply_script_edits(mut entries: Vec<ConfigEntry>, script_entries: Vec<ConfigEntry>, scripts: &Scripts) -> Vec<ConfigEntry> {
+fn apply_script_edits(
+    mut entries: Vec<ConfigEntry>,
+    script_entries: Vec<ConfigEntry>,
+    scripts: &Scripts,
+) -> Vec<ConfigEntry> {
     let edits: Vec<&str> = scripts.lines().filter(|line| line.contains("sed ")).collect();
     let is_edited = |entry: &ConfigEntry| {
         let value = entry.value.trim();

@@ -29,7 +29,8 @@ pub(super) fn is_agent_config_map(object: &Value) -> bool {
 
 /// Assesses a legacy script that an upgrade to the agent removes, or a rollback restores; `None` for any other file.
 pub(super) fn assess_script(pair: &ObjectPair<'_>, file: &str) -> Option<Verdict> {
-    let [old, new] = [&pair.old, &pair.new].map(|resource| resource.object.identity.name.ends_with(CONFIG_MAP_V2_SUFFIX));
+    let [old, new] =
+        [&pair.old, &pair.new].map(|resource| resource.object.identity.name.ends_with(CONFIG_MAP_V2_SUFFIX));
     (pair.is_rendered_by_rmq() && old != new && LEGACY_SCRIPT_NAMES.contains(&file))
         .then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON))
 }
@@ -51,8 +52,9 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
             assess_volume(pair, change.new.as_str()?)
         }
         [list @ ("containers" | "initContainers"), name, rest @ ..] => {
-            let [old, new] = [&pair.old, &pair.new]
-                .map(|resource| resource.value.pod_spec().items(list).iter().find(|container| container.at("name") == *name));
+            let [old, new] = [&pair.old, &pair.new].map(|resource| {
+                resource.value.pod_spec().items(list).iter().find(|container| container.at("name") == *name)
+            });
             let containers = [old?, new?];
             let is_script_migration = || replaces_script(containers, name, rest, change) && is_switched();
             assess_option(pair, rest, change)

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use super::findings::{FindingCollector, Finding};
+use super::findings::{Finding, FindingCollector};
 use crate::analysis::connectivity::{self, BlockedConnection};
 use crate::analysis::discovery::{DiscoveredComponent, Inventory, Workload};
 use crate::analysis::lint;
@@ -136,7 +136,8 @@ impl Analysis {
         for (workload, brokers) in workloads.zip(&model.brokers) {
             let (Ok(mode), Ok(quorum)) = (&brokers.mode, &brokers.acknowledged) else { continue };
             for pod_group in &brokers.teams {
-                self.group_by_pod_key.extend(pod_group.pods.iter().map(|pod| (pod_key(workload, pod), self.groups.len())));
+                self.group_by_pod_key
+                    .extend(pod_group.pods.iter().map(|pod| (pod_key(workload, pod), self.groups.len())));
                 self.group_by_pod_name.extend(pod_group.pods.iter().map(|pod| (pod.clone(), self.groups.len())));
                 let namespace = workload.identity.namespace.clone();
                 self.groups.push(ReplicaGroup {
@@ -154,7 +155,10 @@ impl Analysis {
     pub(super) fn find_matching_group(&self, workload: &Workload, pod: &str) -> Option<&ReplicaGroup> {
         let index = match workload.identity.namespace {
             None => self.group_by_pod_name.get(pod),
-            Some(_) => self.group_by_pod_key.get(&pod_key(workload, pod)).or_else(|| self.group_by_pod_key.get(&format!("/{pod}"))),
+            Some(_) => self
+                .group_by_pod_key
+                .get(&pod_key(workload, pod))
+                .or_else(|| self.group_by_pod_key.get(&format!("/{pod}"))),
         };
         self.groups.get(*index?)
     }

@@ -8,7 +8,7 @@ use super::config::PERM_WRITE;
 use super::diff::{self, Change};
 use super::live;
 use super::side::{Object, Side};
-use crate::analysis::discovery::{DiscoveredComponent, Entries, Image, Workload, config_entries};
+use crate::analysis::discovery::{ConfigEntries, DiscoveredComponent, Image, Workload, config_entries};
 use crate::cluster::Role;
 use crate::k8s::schema;
 use crate::rocketmq::Version;
@@ -77,7 +77,7 @@ impl<'a> Comparison<'a> {
                 .analysis
                 .group_of_pod(workload, &pod)
                 .is_some_and(|(_, group)| group.has_failover() || group.is_static_master(&pod));
-            let permission = |config: Entries| {
+            let permission = |config: ConfigEntries| {
                 config.number("brokerPermission").is_none_or(|bits| u64::from(bits) & PERM_WRITE != 0)
             };
             can_be_master && config_entries(&self.new.inventory, self.new.sources, component).is_ok_and(permission)
@@ -159,7 +159,11 @@ impl<'a> ObjectPair<'a> {
             || !identity.group().contains('.')
             || identity.group().ends_with(".k8s.io");
         let mut changes = diff::changes(&identity.kind, is_built_in, &self.old.value, &self.new.value);
-        live::retain_effective_changes(&mut changes, &self.old.value, [self.comparison.old.is_live, self.comparison.new.is_live]);
+        live::retain_effective_changes(
+            &mut changes,
+            &self.old.value,
+            [self.comparison.old.is_live, self.comparison.new.is_live],
+        );
         changes
     }
 

@@ -85,7 +85,8 @@ impl Change<'_> {
         if matches!(self.path().as_slice(), [.., "args" | "command", "-Xms" | "-Xmx" | "-XX:MaxDirectMemorySize"]) {
             return value.as_str().is_some_and(|option| !option.contains(char::is_whitespace));
         }
-        let fields: Vec<&str> = self.segments.iter().filter(|segment| segment.item.is_none()).map(|segment| &*segment.key).collect();
+        let fields: Vec<&str> =
+            self.segments.iter().filter(|segment| segment.item.is_none()).map(|segment| &*segment.key).collect();
         let is_known = match fields.as_slice() {
             [.., map, _] if redact::is_non_secret_map(map) => true,
             [.., field] => redact::is_non_secret_field(field) || value.is_number() || value.is_boolean(),
@@ -210,7 +211,8 @@ impl<'a> Differ<'a, '_> {
     fn compare_lists(&mut self, [old, new]: [&'a Value; 2]) {
         let list = self.segments.last().map_or("", |segment| &segment.key);
         // The command of a probe or hook is compared as a whole.
-        let is_command = matches!(list, "args" | "command") && self.segments.iter().all(|segment| segment.key != "exec");
+        let is_command =
+            matches!(list, "args" | "command") && self.segments.iter().all(|segment| segment.key != "exec");
         let [before, after] = [old, new].map(|list| list.as_array().map_or(&[][..], Vec::as_slice));
         if !is_command && !before.iter().chain(after).any(Value::is_object) {
             if before != after {

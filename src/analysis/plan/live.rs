@@ -54,7 +54,9 @@ pub(super) struct Status {
 impl Status {
     pub(super) fn record_object(&mut self, identity: &Identity, object: &Value) {
         match identity.kind.as_str() {
-            "Node" if object.at("spec.unschedulable") == true => drop(self.cordoned_nodes.insert(identity.name.clone())),
+            "Node" if object.at("spec.unschedulable") == true => {
+                drop(self.cordoned_nodes.insert(identity.name.clone()))
+            }
             "Node" => {
                 self.schedulable_nodes += 1;
                 for (resource, amount) in object.at("status.allocatable").as_object().into_iter().flatten() {

@@ -9,6 +9,7 @@
 
 mod agent;
 mod analysis;
+mod collector;
 mod comparison;
 mod config;
 mod defaults;
@@ -16,7 +17,6 @@ mod diff;
 mod findings;
 mod input;
 mod json;
-mod collector;
 mod live;
 mod objects;
 mod outcome;
@@ -35,8 +35,8 @@ use serde::Serialize;
 use crate::diagnostic::Message;
 use crate::macros::string_enum;
 
-use comparison::Comparison;
 use collector::EffectCollector;
+use comparison::Comparison;
 pub use side::Side;
 
 string_enum! {

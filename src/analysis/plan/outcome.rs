@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
+use super::collector::{EffectCollector, Rank};
 use super::comparison::{Comparison, ObjectVersion};
 use super::findings::Finding;
-use super::collector::{EffectCollector, Rank};
 use super::side::{Object, Side, label};
 use super::transition::Transition;
 use super::verdict::{Verdict, unknown};
@@ -19,7 +19,9 @@ use crate::diagnostic::{Message, msg};
 pub(super) fn assess(comparison: &Comparison<'_>, transition: &Transition<'_>, collector: &mut EffectCollector) {
     report_blocked_connections(comparison, collector);
     // If the live objects omit ConfigMaps or Services, the old state is incomplete and would show false regressions.
-    if ["ConfigMap", "Service"].iter().any(|kind| comparison.live_objects_omit_kind(kind) && comparison.new.kinds.contains(*kind))
+    if ["ConfigMap", "Service"]
+        .iter()
+        .any(|kind| comparison.live_objects_omit_kind(kind) && comparison.new.kinds.contains(*kind))
     {
         return;
     }
@@ -51,8 +53,10 @@ fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut Ef
         };
         record_on_all_brokers(comparison, Rank::Direct, &effect, collector);
     }
-    let had_login = comparison.old.workloads_with_role(Role::Console).count() > comparison.old.analysis.dashboards_without_login;
-    if had_login && comparison.new.analysis.dashboards_without_login > comparison.old.analysis.dashboards_without_login {
+    let had_login =
+        comparison.old.workloads_with_role(Role::Console).count() > comparison.old.analysis.dashboards_without_login;
+    if had_login && comparison.new.analysis.dashboards_without_login > comparison.old.analysis.dashboards_without_login
+    {
         for (workload, _) in comparison.new.workloads_with_role(Role::Console) {
             let effect = Effect::new(
                 Severity::Stop,
@@ -131,7 +135,12 @@ fn report_lost_access(comparison: &Comparison<'_>, collector: &mut EffectCollect
             }
             _ => continue,
         };
-        record_on_all_brokers(comparison, Rank::Regression, &Effect::new(Severity::Stop, message).help(help), collector);
+        record_on_all_brokers(
+            comparison,
+            Rank::Regression,
+            &Effect::new(Severity::Stop, message).help(help),
+            collector,
+        );
     }
 }
 
@@ -171,7 +180,11 @@ fn report_lost_fault_tolerance(comparison: &Comparison<'_>, collector: &mut Effe
     let Some(old) = &comparison.old.analysis.node_failure else { return };
     let Some(new) = &comparison.new.analysis.node_failure else {
         if comparison.new.workloads_with_role(Role::Broker).any(|(workload, _)| workload.count() > 0) {
-            collector.record("", String::new(), unknown(msg!("the new manifests do not show what a node failure does")));
+            collector.record(
+                "",
+                String::new(),
+                unknown(msg!("the new manifests do not show what a node failure does")),
+            );
         }
         return;
     };

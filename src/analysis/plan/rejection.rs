@@ -120,7 +120,8 @@ impl NodePorts {
     /// Applies a Service, and returns its rejection if another Service still holds one of its node ports.
     pub(super) fn apply(&mut self, old: Option<&ObjectVersion<'_>>, new: &ObjectVersion<'_>) -> Option<Effect> {
         let ports = |resource: &ObjectVersion<'_>| -> Vec<u32> {
-            resource.value
+            resource
+                .value
                 .items("spec.ports")
                 .iter()
                 .filter_map(|port| to_u32(port.at("nodePort")))

@@ -183,10 +183,12 @@ pub(super) fn selected_workloads<'a>(
         .map(|(key, value)| workloads_by_label.get(&format!("{key}={value}")).map_or(&[][..], Vec::as_slice));
     let smallest_candidates = candidates.min_by_key(|indexes| indexes.len());
     let indexed = smallest_candidates.into_iter().flatten().filter_map(|index| side.inventory.workloads.get(*index));
-    indexed.chain(side.inventory.workloads.iter().take_while(move |_| smallest_candidates.is_none())).filter(|workload| {
-        let (left, right) = (&object.identity.namespace, &workload.identity.namespace);
-        (left == right || left.is_none() || right.is_none()) && selector.matches(&workload.labels)
-    })
+    indexed.chain(side.inventory.workloads.iter().take_while(move |_| smallest_candidates.is_none())).filter(
+        |workload| {
+            let (left, right) = (&object.identity.namespace, &workload.identity.namespace);
+            (left == right || left.is_none() || right.is_none()) && selector.matches(&workload.labels)
+        },
+    )
 }
 
 fn selects_any_workload(side: &Side<'_>, object: &Object, selector: &Selector) -> bool {

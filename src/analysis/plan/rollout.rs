@@ -7,10 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::analysis::ReplicaGroup;
+use super::collector::{EffectCollector, Rank};
 use super::comparison::{Comparison, ObjectPair, ObjectVersion};
 use super::diff::Change;
 use super::json::{self, Lookup};
-use super::collector::{EffectCollector, Rank};
 use super::side::label;
 use super::{Effect, Severity};
 use crate::analysis::discovery::Workload;
@@ -116,7 +116,8 @@ impl<'a> Rollout<'a> {
 fn matches_failover_benchmark(resource: &ObjectVersion<'_>) -> bool {
     let Some((component, workload)) = resource.component(Role::Broker).zip(resource.workload()) else { return false };
     let has_arg = |field: &str, arg: &str| {
-        resource.value
+        resource
+            .value
             .pod_spec()
             .items("containers")
             .iter()
@@ -124,14 +125,18 @@ fn matches_failover_benchmark(resource: &ObjectVersion<'_>) -> bool {
     };
     // The benchmark ran without TLS and ACL, both of which slow down a switchover.
     let has_acl = component
-        .likely_files()
+        .config_files_or_templates()
         .iter()
         .any(|file| resource.side.inventory.setting(*file, "authenticationEnabled").is_some());
     resource.side.analysis.is_measured
         && has_arg("lifecycle.preStop.exec.command", "hand-over")
         && has_arg("args", "-Dtls.server.mode=disabled")
         && !has_acl
-        && resource.side.analysis.group_of_pod(workload, &workload.pod_name(0)).is_some_and(|(_, group)| group.quorum == 2)
+        && resource
+            .side
+            .analysis
+            .group_of_pod(workload, &workload.pod_name(0))
+            .is_some_and(|(_, group)| group.quorum == 2)
 }
 
 /// Which servers are down at the worst moment of all concurrent rollouts.
@@ -203,8 +208,9 @@ impl<'a> RolloutOutage<'a> {
         if rollout.strategy.max_unavailable() == 0 {
             return assess_broker_surge(self.comparison, new);
         }
-        let groups: Option<Vec<_>> =
-            (0..new.pods()).map(|ordinal| self.comparison.new.analysis.group_of_pod(new, &new.pod_name(ordinal))).collect();
+        let groups: Option<Vec<_>> = (0..new.pods())
+            .map(|ordinal| self.comparison.new.analysis.group_of_pod(new, &new.pod_name(ordinal)))
+            .collect();
         let Some(groups) = groups else {
             return if self.total_and_running_pods(Role::Broker).1 == 0 {
                 (Severity::Stop, msg!("Sending stops while brokers restart"))
@@ -232,12 +238,14 @@ impl<'a> RolloutOutage<'a> {
             (false, _) if !has_failover => {
                 (Severity::Restart, msg!("Broker replicas restart; their master keeps accepting messages"))
             }
-            (false, _) if show_measured_pause && rollout.is_measured && rollout.max_pods_down(self.comparison) == 1 => (
-                Severity::Restart,
-                msg!(
-                    "Brokers restart one at a time. Sending pauses when the master restarts: about 2 s, at times up to 14 s, with the recommended client settings"
-                ),
-            ),
+            (false, _) if show_measured_pause && rollout.is_measured && rollout.max_pods_down(self.comparison) == 1 => {
+                (
+                    Severity::Restart,
+                    msg!(
+                        "Brokers restart one at a time. Sending pauses when the master restarts: about 2 s, at times up to 14 s, with the recommended client settings"
+                    ),
+                )
+            }
             (false, _) => (
                 Severity::Restart,
                 msg!(

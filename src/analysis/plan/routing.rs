@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::comparison::Comparison;
 use super::collector::{EffectCollector, Rank};
+use super::comparison::Comparison;
 use super::side::{Side, label};
 use super::transition::Transition;
 use super::{Effect, Severity};
@@ -18,8 +18,9 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_
         })
     {
         let Some(workload) = comparison.old.inventory.workload(component) else { continue };
-        let Some((new_workload, new_component)) =
-            comparison.new_version_of(workload).and_then(|new| Some((new, comparison.new.component(new, component.role)?)))
+        let Some((new_workload, new_component)) = comparison
+            .new_version_of(workload)
+            .and_then(|new| Some((new, comparison.new.component(new, component.role)?)))
         else {
             continue;
         };
@@ -143,7 +144,8 @@ impl ServiceRoute<'_> {
                     || self.comparison.old.references().is_configured_host(&self.service.identity.name)))
             .then(switched);
         };
-        let is_moved = port.node_port.as_deref().zip(new_port.node_port.as_deref()).is_some_and(|(old, new)| old != new);
+        let is_moved =
+            port.node_port.as_deref().zip(new_port.node_port.as_deref()).is_some_and(|(old, new)| old != new);
         if self.listens_on(1, self.target_port(1, new_port)) == Some(false)
             || (self.target_port(1, new_port).is_none() && self.target_port(0, port).is_some())
         {
@@ -191,8 +193,12 @@ fn headless_addresses(service: &Service, workload: &Workload) -> Vec<ClientAddre
     let port = service.ports.first().map(|port| format!(":{}", port.port)).unwrap_or_default();
     let pods =
         (0..workload.pods()).filter(|_| workload.is_stateful()).map(|pod| format!("{}.{name}", workload.pod_name(pod)));
-    let address =
-        |host: String| ClientAddress { text: format!("{host}{port}"), keys: vec![host], is_external: false, service: None };
+    let address = |host: String| ClientAddress {
+        text: format!("{host}{port}"),
+        keys: vec![host],
+        is_external: false,
+        service: None,
+    };
     pods.chain([name.clone()]).map(address).collect()
 }
 
@@ -229,7 +235,11 @@ fn is_metrics_port(port: &ServicePort) -> bool {
 }
 
 /// Reports the addresses of name servers and proxies that stop working.
-fn report_lost_addresses(comparison: &Comparison<'_>, transition: &mut Transition<'_>, collector: &mut EffectCollector) {
+fn report_lost_addresses(
+    comparison: &Comparison<'_>,
+    transition: &mut Transition<'_>,
+    collector: &mut EffectCollector,
+) {
     // Skip roles without remaining Pods: the `scaling` module reports those.
     let has_pods = |role: &Role| comparison.new.workloads_with_role(*role).any(|(workload, _)| workload.count() > 0);
     for role in [Role::NameServer, Role::Proxy].into_iter().filter(has_pods) {

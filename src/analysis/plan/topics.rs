@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::agent::command_line;
+use super::collector::EffectCollector;
 use super::comparison::Comparison;
 use super::json::Lookup;
-use super::collector::EffectCollector;
 use super::side::Side;
 use super::verdict::{NOT_ASSESSED, Verdict, harmful};
 use super::{Effect, Severity};

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::{Cause, Outcome, pause};
+use super::{LossCause, Outcome, pause};
 use crate::diagnostic::Code;
 
 /// The outcome of a node or Pod failure, with its causes and the assumptions behind it.
@@ -11,7 +11,7 @@ pub struct Assessment {
     pub(crate) outcome: Outcome,
     pub(crate) is_pause_measured: bool,
     /// Why this failure can lose messages.
-    pub(crate) causes: Vec<Cause>,
+    pub(crate) causes: Vec<LossCause>,
     /// The codes of the lint findings that report message loss in this cluster, from this failure or any other cause.
     pub(crate) risks: Vec<Code>,
     /// The nodes whose failure has the worst outcome. Empty if the user named the failed nodes, or Pod placement is
@@ -43,18 +43,18 @@ impl Assessment {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub(crate) struct Assumption {
     #[serde(rename = "kind")]
-    pub(crate) premise: Premise,
+    pub(crate) premise: AssumptionKind,
     pub(crate) subjects: Vec<String>,
 }
 
 impl Assumption {
-    pub(crate) fn new(premise: Premise) -> Self {
+    pub(crate) fn new(premise: AssumptionKind) -> Self {
         Self { premise, subjects: Vec::new() }
     }
 
     /// Returns an assumption about the names in `subjects`, or `None` if there are none.
     pub(crate) fn with_subjects<S: Into<String>>(
-        premise: Premise,
+        premise: AssumptionKind,
         subjects: impl IntoIterator<Item = S>,
     ) -> Option<Self> {
         let subjects: Vec<String> = subjects.into_iter().map(Into::into).collect();
@@ -65,7 +65,7 @@ impl Assumption {
 /// The kind of an assumption behind an outcome. `Assumption::subjects` holds the names that it applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Premise {
+pub(crate) enum AssumptionKind {
     /// The listed names in the failure were interpreted as Pods.
     Pod,
     /// The listed names in the failure were interpreted as nodes.

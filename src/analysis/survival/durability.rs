@@ -12,7 +12,7 @@ use crate::values::{Mode, PersistenceType};
 /// Why acknowledged messages can be lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Cause {
+pub(crate) enum LossCause {
     /// The store is deleted with its Pod (RMQ601).
     EphemeralStore,
     /// DLedger truncates its consume queue after an unclean restart (RMQ301).
@@ -27,7 +27,7 @@ pub(crate) enum Cause {
     Unflushed,
 }
 
-impl Cause {
+impl LossCause {
     /// Returns the code of the lint rule that reports this cause of message loss, if there is one.
     pub(crate) fn code(self) -> Option<Code> {
         match self {
@@ -80,24 +80,24 @@ fn runs_version(brokers: &Brokers, is_affected: fn(Version) -> bool) -> bool {
 }
 
 /// Returns the settings and RocketMQ bugs that make these brokers lose messages. A lint rule reports each of them.
-pub(super) fn message_loss_defects(brokers: &Brokers) -> impl Iterator<Item = Cause> + use<> {
+pub(super) fn message_loss_defects(brokers: &Brokers) -> impl Iterator<Item = LossCause> + use<> {
     let has_replicas = brokers.has_mode(Mode::Controller) || brokers.has_mode(Mode::Replicated);
     let has_long_name = brokers.advertised.as_deref() == Ok(&Advertised::Service);
     let never_replicates = brokers.has_mode(Mode::Controller)
         && has_long_name
         && runs_version(brokers, |version| version.is_v5() && !version.replicates_with_long_addresses());
     let all = [
-        (Cause::EphemeralStore, brokers.store.as_deref() == Ok(&PersistenceType::EmptyDir)),
+        (LossCause::EphemeralStore, brokers.store.as_deref() == Ok(&PersistenceType::EmptyDir)),
         (
-            Cause::DledgerRecovery,
+            LossCause::DledgerRecovery,
             brokers.has_mode(Mode::Dledger) && runs_version(brokers, Version::dledger_loses_messages),
         ),
         (
-            Cause::ReplicationDefect,
+            LossCause::ReplicationDefect,
             never_replicates || (has_replicas && runs_version(brokers, Version::replicas_lose_topics)),
         ),
         (
-            Cause::IncompleteReplicas,
+            LossCause::IncompleteReplicas,
             has_replicas
                 && (is_key_enabled(brokers, "duplicationEnable") || is_key_enabled(brokers, "syncFromLastFile")),
         ),

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::group::Group;
 use super::scenario::{Scenario, pod_placements, saturating_u32};
-use super::{Cause, CutOff, Failure, GroupOutcome, Messages, Outcome, Sending, Status};
+use super::{CutOff, Failure, GroupOutcome, LossCause, Messages, Outcome, Sending, Status};
 use crate::cluster::model::{Brokers, Known, Model, PodGroup};
 use crate::cluster::{Advertised, Role};
 use crate::values::Exposure;
@@ -12,7 +12,7 @@ use crate::values::Exposure;
 /// The outcome of a node or Pod failure, with the causes of any message loss.
 pub(super) struct Evaluation {
     pub(super) outcome: Outcome,
-    pub(super) causes: Vec<Cause>,
+    pub(super) causes: Vec<LossCause>,
     /// The nodes whose failure has the worst outcome; empty if no sets of nodes were compared.
     pub(super) nodes: Vec<String>,
 }
@@ -101,7 +101,7 @@ impl Evaluation {
 }
 
 /// A broker group with its outcome after a failure, and the cause of any message loss.
-type GroupResult<'a> = (Group<'a>, (GroupOutcome, Option<Cause>));
+type GroupResult<'a> = (Group<'a>, (GroupOutcome, Option<LossCause>));
 
 fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
     let has_controller_quorum = has_controller_quorum(model, scenario);
@@ -115,7 +115,7 @@ fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
         }
     }
     limit_affected_groups(&mut results, scenario)?;
-    let (mut groups, mut causes): (Vec<GroupOutcome>, Vec<Cause>) = (Vec::new(), Vec::new());
+    let (mut groups, mut causes): (Vec<GroupOutcome>, Vec<LossCause>) = (Vec::new(), Vec::new());
     for (_, (outcome, cause)) in results {
         causes.extend(cause.filter(|cause| !causes.contains(cause)));
         match groups.iter_mut().find(|known| has_same_effect(known, &outcome)) {
@@ -149,10 +149,12 @@ fn has_same_effect(left: &GroupOutcome, right: &GroupOutcome) -> bool {
 /// one of them. Keeps the worst result per failed node, and re-evaluates the other groups without the node failure.
 fn limit_affected_groups(results: &mut [GroupResult<'_>], scenario: &Scenario<'_>) -> Known<()> {
     let mut exclusive_sets: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-    for (index, (group, _)) in results.iter().enumerate().filter(|(_, (group, _))| scenario.may_affect_any_pod(group.pod_group))
+    for (index, (group, _)) in
+        results.iter().enumerate().filter(|(_, (group, _))| scenario.may_affect_any_pod(group.pod_group))
     {
         // A group that is already down has no Pod on a failed node.
-        let is_up = scenario.impact_without_node_failure(group.pod_group).down < saturating_u32(group.pod_group.pods.len());
+        let is_up =
+            scenario.impact_without_node_failure(group.pod_group).down < saturating_u32(group.pod_group.pods.len());
         if let Some(key) = group.pod_group.circle.as_ref().filter(|_| is_up) {
             exclusive_sets.entry(key).or_default().push(index);
         }

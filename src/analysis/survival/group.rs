@@ -1,6 +1,6 @@
 //! The effect of a failure on one broker group.
 
-use super::durability::{self, Cause, FlushMode};
+use super::durability::{self, FlushMode, LossCause};
 use super::scenario::{Impact, saturating_u32};
 use super::{GroupOutcome, Messages, Reason, Sending, pause};
 use crate::cluster::Advertised;
@@ -20,7 +20,7 @@ pub(super) struct Group<'a> {
 
 impl Group<'_> {
     /// Returns the outcome for the group, and the cause of any message loss.
-    pub(super) fn outcome(&self, impact: Impact) -> Known<(GroupOutcome, Option<Cause>)> {
+    pub(super) fn outcome(&self, impact: Impact) -> Known<(GroupOutcome, Option<LossCause>)> {
         let (mode, quorum) = (self.brokers.mode.clone()?, self.brokers.acknowledged.clone()?);
         let brokers = saturating_u32(self.pod_group.pods.len());
         let left = brokers - impact.unavailable_pod_count();
@@ -74,7 +74,7 @@ impl Group<'_> {
         mode: Mode,
         min_replicas: u32,
         reason: Reason,
-    ) -> Known<(Messages, Option<Cause>)> {
+    ) -> Known<(Messages, Option<LossCause>)> {
         let is_elected = matches!(mode, Mode::Controller | Mode::Dledger);
         // Without failover, the master has every message, so the failure of a replica loses none.
         if reason == Reason::Untouched || (!is_elected && !impact.includes_first_pod) {
@@ -83,7 +83,7 @@ impl Group<'_> {
         let defect = durability::message_loss_defects(self.brokers).next().filter(|_| impact.failed > 0);
         // A replication defect loses messages only on failover. Without failover, they are unavailable until the master
         // returns.
-        if defect.is_some_and(|defect| is_elected || defect == Cause::EphemeralStore) {
+        if defect.is_some_and(|defect| is_elected || defect == LossCause::EphemeralStore) {
             return Ok((Messages::Lost, defect));
         }
         let min_replicas = if defect.is_some() { 1 } else { min_replicas };
@@ -93,7 +93,7 @@ impl Group<'_> {
         self.brokers.store.as_ref().map_err(Clone::clone)?;
         // When the old master returns, it truncates the messages that the new master lacks.
         if matches!(reason, Reason::TakenOver | Reason::NoNameServer) && impact.failed >= min_replicas {
-            return Ok((Messages::Lost, Some(Cause::Unreplicated)));
+            return Ok((Messages::Lost, Some(LossCause::Unreplicated)));
         }
         let ready = saturating_u32(self.pod_group.pods.len()) - impact.down;
         let all_replicas_fail = impact.failed > 0 && impact.failed >= min_replicas.min(ready);
@@ -101,7 +101,7 @@ impl Group<'_> {
         let is_memory_lost =
             impact.is_node_failure || durability::is_key_enabled(self.brokers, "transientStorePoolEnable");
         if all_replicas_fail && is_memory_lost && durability::flush_mode(self.brokers) != FlushMode::Sync {
-            return Ok((Messages::Lost, Some(Cause::Unflushed)));
+            return Ok((Messages::Lost, Some(LossCause::Unflushed)));
         }
         Ok((if reason == Reason::TakenOver { Messages::Kept } else { Messages::Wait }, None))
     }

@@ -15,8 +15,8 @@ mod status;
 use serde::Serialize;
 
 pub use assessment::Assessment;
-pub(crate) use assessment::{Assumption, Premise};
-pub(crate) use durability::Cause;
+pub(crate) use assessment::{Assumption, AssumptionKind};
+pub(crate) use durability::LossCause;
 pub(crate) use pause::is_measured;
 pub use setup::Setup;
 pub(crate) use status::{NodeStatus, Status, UnreadyPodCount};

@@ -49,19 +49,21 @@ impl<'a> Scenario<'a> {
     ) -> Self {
         let mut scenario = Self { status, names, nodes, colocated_role, down: unschedulable_pods(model, status) };
         scenario.down.extend(status.unready.iter().map(String::as_str));
-        if status.shortfalls.is_empty() {
+        if status.unready_counts.is_empty() {
             return scenario;
         }
         // The status counts unready Pods without naming them. Assume the worst: they are not among the failed Pods.
         let mut failed = BTreeSet::new();
         failed
             .extend(model.pod_groups().flat_map(|pod_group| scenario.known_failed_pods(pod_group)).map(|(pod, _)| pod));
-        for shortfall in &status.shortfalls {
-            let pods = shortfall.candidates.iter().map(String::as_str);
+        for unready_count in &status.unready_counts {
+            let pods = unready_count.candidates.iter().map(String::as_str);
             let known = pods.clone().filter(|pod| scenario.down.contains(pod)).count();
             let others = pods.filter(|pod| !scenario.down.contains(pod));
             let (affected, unaffected): (Vec<&str>, Vec<&str>) = others.partition(|pod| failed.contains(pod));
-            scenario.down.extend(unaffected.into_iter().chain(affected).take(shortfall.count.saturating_sub(known)));
+            scenario
+                .down
+                .extend(unaffected.into_iter().chain(affected).take(unready_count.count.saturating_sub(known)));
         }
         scenario
     }
@@ -82,8 +84,9 @@ impl<'a> Scenario<'a> {
         &'t self,
         pod_group: &'a PodGroup,
     ) -> impl Iterator<Item = (&'a str, Option<&'a str>)> + 't {
-        pod_placements(pod_group, self.status)
-            .filter(|(pod, node)| self.is_listed_as_failed(pod) || node.is_some_and(|node| self.is_listed_as_failed(node)))
+        pod_placements(pod_group, self.status).filter(|(pod, node)| {
+            self.is_listed_as_failed(pod) || node.is_some_and(|node| self.is_listed_as_failed(node))
+        })
     }
 
     fn is_listed_as_failed(&self, name: &str) -> bool {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::durability::{self, FlushMode};
 use super::evaluation::evaluate_worst_case;
 use super::scenario::{Scenario, groups_with_required_anti_affinity, pod_placements, unschedulable_pods};
-use super::{Assessment, Assumption, Failure, Messages, NodeStatus, Outcome, Premise, Reason, Status, pause};
+use super::{Assessment, Assumption, AssumptionKind, Failure, Messages, NodeStatus, Outcome, Reason, Status, pause};
 use crate::analysis::lint::rules;
 use crate::cluster::model::{Known, Model, PodGroup};
 use crate::cluster::{Cluster, ExternalAddress, Role, naming};
@@ -30,7 +30,7 @@ pub struct Setup {
 impl From<Model> for Setup {
     fn from(model: Model) -> Self {
         let mut risks = Vec::new();
-        for code in model.brokers.iter().flat_map(durability::message_loss_defects).filter_map(super::Cause::code) {
+        for code in model.brokers.iter().flat_map(durability::message_loss_defects).filter_map(super::LossCause::code) {
             push_unique(&mut risks, code);
         }
         Self {
@@ -64,7 +64,9 @@ impl From<&Cluster> for Setup {
                 && process.workload.affinity.as_mapping().is_some_and(|rules| rules.iter().next().is_some())
         });
         let unevaluated = [(!cluster.patches.is_empty()).then_some("patches"), has_affinity.then_some("affinity")];
-        setup.assumptions.extend(Assumption::with_subjects(Premise::UnreadValues, unevaluated.into_iter().flatten()));
+        setup
+            .assumptions
+            .extend(Assumption::with_subjects(AssumptionKind::UnreadValues, unevaluated.into_iter().flatten()));
         setup
     }
 }
@@ -103,14 +105,14 @@ impl Setup {
         for (modelled, declared) in self.model.proxies.iter_mut().zip(proxies) {
             modelled.entrance = declared.entrance;
         }
-        self.assumptions.retain(|assumption| assumption.premise != Premise::ProxyAddress);
+        self.assumptions.retain(|assumption| assumption.premise != AssumptionKind::ProxyAddress);
         let is_listed =
             |external: &ExternalAddress| cluster.nodes.iter().any(|node| node.address.value == external.address);
         let unlisted = cluster.proxies.iter().filter(|proxies| {
             *proxies.service == ServiceType::NodePort && !proxies.entrance.as_ref().is_some_and(is_listed)
         });
         let unlisted = unlisted.map(|_| naming::proxies(&cluster.release.name));
-        self.assumptions.extend(Assumption::with_subjects(Premise::ProxyAddress, unlisted));
+        self.assumptions.extend(Assumption::with_subjects(AssumptionKind::ProxyAddress, unlisted));
         // A group with more brokers than nodes leaves the extra brokers Pending (RMQ310).
         let pod_groups = self.model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
         pod_groups
@@ -133,32 +135,32 @@ impl Setup {
                 push_unique(&mut errors, finding.code.to_string());
             }
         }
-        self.assumptions.extend(Assumption::with_subjects(Premise::LintErrors, errors));
+        self.assumptions.extend(Assumption::with_subjects(AssumptionKind::LintErrors, errors));
     }
 
     /// Returns true for a Pod, a node or a zone that the input names.
     pub(crate) fn is_known_name(&self, name: &str) -> bool {
-        self.classify_name(name) != Premise::UnknownName
+        self.classify_name(name) != AssumptionKind::UnknownName
     }
 
-    fn classify_name(&self, name: &str) -> Premise {
+    fn classify_name(&self, name: &str) -> AssumptionKind {
         let pods = || self.model.pod_groups().flat_map(|pod_group| pod_placements(pod_group, &self.status));
         if pods().any(|(pod, _)| pod == name) {
-            Premise::Pod
+            AssumptionKind::Pod
         } else if self.model.has(name)
             || pods().any(|(_, node)| node == Some(name))
             || self.status.nodes.iter().any(|node| node.name == name)
         {
-            Premise::Node
+            AssumptionKind::Node
         } else if self.nodes_in_zone(name).next().is_some() {
-            Premise::Zone
+            AssumptionKind::Zone
         } else {
-            Premise::UnknownName
+            AssumptionKind::UnknownName
         }
     }
 
     fn nodes_in_zone(&self, zone: &str) -> impl Iterator<Item = &NodeStatus> {
-        self.status.nodes.iter().filter(move |node| node.domains.iter().any(|domain| domain == zone))
+        self.status.nodes.iter().filter(move |node| node.failure_domains.iter().any(|domain| domain == zone))
     }
 
     /// Returns the outcome of a failure with its assumptions. With several clusters, it reports the worst affected one.
@@ -176,14 +178,15 @@ impl Setup {
         for (name, model) in &self.clusters {
             single.model.clone_from(model);
             // A Pod of another cluster must not be counted as an unknown node.
-            let is_relevant =
-                |name: &&String| single.classify_name(name) == Premise::Pod || self.classify_name(name) != Premise::Pod;
+            let is_relevant = |name: &&String| {
+                single.classify_name(name) == AssumptionKind::Pod || self.classify_name(name) != AssumptionKind::Pod
+            };
             let in_cluster = match &failure {
                 Failure::Named(names) => Failure::Named(names.iter().filter(is_relevant).cloned().collect()),
                 other => other.clone(),
             };
             let mut assessment = single.evaluate(&in_cluster, assumptions.clone())?;
-            assessment.assumptions.extend(Assumption::with_subjects(Premise::WorstCluster, [name]));
+            assessment.assumptions.extend(Assumption::with_subjects(AssumptionKind::WorstCluster, [name]));
             all.push(assessment);
         }
         // If several clusters are equally affected, the first one is reported.
@@ -198,14 +201,17 @@ impl Setup {
         let evaluation = evaluate_worst_case(&self.model, &self.status, failure, None)?;
         let outcome = evaluation.outcome;
         let are_only_pods =
-            !assumptions.is_empty() && assumptions.iter().all(|assumption| assumption.premise == Premise::Pod);
+            !assumptions.is_empty() && assumptions.iter().all(|assumption| assumption.premise == AssumptionKind::Pod);
         assumptions.extend(self.anti_affinity_assumptions(failure, &outcome)?);
         assumptions.extend(self.missing_input_assumptions(&outcome));
-        let applies = |assumption: &&Assumption| !(are_only_pods && assumption.premise == Premise::ProxyAddress);
+        let applies = |assumption: &&Assumption| !(are_only_pods && assumption.premise == AssumptionKind::ProxyAddress);
         assumptions.extend(self.assumptions.iter().filter(applies).cloned());
         assumptions.extend(self.initial_state_assumptions());
         let is_degraded = assumptions.iter().any(|assumption| {
-            matches!(assumption.premise, Premise::Unready | Premise::UnreadyUnnamed | Premise::Unschedulable)
+            matches!(
+                assumption.premise,
+                AssumptionKind::Unready | AssumptionKind::UnreadyUnnamed | AssumptionKind::Unschedulable
+            )
         });
         Ok(Assessment {
             is_pause_measured: self.has_coordinator && !is_degraded && pause::is_measured(&self.model),
@@ -226,11 +232,11 @@ impl Setup {
     fn resolve_names(&self, failure: &Failure) -> (Failure, Vec<Assumption>) {
         let Failure::Named(requested) = failure else { return (failure.clone(), Vec::new()) };
         let (mut names, mut assumptions) = (Vec::new(), Vec::new());
-        for premise in [Premise::Pod, Premise::Node, Premise::Zone, Premise::UnknownName] {
+        for premise in [AssumptionKind::Pod, AssumptionKind::Node, AssumptionKind::Zone, AssumptionKind::UnknownName] {
             let mut matching = Vec::new();
             for name in requested.iter().filter(|name| self.classify_name(name) == premise) {
                 match premise {
-                    Premise::Zone => matching.extend(self.nodes_in_zone(name).map(|node| node.name.clone())),
+                    AssumptionKind::Zone => matching.extend(self.nodes_in_zone(name).map(|node| node.name.clone())),
                     _ => push_unique(&mut matching, name.clone()),
                 }
             }
@@ -244,8 +250,8 @@ impl Setup {
     fn anti_affinity_assumptions(&self, failure: &Failure, outcome: &Outcome) -> Known<Vec<Assumption>> {
         let proxies = self.model.proxies.iter().map(|proxies| &proxies.team);
         let all: [(_, _, Vec<&PodGroup>); 2] = [
-            (Role::NameServer, Premise::NameServersSpread, self.model.registries.iter().collect()),
-            (Role::Proxy, Premise::ProxiesSpread, proxies.collect()),
+            (Role::NameServer, AssumptionKind::NameServersSpread, self.model.registries.iter().collect()),
+            (Role::Proxy, AssumptionKind::ProxiesSpread, proxies.collect()),
         ];
         let mut assumptions = Vec::new();
         for (role, premise, pod_groups) in all {
@@ -274,9 +280,9 @@ impl Setup {
                 && (brokers.has_mode(Mode::Controller) || brokers.has_mode(Mode::Dledger))
         });
         let all = [
-            registries.is_empty().then(|| Assumption::new(Premise::NameServersElsewhere)),
-            (has_failover && lacks_controllers).then(|| Assumption::new(Premise::ControllersElsewhere)),
-            Assumption::with_subjects(Premise::UnknownVersion, unknown.map(|brokers| &brokers.label)),
+            registries.is_empty().then(|| Assumption::new(AssumptionKind::NameServersElsewhere)),
+            (has_failover && lacks_controllers).then(|| Assumption::new(AssumptionKind::ControllersElsewhere)),
+            Assumption::with_subjects(AssumptionKind::UnknownVersion, unknown.map(|brokers| &brokers.label)),
         ];
         all.into_iter().flatten()
     }
@@ -286,23 +292,23 @@ impl Setup {
         let status = &self.status;
         let cordoned = status.nodes.iter().filter(|node| node.is_cordoned);
         let all = [
-            Assumption::with_subjects(Premise::Unready, &status.unready),
+            Assumption::with_subjects(AssumptionKind::Unready, &status.unready),
             Assumption::with_subjects(
-                Premise::UnreadyUnnamed,
-                status.shortfalls.iter().map(|shortfall| &shortfall.workload),
+                AssumptionKind::UnreadyUnnamed,
+                status.unready_counts.iter().map(|unready_count| &unready_count.workload),
             ),
-            Assumption::with_subjects(Premise::Unschedulable, unschedulable_pods(&self.model, status)),
-            Assumption::with_subjects(Premise::Cordoned, cordoned.map(|node| &node.name)),
-            (!status.placement.is_empty()).then(|| Assumption::new(Premise::LivePlacement)),
-            Some(Assumption::new(Premise::InSync)),
+            Assumption::with_subjects(AssumptionKind::Unschedulable, unschedulable_pods(&self.model, status)),
+            Assumption::with_subjects(AssumptionKind::Cordoned, cordoned.map(|node| &node.name)),
+            (!status.placement.is_empty()).then(|| Assumption::new(AssumptionKind::LivePlacement)),
+            Some(Assumption::new(AssumptionKind::InSync)),
         ];
         let mut state: Vec<Assumption> = all.into_iter().flatten().collect();
         for brokers in self.model.brokers.iter().filter(|brokers| !brokers.teams.is_empty()) {
             let premise = match durability::flush_mode(brokers) {
-                FlushMode::Sync => Premise::SyncFlush,
-                FlushMode::Async => Premise::AsyncFlush,
-                FlushMode::Dledger => Premise::DledgerFlush,
-                FlushMode::Unknown => Premise::UnknownFlush,
+                FlushMode::Sync => AssumptionKind::SyncFlush,
+                FlushMode::Async => AssumptionKind::AsyncFlush,
+                FlushMode::Dledger => AssumptionKind::DledgerFlush,
+                FlushMode::Unknown => AssumptionKind::UnknownFlush,
             };
             push_unique(&mut state, Assumption::new(premise));
         }

@@ -9,7 +9,7 @@ pub(crate) struct Status {
     pub(crate) placement: BTreeMap<String, String>,
     /// The Pods that are not ready, or run on a node that is not ready.
     pub(crate) unready: BTreeSet<String>,
-    pub(crate) shortfalls: Vec<UnreadyPodCount>,
+    pub(crate) unready_counts: Vec<UnreadyPodCount>,
     /// The Node objects of the input.
     pub(crate) nodes: Vec<NodeStatus>,
 }
@@ -28,7 +28,7 @@ pub(crate) struct UnreadyPodCount {
 pub(crate) struct NodeStatus {
     pub(crate) name: String,
     /// The zone and the region of the node, from its topology labels.
-    pub(crate) domains: Vec<String>,
+    pub(crate) failure_domains: Vec<String>,
     pub(crate) is_cordoned: bool,
     pub(crate) is_ready: bool,
 }

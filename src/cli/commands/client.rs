@@ -47,7 +47,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let position = string_arg(matches, "from").and_then(Position::parse);
     // clap has already validated `--lang` and `--from`.
     let Some((language, position)) = language.zip(position) else { return Ok(()) };
-    let files = session.report_to_result(connectivity.and_then(|connectivity| code::program(&connectivity, language, position)))?;
+    let files = session
+        .report_to_result(connectivity.and_then(|connectivity| code::program(&connectivity, language, position)))?;
     match (matches.get_one::<PathBuf>("output-dir"), string_arg(matches, "file")) {
         (Some(directory), _) => write_client_files(directory, files),
         (None, Some(name)) => print_file(&files, name),

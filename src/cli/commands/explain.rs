@@ -93,7 +93,8 @@ fn explain_key(
     if !out.is_empty() {
         return Ok(out);
     }
-    let all = table.into_iter().flat_map(|table| files.iter().flat_map(move |(_, config_file)| table.keys(*config_file)));
+    let all =
+        table.into_iter().flat_map(|table| files.iter().flat_map(move |(_, config_file)| table.keys(*config_file)));
     let error =
         Diagnostic::error(code::INVALID_VALUE, msg!("`{}` is neither a code nor a config key of RocketMQ", name));
     let suggestion = nearest(name, all.map(|key| key.name)).or_else(|| lint::nearest_rule_name(name));
@@ -101,7 +102,13 @@ fn explain_key(
     Err(error.help(suggestion.map_or_else(examples, Message::suggestion)).into())
 }
 
-fn describe_key(file_name: &str, config_file: ConfigFile, key: &Key, table: Option<Table>, language: Language) -> String {
+fn describe_key(
+    file_name: &str,
+    config_file: ConfigFile,
+    key: &Key,
+    table: Option<Table>,
+    language: Language,
+) -> String {
     let mut lines = vec![format!("{} ({file_name})", key.name)];
     if let Some([english, chinese]) = keys::about(key.name) {
         lines.push(Localized(english, chinese).text(language).to_owned());
@@ -119,10 +126,11 @@ fn describe_key(file_name: &str, config_file: ConfigFile, key: &Key, table: Opti
         DefaultValue::Computed => Localized("from the machine", "取自机器").text(language),
     };
     let end = |version: Option<Version>| version.map(|version| version.to_string()).unwrap_or_default();
-    let versions = keys::versions_with(config_file, key.name).into_iter().map(|range| match (range.first, range.last) {
-        (None, None) => Localized("all that are known", "所有已知版本").text(language).to_owned(),
-        (first, last) => format!("{} – {}", end(first), end(last)),
-    });
+    let versions =
+        keys::versions_with(config_file, key.name).into_iter().map(|range| match (range.first, range.last) {
+            (None, None) => Localized("all that are known", "所有已知版本").text(language).to_owned(),
+            (first, last) => format!("{} – {}", end(first), end(last)),
+        });
     let versions: Vec<String> = versions.collect();
     lines.push(Localized("value: {}", "值: {}").format(language, &[&value_type]));
     if let Some(table) = table {

@@ -9,7 +9,12 @@ pub(crate) fn option(name: &'static str, value_name: &'static str, help: &'stati
 }
 
 /// Defines the option `--name VALUE`, which accepts only one of `choices`.
-pub(crate) fn choice(name: &'static str, value_name: &'static str, choices: &[&'static str], help: &'static str) -> Arg {
+pub(crate) fn choice(
+    name: &'static str,
+    value_name: &'static str,
+    choices: &[&'static str],
+    help: &'static str,
+) -> Arg {
     option(name, value_name, help).value_parser(PossibleValuesParser::new(choices))
 }
 

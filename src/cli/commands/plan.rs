@@ -66,7 +66,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let release = inputs::requested_release(matches, session);
     let assessment = session.report_to_result(pipeline::assess(&session.sources, &old, &new, &release))?;
     let (plan, limit) = (&assessment.plan, string_arg(matches, "fail-on").and_then(Severity::parse));
-    session.has_failing_findings = limit.is_some_and(|limit| plan.effects.iter().any(|effect| effect.severity >= limit))
+    session.has_failing_findings = limit
+        .is_some_and(|limit| plan.effects.iter().any(|effect| effect.severity >= limit))
         || (matches.get_flag("fail-on-unknown") && !plan.unknown.is_empty());
     io::write_stdout(&match string_arg(matches, "output") {
         Some("json") => output::assessment::json(&assessment),

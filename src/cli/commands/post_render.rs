@@ -169,8 +169,8 @@ fn post_render(
         namespace: string_arg(matches, "namespace").map(str::to_owned),
         helm_namespace: session.caller.helm_namespace.clone(),
     };
-    let config =
-        pipeline::post_render_config(&session.sources, manifests, config_file).map(|config| apply_flags(config, matches));
+    let config = pipeline::post_render_config(&session.sources, manifests, config_file)
+        .map(|config| apply_flags(config, matches));
     let is_hardening = config.value.as_ref().is_some_and(|config| config.harden);
     (config.and_then(|config| pipeline::post_render(&session.sources, manifests, &config, &release)), is_hardening)
 }

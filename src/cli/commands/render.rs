@@ -87,7 +87,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
 }
 
 fn suggested_commands(matches: &ArgMatches, session: &Session) -> ApplyCommands {
-    let piped = ApplyCommands::piped(format!("{} render{}", session.caller.program, inputs::format_input_args(matches)));
+    let piped =
+        ApplyCommands::piped(format!("{} render{}", session.caller.program, inputs::format_input_args(matches)));
     let Some(directory) = matches.get_one::<PathBuf>("output-dir") else { return piped };
     ApplyCommands {
         apply: format!("kubectl apply --server-side -f {}", shell_quote(&directory.display().to_string())),

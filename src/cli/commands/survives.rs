@@ -62,9 +62,11 @@ fn split_names(lists: &[String]) -> Vec<String> {
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     load_inputs(matches, session)?;
     let names = split_names(&string_args(matches, "without"));
-    let failures = if names.is_empty() { vec![Failure::OneNode, Failure::TwoNodes] } else { vec![Failure::Named(names)] };
+    let failures =
+        if names.is_empty() { vec![Failure::OneNode, Failure::TwoNodes] } else { vec![Failure::Named(names)] };
     let release = inputs::requested_release(matches, session);
-    let all = session.report_to_result(pipeline::assessments(&session.sources, &session.inputs, &release, &failures))?;
+    let all =
+        session.report_to_result(pipeline::assessments(&session.sources, &session.inputs, &release, &failures))?;
     session.has_failing_findings = !all.first().is_some_and(|first| first.outcome().is_survived());
     if string_arg(matches, "output") == Some("json") {
         return io::write_stdout(&all.first().map(output::survival::report_json).unwrap_or_default());

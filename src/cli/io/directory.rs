@@ -73,7 +73,11 @@ fn persist_all(directory: &Path, temp_files: Vec<(&ManifestFile, TempFile)>) -> 
 /// Fails if `path` exists, unless it is a regular file that `is_replaceable` accepts.
 ///
 /// Only regular files are opened, because opening a named pipe would block.
-fn ensure_replaceable(path: &Path, is_replaceable: impl FnOnce(&Path) -> bool, reason: &str) -> Result<(), Diagnostics> {
+fn ensure_replaceable(
+    path: &Path,
+    is_replaceable: impl FnOnce(&Path) -> bool,
+    reason: &str,
+) -> Result<(), Diagnostics> {
     let reason = match fs::symlink_metadata(path) {
         Err(_) => return Ok(()),
         Ok(existing) if existing.is_symlink() => "is a link",

@@ -35,7 +35,8 @@ pub(crate) struct DirectoryListing {
 
 /// Searches a directory recursively.
 pub(crate) fn search_directory(root: &Path) -> Result<DirectoryListing, Diagnostics> {
-    let (mut listing, mut directories, mut directory_links) = (DirectoryListing::default(), vec![root.to_owned()], Vec::new());
+    let (mut listing, mut directories, mut directory_links) =
+        (DirectoryListing::default(), vec![root.to_owned()], Vec::new());
     while let Some(directory) = directories.pop() {
         let entries = read_sorted_entries(&directory).map_err(|error| {
             io_error(
@@ -58,7 +59,15 @@ pub(crate) fn search_directory(root: &Path) -> Result<DirectoryListing, Diagnost
             Err(reason) => listing.failed_links.push((link, reason)),
         }
     }
-    let DirectoryListing { files, linked_files, other_extensions, excluded_dirs, nested_links, special_files, failed_links } = &mut listing;
+    let DirectoryListing {
+        files,
+        linked_files,
+        other_extensions,
+        excluded_dirs,
+        nested_links,
+        special_files,
+        failed_links,
+    } = &mut listing;
     for list in [files, linked_files, other_extensions, excluded_dirs, nested_links, special_files] {
         list.sort();
     }
@@ -68,7 +77,8 @@ pub(crate) fn search_directory(root: &Path) -> Result<DirectoryListing, Diagnost
 
 /// Searches a linked directory, or returns why that is not possible.
 fn search_linked_directory(link: &Path, remaining_entries: &mut usize) -> Result<DirectoryListing, String> {
-    let (mut listing, mut directories, mut directory_links) = (DirectoryListing::default(), vec![link.to_owned()], Vec::new());
+    let (mut listing, mut directories, mut directory_links) =
+        (DirectoryListing::default(), vec![link.to_owned()], Vec::new());
     while let Some(directory) = directories.pop() {
         let entries = read_sorted_entries(&directory).map_err(|error| describe_io_error(&error))?;
         let too_many = || msg!("linked directories hold more than {} entries", MAX_LINKED_ENTRIES).to_string();
@@ -101,7 +111,8 @@ impl DirectoryListing {
         let is_candidate = path
             .extension()
             .is_some_and(|extension| SEARCHED_EXTENSIONS.iter().any(|known| extension.eq_ignore_ascii_case(known)));
-        let target = if file_type.is_symlink() { fs::metadata(&path).map(|target| target.file_type()) } else { Ok(file_type) };
+        let target =
+            if file_type.is_symlink() { fs::metadata(&path).map(|target| target.file_type()) } else { Ok(file_type) };
         match target {
             // Skip `.git`, and the `..data` directories of a mounted ConfigMap, whose files are found through symlinks.
             _ if name == ".git" || name.starts_with("..") && !is_candidate => {}
@@ -112,7 +123,9 @@ impl DirectoryListing {
                 self.failed_links.push((path, describe_io_error(&error)));
             }
             _ if !is_candidate => self.other_extensions.push(path),
-            Ok(target) if target.is_file() && (is_in_linked_dir || file_type.is_symlink()) => self.linked_files.push(path),
+            Ok(target) if target.is_file() && (is_in_linked_dir || file_type.is_symlink()) => {
+                self.linked_files.push(path)
+            }
             Ok(target) if target.is_file() => self.files.push(path),
             _ => self.special_files.push(path),
         }

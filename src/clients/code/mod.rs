@@ -205,10 +205,10 @@ fn unreachable_error(access: &Access, language: &Language, reach: &Reach) -> Dia
         Protocol::Grpc => Diagnostic::error(code::OUT_OF_REACH, message),
         Protocol::Remoting | Protocol::LegacyRemoting => access.external.advertise.error(code::OUT_OF_REACH, message),
     };
-    let can_connect =
-        |other: &&&Language| other.protocol.reach_from(access, position).verdict != Verdict::Fails;
+    let can_connect = |other: &&&Language| other.protocol.reach_from(access, position).verdict != Verdict::Fails;
     let alternatives: Vec<&str> = ALL.iter().filter(can_connect).map(|other| other.word).collect();
-    let error = if alternatives.is_empty() { error } else { error.note(msg!("these can: {}", alternatives.join(", "))) };
+    let error =
+        if alternatives.is_empty() { error } else { error.note(msg!("these can: {}", alternatives.join(", "))) };
     reach.remedy.into_iter().fold(error, Diagnostic::help).into()
 }
 
@@ -249,8 +249,7 @@ fn header_comment(access: &Access, language: &Language, reach: &Reach) -> Vec<St
         lines.extend(language.certificate_trust.description().map(str::to_owned));
     }
     if access.topic.is_none() {
-        lines
-            .extend(topic_command(access, DEFAULT_TOPIC).map(|command| format!("The topic must be there: {command}")));
+        lines.extend(topic_command(access, DEFAULT_TOPIC).map(|command| format!("The topic must be there: {command}")));
     }
     if reach.verdict == Verdict::WorksWithNames {
         lines.push("The names of the brokers must resolve where it runs:".to_owned());

@@ -31,7 +31,8 @@ pub struct Record {
 ///
 /// RMQ029 if the cluster does not advertise names.
 pub fn records(access: &Access) -> Result<Vec<Record>, Diagnostics> {
-    let all_records: Vec<Record> = access.endpoints.iter().filter_map(|endpoint| endpoint_record(access, endpoint)).collect();
+    let all_records: Vec<Record> =
+        access.endpoints.iter().filter_map(|endpoint| endpoint_record(access, endpoint)).collect();
     if all_records.is_empty() { Err(no_names_error(access)) } else { Ok(all_records) }
 }
 

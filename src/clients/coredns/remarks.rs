@@ -42,8 +42,10 @@ pub fn node_local(access: &Access, subcommand: &str) -> Diagnostic {
         "NodeLocal DNSCache would not ask CoreDNS for these names, as they lie outside of `{}`",
         access.cluster_domain
     );
-    let help =
-        msg!("if the nodes run it, add the names to its configuration too: `rmq coredns {} --nodelocaldns`", subcommand);
+    let help = msg!(
+        "if the nodes run it, add the names to its configuration too: `rmq coredns {} --nodelocaldns`",
+        subcommand
+    );
     Diagnostic::info(code::NODE_LOCAL_BYPASS, message).help(help)
 }
 
@@ -56,7 +58,8 @@ fn check_domain(access: &Access, strategy: Strategy) -> Option<Diagnostic> {
         return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
     }
     if strategy == Strategy::Zone && is_within_domain(cluster_domain, domain) {
-        let message = msg!("a zone for `{}` would take the names of Services, which end in `{}`", **domain, cluster_domain);
+        let message =
+            msg!("a zone for `{}` would take the names of Services, which end in `{}`", **domain, cluster_domain);
         let help = "choose a longer domain, or another strategy";
         return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
     }

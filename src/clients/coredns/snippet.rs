@@ -74,10 +74,8 @@ pub fn snippet_with_comments(
         Strategy::Rewrite => REWRITE_INSTRUCTIONS,
     };
     let name_server = records(access)?.first().map(|record| record.service_port.to_string()).unwrap_or_default();
-    let comments = format_as_comments(&[
-        title_comment(&access.release, language),
-        instructions.format(language, &[&name_server]),
-    ]);
+    let comments =
+        format_as_comments(&[title_comment(&access.release, language), instructions.format(language, &[&name_server])]);
     Ok(lines.iter().fold(comments, |text, line| text + line + "\n"))
 }
 

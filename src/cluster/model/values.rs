@@ -141,7 +141,8 @@ fn model_controllers(cluster: &Cluster, controllers: &crate::cluster::Controller
         is_apart: requires_anti_affinity(cluster),
         circle: None,
     };
-    let pod_group = apply_node_selector(pod_group, controllers.process.as_ref().unwrap_or(&cluster.name_servers.process));
+    let pod_group =
+        apply_node_selector(pod_group, controllers.process.as_ref().unwrap_or(&cluster.name_servers.process));
     Controllers {
         replicas: controllers.replicas.clone(),
         store: Ok(persistence.with(persistence.r#type)),

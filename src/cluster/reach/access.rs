@@ -101,7 +101,8 @@ impl Access {
             [endpoint.service.clone(), format!("{in_cluster}.svc"), in_cluster, endpoint.fqdn.clone()]
         };
         let endpoints = self.endpoints.iter().chain(&self.services);
-        let outside = endpoints.filter_map(|endpoint| endpoint.outside.as_ref()).map(|outside| outside.host().to_owned());
+        let outside =
+            endpoints.filter_map(|endpoint| endpoint.outside.as_ref()).map(|outside| outside.host().to_owned());
         let proxies = self.services.iter().filter(|endpoint| endpoint.role == Role::Proxy);
         self.endpoints.iter().filter_map(wildcard).chain(proxies.flat_map(service_names)).chain(outside).collect()
     }

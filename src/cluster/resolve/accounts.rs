@@ -42,7 +42,10 @@ fn check_acl_rules(input: &ResolveInput<'_>, user_index: usize, user: &User, dia
 /// Returns the command that creates an ACL user's Secret with a random password.
 pub fn secret_command(namespace: &str, secret: &str, is_admin: bool) -> String {
     let name = if is_admin { " --from-literal=username=admin" } else { "" };
-    format!("kubectl -n {namespace} create secret generic {secret}{name} --from-literal=password={}", password_command())
+    format!(
+        "kubectl -n {namespace} create secret generic {secret}{name} --from-literal=password={}",
+        password_command()
+    )
 }
 
 /// Returns a shell expression that generates a random password.

@@ -12,7 +12,12 @@ use crate::values::{Exposure, ServiceType, Values};
 /// The image repository of the official RocketMQ Dashboard.
 const DASHBOARD_REPOSITORY: &str = "apacherocketmq/rocketmq-dashboard";
 
-pub(super) fn name_servers(input: &ResolveInput<'_>, image: &Image, release: &Release, external: &External) -> NameServers {
+pub(super) fn name_servers(
+    input: &ResolveInput<'_>,
+    image: &Image,
+    release: &Release,
+    external: &External,
+) -> NameServers {
     let namesrv = &input.values.namesrv;
     let jvm = input.jvm_settings(Role::NameServer, &namesrv.jvm.heap, None, &namesrv.jvm.options);
     let stateful_set = naming::name_servers(&release.name);
@@ -32,7 +37,12 @@ pub(super) fn name_servers(input: &ResolveInput<'_>, image: &Image, release: &Re
     }
 }
 
-pub(super) fn proxies(input: &ResolveInput<'_>, image: &Image, release: &Release, external: &External) -> Option<Proxies> {
+pub(super) fn proxies(
+    input: &ResolveInput<'_>,
+    image: &Image,
+    release: &Release,
+    external: &External,
+) -> Option<Proxies> {
     let proxy = &input.values.proxy;
     let jvm = input.jvm_settings(Role::Proxy, &proxy.jvm.heap, None, &proxy.jvm.options);
     let name = naming::proxies(&release.name);

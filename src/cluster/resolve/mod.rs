@@ -210,7 +210,12 @@ fn resolve_external(input: &ResolveInput<'_>) -> External {
 }
 
 /// Returns the in-cluster `host:port` of every Pod of a StatefulSet.
-fn pod_addresses(input: &ResolveInput<'_>, release: &Release, stateful_set: &str, (count, port): (u32, u16)) -> Vec<String> {
+fn pod_addresses(
+    input: &ResolveInput<'_>,
+    release: &Release,
+    stateful_set: &str,
+    (count, port): (u32, u16),
+) -> Vec<String> {
     let headless = naming::headless(stateful_set);
     let address = |ordinal| {
         let pod = naming::pod(stateful_set, ordinal);

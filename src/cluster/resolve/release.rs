@@ -101,13 +101,8 @@ fn requested_or_declared(
 ) -> Result<String, Diagnostics> {
     match (request, declared) {
         (Some(request), Some(declared)) if request.text != declared.text => {
-            let message = msg!(
-                "the {} is `{}` {}, but `{}` in the document",
-                field,
-                request.text,
-                request.origin,
-                declared.text
-            );
+            let message =
+                msg!("the {} is `{}` {}, but `{}` in the document", field, request.text, request.origin, declared.text);
             let error = Diagnostic::error(code::CONTRADICTION, message).at(declared.location);
             Err(error.path(format!("metadata.{field}")).help(request.conflict_help).into())
         }
@@ -141,13 +136,12 @@ fn check_dns_label(
     let help = if is_file {
         "values are read with `-f FILE`; what stands alone is the name of the cluster".into()
     } else {
-        msg!("use at most 63 lower-case letters, digits and `-`, beginning with {}, not ending with `-`", first_char_help)
+        msg!(
+            "use at most 63 lower-case letters, digits and `-`, beginning with {}, not ending with `-`",
+            first_char_help
+        )
     };
-    Some(
-        Diagnostic::error(code::INVALID_NAME, message)
-            .at(declared.and_then(|declared| declared.location))
-            .help(help),
-    )
+    Some(Diagnostic::error(code::INVALID_NAME, message).at(declared.and_then(|declared| declared.location)).help(help))
 }
 
 fn check_name_lengths(input: &ResolveInput<'_>, release: &Release) -> Option<Diagnostic> {

@@ -24,7 +24,13 @@ const RESERVED_NAMES: [ReservedNames; 9] = [
         container: "namesrv",
         env: &["TZ", "POD_NAME", "POD_NAMESPACE", "ROCKETMQ_HOME"],
         volumes: &["config", "store", "data", "logs", "tmp"],
-        mount_paths: &["/etc/rocketmq", "/home/rocketmq/store", "/home/rocketmq/namesrv", "/home/rocketmq/logs", "/tmp"],
+        mount_paths: &[
+            "/etc/rocketmq",
+            "/home/rocketmq/store",
+            "/home/rocketmq/namesrv",
+            "/home/rocketmq/logs",
+            "/tmp",
+        ],
     },
     ReservedNames {
         section: "controller",
@@ -117,7 +123,8 @@ fn security_reserved_names(cluster: &Cluster, section: &'static str) -> Reserved
         "console" => &["ROCKETMQ_CONFIG_USETLS"],
         _ => &["TLS"],
     };
-    let (volumes, mount_paths): (&[&str], &[&str]) = if has_tls { (&["certificate"], &["/run/tls"]) } else { (&[], &[]) };
+    let (volumes, mount_paths): (&[&str], &[&str]) =
+        if has_tls { (&["certificate"], &["/run/tls"]) } else { (&[], &[]) };
     ReservedNames { section, container: "", env, volumes, mount_paths }
 }
 
@@ -125,7 +132,8 @@ fn security_reserved_names(cluster: &Cluster, section: &'static str) -> Reserved
 pub(super) fn check_reserved_names(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     for names in RESERVED_NAMES {
         let security = security_reserved_names(cluster, names.section);
-        let joined: &[&str] = if names.section == "toolbox" && joins_other_cluster(cluster) { &["JOINED"] } else { &[] };
+        let joined: &[&str] =
+            if names.section == "toolbox" && joins_other_cluster(cluster) { &["JOINED"] } else { &[] };
         let join: &[&str] = if names.section == "broker" && joins_other_cluster(cluster) { &["join"] } else { &[] };
         let mut check = |list_fields: &[&str], key: &str, reserved: &[&[&str]]| {
             check_names(input, names.section, list_fields, key, &reserved.concat(), diagnostics);

@@ -47,8 +47,10 @@ impl UnusedKeyChecker<'_> {
 
     fn check_external(&mut self) {
         let Values { external, console, proxy, broker, nodes, .. } = self.values;
-        let has_service_type = |kind| (console.enabled && console.service == kind) || (proxy.enabled && proxy.service == kind);
-        let has_no_load_balancer = external.r#type != Exposure::LoadBalancer && !has_service_type(ServiceType::LoadBalancer);
+        let has_service_type =
+            |kind| (console.enabled && console.service == kind) || (proxy.enabled && proxy.service == kind);
+        let has_no_load_balancer =
+            external.r#type != Exposure::LoadBalancer && !has_service_type(ServiceType::LoadBalancer);
         let has_no_node_ports = !external.r#type.uses_node_addresses() && !has_service_type(ServiceType::NodePort);
         if !external.r#type.is_exposed() {
             self.report(&["broker.groupPortStride"], "with `external.type: none` every broker listens on one port");

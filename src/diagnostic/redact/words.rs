@@ -12,9 +12,9 @@ const NON_SECRET_COMMAND_WORDS: &str = "bash cat cd cp echo exec export java mqa
 /// Decides which words of free text may be shown.
 pub(crate) struct FreeTextMasker<'a> {
     /// Words that are safe to show, because `rmq` generated them or the output already contains them.
-    pub(crate) public: Vec<&'a str>,
+    pub(crate) public_words: Vec<&'a str>,
     /// Returns true for a RocketMQ config key whose value is safe to show.
-    pub(crate) is_setting: fn(&str) -> bool,
+    pub(crate) is_public_config_key: fn(&str) -> bool,
 }
 
 /// What the previous words imply about the next word.
@@ -53,7 +53,9 @@ impl FreeTextMasker<'_> {
             (visible_len, context) = self.classify_word(word, rest, context);
             match masked_ranges.last_mut() {
                 _ if visible_len == word.len() => {}
-                Some(last) if visible_len == 0 && last.end == end && separator.trim().is_empty() => last.end = range.end,
+                Some(last) if visible_len == 0 && last.end == end && separator.trim().is_empty() => {
+                    last.end = range.end
+                }
                 _ => masked_ranges.push(range.start + visible_len..range.end),
             }
             end = range.end;
@@ -68,17 +70,19 @@ impl FreeTextMasker<'_> {
             return (all, if word.ends_with(';') { WordContext::Unknown } else { context });
         }
         if let Some(key) = parse_yaml_key(word, rest) {
-            let is_public = is_non_secret_field(key) || (self.is_setting)(key);
+            let is_public = is_non_secret_field(key) || (self.is_public_config_key)(key);
             return (all, if is_public { WordContext::PublicValue } else { WordContext::Unknown });
         }
         if !word.contains(char::is_alphanumeric) {
             return (all, if word == ":" { context } else { WordContext::Unknown });
         }
         let (name, value) = word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value)));
-        if (self.is_setting)(name.trim_start_matches("-D")) && (value.is_some() || rest.trim_start().starts_with('=')) {
+        if (self.is_public_config_key)(name.trim_start_matches("-D"))
+            && (value.is_some() || rest.trim_start().starts_with('='))
+        {
             return (all, if word.ends_with(';') { WordContext::Unknown } else { WordContext::ConfigValue });
         }
-        let is_public = |word: &str| self.public.contains(&word);
+        let is_public = |word: &str| self.public_words.contains(&word);
         if context == WordContext::PublicValue || is_public(word) || is_non_secret_word(word) {
             return (
                 all,

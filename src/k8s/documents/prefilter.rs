@@ -113,9 +113,9 @@ impl<'a> Haystack<'a> {
             _ => return false,
         };
         match trailing_alphanumerics(before) {
-            [] => {
-                START_SCRIPT_SUFFIXES.iter().any(|script| prefix_matches(self.bytes_from(offset + 1).iter(), script.iter()))
-            }
+            [] => START_SCRIPT_SUFFIXES
+                .iter()
+                .any(|script| prefix_matches(self.bytes_from(offset + 1).iter(), script.iter())),
             [b'r' | b'R'] => true,
             letters => prefix_matches(letters.iter().rev(), b"rocket".iter().rev()),
         }

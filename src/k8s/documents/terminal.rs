@@ -138,7 +138,8 @@ fn is_prompt(line: &str) -> bool {
         first.contains(['@', ':']) || ["bash-", "sh-", "/", "~"].iter().any(|prefix| first.starts_with(prefix));
     matches!(first, "$" | "%" | "❯" | "➜" | "λ" | "PS>")
         || (is_windows || first == "PS") && line.contains('>')
-        || starts_like_prompt && tokens.iter().any(|token| token.ends_with(['$', '#', '%', '>']) || token.starts_with("MINGW"))
+        || starts_like_prompt
+            && tokens.iter().any(|token| token.ends_with(['$', '#', '%', '>']) || token.starts_with("MINGW"))
         || SHELL_COMMAND_NAMES.contains(&first) && second.is_some()
 }
 
@@ -175,7 +176,10 @@ mod tests {
         ] {
             assert_eq!(classify_line(line), Some(TerminalLineKind::LogMessage), "{line}");
         }
-        assert_eq!(classify_line("Error from server (Forbidden): pods is forbidden"), Some(TerminalLineKind::ErrorMessage));
+        assert_eq!(
+            classify_line("Error from server (Forbidden): pods is forbidden"),
+            Some(TerminalLineKind::ErrorMessage)
+        );
     }
 
     #[test]

@@ -51,7 +51,8 @@ pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, o
     }
     let mut warn = |field_path: &FieldPath, old: Option<&Node>, new: Option<&Node>, help: &str| {
         if differs(old, new) {
-            let message = msg!("`{}` changes `{}` of {}, on which other parts rely", patch.path, field_path, object_name);
+            let message =
+                msg!("`{}` changes `{}` of {}, on which other parts rely", patch.path, field_path, object_name);
             let location = new.and_then(|node| node.location).or(patch.location);
             diagnostics
                 .push(Diagnostic::warning(code::PATCHED_FACT, message).at(location).path(&patch.path).help(help));

@@ -97,7 +97,13 @@ impl Merger<'_> {
     }
 
     /// Merges each item of the patch with the item that has the same key.
-    fn merge_list(&self, old: Option<&Node>, patch: &Node, parent_field: &str, field: &str) -> Result<Node, PatchError> {
+    fn merge_list(
+        &self,
+        old: Option<&Node>,
+        patch: &Node,
+        parent_field: &str,
+        field: &str,
+    ) -> Result<Node, PatchError> {
         let items = patch.as_sequence().unwrap_or_default();
         let Some(key) = self.list_merge_key(parent_field, field) else { return replace_list(patch, items, field) };
         let mut existing = old.and_then(Node::as_sequence).unwrap_or_default();
@@ -144,8 +150,13 @@ impl Merger<'_> {
 
 /// Orders the patched and the untouched items as Kubernetes does. The items of the patch keep their order, and a new
 /// item comes before the next untouched one.
-fn order_merged_items(existing: &[Node], patched: Vec<(Option<usize>, Node)>, patched_indexes: &BTreeSet<usize>) -> Vec<Node> {
-    let mut untouched = existing.iter().enumerate().filter(|(position, _)| !patched_indexes.contains(position)).peekable();
+fn order_merged_items(
+    existing: &[Node],
+    patched: Vec<(Option<usize>, Node)>,
+    patched_indexes: &BTreeSet<usize>,
+) -> Vec<Node> {
+    let mut untouched =
+        existing.iter().enumerate().filter(|(position, _)| !patched_indexes.contains(position)).peekable();
     let mut new = Vec::with_capacity(existing.len() + patched.len());
     for (position, item) in patched {
         while let Some((_, other)) = untouched.next_if(|(other, _)| position.is_some_and(|position| *other < position))

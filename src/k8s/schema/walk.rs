@@ -10,7 +10,8 @@ const MAX_ITEMS: usize = 10_000;
 
 /// Checks a node against a type. Messages print `root_path` as the node's path and `object_name` as its name.
 pub(super) fn check(node: &Node, type_name: &str, root_path: &str, object_name: String) -> Diagnostics {
-    let mut validator = Validator { object_name, root_path, steps: Vec::new(), item_count: 0, diagnostics: Diagnostics::new() };
+    let mut validator =
+        Validator { object_name, root_path, steps: Vec::new(), item_count: 0, diagnostics: Diagnostics::new() };
     validator.check_node(node, type_name);
     validator.diagnostics
 }

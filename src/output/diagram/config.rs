@@ -1,7 +1,7 @@
 //! Builds a diagram from a single `broker.conf`: the broker, and the name servers and controllers that it lists.
 
 use super::labels;
-use super::model::{Diagram, BrokerGroups, Pod, PodFinding, Port, Row};
+use super::model::{BrokerGroups, Diagram, Pod, PodFinding, Port, Row};
 use crate::cluster::Role;
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::rocketmq::ports;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::hops::diagram_client;
 use super::labels;
 use super::model::{
-    CLIENT_POSITIONS, Diagram, BrokerGroups, MAX_STANDALONE_IN_ROW, Node, Pod, PodFinding, Port, Replication, Row,
+    BrokerGroups, CLIENT_POSITIONS, Diagram, MAX_STANDALONE_IN_ROW, Node, Pod, PodFinding, Port, Replication, Row,
     storage_label, strip_cluster_name,
 };
 use crate::cluster::Role;

@@ -80,7 +80,12 @@ fn draw_node(panel: &mut Panel, node_index: usize) -> Option<[i32; 2]> {
     let brokers: Vec<&Pod> = groups.filter(is_on_node).map(|(_, pod)| pod).collect();
     let heights = [panel.y + 15, panel.y + 15 + (line_count(&brokers) - 1) * LINE_HEIGHT];
     draw_column(panel, LEFT_COLUMN, &servers, Some(node_index));
-    draw_column(panel, if diagram.rows.is_empty() { FULL_WIDTH_COLUMN } else { RIGHT_COLUMN }, &brokers, Some(node_index));
+    draw_column(
+        panel,
+        if diagram.rows.is_empty() { FULL_WIDTH_COLUMN } else { RIGHT_COLUMN },
+        &brokers,
+        Some(node_index),
+    );
     panel.y += line_count(&servers).max(line_count(&brokers)) * LINE_HEIGHT + 2;
     (!brokers.is_empty()).then_some(heights)
 }

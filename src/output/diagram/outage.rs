@@ -91,7 +91,8 @@ impl Diagram {
             };
         }
         if outcome.groups.iter().all(|group| matches!(group.reason, Reason::TakenOver | Reason::Untouched)) {
-            self.groups.brokers = self.groups.brokers.iter().map(|brokers_in_group| self.after_failover(brokers_in_group)).collect();
+            self.groups.brokers =
+                self.groups.brokers.iter().map(|brokers_in_group| self.after_failover(brokers_in_group)).collect();
         }
         self
     }
@@ -99,13 +100,18 @@ impl Diagram {
     /// Returns a broker group after a failover, assuming the worst case: the failed broker was its master.
     fn after_failover(&self, brokers_in_group: &[Pod]) -> Vec<Pod> {
         let is_failed = |member: (usize, &Pod)| self.is_failed(member.1, Some(self.node_index(member)));
-        let first = |has_failed: bool| brokers_in_group.iter().enumerate().position(|member| is_failed(member) == has_failed);
+        let first =
+            |has_failed: bool| brokers_in_group.iter().enumerate().position(|member| is_failed(member) == has_failed);
         let change = first(true).zip(first(false));
         let role_change = |index| match change? {
             (demoted, _) if demoted == index => Some(RoleChange::Demoted),
             (_, promoted) => (promoted == index).then_some(RoleChange::Promoted),
         };
-        brokers_in_group.iter().enumerate().map(|(index, pod)| Pod { role_change: role_change(index), ..pod.clone() }).collect()
+        brokers_in_group
+            .iter()
+            .enumerate()
+            .map(|(index, pod)| Pod { role_change: role_change(index), ..pod.clone() })
+            .collect()
     }
 
     /// Returns true if the Pod or its node has failed.

@@ -43,7 +43,12 @@ impl<'a> Panel<'a> {
     }
 
     /// Returns the text next to a node's name, with its font and CSS classes: "off", the address, or `unnamed_note`.
-    pub(super) fn node_note(&self, node_index: usize, box_width: i32, unnamed_note: &str) -> (String, Font, &'static str) {
+    pub(super) fn node_note(
+        &self,
+        node_index: usize,
+        box_width: i32,
+        unnamed_note: &str,
+    ) -> (String, Font, &'static str) {
         match self.diagram.nodes.get(node_index) {
             _ if self.diagram.failed.contains(&self.diagram.node_name(node_index)) => {
                 (labels::NODE_FAILED.text(self.language).to_owned(), Font::Proportional(13), "head shut sign end")

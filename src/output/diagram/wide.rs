@@ -41,7 +41,8 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
         svg.text((WIDTH - 36, top - 14), labels::KUBERNETES.text(language), "quiet end");
     }
     panel.write_layers(&mut svg, (PANEL_LEFT, top), PANEL_WIDTH);
-    let client_bounds = [(20, 20, 372, top), (408, 20, 372, top), (PANEL_LEFT, low, 356, bottom), (408, low, 356, bottom)];
+    let client_bounds =
+        [(20, 20, 372, top), (408, 20, 372, top), (PANEL_LEFT, low, 356, bottom), (408, low, 356, bottom)];
     for (item, (x, y, width, cluster_edge_y)) in diagram.clients.iter().zip(client_bounds) {
         client::draw(&mut svg, diagram, language, item, ((x, y), width, cluster_edge_y));
     }
@@ -198,7 +199,8 @@ fn draw_group(panel: &mut Panel, group_index: usize, is_collapsed: bool) {
     if let ([(first, _), .., (last, _)], true) = (boxes.get(..members).unwrap_or_default(), groups.is_replicated()) {
         panel.svg.path(&format!("M{} {}H{}", first + 40, panel.y + 22, last + 9), "copies");
     }
-    let shown = if is_collapsed { &groups.brokers } else { groups.brokers.get(group_index..=group_index).unwrap_or_default() };
+    let shown =
+        if is_collapsed { &groups.brokers } else { groups.brokers.get(group_index..=group_index).unwrap_or_default() };
     for (column, (x, width)) in boxes.into_iter().enumerate() {
         let column_pods: Vec<&Pod> = shown.iter().flat_map(|members| pods_in_column(panel, members, column)).collect();
         if let (Some(first), Some(last)) = (column_pods.first(), column_pods.last()) {

@@ -1,7 +1,7 @@
 //! The text of the assumptions that an outcome depends on.
 
 use super::join_names;
-use crate::analysis::survival::{Assumption, Premise};
+use crate::analysis::survival::{Assumption, AssumptionKind};
 use crate::i18n::{Language, Localized};
 
 /// Returns an assumption as a sentence.
@@ -12,111 +12,111 @@ pub(super) fn describe(assumption: &Assumption, language: Language) -> String {
 /// Returns an assumption as an "only if" clause of the verdict, if the outcome depends on it and it is unconfirmed.
 pub(super) fn condition_clause(assumption: &Assumption, language: Language) -> Option<String> {
     let clause = match assumption.premise {
-        Premise::UnknownName if assumption.subjects.len() > 1 => {
+        AssumptionKind::UnknownName if assumption.subjects.len() > 1 => {
             Localized("each of {} is a single node", "{} 都是单个节点")
         }
-        Premise::UnknownName => Localized("{} is a single node", "{} 是单个节点"),
-        Premise::NameServersSpread => {
+        AssumptionKind::UnknownName => Localized("{} is a single node", "{} 是单个节点"),
+        AssumptionKind::NameServersSpread => {
             Localized("the name servers run on different nodes", "各 NameServer 位于不同节点")
         }
-        Premise::ProxiesSpread => Localized("the proxies run on different nodes", "各 Proxy 位于不同节点"),
-        Premise::NameServersElsewhere => Localized("a name server remains", "仍有 NameServer 可用"),
-        Premise::ControllersElsewhere => Localized("the controllers keep their quorum", "控制器仍有多数派"),
-        Premise::ProxyAddress => Localized("the proxy address stays reachable", "Proxy 的地址仍可访问"),
-        Premise::UnknownVersion => {
+        AssumptionKind::ProxiesSpread => Localized("the proxies run on different nodes", "各 Proxy 位于不同节点"),
+        AssumptionKind::NameServersElsewhere => Localized("a name server remains", "仍有 NameServer 可用"),
+        AssumptionKind::ControllersElsewhere => Localized("the controllers keep their quorum", "控制器仍有多数派"),
+        AssumptionKind::ProxyAddress => Localized("the proxy address stays reachable", "Proxy 的地址仍可访问"),
+        AssumptionKind::UnknownVersion => {
             Localized("the RocketMQ version has no known defect", "该 RocketMQ 版本没有已知缺陷")
         }
-        Premise::LintErrors => Localized("the lint errors ({}) have no effect", "lint 错误（{}）不影响结果"),
-        Premise::UnreadValues => Localized("your settings ({}) do not change it", "你的设置（{}）不影响结果"),
+        AssumptionKind::LintErrors => Localized("the lint errors ({}) have no effect", "lint 错误（{}）不影响结果"),
+        AssumptionKind::UnreadValues => Localized("your settings ({}) do not change it", "你的设置（{}）不影响结果"),
         _ => return None,
     };
     Some(clause.format(language, &[&join_names(&assumption.subjects, language)]))
 }
 
 #[expect(clippy::too_many_lines, reason = "a table of sentences")]
-fn premise_template(premise: Premise) -> Localized {
+fn premise_template(premise: AssumptionKind) -> Localized {
     match premise {
-        Premise::Pod => {
+        AssumptionKind::Pod => {
             Localized("Counted as Pods: {}. Their nodes keep running.", "按 Pod 处理：{}。其所在节点继续运行。")
         }
-        Premise::Node => Localized("Counted as nodes: {}.", "按节点处理：{}。"),
-        Premise::Zone => {
+        AssumptionKind::Node => Localized("Counted as nodes: {}.", "按节点处理：{}。"),
+        AssumptionKind::Zone => {
             Localized("Counted as a zone or region with these nodes: {}.", "按可用区或地域处理，包含节点：{}。")
         }
-        Premise::UnknownName => Localized(
+        AssumptionKind::UnknownName => Localized(
             "Not a known node or Pod, so counted as one node: {}. To assess a zone, add the Node objects to the manifests.",
             "不是已知的节点或 Pod，按单个节点处理：{}。要评估可用区故障，请在清单中加入 Node 对象。",
         ),
-        Premise::InSync => Localized(
+        AssumptionKind::InSync => Localized(
             "Before the failure, all replicas are ready and in sync, unless listed here. Persistent volumes stay intact.",
             "除此处列出的以外，故障前所有副本均已就绪且处于同步状态。持久卷不会损坏。",
         ),
-        Premise::AsyncFlush => Localized(
+        AssumptionKind::AsyncFlush => Localized(
             "`ASYNC_FLUSH`: a message is lost if all brokers that have it lose power before the next flush.",
             "`ASYNC_FLUSH`：如果保存某条消息的 Broker 在刷盘前全部断电，该消息会丢失。",
         ),
-        Premise::SyncFlush => Localized(
+        AssumptionKind::SyncFlush => Localized(
             "`SYNC_FLUSH`: the master writes each message to disk before it acknowledges it.",
             "`SYNC_FLUSH`：主 Broker 先将消息刷盘，再返回确认。",
         ),
-        Premise::DledgerFlush => Localized(
+        AssumptionKind::DledgerFlush => Localized(
             "DLedger always flushes asynchronously: a message can be lost if a quorum loses power at once.",
             "DLedger 始终异步刷盘：多数派同时断电时可能丢失消息。",
         ),
-        Premise::UnknownFlush => Localized(
+        AssumptionKind::UnknownFlush => Localized(
             "`flushDiskType` could not be determined, so it is counted as `ASYNC_FLUSH`.",
             "无法确定 `flushDiskType`，按 `ASYNC_FLUSH` 处理。",
         ),
-        Premise::NameServersSpread => Localized(
+        AssumptionKind::NameServersSpread => Localized(
             "Anti-affinity is only preferred for {}. If all name servers share a failed node, route lookups fail.",
             "{} 的反亲和性只是软性要求。如果所有 NameServer 都在故障节点上，客户端将无法查询路由。",
         ),
-        Premise::ProxiesSpread => Localized(
+        AssumptionKind::ProxiesSpread => Localized(
             "Anti-affinity is only preferred for {}. If all proxies share a failed node, their clients are disconnected.",
             "{} 的反亲和性只是软性要求。如果所有 Proxy 都在故障节点上，其客户端将断开。",
         ),
-        Premise::NameServersElsewhere => Localized(
+        AssumptionKind::NameServersElsewhere => Localized(
             "The input has no name servers, so their failure is not assessed.",
             "输入中没有 NameServer，未评估其故障。",
         ),
-        Premise::ControllersElsewhere => Localized(
+        AssumptionKind::ControllersElsewhere => Localized(
             "The input has no controllers, so their failure is not assessed.",
             "输入中没有控制器，未评估其故障。",
         ),
-        Premise::ProxyAddress => Localized(
+        AssumptionKind::ProxyAddress => Localized(
             "A node port exposes {}. The input does not show which node external clients connect to.",
             "{} 通过 NodePort 暴露。从输入中看不出集群外的客户端连接哪个节点。",
         ),
-        Premise::UnknownVersion => Localized(
+        AssumptionKind::UnknownVersion => Localized(
             "The RocketMQ version of {} is unknown. Some versions lose data after a failover (RMQ301, RMQ405).",
             "无法确定 {} 的 RocketMQ 版本。部分版本在主备切换后会丢失数据（RMQ301、RMQ405）。",
         ),
-        Premise::LintErrors => Localized(
+        AssumptionKind::LintErrors => Localized(
             "The manifests have lint errors whose effect is not assessed: {}. Run `rmq lint`.",
             "清单中有 lint 错误，其影响未评估：{}。请运行 `rmq lint`。",
         ),
-        Premise::UnreadValues => Localized(
+        AssumptionKind::UnreadValues => Localized(
             "Not assessed here: {}. Run `rmq survives`, which assesses the rendered manifests.",
             "此处未评估：{}。请运行 `rmq survives`，它会评估渲染后的清单。",
         ),
-        Premise::WorstCluster => Localized(
+        AssumptionKind::WorstCluster => Localized(
             "The input has several independent clusters. This is the worst result, that of the cluster with {}.",
             "输入中有多个相互独立的集群。这里给出的是最坏的结果，来自 {} 所在的集群。",
         ),
-        Premise::LivePlacement => Localized(
+        AssumptionKind::LivePlacement => Localized(
             "Pods run on the nodes that the input reports. Rescheduling can change the result.",
             "Pod 所在节点以输入为准。重新调度后结论可能改变。",
         ),
-        Premise::Unready => Localized("Not ready, so counted as down: {}.", "未就绪，按已停机处理：{}。"),
-        Premise::UnreadyUnnamed => Localized(
+        AssumptionKind::Unready => Localized("Not ready, so counted as down: {}.", "未就绪，按已停机处理：{}。"),
+        AssumptionKind::UnreadyUnnamed => Localized(
             "The status of {} counts unready Pods. The input does not name them, so the worst case is used.",
             "{} 的状态显示有 Pod 未就绪。输入中看不出是哪些，按最坏情况处理。",
         ),
-        Premise::Unschedulable => Localized(
+        AssumptionKind::Unschedulable => Localized(
             "Counted as down, because required anti-affinity leaves no node for them: {}.",
             "硬性反亲和性导致没有节点可供调度，按已停机处理：{}。",
         ),
-        Premise::Cordoned => Localized(
+        AssumptionKind::Cordoned => Localized(
             "Cordoned, so no failed Pod can be rescheduled there: {}.",
             "已封锁（cordon），故障 Pod 无法重新调度到这些节点：{}。",
         ),

@@ -91,7 +91,9 @@ impl Groups {
 
     pub(super) fn into_values(self, warnings: &mut Warnings) -> Vec<Value> {
         let mut items = Vec::new();
-        for (name, is_ordered) in self.is_ordered_by_group.into_iter().filter(|(name, _)| !self.blocked_groups.contains(name)) {
+        for (name, is_ordered) in
+            self.is_ordered_by_group.into_iter().filter(|(name, _)| !self.blocked_groups.contains(name))
+        {
             if format::CONSUMER_GROUP.accepts(&name) {
                 let ordered = if is_ordered { true.into() } else { Value::Null };
                 items.push(mapping([("name", name.into()), ("ordered", ordered)]));

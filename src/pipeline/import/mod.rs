@@ -84,7 +84,8 @@ pub fn import(sources: &Sources, files: &[SourceId], release: &str) -> Report<Im
     let sections = [("topics", list_or_null(topics)), ("groups", list_or_null(groups)), ("acl", acl)];
     let is_empty = sections.iter().all(|(_, section)| *section == Value::Null);
     let values = if is_empty { String::new() } else { write::document(&Node::generated(mapping(sections))) };
-    Report::ok(Imported { values: values + &warnings.long_lists_as_comments(), secrets }).prepend(warnings.to_diagnostics())
+    Report::ok(Imported { values: values + &warnings.long_lists_as_comments(), secrets })
+        .prepend(warnings.to_diagnostics())
 }
 
 #[derive(Default)]

@@ -175,7 +175,8 @@ fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Va
     if brokers.iter().any(|topic| topic.message_type == MessageType::Fifo) {
         warnings.add(Reason::MessageOrder, name);
     }
-    let message_type = if first.message_type == MessageType::Normal { Value::Null } else { first.message_type.as_str().into() };
+    let message_type =
+        if first.message_type == MessageType::Normal { Value::Null } else { first.message_type.as_str().into() };
     let queues = queues.map_or(Value::Null, |queues| queues.clamp(1, MAX_QUEUES).into());
     Some(mapping([("name", name.into()), ("queues", queues), ("type", message_type), ("allow", allow)]))
 }

@@ -165,8 +165,9 @@ fn cluster_keys(inventory: &Inventory, trees: &[Node]) -> Vec<String> {
             (Some(release), _) => release_key(namespace, release),
             (None, Some(number)) => number.to_string(),
             (None, None) => {
-                let name = brokers
-                    .find_map(|component| inventory.setting(*component.likely_files().first()?, "brokerClusterName"));
+                let name = brokers.find_map(|component| {
+                    inventory.setting(*component.config_files_or_templates().first()?, "brokerClusterName")
+                });
                 format!("{namespace:?} {name:?}")
             }
         }

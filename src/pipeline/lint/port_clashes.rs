@@ -14,10 +14,16 @@ const MAX_LISTED_PORTS: usize = 8;
 const MAX_COMPARED_CLAIMS: usize = 8;
 
 /// Returns one finding for each pair of clusters, unless `existing_findings` already reports the clash.
-pub(super) fn report_clashes(inventory: &Inventory, claims: &[PortClaim], existing_findings: &Diagnostics) -> Diagnostics {
+pub(super) fn report_clashes(
+    inventory: &Inventory,
+    claims: &[PortClaim],
+    existing_findings: &Diagnostics,
+) -> Diagnostics {
     let [_, node_port_clash] = code_sets::REJECTED_NODE_PORT_CODES;
     let mut reported = BTreeSet::new();
-    for finding in existing_findings.iter().filter(|finding| code_sets::REJECTED_NODE_PORT_CODES.contains(&finding.code)) {
+    for finding in
+        existing_findings.iter().filter(|finding| code_sets::REJECTED_NODE_PORT_CODES.contains(&finding.code))
+    {
         let labels = finding.labels.iter().map(|label| Some(label.location));
         reported.extend(labels.chain([finding.location]));
     }

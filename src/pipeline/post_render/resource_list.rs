@@ -175,8 +175,8 @@ impl PostRenderer<'_> {
             anew: None,
         });
         let trees = expanded.objects.iter().filter_map(|object| patch::parse_without_locations(&object.text));
-        let mut objects: Vec<Node> =
-            self.without_hardening(|renderer| trees.flat_map(|object| renderer.apply_passes_to_object(object)).collect());
+        let mut objects: Vec<Node> = self
+            .without_hardening(|renderer| trees.flat_map(|object| renderer.apply_passes_to_object(object)).collect());
         let is_kept = index.is_none() || documents::is_local_config(node);
         if is_kept {
             objects.retain(|object| !update_existing_item(list, object, items));
@@ -245,7 +245,12 @@ impl PostRenderer<'_> {
         self.copy_input(Span::new(list.document.span().range().end, text.len()));
     }
 
-    fn record_changed_object(&mut self, identity: Identity, plan: ObjectPlan, reserialize_reason: Option<yaml::edit::CannotEdit>) {
+    fn record_changed_object(
+        &mut self,
+        identity: Identity,
+        plan: ObjectPlan,
+        reserialize_reason: Option<yaml::edit::CannotEdit>,
+    ) {
         self.result.objects.extend(ChangedObject::from_plan(identity, Origin::default(), plan, reserialize_reason));
     }
 }

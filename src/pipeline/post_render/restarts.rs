@@ -27,7 +27,8 @@ pub(super) fn check_restarts(inventory: &Inventory, objects: &mut [ChangedObject
         node_count_warning(inventory, |workload| placed.contains(&workload.identity.key())).into_iter().collect(),
     );
     let mut group_workloads = BTreeSet::new();
-    group_workloads.extend(split_groups.iter().flat_map(|group| &group.workloads).map(|workload| workload.identity.key()));
+    group_workloads
+        .extend(split_groups.iter().flat_map(|group| &group.workloads).map(|workload| workload.identity.key()));
     if group_workloads.is_empty() {
         return warnings;
     }
@@ -103,14 +104,14 @@ fn node_count_warning(inventory: &Inventory, gains_anti_affinity: impl Fn(&Workl
         if let Some(large_group) = inventory.large_group(workload) {
             return large_group.pods;
         }
-        let group_workloads = inventory.group_of(workload).unwrap_or_default();
+        let group_workloads = inventory.replica_workloads(workload).unwrap_or_default();
         group_workloads.iter().map(|member| member.count()).sum::<u32>()
     };
     let placed = inventory.workloads.iter().filter(|workload| gains_anti_affinity(workload));
     // If several workloads need the same number of nodes, the first one is reported.
     let (needed, workload) =
         placed.rev().map(|workload| (count(&workload), workload)).max_by_key(|(needed, _)| *needed)?;
-    let group_workloads = inventory.group_of(workload).unwrap_or_default();
+    let group_workloads = inventory.replica_workloads(workload).unwrap_or_default();
     let names: Vec<String> = group_workloads.iter().map(|member| member.identity.to_string()).collect();
     let names = if let [name] = names.as_slice() { name.into() } else { join_names(&names) };
     let message =

@@ -255,7 +255,9 @@ impl PostRenderer<'_> {
                 Ok(None) => {}
                 Ok(Some(_)) if !object.path.steps().is_empty() => self.diagnostics.push(nested_in_list_error(object)),
                 Ok(Some(RmqResource::Sentinel)) => return DocumentAction::Drop,
-                Ok(Some(RmqResource::Cluster)) => return DocumentAction::Expand(Origin::from_document(document, &node)),
+                Ok(Some(RmqResource::Cluster)) => {
+                    return DocumentAction::Expand(Origin::from_document(document, &node));
+                }
             }
         }
         if may_change { DocumentAction::RunPasses(node) } else { DocumentAction::Keep }
@@ -282,8 +284,9 @@ impl PostRenderer<'_> {
                 return renderer.append(text);
             }
             let documents = documents::split(document.source, &text);
-            let changed = documents
-                .and_then(|documents| documents.iter().try_for_each(|document| renderer.run_passes_on_expanded(document)));
+            let changed = documents.and_then(|documents| {
+                documents.iter().try_for_each(|document| renderer.run_passes_on_expanded(document))
+            });
             renderer.diagnostics.extend(changed.err().unwrap_or_default());
         });
     }

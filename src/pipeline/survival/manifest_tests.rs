@@ -91,8 +91,20 @@ fn independent_masters_accept_messages_when_one_fails() {
         (DEFAULT_BROKERS.to_yaml(), named_failure(&["node1"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
         (DEFAULT_BROKERS.to_yaml(), named_failure(&["b-1"]), GoesOn, Wait, &[(1, 1), (0, 1)]),
         (DEFAULT_BROKERS.to_yaml(), named_failure(&["b-1", "node1"]), Stops, Lost, &[(0, 1), (0, 1)]),
-        (BrokerFixture { replicas: "3", ..DEFAULT_BROKERS }.to_yaml(), Failure::TwoNodes, GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (BrokerFixture { has_anti_affinity: false, ..DEFAULT_BROKERS }.to_yaml(), Failure::OneNode, Stops, Lost, &[(0, 1)]),
+        (
+            BrokerFixture { replicas: "3", ..DEFAULT_BROKERS }.to_yaml(),
+            Failure::TwoNodes,
+            GoesOn,
+            Lost,
+            &[(0, 1), (1, 1)],
+        ),
+        (
+            BrokerFixture { has_anti_affinity: false, ..DEFAULT_BROKERS }.to_yaml(),
+            Failure::OneNode,
+            Stops,
+            Lost,
+            &[(0, 1)],
+        ),
         (brokers("b", "2", Some("brokerRole=ASYNC_MASTER")), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
         (two.clone(), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
         (two, named_failure(&["nobody-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
@@ -102,7 +114,11 @@ fn independent_masters_accept_messages_when_one_fails() {
         (brokers("b", "'3'", Some("brokerName=a")), Failure::OneNode, Stops, Lost, &[(2, 3)]),
         (brokers("b", "2", None), named_failure(&["other-pod-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
     ] {
-        assert_eq!(outcome_of(&manifests, &failure), Ok((sending, messages, left.to_vec())), "without {failure:?}: {manifests}");
+        assert_eq!(
+            outcome_of(&manifests, &failure),
+            Ok((sending, messages, left.to_vec())),
+            "without {failure:?}: {manifests}"
+        );
     }
 }
 
@@ -130,9 +146,13 @@ fn single_broker_yaml(name: &'static str, conf: &'static str) -> String {
 
 /// Returns a StatefulSet whose `brokerName` is set by a start script, so the manifest reveals only the broker role.
 fn script_named_brokers_yaml(name: &'static str, replicas: &'static str, env: &str) -> String {
-    let manifests =
-        BrokerFixture { name, replicas, conf: Some("brokerClusterName=c flushDiskType=ASYNC_FLUSH"), ..DEFAULT_BROKERS }
-            .to_yaml();
+    let manifests = BrokerFixture {
+        name,
+        replicas,
+        conf: Some("brokerClusterName=c flushDiskType=ASYNC_FLUSH"),
+        ..DEFAULT_BROKERS
+    }
+    .to_yaml();
     let manifests = manifests.replace("[sh, mqbroker, -c, /conf/broker.conf]", "[sh, /start.sh]");
     // All StatefulSets share one ConfigMap.
     manifests.replace("configMap: {name: r}", "configMap: {name: m}").replace(

@@ -37,7 +37,9 @@ pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Langu
         after::smoke_test_step(cluster, &format!("{} --only smoke-test | kubectl create -f -", invocation.render)),
     ];
     let mut steps = before::prerequisite_steps(cluster);
-    steps.extend(tool_steps.into_iter().chain(after::load_balancer_address_step(cluster)).chain(after::first_use_steps(cluster)));
+    steps.extend(
+        tool_steps.into_iter().chain(after::load_balancer_address_step(cluster)).chain(after::first_use_steps(cluster)),
+    );
     let mut text = cluster_summary(cluster, language);
     for (index, step) in steps.iter().enumerate() {
         text.push_str(&format_numbered_step(index + 1, step, language));

@@ -125,8 +125,9 @@ fn message_panels(queries: &QueryBuilder) -> Vec<Panel> {
 }
 
 fn server_panels(queries: &QueryBuilder) -> Vec<Panel> {
-    let response_rate =
-        |suffix: &str| queries.rate(&format!("rocketmq_rpc_latency_milliseconds_{suffix}"), "request_code=~\"send_.*\"");
+    let response_rate = |suffix: &str| {
+        queries.rate(&format!("rocketmq_rpc_latency_milliseconds_{suffix}"), "request_code=~\"send_.*\"")
+    };
     let results = format!("sum by (response_code) ({})", response_rate("count"));
     let time = format!("histogram_quantile(0.99, sum by (le, node_id) ({}))", response_rate("bucket"));
     let queued = format!("max by (processor) ({})", queries.select("rocketmq_processor_watermark", ""));

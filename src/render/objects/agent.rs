@@ -37,7 +37,11 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     let mut meta = Metadata::new(cluster, Component::Shared, config_map_name(cluster));
     let provenance = [("source", "agent/"), ("build", "cargo xtask agent"), ("sha256", &JAR_SHA256)];
     meta.annotations.extend(provenance.map(|(key, value)| (format!("rmq.dev/agent-{key}"), value.to_owned())));
-    renderer.emit(object(TEMPLATE, meta, context! { run => RUN_SCRIPT, probe => PROBE_SCRIPT, jar => JAR_BASE64.as_str() }))
+    renderer.emit(object(
+        TEMPLATE,
+        meta,
+        context! { run => RUN_SCRIPT, probe => PROBE_SCRIPT, jar => JAR_BASE64.as_str() },
+    ))
 }
 
 fn config_map_name(cluster: &Cluster) -> String {
@@ -67,7 +71,8 @@ pub(super) fn main_container_mount(cluster: &Cluster, role: Role) -> Option<yaml
 
 /// Returns the JVM option that loads the agent into a server, if the server runs it.
 pub(super) fn jvm_option(cluster: &Cluster, role: Role) -> Option<String> {
-    let runs_election = *cluster.mode == Mode::Controller && cluster.has_coordinator() && cluster.brokers.coordinator.election;
+    let runs_election =
+        *cluster.mode == Mode::Controller && cluster.has_coordinator() && cluster.brokers.coordinator.election;
     let arguments = match role {
         Role::Broker if runs_election => "broker,election",
         Role::Broker if cluster.has_broker_agent() => "broker",
@@ -89,5 +94,8 @@ pub(super) fn probe_command(cluster: &Cluster, role: Role, probe_name: &str) -> 
 
 /// Returns a wrapper script for `probe.sh` with the file name `name`, which user-defined probes and hooks may call.
 pub(super) fn probe_wrapper_script(cluster: &Cluster, role: Role, name: &str) -> ConfigMapFile {
-    ConfigMapFile { name: name.to_owned(), text: format!("exec {}\n", probe_command(cluster, role, "\"$@\"").join(" ")) }
+    ConfigMapFile {
+        name: name.to_owned(),
+        text: format!("exec {}\n", probe_command(cluster, role, "\"$@\"").join(" ")),
+    }
 }

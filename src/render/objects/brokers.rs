@@ -52,20 +52,32 @@ fn render_group(
     renderer: &mut ObjectRenderer,
 ) -> Result<(), Diagnostics> {
     let (component, name) = (Component::Broker(group.index), &group.stateful_set);
-    let mut files: Vec<ConfigMapFile> = group.members.iter().map(|member| config_file(cluster, group, member)).collect();
+    let mut files: Vec<ConfigMapFile> =
+        group.members.iter().map(|member| config_file(cluster, group, member)).collect();
     files.push(logback.clone());
     files.extend(cluster.acl.iter().map(|acl| credentials::users_file(acl)));
     let checksum = network::checksum_annotation(&files);
     files.extend(cluster.has_broker_agent().then(|| agent::probe_wrapper_script(cluster, Role::Broker, "broker.sh")));
     renderer.emit(network::config_map(Metadata::new(cluster, component, config_map_name(cluster, name)), files)?)?;
-    renderer.emit(network::headless_service(cluster, component, naming::headless(name), headless_ports(cluster, group)))?;
+    renderer.emit(network::headless_service(
+        cluster,
+        component,
+        naming::headless(name),
+        headless_ports(cluster, group),
+    ))?;
     for member in &group.members {
         let service_type = match *cluster.external.exposure {
             Exposure::Inside | Exposure::HostNetwork => continue,
             Exposure::NodePort => ServiceType::NodePort,
             Exposure::LoadBalancer => ServiceType::LoadBalancer,
         };
-        renderer.emit(network::pod_service(cluster, component, &member.pod, service_type, exposed_ports(group, member, service_type)))?;
+        renderer.emit(network::pod_service(
+            cluster,
+            component,
+            &member.pod,
+            service_type,
+            exposed_ports(group, member, service_type),
+        ))?;
     }
     let size = &cluster.brokers.persistence.size;
     for member in &group.members {
@@ -93,8 +105,12 @@ fn config_file(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> Confi
 /// Returns the ports to expose at the advertised address: the main port for clients, and the VIP port for the other
 /// brokers of the group.
 fn exposed_ports(group: &BrokerGroup, member: &Member, service_type: ServiceType) -> Vec<ServicePort> {
-    let service_port = |name, port| ServicePort { name, port, node_port: (service_type == ServiceType::NodePort).then_some(port) };
-    [service_port("broker", member.port)].into_iter().chain(group.vip_port(member).map(|port| service_port("vip", port))).collect()
+    let service_port =
+        |name, port| ServicePort { name, port, node_port: (service_type == ServiceType::NodePort).then_some(port) };
+    [service_port("broker", member.port)]
+        .into_iter()
+        .chain(group.vip_port(member).map(|port| service_port("vip", port)))
+        .collect()
 }
 
 /// Returns the ports of the headless Service.

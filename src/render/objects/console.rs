@@ -2,7 +2,7 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, string_map_subtree, selector};
+use super::metadata::{Metadata, selector, string_map_subtree};
 use super::pod::{ContainerSettings, Env, PodSettings, file_mount};
 use super::probe::{ProbeHandlers, SPRING_BOOT_PROBE_TIMINGS};
 use super::{Object, ObjectRenderer, network, object, workload_object};

@@ -71,7 +71,11 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
 /// Controllers scan broker heartbeats every second instead of every five, to detect a failed node sooner. A new leader
 /// has no heartbeats yet, so it waits 30 s for brokers to reconnect before it looks for inactive masters. Otherwise it
 /// would replace a healthy master, and the messages that this master still accepts would be lost (5.5.0).
-pub(super) fn config_files(cluster: &Cluster, controllers: &Controllers, extra_settings: &[(&str, &str)]) -> Vec<ConfigMapFile> {
+pub(super) fn config_files(
+    cluster: &Cluster,
+    controllers: &Controllers,
+    extra_settings: &[(&str, &str)],
+) -> Vec<ConfigMapFile> {
     let metrics: Vec<_> = BuiltinMetrics::for_controllers(cluster).settings().collect();
     let file = |ordinal| {
         let id = format!("n{ordinal}");

@@ -67,7 +67,10 @@ pub(super) fn for_role(cluster: &Cluster, role: Role) -> Credentials {
     let config = merges_config_with_secret(cluster, role).then(|| pod::read_only_mount("config", CONFIG_DIR));
     let mounts = config
         .into_iter()
-        .chain([pod::read_only_mount(SECRETS_VOLUME, SECRETS_DIR), pod::writable_mount(CREDENTIALS_VOLUME, MERGED_CONFIG_DIR)])
+        .chain([
+            pod::read_only_mount(SECRETS_VOLUME, SECRETS_DIR),
+            pod::writable_mount(CREDENTIALS_VOLUME, MERGED_CONFIG_DIR),
+        ])
         .collect();
     let config_secret = Some(&cluster.brokers.config_secret).filter(|name| role == Role::Broker && !name.is_empty());
     let acl_sources = cluster.acl.iter().flat_map(|acl| acl_secret_projections(acl, role));
@@ -147,5 +150,7 @@ fn write_permissions(
 /// Returns the JVM option with the path of the ACL file, which RocketMQ resolves relative to `ROCKETMQ_HOME`.
 pub(super) fn acl_file_option(cluster: &Cluster) -> Option<String> {
     let to_root = "../".repeat(cluster.image.home.split('/').filter(|segment| !segment.is_empty()).count());
-    cluster.acl.as_ref().map(|_| format!("-Drocketmq.acl.plain.file={to_root}{}/{USERS_FILE}", MERGED_CONFIG_DIR.trim_start_matches('/')))
+    cluster.acl.as_ref().map(|_| {
+        format!("-Drocketmq.acl.plain.file={to_root}{}/{USERS_FILE}", MERGED_CONFIG_DIR.trim_start_matches('/'))
+    })
 }

@@ -2,7 +2,7 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, string_map_subtree, selector};
+use super::metadata::{Metadata, selector, string_map_subtree};
 use super::{Object, object};
 use crate::cluster::{Cluster, Role};
 use crate::render::Component;
@@ -13,7 +13,8 @@ use crate::values::PersistenceType;
 /// default, so that existing objects do not change.
 pub(super) fn build(cluster: &Cluster, component: Component, name: String) -> Object {
     let policy = if can_always_evict_unready(cluster, component) { "AlwaysAllow" } else { "" };
-    let extra_context = context! { selector => string_map_subtree(selector(cluster, component)), unhealthy_pods => subtree(policy) };
+    let extra_context =
+        context! { selector => string_map_subtree(selector(cluster, component)), unhealthy_pods => subtree(policy) };
     object("disruption-budget.yaml.j2", Metadata::new(cluster, component, name), extra_context)
 }
 

@@ -12,7 +12,12 @@ pub(super) const POD_CONFIG_FILE: &str = "$(POD_NAME).conf";
 const USER_HOME: &str = "/home/rocketmq";
 
 /// Returns the arguments after `java`, up to and including the main class. `extra_option` precedes the user's options.
-pub(super) fn arguments(cluster: &Cluster, process: &Process, extra_option: Option<String>, main_class: &str) -> Vec<String> {
+pub(super) fn arguments(
+    cluster: &Cluster,
+    process: &Process,
+    extra_option: Option<String>,
+    main_class: &str,
+) -> Vec<String> {
     let jvm = process.memory.jvm.as_ref();
     let options = jvm.map_or(&[][..], |jvm| &jvm.options);
     let mut arguments = Vec::new();

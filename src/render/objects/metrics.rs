@@ -2,7 +2,7 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, StringMap, string_map_subtree, selector};
+use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandlers, SPRING_BOOT_PROBE_TIMINGS};
 use super::{Object, ObjectRenderer, object, workload_object};
@@ -15,7 +15,9 @@ const COMPONENT: Component = Component::Part(Role::Exporter);
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     match &cluster.metrics {
         Metrics::None => Ok(()),
-        Metrics::Brokers(port) => renderer.emit(service(cluster, *port, &selector(cluster, Component::Part(Role::Broker)))),
+        Metrics::Brokers(port) => {
+            renderer.emit(service(cluster, *port, &selector(cluster, Component::Part(Role::Broker))))
+        }
         Metrics::Exporter(exporter) => {
             renderer.emit(service(cluster, exporter.port, &selector(cluster, COMPONENT)))?;
             renderer.emit(deployment(cluster, exporter))

@@ -35,7 +35,7 @@ use crate::cluster::Cluster;
 use crate::diagnostic::Diagnostics;
 use crate::yaml;
 pub(in crate::render) use agent::TEMPLATE as AGENT_TEMPLATE;
-use metadata::{Metadata, string_map_subtree, pod_labels};
+use metadata::{Metadata, pod_labels, string_map_subtree};
 pub use pod::UID;
 use pod::{ContainerSettings, PodSettings};
 pub use smoke_test::deadline;

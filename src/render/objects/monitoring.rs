@@ -2,7 +2,7 @@
 
 use minijinja::{Value, context};
 
-use super::metadata::{Metadata, StringMap, string_map_subtree, selector};
+use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::network::{ConfigMapFile, config_map};
 use super::{Object, ObjectRenderer, object};
 use crate::cluster::{Cluster, Release, Role, naming};
@@ -71,6 +71,7 @@ fn dashboard(cluster: &Cluster) -> Result<Object, Diagnostics> {
     let mut labels = StringMap::from([(name.to_owned(), value.to_owned())]);
     labels.extend(cluster.monitoring.dashboard.labels.clone());
     let name = naming::dashboard(&cluster.release.name);
-    let file = ConfigMapFile { name: format!("{}-{name}.json", cluster.release.namespace), text: dashboard::to_json(cluster) };
+    let file =
+        ConfigMapFile { name: format!("{}-{name}.json", cluster.release.namespace), text: dashboard::to_json(cluster) };
     config_map(Metadata::new(cluster, COMPONENT, name).with_labels(&labels), vec![file])
 }

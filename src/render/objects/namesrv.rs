@@ -4,7 +4,7 @@ use minijinja::context;
 
 use super::java::{self, CONFIG_DIR, POD_CONFIG_FILE};
 use super::logback;
-use super::metadata::{Metadata, StringMap, string_map_subtree, selector};
+use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::network::{ConfigMapFile, Port, ServicePort};
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandlers, ProbeTiming, ProbeTimings};
@@ -48,10 +48,15 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
         }
     }
     if *cluster.external.exposure == Exposure::LoadBalancer {
-        let extra_context =
-            context! { selector => string_map_subtree(selector(cluster, COMPONENT)), port => *cluster.name_servers.port };
+        let extra_context = context! { selector => string_map_subtree(selector(cluster, COMPONENT)), port => *cluster.name_servers.port };
         let meta = Metadata::in_last_sync_wave(cluster, COMPONENT, name.clone());
-        renderer.emit(network::service(cluster, "namesrv-service.yaml.j2", meta, ServiceType::LoadBalancer, extra_context))?;
+        renderer.emit(network::service(
+            cluster,
+            "namesrv-service.yaml.j2",
+            meta,
+            ServiceType::LoadBalancer,
+            extra_context,
+        ))?;
     }
     for volume in embedded_controllers(cluster)
         .iter()

@@ -4,7 +4,7 @@ use std::net::Ipv4Addr;
 
 use minijinja::{Value, context};
 
-use super::metadata::{Metadata, StringMap, string_map_subtree, selector};
+use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::{Object, object};
 use crate::cluster::{Cluster, External, naming};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
@@ -54,7 +54,13 @@ pub(super) fn pod_service(
     };
     let ports: Vec<Value> = ports.into_iter().map(port).collect();
     let extra_context = context! { selector => string_map_subtree(selector), ports };
-    service(cluster, "pod-service.yaml.j2", Metadata::new(cluster, component, pod.to_owned()), service_type, extra_context)
+    service(
+        cluster,
+        "pod-service.yaml.j2",
+        Metadata::new(cluster, component, pod.to_owned()),
+        service_type,
+        extra_context,
+    )
 }
 
 /// The annotations from which ExternalDNS reads a load balancer's host name. ExternalDNS 0.22 and later read only the

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use minijinja::{Value, context};
 
-use super::metadata::{StringMap, string_map_yaml, string_map_subtree, pod_labels, selector};
+use super::metadata::{StringMap, pod_labels, selector, string_map_subtree, string_map_yaml};
 use super::network::Port;
 use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings, exec_action, probe};
 use super::{agent, credentials, joined, tls, wait_for_dns};
@@ -150,14 +150,15 @@ pub(super) struct ContainerSettings {
 pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: ContainerSettings) -> Value {
     let workload = &process.workload;
     let overrides = workload.probes.as_ref();
-    let probe =
-        |timing: fn(&ProbeTimings) -> ProbeTiming, handler: fn(&ProbeHandlers) -> &ProbeHandler, overrides: Option<&Node>| {
-            let probe = settings
-                .probes
-                .as_ref()
-                .map(|(probe_handlers, timings)| probe(handler(probe_handlers), timing(timings), overrides));
-            subtree(probe.unwrap_or(yaml::Value::Null))
-        };
+    let probe = |timing: fn(&ProbeTimings) -> ProbeTiming,
+                 handler: fn(&ProbeHandlers) -> &ProbeHandler,
+                 overrides: Option<&Node>| {
+        let probe = settings
+            .probes
+            .as_ref()
+            .map(|(probe_handlers, timings)| probe(handler(probe_handlers), timing(timings), overrides));
+        subtree(probe.unwrap_or(yaml::Value::Null))
+    };
     let mounts = [credentials::mount(cluster, process.role), tls::mount(cluster, process.role)].into_iter().flatten();
     let mounts = mounts.chain(joined::mounts(cluster, process.role)).chain(yaml_values(&workload.extra_volume_mounts));
     let pre_stop = match settings.pre_stop.as_slice() {
@@ -219,7 +220,9 @@ impl Env {
     }
 
     fn into_value(self, cluster: &Cluster, extra_env: &[Node]) -> Value {
-        subtree(sequence([env_variable("TZ", &cluster.timezone)].into_iter().chain(self.0).chain(yaml_values(extra_env))))
+        subtree(sequence(
+            [env_variable("TZ", &cluster.timezone)].into_iter().chain(self.0).chain(yaml_values(extra_env)),
+        ))
     }
 }
 
@@ -273,7 +276,12 @@ pub(super) fn writable_mount(volume: &str, path: &str) -> yaml::Value {
 
 /// Returns a read-only mount of one file of a volume.
 pub(super) fn file_mount(volume: &str, path: String, sub_path: &str) -> yaml::Value {
-    mapping([("name", volume.into()), ("mountPath", path.into()), ("subPath", sub_path.into()), ("readOnly", true.into())])
+    mapping([
+        ("name", volume.into()),
+        ("mountPath", path.into()),
+        ("subPath", sub_path.into()),
+        ("readOnly", true.into()),
+    ])
 }
 
 /// Returns a small init container that runs a Bash script, with `POD_NAME` set.

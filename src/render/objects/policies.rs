@@ -2,7 +2,7 @@
 
 use minijinja::context;
 
-use super::metadata::{Metadata, string_map_yaml, string_map_subtree, selector};
+use super::metadata::{Metadata, selector, string_map_subtree, string_map_yaml};
 use super::{ObjectRenderer, object};
 use crate::cluster::{BrokerGroup, Cluster, Member, Metrics, Role, naming};
 use crate::diagnostic::Diagnostics;
@@ -36,7 +36,8 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     let broker_policies = groups
         .iter()
         .map(|group| (Component::Broker(group.index), group.stateful_set.clone(), broker_ports(cluster, group)));
-    let policies = name_server_policies(cluster).into_iter().chain(broker_policies).chain(other_component_policies(cluster));
+    let policies =
+        name_server_policies(cluster).into_iter().chain(broker_policies).chain(other_component_policies(cluster));
     policies.into_iter().try_for_each(|(component, name, ports)| {
         let ingress = ports.into_iter().map(|(port, from)| ingress_rule(cluster, port, from));
         let extra_context =
@@ -55,7 +56,8 @@ fn name_server_policies(cluster: &Cluster) -> Vec<Policy> {
     let metrics = BuiltinMetrics::for_controllers(cluster).port().map(|(_, port)| (port, IngressPeer::AllPods));
     let controller = |roles| {
         // Connections from a broker on the host network come from the node's address.
-        let from = if cluster.external.is_on_host_network() { IngressPeer::Anywhere } else { IngressPeer::Roles(roles) };
+        let from =
+            if cluster.external.is_on_host_network() { IngressPeer::Anywhere } else { IngressPeer::Roles(roles) };
         [(u32::from(ports::CONTROLLER), from)].into_iter().chain(metrics).collect::<AllowedPorts>()
     };
     let mut name_server_ports: AllowedPorts = vec![(u32::from(*cluster.name_servers.port), IngressPeer::Anywhere)];
@@ -106,8 +108,9 @@ fn broker_ports(cluster: &Cluster, group: &BrokerGroup) -> AllowedPorts {
 }
 
 fn ingress_rule(cluster: &Cluster, port: u32, from: IngressPeer) -> yaml::Value {
-    let pods =
-        |component| mapping([("podSelector", mapping([("matchLabels", string_map_yaml(selector(cluster, component)))]))]);
+    let pods = |component| {
+        mapping([("podSelector", mapping([("matchLabels", string_map_yaml(selector(cluster, component)))]))])
+    };
     let from = match from {
         IngressPeer::Anywhere => yaml::Value::Null,
         IngressPeer::AllPods => sequence([mapping([("namespaceSelector", mapping::<&str>([]))])]),

@@ -5,7 +5,7 @@ use serde_json::json;
 
 use super::java;
 use super::logback;
-use super::metadata::{Metadata, StringMap, string_map_subtree, selector};
+use super::metadata::{Metadata, StringMap, selector, string_map_subtree};
 use super::network::ConfigMapFile;
 use super::pod::{ContainerSettings, Env, PodSettings};
 use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings};

@@ -89,7 +89,9 @@ fn ancestor_keys(text: &str, line_start: usize, line: Line<'_>) -> Vec<String> {
         if above.column < column || (is_item && above.column == column && above.dash_column.is_none()) {
             path.push(key.to_owned());
             (column, is_item) = above.dash_column.map_or((above.column, false), |dash_column| (dash_column, true));
-        } else if let Some(dash_column) = above.dash_column.filter(|dash_column| *dash_column < column && above.column == column) {
+        } else if let Some(dash_column) =
+            above.dash_column.filter(|dash_column| *dash_column < column && above.column == column)
+        {
             // `above` starts the list item that contains the line, so continue from the indentation of its dash.
             (column, is_item) = (dash_column, true);
         }
@@ -114,7 +116,9 @@ fn sibling_keys(text: &str, line_start: usize, line: &Line<'_>) -> Vec<String> {
     }
     let below = text.get(line_start..).unwrap_or_default().split_inclusive('\n').skip(1);
     for line_below in below.filter(|line| has_content(line)).map(|line| Line::parse(line.trim_end())) {
-        if line_below.column < line.column || line_below.dash_column.is_some_and(|dash_column| dash_column <= line.column) {
+        if line_below.column < line.column
+            || line_below.dash_column.is_some_and(|dash_column| dash_column <= line.column)
+        {
             break;
         }
         keys.extend(line_below.key.filter(|_| line_below.column == line.column).map(str::to_owned));

@@ -32,7 +32,9 @@ fn value_or_default(kind: &Kind, user_value: Option<&Node>) -> Node {
         (_, None) => Node::generated(json_schema::default(kind).unwrap_or(Value::Null)),
         (Kind::TextMap { .. }, Some(node)) => map_non_null_values(node, Node::clone),
         (Kind::Settings(_), Some(node)) => map_non_null_values(node, stringify),
-        (Kind::Table { fields, .. }, Some(node)) => map_non_null_values(node, |item| section_with_defaults(fields, Some(item))),
+        (Kind::Table { fields, .. }, Some(node)) => {
+            map_non_null_values(node, |item| section_with_defaults(fields, Some(item)))
+        }
         (Kind::Rows(fields), Some(node)) => list_with_defaults(fields, node),
         (Kind::Amount { .. }, Some(node)) => stringify(node),
         (_, Some(node)) => node.clone(),

@@ -9,8 +9,8 @@
 //!
 //! **Invariant:** an edit is returned only after the edited text has been reparsed and yields the expected value.
 
-mod diff;
 mod change;
+mod diff;
 mod insert;
 mod position;
 mod remove;
@@ -21,8 +21,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Range;
 
-pub use diff::diff;
 pub use change::Change;
+pub use diff::diff;
 
 use super::{Duplicates, FieldPath, Node, Step, parse};
 use crate::diagnostic::source::{Sources, Span, sorted_indexes};
@@ -177,7 +177,10 @@ fn plan_batch(text: &str, before: &Node, changes: &[Change], expected: &Node) ->
     for change in coalesce_changes(before, changes, expected).into_iter().filter(is_new) {
         let depth = change.path().steps().len();
         all.extend(
-            edits_for_change(&tree, &change, before, EditStrategy::Preferred).ok()?.into_iter().map(|edit| (edit, depth)),
+            edits_for_change(&tree, &change, before, EditStrategy::Preferred)
+                .ok()?
+                .into_iter()
+                .map(|edit| (edit, depth)),
         );
     }
     // At the same offset, an insertion into an inner collection precedes an insertion into an outer one.

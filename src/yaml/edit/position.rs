@@ -45,7 +45,12 @@ impl SyntaxTree<'_> {
         if !has_plain_prefix || rest.as_bytes().get(padding) != Some(&b':') {
             return Err(CannotEdit::UnusualLayout);
         }
-        Ok(EntryPosition { start: range.start, indicator_end: range.end + padding + 1, column: before.len(), is_list_item: false })
+        Ok(EntryPosition {
+            start: range.start,
+            indicator_end: range.end + padding + 1,
+            column: before.len(),
+            is_list_item: false,
+        })
     }
 
     /// Finds the `-` of a list item, which is in the same column as the `-` of the first item.

@@ -6,8 +6,7 @@ use crate::yaml::{Mapping, Node, Step};
 
 pub(super) fn plan_removal(tree: &SyntaxTree<'_>, steps: &[Step]) -> Result<Vec<Edit>, CannotEdit> {
     let target = tree.resolve(steps)?;
-    let ((parent, index), (_, parent_steps)) =
-        target.parent.zip(steps.split_last()).ok_or(CannotEdit::NoSuchPlace)?;
+    let ((parent, index), (_, parent_steps)) = target.parent.zip(steps.split_last()).ok_or(CannotEdit::NoSuchPlace)?;
     if parent.children.len() == 1 {
         // Removing the last entry must leave `{}` or `[]`, because an empty value is null.
         let empty = if parent.is_mapping { Node::generated(Mapping::new()) } else { Node::generated(Vec::new()) };

@@ -121,7 +121,11 @@ fn split_block_lines(body: &str, start: usize) -> Vec<Line<'_>> {
     lines
 }
 
-pub(super) fn replace_value(tree: &SyntaxTree<'_>, target: &ResolvedNode<'_>, value: &Node) -> Result<Vec<Edit>, CannotEdit> {
+pub(super) fn replace_value(
+    tree: &SyntaxTree<'_>,
+    target: &ResolvedNode<'_>,
+    value: &Node,
+) -> Result<Vec<Edit>, CannotEdit> {
     let old_range = target.node.range.clone();
     match target.parent {
         None => replace_root(tree, target.node, value),
@@ -178,7 +182,10 @@ fn replace_in_block(
     if old_range.start > head_end {
         tree.line_end_after_value(entry.indicator_end)?;
         let end = tree.line_end_after_value(old_range.end)?;
-        return Ok(vec![tree.build_edit(entry.indicator_end..entry.indicator_end, first), tree.build_edit(head_end..end, rest)]);
+        return Ok(vec![
+            tree.build_edit(entry.indicator_end..entry.indicator_end, first),
+            tree.build_edit(head_end..end, rest),
+        ]);
     }
     let end = tree.line_end_after_value(old_range.end.max(entry.indicator_end))?;
     if let (Some(text), false, "") = (first.strip_prefix(' '), old_range.is_empty(), rest) {

@@ -114,7 +114,8 @@ impl Builder {
         let is_aliased = spanned.anchor != 0 || matches!(spanned.event, Event::Alias(_));
         let edit_error =
             if spanned.tag.is_some() { Some(CannotEdit::Tagged) } else { is_aliased.then_some(CannotEdit::Aliased) };
-        let node = SyntaxNode { range: spanned.range.clone(), is_flow: spanned.is_flow, edit_error, ..SyntaxNode::default() };
+        let node =
+            SyntaxNode { range: spanned.range.clone(), is_flow: spanned.is_flow, edit_error, ..SyntaxNode::default() };
         match &spanned.event {
             Event::Scalar { text, is_plain } => self.attach(node, text, *is_plain),
             Event::Alias(_) => self.attach(node, "", true),

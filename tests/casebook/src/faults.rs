@@ -43,7 +43,9 @@ fn parse_fault(dir: &Path, case: &str) -> Result<Fault> {
             }
             Some(("! ", finding)) => expected_findings.push(finding.to_owned()),
             Some(("? ", fixed)) => {
-                expected_findings.remove(expected_findings.iter().position(|finding| finding == fixed).ok_or_else(|| invalid(line))?);
+                expected_findings.remove(
+                    expected_findings.iter().position(|finding| finding == fixed).ok_or_else(|| invalid(line))?,
+                );
             }
             _ => return Err(invalid(line)),
         }

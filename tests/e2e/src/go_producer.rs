@@ -51,9 +51,11 @@ impl GoProducer {
             mounts: vec![build_directory(&testbed.tools)],
             variables: vec![("HOME".to_owned(), "/tmp".to_owned())],
         };
-        let command_line = [&[build_directory(&testbed.tools).join(program).display().to_string(), topic.to_owned()], endpoints]
-            .concat();
-        let mut command = client_container::program_command(&testbed.tools, &testbed.scratch, &name, &config, &command_line)?;
+        let command_line =
+            [&[build_directory(&testbed.tools).join(program).display().to_string(), topic.to_owned()], endpoints]
+                .concat();
+        let mut command =
+            client_container::program_command(&testbed.tools, &testbed.scratch, &name, &config, &command_line)?;
         let journal = testbed.scratch.path(&format!("{name}.tsv"));
         let log = File::create(testbed.kubelet.log_dir().join(format!("{name}.log")))?;
         command.stdin(Stdio::null()).stdout(File::create(&journal)?).stderr(log);

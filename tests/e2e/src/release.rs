@@ -100,7 +100,8 @@ impl Release {
 
     /// Renders the same values with additional arguments.
     pub fn render(&self, extra_args: &[&str]) -> Result<Vec<Value>> {
-        let arguments: Vec<&str> = self.arguments.iter().map(String::as_str).chain(extra_args.iter().copied()).collect();
+        let arguments: Vec<&str> =
+            self.arguments.iter().map(String::as_str).chain(extra_args.iter().copied()).collect();
         manifest::render(&self.testbed.tools, Self::DEFAULT_NAME, &self.namespace, &arguments)
     }
 

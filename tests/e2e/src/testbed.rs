@@ -81,7 +81,9 @@ impl Testbed {
             NODES.into_iter().try_for_each(|node_entry| Node::from(node_entry).create(&control_plane.client))?;
             let (nodes, heartbeat_kubelet) = (simulated.into_iter().map(Node::from).collect(), Arc::clone(&kubelet));
             NodeBackend::Simulated {
-                _heartbeats: Heartbeats::start(&control_plane.client, nodes, move |node| heartbeat_kubelet.is_unreachable(node)),
+                _heartbeats: Heartbeats::start(&control_plane.client, nodes, move |node| {
+                    heartbeat_kubelet.is_unreachable(node)
+                }),
                 proxy: ServiceProxy::default().start(&control_plane.client),
                 _balancers: LoadBalancerController::start(&control_plane.client, &network),
             }

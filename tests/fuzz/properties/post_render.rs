@@ -40,7 +40,8 @@ fn config_from_bits(bits: u32) -> Config {
 
 /// Checks that no diagnostic reports a bug in `rmq` itself.
 fn assert_no_internal_error(diagnostics: &Diagnostics) {
-    let internal_error = diagnostics.iter().find(|error| [code::NOT_READ_BACK, code::TEMPLATE_FAILURE].contains(&error.code));
+    let internal_error =
+        diagnostics.iter().find(|error| [code::NOT_READ_BACK, code::TEMPLATE_FAILURE].contains(&error.code));
     assert!(internal_error.is_none(), "{internal_error:?}");
 }
 

@@ -28,7 +28,9 @@ pub fn check(text: &str, oracle_output: &str) {
         // The keys `1`, `1.0` and `"1"` collide only in JSON, and Kubernetes then keeps either value.
         Some(Err(_)) if has_duplicate_keys(text) => return,
         // The result has a number that `serde_json` cannot represent.
-        Some(Err(_)) if kubernetes_result.documents.iter().any(|document| serde_json::from_str::<Value>(document).is_err()) => {
+        Some(Err(_))
+            if kubernetes_result.documents.iter().any(|document| serde_json::from_str::<Value>(document).is_err()) =>
+        {
             return;
         }
         // `0.0` and `-0.0` are one key in YAML, but two in JSON.
@@ -36,7 +38,9 @@ pub fn check(text: &str, oracle_output: &str) {
         // After JSON objects, Kubernetes parses `00` as two numbers. Neither is an object, so no cluster accepts them.
         Some(Err(_)) if !are_objects && text.trim_start().starts_with('{') => return,
         Some(Err(message)) => message,
-        Some(Ok(Deviation::Strict)) if are_objects && is_simple_yaml(text) && !is_allowed_error(&rmq_result) => "rejected",
+        Some(Ok(Deviation::Strict)) if are_objects && is_simple_yaml(text) && !is_allowed_error(&rmq_result) => {
+            "rejected"
+        }
         _ => return,
     };
     panic!("{mismatch}: {text:?}\n  ours   {rmq_result:?}\n  theirs {kubernetes_result:?}");

@@ -57,14 +57,22 @@ impl ParseResult {
 }
 
 /// Returns how the results differ, if they do. `Err` means that the parsed values differ, which is always a bug.
-pub fn compare_results(rmq_result: &ParseResult, kubernetes_result: &ParseResult) -> Option<Result<Deviation, &'static str>> {
-    let is_same = rmq_result.documents.iter().zip(&kubernetes_result.documents).all(|(rmq_result, kubernetes_result)| is_same_json_text(rmq_result, kubernetes_result));
+pub fn compare_results(
+    rmq_result: &ParseResult,
+    kubernetes_result: &ParseResult,
+) -> Option<Result<Deviation, &'static str>> {
+    let is_same = rmq_result
+        .documents
+        .iter()
+        .zip(&kubernetes_result.documents)
+        .all(|(rmq_result, kubernetes_result)| is_same_json_text(rmq_result, kubernetes_result));
     match (&rmq_result.error, &kubernetes_result.error) {
         (None, Some(_)) => Some(Ok(Deviation::Lenient)),
         (Some(_), Some(_)) => None,
         _ if !is_same => Some(Err("another value")),
         (Some(_), None) => Some(Ok(Deviation::Strict)),
-        (None, None) => (rmq_result.documents.len() != kubernetes_result.documents.len()).then_some(Err("another number of documents")),
+        (None, None) => (rmq_result.documents.len() != kubernetes_result.documents.len())
+            .then_some(Err("another number of documents")),
     }
 }
 

@@ -78,6 +78,12 @@ fn rmq_and_k8s_openapi_reject_the_same_type_errors() {
             }
         });
     }
-    assert!(mismatches.is_empty(), "{} of {}:\n{}", mismatches.len(), same, mismatches[..mismatches.len().min(20)].join("\n"));
+    assert!(
+        mismatches.is_empty(),
+        "{} of {}:\n{}",
+        mismatches.len(),
+        same,
+        mismatches[..mismatches.len().min(20)].join("\n")
+    );
     assert!(same > 10_000 && rejected > 5_000, "{same} {rejected}");
 }

@@ -20,7 +20,10 @@ pub(super) type FieldsByType = BTreeMap<String, Vec<(&'static str, String)>>;
 /// Records a type and all types that it references, and returns its name.
 pub(super) fn record_schema<T: DeserializeOwned>(types: &RefCell<FieldsByType>) -> String {
     let schema_type = RefCell::default();
-    drop(T::deserialize(Recorder { types, schema_type: &schema_type, newtype: "" }).expect("the recorder handles every request"));
+    drop(
+        T::deserialize(Recorder { types, schema_type: &schema_type, newtype: "" })
+            .expect("the recorder handles every request"),
+    );
     schema_type.into_inner()
 }
 
@@ -144,7 +147,14 @@ impl<'de> Deserializer<'de> for Recorder<'_> {
         let is_visited = |field: &&&str| is_first_visit || **field == REQUIRED_FIELD;
         let remaining: Vec<_> = fields.iter().filter(is_visited).copied().collect();
         let is_resource = fields.starts_with(&["apiVersion", "kind"]);
-        visitor.visit_map(StructFields { types: self.types, name, is_first_visit, is_resource, remaining: remaining.into_iter(), current_field: "" })
+        visitor.visit_map(StructFields {
+            types: self.types,
+            name,
+            is_first_visit,
+            is_resource,
+            remaining: remaining.into_iter(),
+            current_field: "",
+        })
     }
 
     forward_to_deserialize_any! {

@@ -36,7 +36,8 @@ pub fn run_benchmark() -> Result<bool> {
     let mut within_budget = true;
     for (number, (name, size, arguments, write_case_input)) in CASES.into_iter().enumerate() {
         let subject = |object_count: usize| -> Result<BenchmarkSubject> {
-            let (rmq, paths) = (rmq.clone(), write_case_input(&format!("growth-{number}-{object_count}"), object_count)?);
+            let (rmq, paths) =
+                (rmq.clone(), write_case_input(&format!("growth-{number}-{object_count}"), object_count)?);
             let make_command = move || {
                 let mut command = Command::new(&rmq);
                 command.args(arguments).args(&paths);
@@ -55,8 +56,8 @@ pub fn run_benchmark() -> Result<bool> {
             MAX_GROWTH_RATIO,
         );
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
-        let [small_value, large_value] =
-            subjects.map(|subject| measure::measure_peak_memory(&(subject.make_command)()).map(|bytes| bytes as f64 / 1e6));
+        let [small_value, large_value] = subjects
+            .map(|subject| measure::measure_peak_memory(&(subject.make_command)()).map(|bytes| bytes as f64 / 1e6));
         let (small_value, large_value) = (small_value?, large_value?);
         within_budget &= report_budget_row(
             "  memory",

@@ -127,8 +127,11 @@ mod tests {
                 shell
             }
         };
-        let subject =
-            |count: u32| BenchmarkSubject { name: count.to_string(), object_count: 0, make_command: Box::new(loops(count)) };
+        let subject = |count: u32| BenchmarkSubject {
+            name: count.to_string(),
+            object_count: 0,
+            make_command: Box::new(loops(count)),
+        };
         let samples = measure_interleaved(&[subject(1), subject(100_000)], 3).unwrap();
         assert!(samples[1].median() > samples[0].median() * 2, "{samples:?}");
     }

@@ -90,7 +90,12 @@ impl Programs {
     fn build() -> Result<Self> {
         let helm = [helm::install_optimised(HELM_PACKAGES[0])?, helm::install_optimised(HELM_PACKAGES[1])?];
         let launcher = launcher::build(Profile::Dist)?.join(launcher::PROGRAM_NAMES[0]);
-        Ok(Self { empty_process: build_release_and_dist("empty")?, rmq: build_release_and_dist("rmq")?, launcher, helm })
+        Ok(Self {
+            empty_process: build_release_and_dist("empty")?,
+            rmq: build_release_and_dist("rmq")?,
+            launcher,
+            helm,
+        })
     }
 
     /// Returns the subjects: empty and rmq in both profiles, the launcher, then both versions of Helm.

@@ -44,7 +44,10 @@ pub fn run_benchmark() -> Result<bool> {
                 command.arg("plan").args(&files);
                 command
             };
-            Ok((BenchmarkSubject { name: name.to_owned(), object_count, make_command: Box::new(make_command) }, old.len() + new.len()))
+            Ok((
+                BenchmarkSubject { name: name.to_owned(), object_count, make_command: Box::new(make_command) },
+                old.len() + new.len(),
+            ))
         };
         let ((small, _), (large, bytes)) = (subject(quarter)?, subject(quarter * 4)?);
         let memory = measure::measure_peak_memory(&(large.make_command)())?;

@@ -48,7 +48,10 @@ pub fn run_benchmark() -> Result<bool> {
             };
             Ok(BenchmarkSubject { name: name.to_owned(), object_count, make_command: Box::new(make_command) })
         };
-        let samples = measure::measure_interleaved(&[make_command(OBJECT_COUNTS[0])?, make_command(OBJECT_COUNTS[1])?], RUN_COUNT)?;
+        let samples = measure::measure_interleaved(
+            &[make_command(OBJECT_COUNTS[0])?, make_command(OBJECT_COUNTS[1])?],
+            RUN_COUNT,
+        )?;
         let [small_value, large_value] =
             [0, 1].map(|index: usize| samples.get(index).map_or(0.0, |samples| millis(samples.median())));
         within_budget &= report_budget_row(

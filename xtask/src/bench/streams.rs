@@ -41,7 +41,11 @@ enum Budget {
 const CASES: [Case; 4] = [
     Case { name: "unrelated ConfigMaps", push_document: push_config_map, budget: Budget::MaxRatioToCat(3.0) },
     Case { name: "third-party CRDs", push_document: push_crd, budget: Budget::MaxRatioToCat(3.0) },
-    Case { name: "5 % of the documents edited", push_document: push_mixed_document, budget: Budget::MinKustomizeRatio(60.0) },
+    Case {
+        name: "5 % of the documents edited",
+        push_document: push_mixed_document,
+        budget: Budget::MinKustomizeRatio(60.0),
+    },
     Case { name: "all documents edited", push_document: push_workload, budget: Budget::MinKustomizeRatio(8.0) },
 ];
 
@@ -109,8 +113,12 @@ impl Case {
         let samples = measure::measure_interleaved(&[rmq_subject, benchmark_subject(&baseline)], run_count)?;
         let [rmq_ms, baseline_ms] = [millis(samples[0].median()), millis(samples[1].median())];
         let (ratio, budget, within_budget) = match self.budget {
-            Budget::MaxRatioToCat(maximum) => (rmq_ms / baseline_ms, format!("<= {maximum}"), rmq_ms / baseline_ms <= maximum),
-            Budget::MinKustomizeRatio(minimum) => (baseline_ms / rmq_ms, format!(">= {minimum}"), baseline_ms / rmq_ms >= minimum),
+            Budget::MaxRatioToCat(maximum) => {
+                (rmq_ms / baseline_ms, format!("<= {maximum}"), rmq_ms / baseline_ms <= maximum)
+            }
+            Budget::MinKustomizeRatio(minimum) => {
+                (baseline_ms / rmq_ms, format!(">= {minimum}"), baseline_ms / rmq_ms >= minimum)
+            }
         };
         let status = if within_budget { "met" } else { "MISSED" };
         println!("{:<30} {rmq_ms:>9.2} {baseline_ms:>9.2} {ratio:>9.2}  {budget:>8} {status:>7}", self.name);

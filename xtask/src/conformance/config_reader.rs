@@ -80,7 +80,8 @@ fn check_version_configs(program: &Path, dir: &Path, version: &str, cases: &[Cas
         let key_results = rocketmq::read_configs(version, role, &paths)?;
         rocketmq::check_read_as_written(&key_results)?;
         for (path, (case, lines)) in files {
-            let in_file: Vec<&KeyReadResult> = key_results.iter().filter(|key_result| key_result.file == *path).collect();
+            let in_file: Vec<&KeyReadResult> =
+                key_results.iter().filter(|key_result| key_result.file == *path).collect();
             ensure!(in_file.len() == *lines, "{}: {lines} lines, {} keys", path.display(), in_file.len());
             if *role == "broker" {
                 check_settings(case, &in_file).with_context(|| path.display().to_string())?;
@@ -95,7 +96,8 @@ fn check_version_configs(program: &Path, dir: &Path, version: &str, cases: &[Cas
 /// Fails if a setting changed on its way from the values, through rendering, to the Java properties parser.
 fn check_settings(case: &Case, key_results: &[&KeyReadResult]) -> Result<()> {
     for (key, value) in &case.settings {
-        let key_result = key_results.iter().find(|key_result| key_result.key == *key).with_context(|| format!("no {key}"))?;
+        let key_result =
+            key_results.iter().find(|key_result| key_result.key == *key).with_context(|| format!("no {key}"))?;
         let quoted = value.replace('\\', "\\\\");
         ensure!(key_result.written == quoted, "{key} is {} instead of {quoted}", key_result.written);
         ensure!(key_result.verdict == KeyVerdict::Ok, "{key} is {:?}", key_result.verdict);
@@ -142,8 +144,9 @@ fn read_example_cases() -> Result<Vec<Case>> {
 /// Returns the `broker.config` of a values file.
 fn parse_broker_config(values: &str) -> Result<BTreeMap<String, String>> {
     let source = Sources::new().add("values.yaml", values);
-    let node = parse(source, values, Span::new(0, values.len()), Duplicates::Refuse)
-        .map_err(|diagnostics| anyhow!("{:?}", diagnostics.iter().map(|diagnostics| diagnostics.message.clone()).collect::<Vec<_>>()))?;
+    let node = parse(source, values, Span::new(0, values.len()), Duplicates::Refuse).map_err(|diagnostics| {
+        anyhow!("{:?}", diagnostics.iter().map(|diagnostics| diagnostics.message.clone()).collect::<Vec<_>>())
+    })?;
     let path = FieldPath::root().key("broker").key("config");
     let entries = node.at(&path).and_then(|config| config.as_mapping()).map(Mapping::iter).into_iter().flatten();
     entries.map(|entry| Ok((entry.key.clone(), scalar_to_string(&entry.value.value)?))).collect()

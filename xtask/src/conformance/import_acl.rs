@@ -65,7 +65,8 @@ pub fn run() -> Result<()> {
         configure_broker(&rmq, &broker_home, version)?;
         let mut allowed_after = probe_allowed_requests(version, &work_dir, &broker_home)?;
         for gap in KNOWN_PERMISSION_GAINS {
-            let is_gap = allowed_after.remove(gap) && !allowed_before.iter().any(|(_, allowed_before)| allowed_before.contains(gap));
+            let is_gap = allowed_after.remove(gap)
+                && !allowed_before.iter().any(|(_, allowed_before)| allowed_before.contains(gap));
             ensure!(is_gap, "`{gap}` is no gap in {version}: update docs/accounts.md");
         }
         let names: BTreeSet<&str> = requests.lines().filter_map(|request| request.split(' ').next()).collect();
@@ -105,7 +106,8 @@ fn generate_plain_acl() -> Result<String> {
 
 fn generate_requests(accounts: &str) -> String {
     let field = |line: &str, key| Some(line.split_once(key)?.1.split(',').next()?.to_owned());
-    let all_credentials = accounts.lines().filter_map(|line| Some((field(line, "accessKey: ")?, field(line, "secretKey: ")?)));
+    let all_credentials =
+        accounts.lines().filter_map(|line| Some((field(line, "accessKey: ")?, field(line, "secretKey: ")?)));
     let mut actions: Vec<String> = CONSUMER_GROUPS.iter().map(|group| format!("retry {group}")).collect();
     actions.push("delete-group billing".to_owned());
     for topic in TOPICS {
@@ -152,7 +154,9 @@ fn configure_broker(rmq: &Path, broker_home: &Path, version: &str) -> Result<()>
     let script =
         script.replace("/secrets/", "../secrets/").replace("/etc/rocketmq", "../etc").replace("/run/rocketmq", "conf");
     fs::create_dir_all(broker_home.join("conf"))?;
-    process::output(Command::new("bash").args(["-c", &script]).env("POD_NAME", BROKER_POD_NAME).current_dir(broker_home))?;
+    process::output(
+        Command::new("bash").args(["-c", &script]).env("POD_NAME", BROKER_POD_NAME).current_dir(broker_home),
+    )?;
     fs::rename(broker_home.join("conf/users.yml"), broker_home.join("conf/plain_acl.yml"))?;
     Ok(fs::rename(broker_home.join(format!("conf/{BROKER_POD_NAME}.conf")), broker_home.join("broker.conf"))?)
 }
@@ -171,7 +175,10 @@ fn mount_secrets(pod: &Value, broker_home: &Path) -> Result<()> {
             secrets.iter().find(|secret| secret["metadata"]["name"] == *name).context("a Secret is missing")?;
         for item in list(&mounted["secret"]["items"]) {
             let (key, path) = item["key"].as_str().zip(item["path"].as_str()).context("no key or path")?;
-            write(&broker_home.join("secrets").join(path), secret["stringData"][key].as_str().context("a key is missing")?)?;
+            write(
+                &broker_home.join("secrets").join(path),
+                secret["stringData"][key].as_str().context("a key is missing")?,
+            )?;
         }
     }
     Ok(())
@@ -188,7 +195,9 @@ fn probe_allowed_requests(version: &str, work_dir: &Path, broker_home: &Path) ->
     let jars: PathBuf =
         if is_server { rocketmq::fetch_server_jars(version)? } else { Release::find(version)?.fetch_jars()? };
     let output = broker_home.join("allowed");
-    process::output(rocketmq::acl_probe_command(version, &jars)?.arg(broker_home).arg(work_dir.join("requests")).arg(&output))?;
+    process::output(
+        rocketmq::acl_probe_command(version, &jars)?.arg(broker_home).arg(work_dir.join("requests")).arg(&output),
+    )?;
     let allowed: Requests = fs::read_to_string(output)?.lines().map(str::to_owned).collect();
     ensure!(allowed.contains("the-admin pw-the-admin delete orders"), "{version} rejects the administrator");
     ensure!(!allowed.iter().any(|request| request.contains("wrong-password")), "{version} checks no signature");
@@ -201,7 +210,8 @@ fn compare_permissions(allowed_before: &Requests, allowed_after: &Requests, warn
     // ACL 1.0 may alter a password while loading it, and then rejects the literal password. `rmq import` warns about
     // these accounts. ACL 2.0 accepts the literal password, which does not count as a gained permission.
     let is_other_password = |request: &str| warnings.contains(&format!("`{}` (secretKey)", account(request)));
-    let gained: Vec<&String> = allowed_after.difference(allowed_before).filter(|request| !is_other_password(request)).collect();
+    let gained: Vec<&String> =
+        allowed_after.difference(allowed_before).filter(|request| !is_other_password(request)).collect();
     ensure!(gained.is_empty(), "{} permissions are gained: {gained:#?}", gained.len());
     let is_silent = |request: &&String| !warnings.contains(&format!("`{}`", account(request)));
     let silent: Vec<&String> = allowed_before.difference(allowed_after).filter(is_silent).collect();

@@ -173,8 +173,8 @@ fn check_generator(fixture: &Fixture) -> Result<()> {
     let prefixed = "namePrefix: x-\ngenerators: [cluster.yaml]\n";
     fixture.write_files("prefixed", &[("cluster.yaml", &cluster), ("kustomization.yaml", prefixed)])?;
     let prefixed_output = fixture.kustomize_build("prefixed")?;
-    let is_inconsistent =
-        prefixed_output.contains("name: x-rocketmq-broker\n") && !prefixed_output.contains("brokerName=x-rocketmq-broker");
+    let is_inconsistent = prefixed_output.contains("name: x-rocketmq-broker\n")
+        && !prefixed_output.contains("brokerName=x-rocketmq-broker");
     ensure!(is_inconsistent, "kustomize renames generated objects consistently: remove the warning from {DOC_PAGE}");
     Ok(())
 }
@@ -193,7 +193,10 @@ fn check_kustomize_fn_run(fixture: &Fixture) -> Result<()> {
     ensure!(fixture.read("files/other.yaml")? == unrelated, "the unrelated file was changed");
     let results = fixture.read("results/results-0.yaml")?;
     ensure!(results.contains("expanded: ") && results.contains("path: cluster.yaml"), "unexpected results: {results}");
-    std::fs::write(fixture.dir.join("files/mq/statefulset_rocketmq-broker.yaml"), with_stale_replicas(&after_first_run)?)?;
+    std::fs::write(
+        fixture.dir.join("files/mq/statefulset_rocketmq-broker.yaml"),
+        with_stale_replicas(&after_first_run)?,
+    )?;
     successful_stdout(&run("results")?, "fn run")?;
     ensure!(fixture.read_all_files("files")? == after_first_run, "the second run changed the files");
     // A failed run must write only the results file.

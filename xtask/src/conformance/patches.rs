@@ -52,7 +52,8 @@ pub fn run() -> Result<()> {
     for (number, case) in cases.iter().enumerate() {
         let case_dir = dir.join(format!("{number:02}"));
         let rmq_result = programs.patch_with_rmq(case, &case_dir).with_context(|| case.name.clone())?;
-        let kubectl_result = programs.patch_with_kubectl(case, &unpatched, &case_dir).with_context(|| case.name.clone())?;
+        let kubectl_result =
+            programs.patch_with_kubectl(case, &unpatched, &case_dir).with_context(|| case.name.clone())?;
         ensure!(
             case.refused == kubectl_result.is_none(),
             "{}: `refused` does not match the result of kubectl: {}",

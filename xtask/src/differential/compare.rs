@@ -76,7 +76,8 @@ fn planned_documents(
 fn planned_objects(document_index: usize, node: &Node, config: &Config, result: &PostRendered) -> Vec<Value> {
     let enabled_passes = post_render::enabled(config);
     let checksums = Checksums::default();
-    let context = Context { config, found: &result.found, checksums: &checksums, document: document_index, namespace: None };
+    let context =
+        Context { config, found: &result.found, checksums: &checksums, document: document_index, namespace: None };
     let (mut after, mut new, mut appended) = (node.clone(), Vec::new(), Vec::new());
     for object in documents::objects(node) {
         let plan = post_render::plan(&enabled_passes, &context, &object);
@@ -134,8 +135,10 @@ pub(super) fn assess_output(
     let expected: Vec<&Value> = pairs.flat_map(|(_, (_, expected))| expected).collect();
     let compared = expected.len().min(after.documents.len());
     let is_complete = before.is_rejected || compared == expected.len();
-    let is_as_planned =
-        expected.iter().zip(&after.documents).all(|(expected, kubernetes_value)| is_equivalent_json(expected, Some(kubernetes_value)));
+    let is_as_planned = expected
+        .iter()
+        .zip(&after.documents)
+        .all(|(expected, kubernetes_value)| is_equivalent_json(expected, Some(kubernetes_value)));
     if is_complete && is_as_planned {
         Verdict::EditedAsPlanned
     } else {

@@ -93,9 +93,7 @@ fn post_render_and_assess(oracle: &Path, config: &Config, inputs: &[String]) -> 
         .zip(go_oracle::parse_yaml_streams(oracle, &after)?)
         .collect();
     let cases = inputs.iter().zip(&attempts).zip(&parsed);
-    Ok(cases
-        .map(|((input, attempt), (before, after))| compare::assess_output(input, attempt, before, after))
-        .collect())
+    Ok(cases.map(|((input, attempt), (before, after))| compare::assess_output(input, attempt, before, after)).collect())
 }
 
 /// Minimises a failing input by removing lines while it still fails for the same reason.

@@ -58,7 +58,8 @@ fn check_programs(artifacts: &Artifacts, platform: Platform, expected: &[u8]) ->
     ] {
         let dir = build::target().join(WORK_DIR).join(&archive);
         build::unpack(&artifacts.dir.join(&archive), &dir)?;
-        let mut command = native_or_emulated_command(platform, &dir.join(format!("{program}{}", platform.exe_suffix())))?;
+        let mut command =
+            native_or_emulated_command(platform, &dir.join(format!("{program}{}", platform.exe_suffix())))?;
         let stdout = if program.ends_with("post-renderer") {
             process::output_with_input(&mut command, expected.to_vec())?
         } else {
@@ -134,7 +135,8 @@ fn check_render_in_image(image: &str, expected: &[u8]) -> Result<()> {
     build::unpack(&dir.join(layer.trim_start_matches("sha256:")), &root)?;
     let mut command = Command::new("chroot");
     let stdout = process::output(
-        command.args(["--userspec", "65532:65532"])
+        command
+            .args(["--userspec", "65532:65532"])
             .arg(&root)
             .arg("rmq")
             .args(RENDER_ARGS)

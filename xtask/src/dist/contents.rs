@@ -54,7 +54,11 @@ fn add_post_renderer(package: &mut Package, profile: Profile, platform: Platform
 
 fn add_helm_wasm_plugin(package: &mut Package, profile: Profile, _: Platform) -> Result<()> {
     package.add("plugin.yaml", FileMode::Regular, read_with_version("packaging/rmq-wasm.plugin.yaml")?);
-    package.add("completion.yaml", FileMode::Regular, generate_completion_yaml(&build::native_binary("rmq", profile)?)?);
+    package.add(
+        "completion.yaml",
+        FileMode::Regular,
+        generate_completion_yaml(&build::native_binary("rmq", profile)?)?,
+    );
     package.copy("plugin.wasm", FileMode::Regular, &build::helm_wasm_plugin(profile)?)
 }
 

@@ -46,7 +46,8 @@ pub fn write_checksums_and_signatures(dir: &Path, url: Option<&str>, gpg_key: Op
     }
     write(&dir.join(CHECKSUMS_FILE), lines.as_bytes())?;
     let Some(gpg_key) = gpg_key else { return Ok(()) };
-    for (name, checksum) in checksums.iter().filter(|(name, _)| Path::new(name).extension() == Some(OsStr::new("tgz"))) {
+    for (name, checksum) in checksums.iter().filter(|(name, _)| Path::new(name).extension() == Some(OsStr::new("tgz")))
+    {
         if let Some(metadata) = read_helm_metadata(&dir.join(name))? {
             // A Helm provenance file has the metadata, then `...`, then the checksums.
             let text = format!("{metadata}\n...\nfiles:\n  {name}: sha256:{checksum}\n");

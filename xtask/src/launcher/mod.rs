@@ -104,7 +104,8 @@ fn excerpt(text: &str) -> String {
 
 /// Describes the first line in which the launcher's output differs.
 fn describe_first_difference(native: &str, launcher: &str) -> String {
-    let lines_with_end_marker = |text: &str| text.lines().map(str::to_owned).chain(["(the end)".to_owned()]).collect::<Vec<_>>();
+    let lines_with_end_marker =
+        |text: &str| text.lines().map(str::to_owned).chain(["(the end)".to_owned()]).collect::<Vec<_>>();
     let (native, launcher) = (lines_with_end_marker(native), lines_with_end_marker(launcher));
     let mismatch = native.iter().zip(&launcher).enumerate().find(|(_, (left, right))| left != right);
     let (line, (left, right)) = mismatch.unwrap_or((0, (&native[0], &launcher[0])));

@@ -28,7 +28,8 @@ const TERMINAL_CASES: &[(&str, &str, &str)] = &[
 /// Runs every session with both programs.
 pub fn check(native: &Path, launcher: &Path) -> Result<()> {
     for (args, typed_input, expected) in TERMINAL_CASES {
-        let (native, launcher) = (run_on_terminal(native, args, typed_input)?, run_on_terminal(launcher, args, typed_input)?);
+        let (native, launcher) =
+            (run_on_terminal(native, args, typed_input)?, run_on_terminal(launcher, args, typed_input)?);
         ensure!(native.contains(expected), "`{args}` on a terminal shows no `{expected}`, but\n{}", excerpt(&native));
         ensure!(native == launcher, "`{args}` on a terminal: {}", describe_first_difference(&native, &launcher));
     }

@@ -30,7 +30,10 @@ impl PackageManager {
     pub fn detect() -> Self {
         let os_release = std::fs::read_to_string("/etc/os-release").unwrap_or_default();
         let has_apt = is_debian_like(&os_release) && process::is_available("apt-get");
-        Self { capability: install_capability(has_apt, nix::unistd::Uid::effective().is_root()), is_index_updated: Cell::new(false) }
+        Self {
+            capability: install_capability(has_apt, nix::unistd::Uid::effective().is_root()),
+            is_index_updated: Cell::new(false),
+        }
     }
 
     /// Returns true when this process may install.

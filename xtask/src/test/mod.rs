@@ -62,7 +62,8 @@ fn run(suites: &[Suite], args: &[String]) -> Result<()> {
 fn run_timed(name: &'static str, run: impl FnOnce() -> Outcome) -> Result<StepResult> {
     let (start, cpu_seconds) = (Instant::now(), child_cpu_time()?);
     let outcome = run();
-    let (seconds, cpu_seconds) = (start.elapsed().as_secs_f64(), child_cpu_time()?.saturating_sub(cpu_seconds).as_secs_f64());
+    let (seconds, cpu_seconds) =
+        (start.elapsed().as_secs_f64(), child_cpu_time()?.saturating_sub(cpu_seconds).as_secs_f64());
     let line = StepResult { name, seconds, cpu_seconds, outcome };
     println!("    {}", line.format_row());
     Ok(line)

@@ -79,7 +79,8 @@ mod tests {
     use super::*;
 
     fn summary(outcomes: &[Outcome]) -> Summary {
-        let line = |outcome: &Outcome| StepResult { name: "step", seconds: 1.25, cpu_seconds: 2.0, outcome: outcome.clone() };
+        let line =
+            |outcome: &Outcome| StepResult { name: "step", seconds: 1.25, cpu_seconds: 2.0, outcome: outcome.clone() };
         Summary { steps: outcomes.iter().map(line).collect() }
     }
 

@@ -16,7 +16,8 @@ use crate::{cache, process};
 
 pub use check::{
     API_SERVER_PREREQUISITES, FIREFOX_PREREQUISITES, PREREQUISITES as CHECK_PREREQUISITES, run as check,
-    run_on_api_server as check_on_api_server, run_firefox as check_firefox, run_on_release_build as check_release_build, run_tour as check_user_tour,
+    run_firefox as check_firefox, run_on_api_server as check_on_api_server,
+    run_on_release_build as check_release_build, run_tour as check_user_tour,
 };
 
 /// The paths of a built web UI.

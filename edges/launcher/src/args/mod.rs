@@ -138,7 +138,8 @@ impl<'a> Scanner<'a> {
     fn scan_positional(&mut self, arg: &'a OsStr) {
         self.positional_count += 1;
         self.last_positional = Some(arg);
-        let variadic_kind = (1..=self.positional_count).rev().find_map(|position| self.lookup_arg_kind(&format!("{position}+")));
+        let variadic_kind =
+            (1..=self.positional_count).rev().find_map(|position| self.lookup_arg_kind(&format!("{position}+")));
         let kind = self.lookup_arg_kind(&self.positional_count.to_string()).or(variadic_kind);
         self.paths.extend(kind.into_iter().flat_map(|kind| paths_in_value(kind, arg)));
     }

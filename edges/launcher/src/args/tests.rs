@@ -65,7 +65,8 @@ fn other_arguments_grant_no_access() {
 #[test]
 fn report_variable_applies_only_to_post_render() {
     let environment = vec![("RMQ_REPORT".into(), "r.txt".into()), ("LANG".into(), "/etc/passwd".into())];
-    let with_env = |command_line: &str| Invocation { environment: environment.clone(), ..parse_invocation(command_line) };
+    let with_env =
+        |command_line: &str| Invocation { environment: environment.clone(), ..parse_invocation(command_line) };
     assert_eq!(granted_permissions(&with_env("rmq post-render")), [("r.txt".to_owned(), Permission::Write)]);
     assert_eq!(granted_permissions(&with_env("rmq render")), []);
     assert!(env_variable_names().any(|name| name == "NO_COLOR") && !env_variable_names().any(|name| name == "HOME"));

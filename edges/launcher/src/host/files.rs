@@ -25,14 +25,19 @@ impl OpenFlags {
     }
 
     fn requests_write(self) -> bool {
-        self.rights & wasi::RIGHTS_FD_WRITE != 0 || self.has_flag(wasi::OFLAGS_CREAT) || self.has_flag(wasi::OFLAGS_TRUNC)
+        self.rights & wasi::RIGHTS_FD_WRITE != 0
+            || self.has_flag(wasi::OFLAGS_CREAT)
+            || self.has_flag(wasi::OFLAGS_TRUNC)
     }
 
     fn to_open_options(self) -> OpenOptions {
         let mut options = OpenOptions::new();
         options.read(!self.requests_write() || self.rights & wasi::RIGHTS_FD_READ != 0).write(self.requests_write());
         let (create, exclusive) = (self.has_flag(wasi::OFLAGS_CREAT), self.has_flag(wasi::OFLAGS_EXCL));
-        options.create(create && !exclusive).create_new(create && exclusive).truncate(self.has_flag(wasi::OFLAGS_TRUNC));
+        options
+            .create(create && !exclusive)
+            .create_new(create && exclusive)
+            .truncate(self.has_flag(wasi::OFLAGS_TRUNC));
         options
     }
 }

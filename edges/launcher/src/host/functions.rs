@@ -33,10 +33,14 @@ fn with_memory(mut context: Context<'_>, handler: impl FnOnce(&mut Host, &mut Me
 
 fn define_process_functions(linker: &mut Linker<Host>) -> Result<()> {
     linker.func_wrap(WASI_MODULE_NAME, "args_sizes_get", |context: Context, count_ptr: u32, size_ptr: u32| {
-        with_memory(context, |host, memory| write_count_and_size(memory, &host.nul_terminated_args(), count_ptr, size_ptr))
+        with_memory(context, |host, memory| {
+            write_count_and_size(memory, &host.nul_terminated_args(), count_ptr, size_ptr)
+        })
     })?;
     linker.func_wrap(WASI_MODULE_NAME, "args_get", |context: Context, pointers_ptr: u32, buffer_ptr: u32| {
-        with_memory(context, |host, memory| write_strings(memory, &host.nul_terminated_args(), pointers_ptr, buffer_ptr))
+        with_memory(context, |host, memory| {
+            write_strings(memory, &host.nul_terminated_args(), pointers_ptr, buffer_ptr)
+        })
     })?;
     linker.func_wrap(WASI_MODULE_NAME, "environ_sizes_get", |context: Context, count_ptr: u32, size_ptr: u32| {
         with_memory(context, |host, memory| {
@@ -44,7 +48,9 @@ fn define_process_functions(linker: &mut Linker<Host>) -> Result<()> {
         })
     })?;
     linker.func_wrap(WASI_MODULE_NAME, "environ_get", |context: Context, pointers_ptr: u32, buffer_ptr: u32| {
-        with_memory(context, |host, memory| write_strings(memory, &host.nul_terminated_environment(), pointers_ptr, buffer_ptr))
+        with_memory(context, |host, memory| {
+            write_strings(memory, &host.nul_terminated_environment(), pointers_ptr, buffer_ptr)
+        })
     })?;
     // The guest needs random numbers, so that concurrent runs in one directory pick different temporary file names.
     linker.func_wrap(WASI_MODULE_NAME, "random_get", |context: Context, offset: u32, length: u32| {
@@ -106,15 +112,22 @@ fn define_descriptor_functions(linker: &mut Linker<Host>) -> Result<()> {
 }
 
 fn define_io_functions(linker: &mut Linker<Host>) -> Result<()> {
-    linker.func_wrap(WASI_MODULE_NAME, "fd_read", |context: Context, fd: u32, iovecs_ptr: u32, iovec_count: u32, read: u32| {
-        with_memory(context, |host, memory| {
-            let iovec =
-                memory.read_iovecs(iovecs_ptr, iovec_count)?.into_iter().find(|(_, length)| *length > 0).unwrap_or_default();
-            let buffer = memory.bytes_mut(iovec.0, iovec.1)?;
-            let bytes_read = host.descriptors.with_descriptor(fd, |descriptor| descriptor.read(buffer))?;
-            memory.write_u32(read, u32::try_from(bytes_read).map_err(|_| wasi::ERRNO_OVERFLOW)?)
-        })
-    })?;
+    linker.func_wrap(
+        WASI_MODULE_NAME,
+        "fd_read",
+        |context: Context, fd: u32, iovecs_ptr: u32, iovec_count: u32, read: u32| {
+            with_memory(context, |host, memory| {
+                let iovec = memory
+                    .read_iovecs(iovecs_ptr, iovec_count)?
+                    .into_iter()
+                    .find(|(_, length)| *length > 0)
+                    .unwrap_or_default();
+                let buffer = memory.bytes_mut(iovec.0, iovec.1)?;
+                let bytes_read = host.descriptors.with_descriptor(fd, |descriptor| descriptor.read(buffer))?;
+                memory.write_u32(read, u32::try_from(bytes_read).map_err(|_| wasi::ERRNO_OVERFLOW)?)
+            })
+        },
+    )?;
     linker.func_wrap(
         WASI_MODULE_NAME,
         "fd_write",
@@ -173,9 +186,13 @@ fn define_path_functions(linker: &mut Linker<Host>) -> Result<()> {
             with_memory(context, |host, memory| host.create_directory(dir_fd, memory.bytes(path, path_len)?))
         },
     )?;
-    linker.func_wrap(WASI_MODULE_NAME, "path_unlink_file", |context: Context, dir_fd: u32, path: u32, path_len: u32| {
-        with_memory(context, |host, memory| host.remove_file(dir_fd, memory.bytes(path, path_len)?))
-    })?;
+    linker.func_wrap(
+        WASI_MODULE_NAME,
+        "path_unlink_file",
+        |context: Context, dir_fd: u32, path: u32, path_len: u32| {
+            with_memory(context, |host, memory| host.remove_file(dir_fd, memory.bytes(path, path_len)?))
+        },
+    )?;
     linker.func_wrap(
         WASI_MODULE_NAME,
         "path_rename",
@@ -224,7 +241,12 @@ fn write_count_and_size(memory: &mut Memory, strings: &[Vec<u8>], count_ptr: u32
 }
 
 /// Writes the strings at `buffer_ptr`, and a pointer to each string at `pointers_ptr`, as `args_get` requires.
-fn write_strings(memory: &mut Memory, strings: &[Vec<u8>], mut pointers_ptr: u32, mut buffer_ptr: u32) -> Result<(), Errno> {
+fn write_strings(
+    memory: &mut Memory,
+    strings: &[Vec<u8>],
+    mut pointers_ptr: u32,
+    mut buffer_ptr: u32,
+) -> Result<(), Errno> {
     for string in strings {
         memory.write_u32(pointers_ptr, buffer_ptr)?;
         memory.write(buffer_ptr, string)?;

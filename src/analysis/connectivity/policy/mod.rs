@@ -81,7 +81,8 @@ impl Policies {
             }
         }
         let all: Vec<Policy> = policies.into_values().collect();
-        let remaining_comparisons = Cell::new((server_count + all.len()).saturating_mul(5_000).saturating_add(1_000_000));
+        let remaining_comparisons =
+            Cell::new((server_count + all.len()).saturating_mul(5_000).saturating_add(1_000_000));
         Self { by_label: index_by_rarest_label(&all), all, namespaces, remaining_comparisons }
     }
 

@@ -231,7 +231,8 @@ impl Finder {
         inventory.config_maps = config_maps;
         inventory.retain_config_maps(&mounted);
         let is_unmounted = |(_, identity): &&(ObjectPath, Identity)| !is_referenced(&workloads_by_map, identity);
-        inventory.unmounted = self.maps.iter().filter(is_unmounted).map(|(object_path, _)| object_path.clone()).collect();
+        inventory.unmounted =
+            self.maps.iter().filter(is_unmounted).map(|(object_path, _)| object_path.clone()).collect();
         let loss = |workload| {
             inventory.components_of(workload).find_map(|component| inventory.restart_loss_reason(component, workload))
         };
@@ -277,7 +278,10 @@ fn read_config_maps(
         maps.iter().filter(|(_, identity)| is_referenced(workloads_by_map, identity)).collect();
     let mut config_maps = Vec::with_capacity(used.len());
     for in_document in used.chunk_by(|(left, _), (right, _)| left.document == right.document) {
-        let Some(document) = in_document.first().and_then(|(object_path, _)| read_document(object_path.document)) else { continue };
+        let Some(document) = in_document.first().and_then(|(object_path, _)| read_document(object_path.document))
+        else {
+            continue;
+        };
         for (object_path, identity) in in_document {
             let Some(node) = document.at(&object_path.path) else { continue };
             config_maps.push(detail.shrink(ConfigMap::new(object_path.clone(), identity.clone(), node)));

@@ -12,8 +12,9 @@ pub(super) fn excluded_roles(containers: &[Container]) -> Vec<Vec<Role>> {
     for evidence in
         containers.iter().flat_map(|container| &container.evidence).filter(|evidence| evidence.weight == Weight::Strong)
     {
-        command_roles
-            .extend(evidence.role.filter(|role| evidence.sign == EvidenceKind::Command && !command_roles.contains(role)));
+        command_roles.extend(
+            evidence.role.filter(|role| evidence.sign == EvidenceKind::Command && !command_roles.contains(role)),
+        );
         strong_roles.extend(evidence.role.filter(|role| !strong_roles.contains(role)));
     }
     let excluded = |container: &Container| {

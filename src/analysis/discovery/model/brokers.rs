@@ -3,7 +3,7 @@
 use std::net::Ipv4Addr;
 
 use super::{ModelBuilder, broker_groups, operator, replica_count_fact, replication_mode, workload_fact};
-use crate::analysis::discovery::{DiscoveredComponent, Entries, Image, Workload};
+use crate::analysis::discovery::{ConfigEntries, DiscoveredComponent, Image, Workload};
 use crate::cluster::model::{Brokers, Known, WriteQuorum};
 use crate::cluster::{Advertised, ConfigEntry, Fact, KnownKeys, Role};
 use crate::diagnostic::msg;
@@ -23,7 +23,8 @@ impl ModelBuilder<'_> {
         let image = component.container.as_ref().and_then(|container| container.image.as_ref());
         let version = self.version(workload, image);
         let (config, large_group) = (self.config(component), self.inventory.large_group(workload));
-        let members = if large_group.is_some() { Ok(vec![workload]) } else { self.inventory.group_of(workload) };
+        let members =
+            if large_group.is_some() { Ok(vec![workload]) } else { self.inventory.replica_workloads(workload) };
         let settings = effective_settings(component, &config);
         let groups = self.broker_groups.groups(index);
         let mastered = groups.as_deref().unwrap_or_default();
@@ -31,8 +32,9 @@ impl ModelBuilder<'_> {
         let sum = |members: &[&Workload]| members.iter().map(|member| member.count()).sum();
         let count = |members: &[&Workload]| large_group.map_or_else(|| sum(members), |large_group| large_group.pods);
         let total = members.as_deref().map_or(0, count);
-        let mode =
-            settings.as_ref().map(|settings| replication_mode(settings, total.max(largest(|group| group.distinct_ids))));
+        let mode = settings
+            .as_ref()
+            .map(|settings| replication_mode(settings, total.max(largest(|group| group.distinct_ids))));
         let mode = match (mode, &groups) {
             // If the broker groups are unknown, these brokers may have replicas, so the mode is unknown too.
             (Ok(Mode::Standalone), Err(reason)) | (Err(reason), _) => Err(reason.clone()),
@@ -93,7 +95,7 @@ impl ModelBuilder<'_> {
 
     fn claim_size(&self, component: &DiscoveredComponent) -> Option<Fact<u64>> {
         let likely = || self.inventory.workload(component)?.volume(self.inventory.likely_store(component)?);
-        self.inventory.store_of(component).map_or_else(|_| likely(), |(_, volume)| volume)?.claim_size.clone()
+        self.inventory.store_volume(component).map_or_else(|_| likely(), |(_, volume)| volume)?.claim_size.clone()
     }
 }
 
@@ -106,7 +108,7 @@ fn cannot_share_node(workload: &Workload, other: &Workload) -> bool {
 }
 
 /// Returns a broker's settings: its config file, overridden by the variables that a script or the image applies.
-fn effective_settings(component: &DiscoveredComponent, config: &Known<Entries>) -> Known<Entries> {
+fn effective_settings(component: &DiscoveredComponent, config: &Known<ConfigEntries>) -> Known<ConfigEntries> {
     let fact = |text: &str| Fact { value: text.to_owned(), field: "env".to_owned(), location: None, section: None };
     let from_env = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, component.env_setting(key)?)));
     let from_env: Vec<ConfigEntry> =
@@ -116,14 +118,14 @@ fn effective_settings(component: &DiscoveredComponent, config: &Known<Entries>) 
         config => {
             let file = config.iter().flat_map(|config| config.iter());
             let file = file.filter(|entry| from_env.iter().all(|other| other.key.value != entry.key.value)).cloned();
-            Ok(Entries(file.chain(from_env.clone()).collect()))
+            Ok(ConfigEntries(file.chain(from_env.clone()).collect()))
         }
     }
 }
 
 /// Returns how many replicas acknowledge a write. A synchronous master waits for one slave in 4.x, and for
 /// `inSyncReplicas` in 5.x. Source: `BrokerController`, `DefaultMessageStore` and `CommitLog` in 4.9.7 and 5.5.0.
-fn write_quorum(config: &Entries, mode: Mode, group_size: u32, is_v5: Known<bool>) -> Known<WriteQuorum> {
+fn write_quorum(config: &ConfigEntries, mode: Mode, group_size: u32, is_v5: Known<bool>) -> Known<WriteQuorum> {
     let count =
         |key| config.values_of(key).filter_map(|value| value.trim().parse::<u32>().ok()).max().unwrap_or(1).max(1);
     let is_synchronous = config.values_of("brokerRole").any(|role| role.trim() == "SYNC_MASTER");
@@ -144,7 +146,7 @@ fn write_quorum(config: &Entries, mode: Mode, group_size: u32, is_v5: Known<bool
     })
 }
 
-fn advertised_address(config: &Entries) -> Known<Fact<Advertised>> {
+fn advertised_address(config: &ConfigEntries) -> Known<Fact<Advertised>> {
     let host = config.values_of("brokerIP1").next().cloned();
     let host = host.ok_or("no config file sets `brokerIP1`, so that clients are told the address of the Pod")?;
     let is_service_name = host.ends_with(".svc") || host.contains(".svc.");

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use broker_groups::BrokerGroups;
 
 use super::volume;
-use super::{Config, DiscoveredComponent, Entries, FileId, Inventory, Service, Workload, config_entries};
+use super::{Config, ConfigEntries, DiscoveredComponent, FileId, Inventory, Service, Workload, config_entries};
 use crate::cluster::model::{
     Console, Container, Controllers, Group, Known, Member, Model, ModelSource, PodGroup, Proxies,
 };
@@ -101,7 +101,7 @@ impl ModelBuilder<'_> {
         if let Some(managed) = &workload.operated {
             return Ok(managed.store.clone());
         }
-        self.inventory.store_of(component).map(|(kind, volume)| {
+        self.inventory.store_volume(component).map(|(kind, volume)| {
             workload_fact(workload, kind, "spec.template.spec.volumes", volume.and_then(|volume| volume.location))
         })
     }
@@ -135,7 +135,7 @@ impl ModelBuilder<'_> {
         groups
     }
 
-    fn config(&self, component: &DiscoveredComponent) -> Known<Entries> {
+    fn config(&self, component: &DiscoveredComponent) -> Known<ConfigEntries> {
         config_entries(self.inventory, self.sources, component)
     }
 
@@ -169,7 +169,7 @@ impl ModelBuilder<'_> {
 }
 
 /// Returns the replication mode of a group with `replicas` replicas.
-fn replication_mode(config: &Entries, replicas: u32) -> Mode {
+fn replication_mode(config: &ConfigEntries, replicas: u32) -> Mode {
     let is_replica = config.values_of("brokerRole").any(|role| role.trim() == "SLAVE");
     match () {
         () if config.is_on("enableDLegerCommitLog") => Mode::Dledger,
@@ -207,7 +207,7 @@ fn pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
 }
 
 /// Returns the group of a workload whose config files share one `brokerName`.
-fn build_broker_group(workload: &Workload, config: &Entries) -> Option<Group> {
+fn build_broker_group(workload: &Workload, config: &ConfigEntries) -> Option<Group> {
     let mut names = config.values_of("brokerName");
     let name = names.next().filter(|_| names.next().is_none())?.clone();
     let mode = replication_mode(config, 0);
@@ -233,7 +233,7 @@ fn build_broker_group(workload: &Workload, config: &Entries) -> Option<Group> {
 }
 
 /// Returns a key that identifies the name servers that the brokers register with. Clusters can share name servers.
-fn name_server_key(workload: &Workload, config: &Entries) -> String {
+fn name_server_key(workload: &Workload, config: &ConfigEntries) -> String {
     let value_of = |key: &'static str| config.values_of(key).next().map(|value| value.trim().to_owned());
     let namespace = &workload.identity.namespace;
     match value_of("namesrvAddr").filter(|list| !list.is_empty()) {

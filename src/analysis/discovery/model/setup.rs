@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{BrokerGroups, ModelBuilder};
 use crate::analysis::discovery::live::{self, LivePod};
 use crate::analysis::discovery::{Inventory, Workload};
-use crate::analysis::survival::{Assumption, Premise, Setup, Status, UnreadyPodCount};
+use crate::analysis::survival::{Assumption, AssumptionKind, Setup, Status, UnreadyPodCount};
 use crate::cluster::Role;
 use crate::cluster::model::Model;
 use crate::diagnostic::source::Sources;
@@ -29,7 +29,7 @@ impl Setup {
             inventory.services_of(workload).any(|service| service.kind.value == ServiceType::NodePort.as_str())
         };
         let exposed = workloads(Role::Proxy).filter(has_node_port).map(|workload| &workload.identity.name);
-        setup.assumptions.extend(Assumption::with_subjects(Premise::ProxyAddress, exposed));
+        setup.assumptions.extend(Assumption::with_subjects(AssumptionKind::ProxyAddress, exposed));
 
         let mut reader = StatusReader::new(inventory);
         let is_server = |role| matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
@@ -62,7 +62,10 @@ fn cluster_models(inventory: &Inventory, sources: &Sources, clusters: &[Vec<usiz
         let first = |workload: usize| inventory.parts.partition_point(|component| component.workload < workload);
         first(*workload)..first(workload + 1)
     };
-    clusters.iter().map(|cluster| builder.build_model(&cluster.iter().flat_map(component_range).collect::<Vec<_>>())).collect()
+    clusters
+        .iter()
+        .map(|cluster| builder.build_model(&cluster.iter().flat_map(component_range).collect::<Vec<_>>()))
+        .collect()
 }
 
 /// The namespace, kind and name of a Pod or of its owner.
@@ -148,7 +151,7 @@ impl<'a> StatusReader<'a> {
         if count >= candidates.len() {
             self.status.unready.extend(candidates);
         } else if count > 0 {
-            self.status.shortfalls.push(UnreadyPodCount {
+            self.status.unready_counts.push(UnreadyPodCount {
                 workload: workload.identity.name.clone(),
                 candidates,
                 count,
@@ -161,7 +164,8 @@ fn apply_live_pod_names(model: &mut Model, live_names: &BTreeMap<String, String>
     let brokers = model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
     let controllers = model.controllers.iter_mut().map(|controllers| &mut controllers.team);
     let proxies = model.proxies.iter_mut().map(|proxies| &mut proxies.team);
-    for pod in brokers.chain(controllers).chain(proxies).chain(&mut model.registries).flat_map(|group| &mut group.pods) {
+    for pod in brokers.chain(controllers).chain(proxies).chain(&mut model.registries).flat_map(|group| &mut group.pods)
+    {
         if let Some(name) = live_names.get(pod) {
             pod.clone_from(name);
         }

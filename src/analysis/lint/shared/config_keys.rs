@@ -63,10 +63,12 @@ pub(crate) fn ignored_key_severity(
         let is_default = newest_key_definition(file_kind, intended_key_name).is_some_and(|key| {
             matches!(key.default, DefaultValue::Value(default) if default.eq_ignore_ascii_case(entry.value.trim()))
         });
-        let is_set = intended_key_name != entry.key.value && config.iter().any(|other| other.key.value == intended_key_name);
+        let is_set =
+            intended_key_name != entry.key.value && config.iter().any(|other| other.key.value == intended_key_name);
         !is_default && !is_set
     };
-    let essential = intended_key_name.filter(|intended_key_name| ESSENTIAL_KEYS.split(' ').any(|key| key == *intended_key_name));
+    let essential =
+        intended_key_name.filter(|intended_key_name| ESSENTIAL_KEYS.split(' ').any(|key| key == *intended_key_name));
     if essential.is_some_and(is_lost) { Severity::Error } else { Severity::Warning }
 }
 

@@ -49,7 +49,8 @@ impl<'a> DnsName<'a> {
             let stateful_set = pod.rsplit_once('-').and_then(|(name, _)| context.stateful_set(namespace, name));
             stateful_set.is_some_and(|stateful_set| {
                 stateful_set.ordinal(pod).is_some()
-                    && (namespace.is_some() || stateful_set.service_name.as_ref().is_some_and(|name| name.value == service))
+                    && (namespace.is_some()
+                        || stateful_set.service_name.as_ref().is_some_and(|name| name.value == service))
             })
         };
         let (pod, service, namespace) = match *host.split('.').collect::<Vec<&str>>() {
@@ -119,7 +120,11 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
 
 /// Returns the problem if `host` names a Service that does not exist. Skipped unless the input has a Service that
 /// selects `server`, because the Services may be in another file.
-pub(crate) fn service_name_problem(context: &LintContext<'_>, server: &Server<'_>, host: &str) -> Option<AddressProblem> {
+pub(crate) fn service_name_problem(
+    context: &LintContext<'_>,
+    server: &Server<'_>,
+    host: &str,
+) -> Option<AddressProblem> {
     if !host.contains(".svc") || has_custom_dns(server) {
         return None;
     }

@@ -23,8 +23,7 @@ pub(crate) fn name_server_list(server: &Server<'_>) -> Option<NameServerList> {
             .option(&["-n", "--namesrvAddr"])
             .and_then(|list| new_list(list, server.argument_location(list)))
     };
-    let from_file =
-        || server.config.get("namesrvAddr").and_then(|entry| new_list(&entry.value, entry.value.location));
+    let from_file = || server.config.get("namesrvAddr").and_then(|entry| new_list(&entry.value, entry.value.location));
     let from_variable = || {
         let is_list = |variable: &&Variable| {
             let normalized = variable.name.replace(['_', '.'], "").to_ascii_lowercase();

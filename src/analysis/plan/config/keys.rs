@@ -155,7 +155,7 @@ fn assess_timer_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
 /// Returns the new timer settings of the first broker.
 fn new_timer_settings(context: &Context<'_>) -> Option<TimerConfig> {
     let new = &context.pair.new;
-    let file = *new.component(Role::Broker)?.likely_files().first()?;
+    let file = *new.component(Role::Broker)?.config_files_or_templates().first()?;
     Some(TimerConfig::new(|key| new.side.inventory.setting(file, key)?.parse().ok()))
 }
 
@@ -227,10 +227,12 @@ fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opt
                 Severity::Unread,
                 msg!("These brokers no longer deliver messages: `brokerPermission` lacks the read permission"),
             ),
-            Some([old, new]) if old & !new & PERM_WRITE != 0 && context.pair.comparison.has_writable_group() => harmful(
-                Severity::Restart,
-                msg!("These brokers become read-only; producers use other groups that have the topic"),
-            ),
+            Some([old, new]) if old & !new & PERM_WRITE != 0 && context.pair.comparison.has_writable_group() => {
+                harmful(
+                    Severity::Restart,
+                    msg!("These brokers become read-only; producers use other groups that have the topic"),
+                )
+            }
             Some([old, new]) if old & !new & PERM_WRITE != 0 => {
                 harmful(Severity::Stop, msg!("These brokers become read-only and accept no messages"))
             }
@@ -305,8 +307,12 @@ fn assess_network_key(context: &Context<'_>, role: Role, setting: &ChangedSettin
         .into(),
         // `rmq` derives `haListenPort` from `listenPort`, so the effect is reported for `listenPort` instead.
         ("haListenPort", _) => {
-            let [old, new] = [&context.pair.old, &context.pair.new]
-                .map(|resource| resource.side.inventory.setting(*resource.component(role)?.likely_files().first()?, "listenPort"));
+            let [old, new] = [&context.pair.old, &context.pair.new].map(|resource| {
+                resource
+                    .side
+                    .inventory
+                    .setting(*resource.component(role)?.config_files_or_templates().first()?, "listenPort")
+            });
             reported_elsewhere_if(context.pair.is_rendered_by_rmq() && old != new)
         }
         // A proxy has a remoting port and a gRPC port, so changing one of them affects only some of its clients.

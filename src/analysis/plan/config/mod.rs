@@ -57,10 +57,13 @@ pub(super) fn file_pairs<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<
     let (mut pairs, mut compared) = (Vec::new(), Vec::new());
     for new in pair.new.components().filter(|component| file_kind(component.role).is_some()) {
         let old = pair.old.component(new.role)?;
-        if [old, new].iter().any(|component| component.config != Config::None && component.likely_files().is_empty()) {
+        if [old, new]
+            .iter()
+            .any(|component| component.config != Config::None && component.config_files_or_templates().is_empty())
+        {
             return None;
         }
-        let [old_files, new_files] = [old, new].map(DiscoveredComponent::likely_files);
+        let [old_files, new_files] = [old, new].map(DiscoveredComponent::config_files_or_templates);
         // A workload has either one config file for all Pods, or one file per Pod in ordinal order.
         let count = if old_files.len() > 1 && new_files.len() > 1 {
             old_files.len().min(new_files.len())
@@ -74,8 +77,9 @@ pub(super) fn file_pairs<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<
             return None;
         }
         for index in 0..if is_per_pod { count.min(pods.max(1)) } else { count } {
-            let file =
-                |resource: &ObjectVersion<'a>, ids: &[FileId]| resource.side.inventory.file(*ids.get(index).or(ids.first())?);
+            let file = |resource: &ObjectVersion<'a>, ids: &[FileId]| {
+                resource.side.inventory.file(*ids.get(index).or(ids.first())?)
+            };
             pairs.push(FilePair {
                 components: [old, new],
                 files: [file(&pair.old, old_files), file(&pair.new, new_files)],
@@ -139,7 +143,12 @@ pub(super) fn assess_settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> 
         let mut changed_keys: BTreeMap<String, [Option<String>; 2]> = BTreeMap::new();
         for (side, file) in files.iter().enumerate() {
             for (_, key, value) in file.map(ConfigText::lines).into_iter().flatten() {
-                changed_keys.entry(key).or_default().get_mut(side).into_iter().for_each(|slot| *slot = Some(value.clone()));
+                changed_keys
+                    .entry(key)
+                    .or_default()
+                    .get_mut(side)
+                    .into_iter()
+                    .for_each(|slot| *slot = Some(value.clone()));
             }
         }
         changed_keys.retain(|_, [old, new]| old != new);
@@ -226,8 +235,12 @@ pub(super) fn assess_file(
     });
     // True if all workloads that read the file are themselves added or removed. Their assessment then covers the file.
     let is_unpaired = |resource: &ObjectVersion<'_>, other: &ObjectVersion<'_>, id| {
-        let mut readers =
-            resource.side.inventory.readers(id).filter_map(|component| resource.side.inventory.workload(component)).peekable();
+        let mut readers = resource
+            .side
+            .inventory
+            .readers(id)
+            .filter_map(|component| resource.side.inventory.workload(component))
+            .peekable();
         readers.peek().is_some() && readers.all(|reader| other.side.find_matching_object(&reader.identity).is_none())
     };
     let verdict = match (old, new) {

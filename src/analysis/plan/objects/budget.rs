@@ -15,7 +15,8 @@ pub(super) fn assess(pdb: &ObjectVersion<'_>) -> Verdict {
     let workloads: Vec<&Workload> = selected_workloads(pdb.side, pdb.object, &selector).collect();
     let pods = workloads.iter().fold(0, |sum: u32, workload| sum.saturating_add(workload.count()));
     let pod_count = |field| json::resolve_int_or_percent(pdb.value.at(field), pods, true);
-    let Some(allowed) = pod_count("spec.maxUnavailable").or_else(|| Some(pods.saturating_sub(pod_count("spec.minAvailable")?)))
+    let Some(allowed) =
+        pod_count("spec.maxUnavailable").or_else(|| Some(pods.saturating_sub(pod_count("spec.minAvailable")?)))
     else {
         return NOT_ASSESSED;
     };

@@ -1,9 +1,9 @@
 //! Assesses changed fields of objects other than RocketMQ workloads.
 
 use super::{budget, lifecycle, metadata, service};
+use crate::analysis::plan::collector::EffectCollector;
 use crate::analysis::plan::comparison::ObjectPair;
 use crate::analysis::plan::diff::Change;
-use crate::analysis::plan::collector::EffectCollector;
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
 use crate::analysis::plan::{Severity, config};

@@ -2,9 +2,9 @@
 
 use super::{budget, service};
 use crate::analysis::plan::analysis::ClientReachability;
+use crate::analysis::plan::collector::{EffectCollector, Rank};
 use crate::analysis::plan::comparison::{Comparison, ObjectVersion};
 use crate::analysis::plan::json::Lookup;
-use crate::analysis::plan::collector::{EffectCollector, Rank};
 use crate::analysis::plan::transition::Transition;
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, unknown};
 use crate::analysis::plan::workload::scaling;
@@ -12,7 +12,8 @@ use crate::analysis::plan::{Effect, Severity, side, topics};
 use crate::diagnostic::msg;
 
 pub(super) fn is_monitoring(resource: &ObjectVersion<'_>) -> bool {
-    let is_dashboard = resource.kind() == "ConfigMap" && !resource.side.references().objects.contains(&resource.object.label());
+    let is_dashboard =
+        resource.kind() == "ConfigMap" && !resource.side.references().objects.contains(&resource.object.label());
     matches!(resource.kind(), "PodMonitor" | "ServiceMonitor" | "PrometheusRule")
         || (is_dashboard && !resource.value.at("metadata.labels").field("grafana_dashboard").is_null())
 }
@@ -97,7 +98,8 @@ pub(super) fn assess_removed(
 /// Assesses what happens if a removed object is pruned; `None` if the new manifests do not need the object.
 fn assess_pruning(comparison: &Comparison<'_>, old: &ObjectVersion<'_>) -> Option<Verdict> {
     let (name, references) = (&old.object.identity.name, comparison.new.references());
-    let is_bound = || old.value.text("spec.claimRef.name").is_none_or(|claim| scaling::mounts_pvc(comparison.new, claim));
+    let is_bound =
+        || old.value.text("spec.claimRef.name").is_none_or(|claim| scaling::mounts_pvc(comparison.new, claim));
     let (severity, message) = match old.kind() {
         "Namespace" => {
             (Severity::Loss, msg!("Messages are lost if the namespace is pruned: its PVCs are deleted with it"))

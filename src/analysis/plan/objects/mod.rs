@@ -6,9 +6,9 @@ mod lifecycle;
 pub(super) mod metadata;
 mod service;
 
+use super::collector::{EffectCollector, Rank};
 use super::comparison::{Comparison, ObjectPair, ObjectVersion};
 use super::diff::Change;
-use super::collector::{EffectCollector, Rank};
 use super::rejection::{self, NodePorts};
 use super::related::is_related;
 use super::side::Object;
@@ -62,7 +62,8 @@ fn assess_update(
         collector.record(&label, String::new(), NOT_ASSESSED);
     } else if let Some(effect) = rejection.or_else(|| find_api_rejection(Some(&pair.old), &pair.new, node_ports)) {
         collector.add(Rank::Direct, &label, effect);
-    } else if [&pair.old, &pair.new].iter().any(|resource| is_related(resource.side, resource.object, &resource.value)) {
+    } else if [&pair.old, &pair.new].iter().any(|resource| is_related(resource.side, resource.object, &resource.value))
+    {
         record_changes(pair, &changes, transition, collector);
     } else {
         collector.result.unrelated += 1;
@@ -120,7 +121,9 @@ fn assess_creation(
     if agent::is_agent_config_map(&resource.value) && !is_kind_missing {
         return collector.record(&label, String::new(), Verdict::Harmless("only new Pods use it"));
     }
-    if let Some(old) = transition.renamed_config_maps.get(&new.place.document).and_then(|index| comparison.old.objects.get(*index)) {
+    if let Some(old) =
+        transition.renamed_config_maps.get(&new.place.document).and_then(|index| comparison.old.objects.get(*index))
+    {
         let pair = ObjectPair::new(comparison, old, new);
         let mut changes = pair.changes();
         changes.retain(|change| change.path().first() != Some(&"metadata"));

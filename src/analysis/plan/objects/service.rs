@@ -16,7 +16,9 @@ pub(super) fn assess_changed(
     change: &Change<'_>,
     transition: &Transition<'_>,
 ) -> Verdict {
-    let (Some(old), Some(new)) = (discovered_service(&pair.old), discovered_service(&pair.new)) else { return NOT_ASSESSED };
+    let (Some(old), Some(new)) = (discovered_service(&pair.old), discovered_service(&pair.new)) else {
+        return NOT_ASSESSED;
+    };
     let is_reported = transition.broken_services.contains(&pair.old.object.place.document);
     let is_load_balancer = [old, new].iter().all(|service| service.kind.value == "LoadBalancer");
     match path {

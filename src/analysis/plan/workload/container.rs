@@ -41,8 +41,11 @@ pub(super) fn assess_change(
     let server = pair.new.components().find(|component| {
         list_field == "containers" && component.container.as_ref().is_some_and(|container| container.name == name)
     });
-    let container =
-        Container { old: find_container(&pair.old, list_field, name), new: find_container(&pair.new, list_field, name), server };
+    let container = Container {
+        old: find_container(&pair.old, list_field, name),
+        new: find_container(&pair.new, list_field, name),
+        server,
+    };
     let is_rendered = pair.is_rendered_by_rmq();
     match path {
         ["image"] => image::assess_change(context, &container),
@@ -56,7 +59,9 @@ pub(super) fn assess_change(
         ["resources", bound @ ("requests" | "limits"), resource] => {
             assess_resources(context, &container, [bound, resource], change)
         }
-        ["args" | "command", "-n"] if server.is_some() => config::assess_name_server_list(pair.comparison, &change.values()),
+        ["args" | "command", "-n"] if server.is_some() => {
+            config::assess_name_server_list(pair.comparison, &change.values())
+        }
         ["args" | "command", "-c" | "-pc"]
             if change.values().iter().flatten().all(|path| !path.contains(char::is_whitespace)) =>
         {
@@ -107,7 +112,7 @@ fn find_container<'a>(resource: &'a ObjectVersion<'_>, list_field: &str, name: &
 /// config.
 fn assess_metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verdict {
     let Some(component) = container.server.filter(|_| context.has_known_config) else { return NOT_ASSESSED };
-    let setting = |key| context.pair.new.side.inventory.setting(*component.likely_files().first()?, key);
+    let setting = |key| context.pair.new.side.inventory.setting(*component.config_files_or_templates().first()?, key);
     let configured =
         setting("metricsPromExporterPort").filter(|_| setting("metricsExporterType").as_deref() == Some("PROM"));
     let declared =
@@ -142,7 +147,8 @@ fn assess_resources(
 ) -> Verdict {
     let [old, new] = change.milli_quantities();
     let node_allocatable = context.pair.old.side.status.max_allocatable.get(resource).copied();
-    let max_allocatable = node_allocatable.or_else(|| MAX_NODE_CAPACITY.iter().find(|(name, _)| *name == resource).map(|(_, max)| *max));
+    let max_allocatable =
+        node_allocatable.or_else(|| MAX_NODE_CAPACITY.iter().find(|(name, _)| *name == resource).map(|(_, max)| *max));
     // A request defaults to the limit.
     let is_request = bound == "requests" || container.new.at("resources.requests").field(resource).is_null();
     if is_request && new.zip(max_allocatable).is_some_and(|(new, max_allocatable)| new > max_allocatable) {
@@ -198,9 +204,9 @@ fn assess_env_var(context: &Context<'_>, container: &Container<'_>, name: &str) 
         // These variables duplicate keys in the proxy's config file, so the effect is reported for those keys.
         "CLUSTER_NAME" | "REMOTING_PORT" if is_rendered => {
             let key = if name == "CLUSTER_NAME" { "rocketMQClusterName" } else { "remotingListenPort" };
-            let configured = container
-                .server
-                .and_then(|component| context.pair.new.side.inventory.setting(*component.likely_files().first()?, key));
+            let configured = container.server.and_then(|component| {
+                context.pair.new.side.inventory.setting(*component.config_files_or_templates().first()?, key)
+            });
             reported_elsewhere_if(configured.is_some() && values.last() == Some(&configured))
         }
         _ => NOT_ASSESSED,

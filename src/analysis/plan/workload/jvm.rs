@@ -57,7 +57,9 @@ pub(super) fn assess_option(
         "-Dtls.test.mode.enable" | "-Dtls.server.certPath" | "-Dtls.server.keyPath" => reported_elsewhere_if(
             context.pair.is_rendered_by_rmq() && is_added_or_removed && is_tls_switched(context.pair),
         ),
-        "-Drocketmq.acl.plain.file" => reported_elsewhere_if(context.pair.comparison.changed_acl_requirement().is_some()),
+        "-Drocketmq.acl.plain.file" => {
+            reported_elsewhere_if(context.pair.comparison.changed_acl_requirement().is_some())
+        }
         _ => NOT_ASSESSED,
     }
 }
@@ -119,7 +121,9 @@ pub(in crate::analysis::plan) fn is_tls_switched(pair: &ObjectPair<'_>) -> bool 
 }
 
 fn assess_tls_change(pair: &ObjectPair<'_>) -> Verdict {
-    let (Some(old), Some(new)) = (TlsSettings::new(&pair.old), TlsSettings::new(&pair.new)) else { return NOT_ASSESSED };
+    let (Some(old), Some(new)) = (TlsSettings::new(&pair.old), TlsSettings::new(&pair.new)) else {
+        return NOT_ASSESSED;
+    };
     let is_step_skipped = !old.can_connect_to(new) || !new.can_connect_to(old);
     let message = match () {
         () if old.accepts_plaintext && !new.accepts_plaintext => {

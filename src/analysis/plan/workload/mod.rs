@@ -8,9 +8,9 @@ mod pod;
 pub(super) mod scaling;
 mod storage;
 
+use super::collector::{EffectCollector, Rank};
 use super::comparison::{Comparison, ObjectPair};
 use super::diff::Change;
-use super::collector::{EffectCollector, Rank};
 use super::objects::{assess_auxiliary_change, auxiliary_restart_effect, metadata};
 use super::rollout::{Rollout, Strategy};
 use super::transition::Transition;
@@ -37,7 +37,9 @@ type Verdicts = Vec<(String, Verdict)>;
 pub(super) fn assess<'a>(comparison: &'a Comparison<'a>, collector: &mut EffectCollector) -> Transition<'a> {
     let mut transition = Transition::default();
     for (old, new) in comparison.objects_to_apply() {
-        let Some(old) = old.filter(|old| comparison.old.workload(old).is_some() && comparison.new.workload(new).is_some()) else {
+        let Some(old) =
+            old.filter(|old| comparison.old.workload(old).is_some() && comparison.new.workload(new).is_some())
+        else {
             continue;
         };
         assess_workload(&ObjectPair::new(comparison, old, new), &mut transition, collector);

@@ -40,7 +40,7 @@ fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict
     let inventory = &context.pair.old.side.inventory;
     let has_local_store = context.pair.old.components().any(|component| {
         inventory.needs_persistent_store(component)
-            && matches!(inventory.store_of(component), Ok((PersistenceType::Local, Some(_))))
+            && matches!(inventory.store_volume(component), Ok((PersistenceType::Local, Some(_))))
     });
     if has_local_store && old.node.is_some() && old.node != new.node {
         return harmful(
@@ -83,8 +83,9 @@ pub(super) fn assess_cordoned_nodes(context: &Context<'_>) -> Option<Verdict> {
             msg!("The rollout stalls with a Pending Pod: the node that it needs is cordoned"),
         ));
     }
-    let runs_on_cordoned = (0..new.pods())
-        .any(|ordinal| status.node_by_pod.get(&new.pod_name(ordinal)).is_some_and(|node| status.cordoned_nodes.contains(node)));
+    let runs_on_cordoned = (0..new.pods()).any(|ordinal| {
+        status.node_by_pod.get(&new.pod_name(ordinal)).is_some_and(|node| status.cordoned_nodes.contains(node))
+    });
     (runs_on_cordoned && context.store != StoreChange::None)
         .then(|| unknown(msg!("a Pod runs on a cordoned node, and stays Pending if its volume is bound to that node")))
 }

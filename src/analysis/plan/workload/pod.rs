@@ -79,7 +79,8 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
 /// Returns true if `rmq` adds or removes the coordinator sidecar, which also changes the broker's probes.
 pub(super) fn is_coordinator_switched(pair: &ObjectPair<'_>) -> bool {
     let has_coordinator = |resource: &ObjectVersion<'_>| {
-        resource.value
+        resource
+            .value
             .pod_spec()
             .items("containers")
             .iter()

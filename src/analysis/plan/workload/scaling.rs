@@ -40,11 +40,16 @@ pub(super) fn assess_replica_change(context: &Context<'_>) -> Verdict {
 }
 
 pub(in crate::analysis::plan) fn assess_added(comparison: &Comparison<'_>, resource: &ObjectVersion<'_>) -> Verdict {
-    resource.workload().map_or(NOT_ASSESSED, |workload| assess_added_pods(comparison, resource, workload, 0..workload.pods()))
+    resource
+        .workload()
+        .map_or(NOT_ASSESSED, |workload| assess_added_pods(comparison, resource, workload, 0..workload.pods()))
 }
 
 /// Assesses a removed workload. Returns `None` if its clients can use the remaining servers.
-pub(in crate::analysis::plan) fn assess_removed(comparison: &Comparison<'_>, resource: &ObjectVersion<'_>) -> Option<Verdict> {
+pub(in crate::analysis::plan) fn assess_removed(
+    comparison: &Comparison<'_>,
+    resource: &ObjectVersion<'_>,
+) -> Option<Verdict> {
     let workload = resource.workload()?;
     let deletes_pvcs = resource.value.at("spec.persistentVolumeClaimRetentionPolicy.whenDeleted") == "Delete";
     RemovedPods { comparison, resource, workload, ordinals: 0..workload.pods(), deletes_pvcs }.assess()
@@ -82,8 +87,9 @@ fn assess_added_pods(
     let minor_effect = |message| {
         let effect =
             Effect::new(Severity::Small, message).with_changes(format_pod_lines(workload, ordinals.clone(), '+', true));
-        let needs_nodes =
-            comparison.old.status.schedulable_nodes == 0 && workload.count() > 1 && workload.has_anti_affinity(workload);
+        let needs_nodes = comparison.old.status.schedulable_nodes == 0
+            && workload.count() > 1
+            && workload.has_anti_affinity(workload);
         if needs_nodes {
             effect.help(msg!("Pods with required anti-affinity stay Pending unless each gets its own node"))
         } else {
@@ -119,9 +125,11 @@ fn assess_added_pods(
     if groups.into_iter().filter(|(index, _)| seen.insert(*index)).all(|(_, group)| group.pods.iter().any(existed)) {
         return minor_effect(msg!("Broker replicas are added, and replicate from their master")).into();
     }
-    minor_effect(msg!("A broker group is added. It serves the topics in your values; create any other topics on it yourself"))
-        .with_guide("groups.md")
-        .into()
+    minor_effect(msg!(
+        "A broker group is added. It serves the topics in your values; create any other topics on it yourself"
+    ))
+    .with_guide("groups.md")
+    .into()
 }
 
 /// The Pods of a workload that a change removes.

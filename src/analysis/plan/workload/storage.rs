@@ -80,7 +80,7 @@ pub(super) fn assess_restart_data_loss(context: &Context<'_>) -> Option<Verdict>
     let (resource, inventory) = (&context.pair.old, &context.pair.old.side.inventory);
     let component = resource.components().find(|component| inventory.needs_persistent_store(component))?;
     let is_broker = !matches!(component.role, Role::Controller | Role::NameServer);
-    let effect = match inventory.store_of(component) {
+    let effect = match inventory.store_volume(component) {
         Err(_) => return Some(unknown(reason)),
         Ok((PersistenceType::HostPath, _)) => Effect::new(
             Severity::Unread,

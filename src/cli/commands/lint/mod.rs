@@ -128,7 +128,9 @@ fn filter_findings(
     let mut reported = report.findings.clone();
     for (file, skip) in &report.left {
         let at = Location { source: *file, span: Span::new(0, 0) };
-        if !explicit_files.contains(file) && *skip == SkippedFile::ChartValues && lint::is_ambiguous_values(sources.text(*file))
+        if !explicit_files.contains(file)
+            && *skip == SkippedFile::ChartValues
+            && lint::is_ambiguous_values(sources.text(*file))
         {
             let message =
                 msg!("this file is not checked: it has several unknown keys, like the values of another chart");

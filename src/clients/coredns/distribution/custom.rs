@@ -12,7 +12,10 @@ pub(super) const K3S: Distribution = Distribution {
     word: "k3s",
     title: "k3s",
     default_strategy: Strategy::Zone,
-    unsupported_strategies: &[(Strategy::Hosts, "its server block `.:53` has a hosts block, and CoreDNS takes only one")],
+    unsupported_strategies: &[(
+        Strategy::Hosts,
+        "its server block `.:53` has a hosts block, and CoreDNS takes only one",
+    )],
     node_local: NodeLocalDnsMode::Bypasses,
     generate: |context| generate(context, &[RELOAD_NOTE]),
 };

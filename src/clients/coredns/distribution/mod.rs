@@ -101,7 +101,8 @@ impl Distribution {
         language: Language,
     ) -> Report<DnsConfig> {
         let strategy = strategy_override.or_else(|| Strategy::configured(access)).unwrap_or(self.default_strategy);
-        if let Some((_, reason)) = self.unsupported_strategies.iter().find(|(unsupported, _)| *unsupported == strategy) {
+        if let Some((_, reason)) = self.unsupported_strategies.iter().find(|(unsupported, _)| *unsupported == strategy)
+        {
             let error = self.unsupported_error(strategy, reason);
             let location = if strategy_override.is_none() { access.dns_strategy.location } else { None };
             return Report::failed(error.at(location));

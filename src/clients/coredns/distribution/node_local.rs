@@ -32,8 +32,7 @@ impl Context<'_> {
         }
         // NodeLocal DNSCache replaces these placeholders with its listen addresses and the address of CoreDNS.
         let lines = forwarding_block(self.access, PORT, "__PILLAR__LOCAL__DNS__", "__PILLAR__CLUSTER__DNS__")?;
-        let mut comments =
-            vec![String::new(), self.localized_comment(FORWARDING_NOTE, &[&self.access.cluster_domain])];
+        let mut comments = vec![String::new(), self.localized_comment(FORWARDING_NOTE, &[&self.access.cluster_domain])];
         comments.extend(stock::edit_commands(self, "node-local-dns", " --nodelocaldns"));
         comments.push(self.localized_comment(SERVER_BLOCK_NOTE, &[]));
         comments.extend(lines.iter().map(|line| format!("  {line}")));

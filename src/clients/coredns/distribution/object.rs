@@ -13,7 +13,12 @@ pub(super) fn to_yaml_document(value: Value) -> String {
 }
 
 /// Returns an object with one field in addition to its type and metadata.
-pub(super) fn object(api_version: &str, kind: &str, (namespace, name): (&str, &str), extra_field: (&str, Value)) -> Value {
+pub(super) fn object(
+    api_version: &str,
+    kind: &str,
+    (namespace, name): (&str, &str),
+    extra_field: (&str, Value),
+) -> Value {
     let metadata = mapping([("name", name.into()), ("namespace", namespace.into())]);
     mapping([("apiVersion", api_version.into()), ("kind", kind.into()), ("metadata", metadata), extra_field])
 }

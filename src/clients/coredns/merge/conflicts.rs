@@ -36,7 +36,13 @@ pub(super) fn check_name_conflicts(block: &ServerBlock, source_map: &SourceMap, 
     diagnostics
 }
 
-fn conflict_diagnostic(source_map: &SourceMap, span: Span, record: &Record, target: &str, is_redundant: bool) -> Diagnostic {
+fn conflict_diagnostic(
+    source_map: &SourceMap,
+    span: Span,
+    record: &Record,
+    target: &str,
+    is_redundant: bool,
+) -> Diagnostic {
     let name = &record.name;
     if is_redundant {
         let message = msg!("a line that is not of this cluster leads `{}` to the same place already", name);

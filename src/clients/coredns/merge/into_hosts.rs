@@ -57,7 +57,12 @@ fn insert_position(
     let directive_span = directive.span();
     if directive.tokens.iter().any(|token| token.is_imported) {
         let message = "the `hosts` of this server block stands in a snippet, which others may import too";
-        return Err(context.source_map.error(directive_span, code::HOSTS_UNFIT, message, "move it into the server block"));
+        return Err(context.source_map.error(
+            directive_span,
+            code::HOSTS_UNFIT,
+            message,
+            "move it into the server block",
+        ));
     }
     reject_nested_import(context, directive_span)?;
     let hosts = Hosts::parse(directive).map_err(|(span, error)| layout_error(context, span, error))?;
@@ -93,11 +98,10 @@ fn hosts_block_warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, directive
     if !hosts.has_option("fallthrough") {
         let message = "this `hosts` has no `fallthrough`: every name that is not in it gets SERVFAIL, so it was before";
         let warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message);
-        diagnostics.push(
-            context
-                .source_map
-                .locate_diagnostic(directive_span, warning.help("add the line `fallthrough` as the last one of the block")),
-        );
+        diagnostics.push(context.source_map.locate_diagnostic(
+            directive_span,
+            warning.help("add the line `fallthrough` as the last one of the block"),
+        ));
     }
     for token in hosts.ignored_lines() {
         let message = msg!("CoreDNS drops this line of `hosts` without a word: `{}` is no address", token.text);
@@ -110,8 +114,9 @@ fn hosts_block_warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, directive
     if hosts.has_option("no_reverse") {
         let message = "this `hosts` has `no_reverse`: addresses do not lead back to the names";
         let info = Diagnostic::info(code::COREFILE_BEHAVIOUR, message);
-        diagnostics
-            .push(context.source_map.locate_diagnostic(directive_span, info.help("RocketMQ does not need it; leave it so")));
+        diagnostics.push(
+            context.source_map.locate_diagnostic(directive_span, info.help("RocketMQ does not need it; leave it so")),
+        );
     }
     diagnostics
 }

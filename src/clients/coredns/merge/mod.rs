@@ -166,7 +166,8 @@ impl Insertion<'_> {
             .into_iter()
             .chain([self.offset])
             .filter(|offset| splice::enclosing_block_marker(context.text, *offset).is_none());
-        let mut candidates = offsets.filter_map(|offset| splice::insert(context.text, offset, &self.lines, context.line_end));
+        let mut candidates =
+            offsets.filter_map(|offset| splice::insert(context.text, offset, &self.lines, context.line_end));
         candidates.find_map(|(text, inserted)| self.is_valid(context, &text, &inserted).then_some(text))
     }
 

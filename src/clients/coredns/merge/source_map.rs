@@ -75,7 +75,8 @@ impl SourceMap {
 
     /// Maps a span back to the Corefile as it was before the range was removed.
     fn original_span(&self, span: Span) -> Span {
-        let moved = |offset: usize| if offset >= self.removed_range.start { offset + self.removed_range.len() } else { offset };
+        let moved =
+            |offset: usize| if offset >= self.removed_range.start { offset + self.removed_range.len() } else { offset };
         let Range { start, end } = span.range();
         let start = moved(start);
         Span::new(start, moved(end.saturating_sub(1)).saturating_add(1).max(start))

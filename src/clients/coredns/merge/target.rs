@@ -126,7 +126,9 @@ fn ambiguous_error(source_map: &SourceMap, name: &str, candidates: &[CandidateBl
     let message = msg!("{} server blocks answer `{}` on one port", candidates.len(), display_name(name));
     let help =
         "only `view` or `bind` tells them apart: put the lines of `rmq coredns hosts` into the right one yourself";
-    error_with_labels(source_map, &candidates.iter().map(|(.., key)| *key).collect::<Vec<_>>(), message).help(help).into()
+    error_with_labels(source_map, &candidates.iter().map(|(.., key)| *key).collect::<Vec<_>>(), message)
+        .help(help)
+        .into()
 }
 
 fn multiple_blocks_error(source_map: &SourceMap, first: &Key, other: &Key) -> Diagnostics {

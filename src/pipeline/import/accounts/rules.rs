@@ -49,7 +49,8 @@ impl<'a> RuleConverter<'a> {
             both().filter_map(|(kind, resources)| kind.build_rule("*", resources.allowed_everywhere())).collect();
         for (kind, resources) in both() {
             rules.extend(kind.convert_named_rules(account, resources, warnings));
-            let is_restriction = |(_, actions): &(&String, &Actions)| kind.grants_more_than(resources.default, **actions);
+            let is_restriction =
+                |(_, actions): &(&String, &Actions)| kind.grants_more_than(resources.default, **actions);
             let mut restrictions = resources.by_name.iter().filter(is_restriction).peekable();
             let mut reason = Reason::DefaultPermissionReduced;
             if restrictions.peek().is_some() && (1..=self.bytes_left).contains(&kind.total_rule_bytes) {
@@ -67,7 +68,12 @@ impl<'a> RuleConverter<'a> {
 }
 
 impl ResourceKind<'_> {
-    fn convert_named_rules(&self, account: &str, resources: &ResourcePermissions, warnings: &mut Warnings) -> Vec<Value> {
+    fn convert_named_rules(
+        &self,
+        account: &str,
+        resources: &ResourcePermissions,
+        warnings: &mut Warnings,
+    ) -> Vec<Value> {
         let (everywhere, mut rules) = (resources.allowed_everywhere(), Vec::new());
         for (name, actions) in &resources.by_name {
             if !name.is_empty() && format::RESOURCE.accepts(name) {

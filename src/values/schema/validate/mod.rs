@@ -25,7 +25,8 @@ pub(crate) fn validate(root_fields: Fields, tree: &Node, sources: &Sources) -> D
     if let Some(diagnostic) = unknown::other_chart_diagnostic(root_fields, tree) {
         return diagnostic.into();
     }
-    let mut validator = Validator { root_fields, sources, diagnostics: Diagnostics::new(), remaining_diagnostics: MAX_DIAGNOSTICS };
+    let mut validator =
+        Validator { root_fields, sources, diagnostics: Diagnostics::new(), remaining_diagnostics: MAX_DIAGNOSTICS };
     validator.check_section(root_fields, tree, "");
     validator.diagnostics.sort();
     validator.diagnostics

@@ -24,7 +24,8 @@ const MIN_UNRELATED_KEYS: usize = 3;
 pub(super) fn other_chart_diagnostic(root_fields: Fields, tree: &Node) -> Option<Diagnostic> {
     let entries = tree.as_mapping()?;
     let is_unrelated = |entry: &&Entry| {
-        find(root_fields, &entry.key).is_none() && nearest(&entry.key, iter_fields(root_fields).map(|field| field.name)).is_none()
+        find(root_fields, &entry.key).is_none()
+            && nearest(&entry.key, iter_fields(root_fields).map(|field| field.name)).is_none()
     };
     let unrelated: Vec<&Entry> = entries.iter().filter(is_unrelated).collect();
     if unrelated.len() < MIN_UNRELATED_KEYS || unrelated.len() * 2 <= entries.iter().count() {

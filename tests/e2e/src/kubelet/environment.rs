@@ -86,7 +86,9 @@ pub fn expand_variables(text: &str, defined_variables: &BTreeMap<String, String>
         rest = if let Some(after) = after.strip_prefix('$') {
             out.push('$');
             after
-        } else if let Some((value, after)) = reference.and_then(|(name, after)| Some((defined_variables.get(name)?, after))) {
+        } else if let Some((value, after)) =
+            reference.and_then(|(name, after)| Some((defined_variables.get(name)?, after)))
+        {
             out.push_str(value);
             after
         } else {

@@ -175,8 +175,9 @@ impl PodHandle {
         snapshot.is_running = containers.iter().all(|state| state.running.is_some());
         snapshot.is_ready = containers.iter().all(ContainerState::is_ready);
         snapshot.restarts = containers.iter().map(|state| state.restarts).sum();
-        snapshot.waiting =
-            containers.iter().find_map(|state| state.waiting.as_ref().map(|(reason, text)| format!("{reason}: {text}")));
+        snapshot.waiting = containers
+            .iter()
+            .find_map(|state| state.waiting.as_ref().map(|(reason, text)| format!("{reason}: {text}")));
     }
 
     pub(super) fn set_snapshot(&self, snapshot: PodSnapshot, container_ids: Vec<String>) {

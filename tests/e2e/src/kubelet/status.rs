@@ -135,7 +135,8 @@ impl StatusInputs<'_> {
     pub fn pod_status_json(&self) -> Value {
         let phase = self.phase();
         let initialized = self.init.iter().all(|state| state.is_done(RestartPolicy::OnFailure));
-        let ready = phase == Phase::Running && !self.is_terminating && self.containers.iter().all(ContainerState::is_ready);
+        let ready =
+            phase == Phase::Running && !self.is_terminating && self.containers.iter().all(ContainerState::is_ready);
         let statuses = |states: &[ContainerState]| -> Vec<Value> {
             let is_finished = |state: &ContainerState| state.is_done(self.policy) || self.is_terminating;
             states.iter().map(|state| state.status_json(is_finished(state))).collect()

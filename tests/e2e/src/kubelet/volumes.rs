@@ -189,7 +189,12 @@ pub fn parse_quantity(quantity: &str) -> Result<u64> {
     Ok(digits.parse::<u64>().with_context(|| format!("{quantity} is no whole number"))? * unit)
 }
 
-fn write_keys_as_files(dir: &Path, data: &DataByKey, items: &[KeyToPath], default_mode: u32) -> Result<Result<(), String>> {
+fn write_keys_as_files(
+    dir: &Path,
+    data: &DataByKey,
+    items: &[KeyToPath],
+    default_mode: u32,
+) -> Result<Result<(), String>> {
     create_directory(dir)?;
     let files: Vec<(&str, &str, u32)> = match items {
         [] => data.keys().map(|key| (key.as_str(), key.as_str(), default_mode)).collect(),

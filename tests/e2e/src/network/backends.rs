@@ -95,7 +95,8 @@ pub fn service_ports(services: &[Value], slices: &[Value]) -> Result<Vec<Service
 }
 
 fn ports_with_endpoints(service: Service, slices: &[EndpointSlice]) -> impl Iterator<Item = ServicePort> {
-    let Service { key, address, has_local_traffic_policy, affinity_timeout, ports, load_balancer_ips, source_ranges } = service;
+    let Service { key, address, has_local_traffic_policy, affinity_timeout, ports, load_balancer_ips, source_ranges } =
+        service;
     ports.into_iter().map(move |port| {
         let endpoints = slices.iter().flat_map(|slice| slice.endpoints(&port.name));
         let endpoints = endpoints.map(|(endpoint, address, port)| Endpoint {

@@ -96,7 +96,9 @@ pub fn query(name: &str, record_type: &str) -> Result<Vec<String>> {
 
 /// Returns the resolv.conf that the kubelet writes for a Pod.
 pub fn resolv_conf(namespace: &str) -> String {
-    format!("search {namespace}.svc.{CLUSTER_DOMAIN} svc.{CLUSTER_DOMAIN} {CLUSTER_DOMAIN}\nnameserver {CLUSTER_DNS_IP}\noptions ndots:5\n")
+    format!(
+        "search {namespace}.svc.{CLUSTER_DOMAIN} svc.{CLUSTER_DOMAIN} {CLUSTER_DOMAIN}\nnameserver {CLUSTER_DNS_IP}\noptions ndots:5\n"
+    )
 }
 
 /// Writes the Corefile atomically, because CoreDNS may read it at any time.

@@ -50,7 +50,10 @@ impl Host {
         let host = Self::create("outside", EXTERNAL_CLIENT_IP, veth_name)?;
         run_ip(
             None,
-            &[format!("link set {0} up", host.veth_name), format!("route add {EXTERNAL_CLIENT_IP}/32 dev {}", host.veth_name)],
+            &[
+                format!("link set {0} up", host.veth_name),
+                format!("route add {EXTERNAL_CLIENT_IP}/32 dev {}", host.veth_name),
+            ],
         )?;
         run_ip(Some("outside"), &[format!("addr add {EXTERNAL_CLIENT_IP}/24 dev eth0"), "link set eth0 up".into()])?;
         Ok(host)
@@ -108,7 +111,9 @@ impl Host {
     /// Undoes [`Self::disconnect`]. It has no effect on a connected host.
     pub fn reconnect(&self) -> Result<()> {
         let Self { veth_name, .. } = self;
-        run_nft(&format!("add element ip fabric cut {{ \"{veth_name}\" }}\ndelete element ip fabric cut {{ \"{veth_name}\" }}"))
+        run_nft(&format!(
+            "add element ip fabric cut {{ \"{veth_name}\" }}\ndelete element ip fabric cut {{ \"{veth_name}\" }}"
+        ))
     }
 
     /// Silently drops all packets between this host and `peers`. Other traffic is unaffected.

@@ -202,8 +202,9 @@ mod tests {
         }
         let cgroups = parent_cgroups(proc_self_cgroup, &cgroup_root);
         fs::remove_dir_all(&cgroup_root).unwrap();
-        let text =
-            |group: &Cgroup| format!("{}:{}", group.controllers, group.path.strip_prefix(&cgroup_root).unwrap().display());
+        let text = |group: &Cgroup| {
+            format!("{}:{}", group.controllers, group.path.strip_prefix(&cgroup_root).unwrap().display())
+        };
         Ok(cgroups?.iter().map(text).collect())
     }
 

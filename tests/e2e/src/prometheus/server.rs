@@ -50,8 +50,10 @@ fn respond(mut stream: TcpStream, handler: &impl Fn(&str) -> Result<(&'static st
     }
     let path = first.split(' ').nth(1).context("a request without a path")?;
     let (content_type, text) = handler(path)?;
-    let head =
-        format!("HTTP/1.1 200 OK\r\nContent-Type: {content_type}\r\nConnection: close\r\nContent-Length: {}", text.len());
+    let head = format!(
+        "HTTP/1.1 200 OK\r\nContent-Type: {content_type}\r\nConnection: close\r\nContent-Length: {}",
+        text.len()
+    );
     write!(stream, "{head}\r\n\r\n{text}")?;
     Ok(())
 }

@@ -85,8 +85,10 @@ pub(super) fn install_and_check_access(
     let certificate = render_certificate(&release)?;
     topics::await_topics_created(&release)?;
     run_clients(&release, &authority, "orders-first", "0rders")?;
-    let samples =
-        |secret_key| SampleClientRun { run_name: "orders-refused", ..new_sample_run(&release, &authority, "", secret_key) };
+    let samples = |secret_key| SampleClientRun {
+        run_name: "orders-refused",
+        ..new_sample_run(&release, &authority, "", secret_key)
+    };
     let rejected = samples("0rder")
         .expect_rejection("java", TOPIC)
         .and_then(|()| samples("0rders").expect_rejection("java", "payments"));
@@ -137,7 +139,14 @@ pub(super) fn new_sample_run<'a>(
     secret_key: &'static str,
 ) -> SampleClientRun<'a> {
     let credentials = Some(("orders", secret_key));
-    SampleClientRun { release, example: "accounts", hosts: String::new(), run_name, credentials, authority: Some(authority) }
+    SampleClientRun {
+        release,
+        example: "accounts",
+        hosts: String::new(),
+        run_name,
+        credentials,
+        authority: Some(authority),
+    }
 }
 
 fn run_clients(

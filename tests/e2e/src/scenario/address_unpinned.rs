@@ -65,7 +65,8 @@ fn install_misplaced_brokers(harness: &Harness) -> Result<Release> {
 fn elect_misplaced_master(release: &Release) -> Result<&'static str> {
     for _ in 0..4 {
         let (address, pod) = faults::await_master(release, BROKER_GROUP)?;
-        let ordinal: usize = pod.name.rsplit('-').next().and_then(|number| number.parse().ok()).context("no ordinal")?;
+        let ordinal: usize =
+            pod.name.rsplit('-').next().and_then(|number| number.parse().ok()).context("no ordinal")?;
         let (node, _) = NODES[ordinal];
         if node != pod.node {
             log_progress(&format!("{} leads on {} and is advertised at {node}", pod.name, pod.node));

@@ -295,7 +295,14 @@ impl SampleClientRun<'_> {
         Ok(())
     }
 
-    fn run(&self, run_name: &str, language: &str, location: Location, topic: &str, timeout_seconds: u32) -> Result<String> {
+    fn run(
+        &self,
+        run_name: &str,
+        language: &str,
+        location: Location,
+        topic: &str,
+        timeout_seconds: u32,
+    ) -> Result<String> {
         let testbed = &self.release.testbed;
         let key = format!("{}/{}/{language}", self.example, location.as_str());
         let program = testbed.tools.clients.get(&key).with_context(|| format!("no client {key}"))?;

@@ -31,7 +31,8 @@ pub fn await_master(release: &Release, group: &str) -> Result<(String, Arc<PodHa
 
 /// Waits until a broker other than `former_master` is master.
 pub fn await_failover(release: &Release, group: &str, former_master: &str) -> Result<String> {
-    let result = release.with_admin_client(|cluster| cluster.wait_for_master(group, Some(former_master), ELECTION_TIMEOUT));
+    let result =
+        release.with_admin_client(|cluster| cluster.wait_for_master(group, Some(former_master), ELECTION_TIMEOUT));
     let master_address = Assertion::OneLeader.attribute_error(result)?;
     log_progress(&format!("{master_address} leads after {former_master}"));
     Ok(master_address)

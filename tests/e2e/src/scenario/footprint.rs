@@ -64,7 +64,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     )?;
     traffic.await_first_message()?;
     let traffic = traffic.start_workload()?;
-    let (epoch, restart_counts) = (group_state(&release, BROKER_GROUP)?.master_epoch, faults::pod_restart_counts(&release));
+    let (epoch, restart_counts) =
+        (group_state(&release, BROKER_GROUP)?.master_epoch, faults::pod_restart_counts(&release));
     let sidecars = container_processes(&release, "coordinator")?;
     sleep(PHASE_DURATION);
     let cpu = check_cpu_budget(&sidecars, measured);

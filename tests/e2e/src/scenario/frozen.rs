@@ -72,12 +72,13 @@ fn check_stale_switchover_ignored(release: &Release, former_master: &str) -> Res
     let (current, _) = faults::await_master(release, BROKER_GROUP)?;
     let written = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.saturating_sub(Duration::from_hours(1));
     // The coordinator scripts of earlier `rmq` releases store their requests in the key-value namespace `unseen`.
-    for (namespace, master) in ["unseen", "switchover"].into_iter().flat_map(|name| [(name, former_master), (name, &current)])
+    for (namespace, master) in
+        ["unseen", "switchover"].into_iter().flat_map(|name| [(name, former_master), (name, &current)])
     {
         release.with_admin_client(|cluster| {
             cluster.name_servers().iter().zip(written.as_secs()..).try_for_each(|(server, value)| {
-                let entry =
-                    Request::new(RequestCode::PutKeyValue).with_field("namespace", format!("{namespace} {BROKER_GROUP}"));
+                let entry = Request::new(RequestCode::PutKeyValue)
+                    .with_field("namespace", format!("{namespace} {BROKER_GROUP}"));
                 entry
                     .with_field("key", master)
                     .with_field("value", value.to_string())

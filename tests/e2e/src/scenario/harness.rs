@@ -144,7 +144,12 @@ pub fn await_cluster_ready(release: &Release, measured: &mut Measurements) -> Re
 }
 
 /// Waits until each group has `broker_count` brokers including a master, and all Pods are ready.
-pub fn await_groups(release: &Release, groups: &[&str], broker_count: usize, measured: &mut Measurements) -> Result<()> {
+pub fn await_groups(
+    release: &Release,
+    groups: &[&str],
+    broker_count: usize,
+    measured: &mut Measurements,
+) -> Result<()> {
     let brokers = groups.len() * broker_count;
     let running = wait_for("running name servers and brokers", BOOT_TIMEOUT, || {
         release.testbed.kubelet.ensure_no_failures()?;

@@ -35,8 +35,14 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 fn run_clients(release: &Release, run_name: &'static str) -> Result<()> {
     let topic = create_topic(release, BROKER_GROUP, TOPIC_TIMEOUT)?;
-    let samples =
-        SampleClientRun { release, example: "host-network", hosts: String::new(), run_name, credentials: None, authority: None };
+    let samples = SampleClientRun {
+        release,
+        example: "host-network",
+        hosts: String::new(),
+        run_name,
+        credentials: None,
+        authority: None,
+    };
     let runs = [("java", Location::External), ("java", Location::OtherNamespace)];
     let results = parallel::try_map(runs, |(language, location)| samples.expect_success(language, location, &topic));
     Assertion::OutsideSends.attribute_error(results.map(drop))

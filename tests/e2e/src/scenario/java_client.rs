@@ -90,7 +90,8 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
         _ => (ROUTE_REFRESH_INTERVAL, ["", ""]),
     };
     let name_servers = &name_servers;
-    let options = DriverOptions { classes: &classes, jars: &jars, name_servers, dir: &dir, name, route_refresh, credentials };
+    let options =
+        DriverOptions { classes: &classes, jars: &jars, name_servers, dir: &dir, name, route_refresh, credentials };
     Ok((Driver::start(command, &options)?, host))
 }
 

@@ -63,6 +63,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 fn await_recovery(release: &Release, measured: &mut Measurements, fault_name: &str) -> Result<()> {
     std::thread::sleep(Duration::from_secs(3));
     faults::await_healthy(release, BROKER_GROUP, 3)?;
-    measured.notes.push(format!("{fault_name}: {} masters until now", group_state(release, BROKER_GROUP)?.master_epoch));
+    measured
+        .notes
+        .push(format!("{fault_name}: {} masters until now", group_state(release, BROKER_GROUP)?.master_epoch));
     Ok(())
 }

@@ -54,8 +54,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 /// Creates a topic for each message kind, such as delayed or transactional, and starts its producer and consumer.
 pub(super) fn start_mixed_traffic<'a>(release: &'a Release, kinds: &[&str]) -> Result<Traffic<'a>> {
     let new: Vec<MetadataEntry> = kinds.iter().map(|kind| MetadataEntry::topic(kind, 4)).collect();
-    let created = release
-        .with_admin_client(|cluster| topics::create_and_await_sync(cluster, BROKER_GROUP, &new, Duration::from_mins(1)));
+    let created = release.with_admin_client(|cluster| {
+        topics::create_and_await_sync(cluster, BROKER_GROUP, &new, Duration::from_mins(1))
+    });
     Assertion::TopicSynced.attribute_error(created)?;
     let clients = Traffic::connect_to_topic(release, kinds[0], &ClientKind::InCluster)?;
     clients.driver().start_mixed_workload(kinds)?;

@@ -62,8 +62,17 @@ const READ_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// Renders the third-party chart with these settings, and applies the `[old, new]` text replacements.
 fn render_old_chart(testbed: &Testbed, name: &str, set_values: &str, replacements: &[[&str; 2]]) -> Result<Vec<Value>> {
-    let args =
-        ["template", name, "tests/e2e/charts/raft", "-n", NAMESPACE, "--set", "namesrv.replicas=2", "--set", set_values];
+    let args = [
+        "template",
+        name,
+        "tests/e2e/charts/raft",
+        "-n",
+        NAMESPACE,
+        "--set",
+        "namesrv.replicas=2",
+        "--set",
+        set_values,
+    ];
     // Make the brokers check open transactions every 5 s instead of once a minute.
     let all = [["deleteWhen=04", "transactionCheckInterval=5000"]].iter().chain(replacements);
     let chart = Helm::v4(testbed)?.run(&args)?;

@@ -62,7 +62,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 /// Committing the revive offset directly would require creating its consumer group, which no broker does by itself.
 fn pop_without_ack(cluster: &Cluster, master: &str, topic: &str) -> Result<ConsumerOffsets> {
     let consumer_group = "pop-consumers";
-    topics::create_and_await_sync(cluster, BROKER_GROUP, &[MetadataEntry::consumer_group(consumer_group)], REPLICATION_TIMEOUT)?;
+    topics::create_and_await_sync(
+        cluster,
+        BROKER_GROUP,
+        &[MetadataEntry::consumer_group(consumer_group)],
+        REPLICATION_TIMEOUT,
+    )?;
     let pop = Request::new(RequestCode::Pop)
         .with_field("consumerGroup", consumer_group)
         .with_field("topic", topic)
@@ -90,11 +95,16 @@ fn fill_offset_table(cluster: &Cluster, master: &str) -> Result<ConsumerOffsets>
     let create = |name: &String| [MetadataEntry::topic(name, 1), MetadataEntry::consumer_group(name)];
     names.iter().flat_map(create).try_for_each(|new| new.send(cluster, master))?;
     // Replicas fetch all topics and consumer groups at once, so it is enough to wait for the last of each.
-    topics::create_and_await_sync(cluster, BROKER_GROUP, &create(&names[TOPIC_AND_GROUP_COUNT - 1]), REPLICATION_TIMEOUT)?;
+    topics::create_and_await_sync(
+        cluster,
+        BROKER_GROUP,
+        &create(&names[TOPIC_AND_GROUP_COUNT - 1]),
+        REPLICATION_TIMEOUT,
+    )?;
     for topic in &names {
-        names
-            .iter()
-            .try_for_each(|consumer_group| MetadataEntry::consumer_offset(topic, consumer_group).send(cluster, master))?;
+        names.iter().try_for_each(|consumer_group| {
+            MetadataEntry::consumer_offset(topic, consumer_group).send(cluster, master)
+        })?;
     }
     let size = cluster.request(master, &Request::new(RequestCode::AllConsumerOffsets))?.text()?.len();
     log_progress(&format!("the master's offset table has {size} bytes"));

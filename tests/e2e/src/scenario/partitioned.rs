@@ -166,11 +166,7 @@ impl<'a> PartitionClients<'a> {
         let servers =
             ["broker", "controller", "namesrv"].into_iter().flat_map(|component| self.release.pods(component));
         let (isolated, others): (Vec<_>, Vec<_>) = servers.partition(|pod| is_isolated(pod));
-        with_partition(
-            &network_hosts(isolated)?,
-            &[network_hosts(others)?, vec![self.remote.host()?]].concat(),
-            action,
-        )
+        with_partition(&network_hosts(isolated)?, &[network_hosts(others)?, vec![self.remote.host()?]].concat(), action)
     }
 }
 

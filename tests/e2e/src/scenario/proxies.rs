@@ -56,8 +56,14 @@ pub(super) fn await_ready(release: &Release) -> Result<()> {
 }
 
 fn run_clients(release: &Release, run_name: &'static str, languages: &[&str]) -> Result<()> {
-    let samples =
-        SampleClientRun { release, example: "proxies", hosts: String::new(), run_name, credentials: None, authority: None };
+    let samples = SampleClientRun {
+        release,
+        example: "proxies",
+        hosts: String::new(),
+        run_name,
+        credentials: None,
+        authority: None,
+    };
     // More parallel clients would starve the brokers of CPU and cause timeouts.
     languages.chunks(2).try_for_each(|batch| {
         let runs =

@@ -50,7 +50,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Assertion::Ready.attribute_error(ready)?;
     let without_replicas = traffic.driver().send(traffic.topic(), 3, Duration::ZERO, Duration::from_mins(1))?;
     let has_only_errors = without_replicas.acknowledged == 0 && without_replicas.other_statuses.is_empty();
-    Assertion::Quorum.check(has_only_errors, || format!("no replica, and not only errors: {}", without_replicas.summary()))?;
+    Assertion::Quorum
+        .check(has_only_errors, || format!("no replica, and not only errors: {}", without_replicas.summary()))?;
     for pod in &replicas {
         pod.allow_restart();
     }

@@ -33,7 +33,8 @@ pub fn check_pod_services(release: &Release) -> Result<()> {
 /// Returns the endpoint addresses of a Service.
 fn endpoints(release: &Release, service: &str) -> Result<BTreeSet<String>> {
     let slices = release.testbed.client().list("discovery.k8s.io/v1", "EndpointSlice", Some(&release.namespace))?;
-    let service_slices = slices.iter().filter(|slice| slice["metadata"]["labels"]["kubernetes.io/service-name"] == service);
+    let service_slices =
+        slices.iter().filter(|slice| slice["metadata"]["labels"]["kubernetes.io/service-name"] == service);
     let endpoints = service_slices.flat_map(|slice| slice["endpoints"].as_array().into_iter().flatten());
     Ok(endpoints.filter_map(|endpoint| endpoint["addresses"][0].as_str()).map(str::to_owned).collect())
 }

@@ -116,7 +116,12 @@ const CASES: &[FailureCase] = &[
         failures: &[NodeOfMaster, TwoNodes],
     },
     FailureCase { name: "a chart of others", source: Chart, broker_count: 3, failures: &[Master, NodeOfMaster] },
-    FailureCase { name: "the same, hardened", source: HardenedChart, broker_count: 3, failures: &[Master, NodeOfMaster] },
+    FailureCase {
+        name: "the same, hardened",
+        source: HardenedChart,
+        broker_count: 3,
+        failures: &[Master, NodeOfMaster],
+    },
 ];
 
 /// The fields of `rmq survives -o json` that this scenario verifies.
@@ -180,7 +185,12 @@ impl FailureCase {
 }
 
 /// Injects a failure, and fails unless the outcome matches the prediction.
-fn check_prediction(release: &Release, input_arguments: &[String], case: &FailureCase, failure: Failure) -> Result<String> {
+fn check_prediction(
+    release: &Release,
+    input_arguments: &[String],
+    case: &FailureCase,
+    failure: Failure,
+) -> Result<String> {
     faults::await_healthy(release, BROKER_GROUP, case.broker_count)?;
     let outage = Outage::new(release, failure)?;
     let prediction = run_rmq_survives(&release.testbed, input_arguments, &outage.target_names())?;

@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 use anyhow::{Context, Result, ensure};
 
 use crate::build::BuiltPlugins;
-use crate::layout::{COMPLETION_SCRIPT_NAME, InstallLayout, CommandLink, MODULE_FILE_NAME, POST_RENDERER};
+use crate::layout::{COMPLETION_SCRIPT_NAME, CommandLink, InstallLayout, MODULE_FILE_NAME, POST_RENDERER};
 
 const HELM_PLUGIN_YAML: &str = include_str!("../../../../packaging/rmq-post-renderer.plugin.yaml");
 

@@ -46,7 +46,11 @@ impl InstallLayout {
         let mut roots = ["CARGO_INSTALL_ROOT", "CARGO_HOME"].into_iter().filter_map(std::env::var_os);
         let home = std::path::absolute(home()?)?;
         let root = roots.find(|root| !root.is_empty()).map_or_else(|| home.join(".cargo"), PathBuf::from);
-        Ok(Self { bin_dir: std::path::absolute(root)?.join("bin"), data_dir: home.join(".local/share/rmq"), prefix: None })
+        Ok(Self {
+            bin_dir: std::path::absolute(root)?.join("bin"),
+            data_dir: home.join(".local/share/rmq"),
+            prefix: None,
+        })
     }
 
     /// Returns the directory with the kubectl plugin.

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Result;
 
 use crate::files::{self, LinkPathState};
-use crate::layout::{InstallLayout, CommandLink, POST_RENDERER};
+use crate::layout::{CommandLink, InstallLayout, POST_RENDERER};
 
 pub fn print_install_summary(layout: &InstallLayout, links: &[(CommandLink, LinkPathState)]) -> Result<()> {
     let version = files::run_installed(layout, &["--version"])?;
@@ -64,7 +64,10 @@ pub fn print_uninstall_summary(layout: &InstallLayout, removed: &[PathBuf]) {
         println!("Removed {}", path.display());
     }
     if removed.is_empty() {
-        println!("Nothing is installed in {}. If you installed with --prefix, pass it again.", layout.data_dir.display());
+        println!(
+            "Nothing is installed in {}. If you installed with --prefix, pass it again.",
+            layout.data_dir.display()
+        );
     } else if layout.data_dir.exists() {
         println!("Kept {}: it contains other files.", layout.data_dir.display());
     }

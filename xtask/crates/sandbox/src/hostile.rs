@@ -61,7 +61,10 @@ pub fn check_confinement(launcher_dir: &Path, module: &Path, scratch_dir: &Path)
         let mut expected: Vec<&str> = expected.to_vec();
         actual.sort_unstable();
         expected.sort_unstable();
-        ensure!(actual == expected, "a hostile guest, called with `{command_line}`, got {actual:?} instead of {expected:?}");
+        ensure!(
+            actual == expected,
+            "a hostile guest, called with `{command_line}`, got {actual:?} instead of {expected:?}"
+        );
         let variables: Vec<&str> = text.lines().filter(|line| line.starts_with("variable ")).collect();
         ensure!(!command_line.contains("see") || variables == ["variable LANG=C"], "the guest sees {variables:?}");
         ensure!(

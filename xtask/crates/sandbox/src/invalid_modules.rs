@@ -48,7 +48,17 @@ fn invalid_module_cases(valid: &[u8]) -> Result<Vec<InvalidModuleCase>> {
         ("another program".to_owned(), Some(fs::read("/bin/sh")?), "is not whole, or no file of this program"),
     ];
     let code_length = valid.len() - 88;
-    for offset in [0, 5, 0x41, code_length / 7, code_length / 3, code_length / 2, code_length - 1, valid.len() - 12, valid.len() - 1] {
+    for offset in [
+        0,
+        5,
+        0x41,
+        code_length / 7,
+        code_length / 3,
+        code_length / 2,
+        code_length - 1,
+        valid.len() - 12,
+        valid.len() - 1,
+    ] {
         let mut bytes = valid.to_vec();
         bytes[offset] ^= 1 << (offset % 8);
         cases.push((format!("byte {offset} flipped"), Some(bytes), "is damaged"));

@@ -17,11 +17,12 @@ const RESOURCE_POLICY_ANNOTATION: &str = "helm.sh/resource-policy";
 pub fn parse_objects(yaml: &str) -> Result<Vec<Value>> {
     let mut sources = Sources::new();
     let source = sources.add("helm", yaml);
-    let documents =
-        documents::split(source, yaml).map_err(|diagnostics| anyhow!("invalid multi-document YAML: {diagnostics:?}"))?;
+    let documents = documents::split(source, yaml)
+        .map_err(|diagnostics| anyhow!("invalid multi-document YAML: {diagnostics:?}"))?;
     let mut objects = Vec::new();
     for document in &documents {
-        let node = document.read().map_err(|diagnostics| anyhow!("invalid YAML: {diagnostics:?}\n{}", document.content()))?;
+        let node =
+            document.read().map_err(|diagnostics| anyhow!("invalid YAML: {diagnostics:?}\n{}", document.content()))?;
         objects.push(serde_json::to_value(&node)?);
     }
     objects.retain(|object| !object.is_null());

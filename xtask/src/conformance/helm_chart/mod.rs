@@ -95,11 +95,13 @@ fn example_files() -> Result<Vec<PathBuf>> {
 
 /// Checks that without the post-renderer, the chart emits an `InstallWithRmqPostRenderer` object as a hint to the user.
 fn check_without_post_renderer(helm: &Helm, chart: &Path) -> Result<()> {
-    let unprocessed = compare::parse_objects(&helm.template_without_post_renderer(chart, RELEASE_AND_NAMESPACE, &[])?)?;
+    let unprocessed =
+        compare::parse_objects(&helm.template_without_post_renderer(chart, RELEASE_AND_NAMESPACE, &[])?)?;
     let kinds: Vec<&str> = unprocessed.iter().filter_map(|object| object["kind"].as_str()).collect();
     ensure!(kinds == ["InstallWithRmqPostRenderer", "RocketMQCluster", "Job"], "without post-renderer: {kinds:?}");
     let (objects, hooks) = render_release(helm, chart, &[])?;
-    let is_rmq_resource = |object: &&Value| object["apiVersion"].as_str().is_some_and(|group| group.starts_with("rmq.dev/"));
+    let is_rmq_resource =
+        |object: &&Value| object["apiVersion"].as_str().is_some_and(|group| group.starts_with("rmq.dev/"));
     ensure!(
         !objects.iter().chain(&hooks).any(|object| is_rmq_resource(&object)),
         "an rmq.dev object remains after post-rendering"

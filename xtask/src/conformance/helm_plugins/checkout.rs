@@ -7,7 +7,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use super::home::{CommandResult, Helm, HELM_VERSIONS, HelmVersion, rust_environment};
+use super::home::{CommandResult, HELM_VERSIONS, Helm, HelmVersion, rust_environment};
 use crate::process;
 use crate::support::build;
 

@@ -43,7 +43,12 @@ impl Helm {
         let go_package = go::HELM_PACKAGES[usize::from(version == HelmVersion::Four)];
         let home = helm_homes_dir().join(format!("{version:?}-{name}").to_lowercase());
         build::recreate_dir(&home)?;
-        Ok(Self { version, program: go::ensure_installed("helm", go_package, BuildMode::Unoptimised)?, home, path_override: None })
+        Ok(Self {
+            version,
+            program: go::ensure_installed("helm", go_package, BuildMode::Unoptimised)?,
+            home,
+            path_override: None,
+        })
     }
 
     /// Restricts the PATH to this directory.

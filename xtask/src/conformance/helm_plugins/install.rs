@@ -109,7 +109,9 @@ fn check_readme_commands(user: &UserEnvironment) -> Result<()> {
     user.check_webassembly_runtime("kubectl rmq version")?;
     user.check_webassembly_runtime("rmq version")?;
     let lines: Vec<&str> = readme.lines().filter(|line| line.ends_with("--post-renderer rmq-post-renderer")).collect();
-    let [helm3_line, helm4_line] = lines[..] else { anyhow::bail!("expected a command for each Helm, found {lines:?}") };
+    let [helm3_line, helm4_line] = lines[..] else {
+        anyhow::bail!("expected a command for each Helm, found {lines:?}")
+    };
     user.check_renders_cluster(&user.helm3, helm3_line)?;
     user.check_renders_cluster(&user.helm4, helm4_line)?;
     for helm in [&user.helm3, &user.helm4] {

@@ -140,7 +140,10 @@ mod tests {
     #[test]
     fn each_program_has_its_own_expectation() {
         let default_expectation = case(r#"{"case": "a", "args": [], "values": {"a": null, "b": 1}}"#);
-        assert_eq!(default_expectation.expected(Program::Helm3).unwrap(), Expected::Values(serde_json::json!({"a": null, "b": 1})));
+        assert_eq!(
+            default_expectation.expected(Program::Helm3).unwrap(),
+            Expected::Values(serde_json::json!({"a": null, "b": 1}))
+        );
         assert_eq!(default_expectation.expected(Program::Rmq).unwrap(), Expected::Values(serde_json::json!({"b": 1})));
         let newer = case(r#"{"case": "a", "args": [], "refused": true, "helm4": {"values": {}}}"#);
         assert_eq!(newer.expected(Program::Helm3).unwrap(), Expected::Rejected(None));

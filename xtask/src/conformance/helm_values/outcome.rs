@@ -115,7 +115,8 @@ fn explicit_values(node: &Node, values_yaml: &str) -> Result<Option<Value>> {
             Ok((!object.is_empty()).then_some(Value::Object(object)))
         }
         yaml::Value::Sequence(items) if !items.is_empty() => {
-            let items = items.iter().map(|item| Ok(explicit_values(item, values_yaml)?.unwrap_or(Value::Object(Map::new()))));
+            let items =
+                items.iter().map(|item| Ok(explicit_values(item, values_yaml)?.unwrap_or(Value::Object(Map::new()))));
             items.collect::<Result<_>>().map(|items| Some(Value::Array(items)))
         }
         _ => {
@@ -172,7 +173,9 @@ mod tests {
         let values_yaml =
             "a: 1  # default\nb:\n  c: x  # v.yaml:1:1\n  d: {}  # default\ne:\n- f: \"g  # default\"  # --set[0]\n";
         let mut sources = Sources::new();
-        let tree = parse(sources.add("shown", values_yaml), values_yaml, Span::new(0, values_yaml.len()), Duplicates::Refuse).unwrap();
+        let tree =
+            parse(sources.add("shown", values_yaml), values_yaml, Span::new(0, values_yaml.len()), Duplicates::Refuse)
+                .unwrap();
         let expected = serde_json::json!({"b": {"c": "x"}, "e": [{"f": "g  # default"}]});
         assert_eq!(explicit_values(&tree, values_yaml).unwrap(), Some(expected));
     }

@@ -77,7 +77,8 @@ fn compare_with_native(profile: Profile, frontends: &[Frontend]) -> Result<()> {
     let dir = build::target().join("parity").join(profile.name());
     let streams = ParityRun { dir: dir.join("streams"), cases: streams::post_render_cases()? };
     // The web module does not export `post-render`.
-    let post_render_builds: Vec<_> = builds.iter().filter(|(frontend, _)| *frontend != Frontend::Web).cloned().collect();
+    let post_render_builds: Vec<_> =
+        builds.iter().filter(|(frontend, _)| *frontend != Frontend::Web).cloned().collect();
     process::timed_step("third-party manifests", || streams.compare(&native, &post_render_builds))?;
     let seed = seed_from_env()?;
     let run = ParityRun { dir: dir.join("values"), cases: all_cases(seed)? };
@@ -230,7 +231,8 @@ fn describe_unexpected_outcome(case: &Case, output: Option<&Output>) -> Option<S
         ExpectedOutcome::Fails => code == "2" && output.stdout.is_empty() && !output.stderr.is_empty(),
     };
     let stderr_start = || String::from_utf8_lossy(&output.stderr).chars().take(300).collect::<String>();
-    (!is_expected).then(|| format!("{}: expected {:?}, exit code {code}: {}", case.id, case.expected_outcome, stderr_start()))
+    (!is_expected)
+        .then(|| format!("{}: expected {:?}, exit code {code}: {}", case.id, case.expected_outcome, stderr_start()))
 }
 
 /// Prints the first 20 failures, and fails if there are any.

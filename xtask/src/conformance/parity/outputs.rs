@@ -76,8 +76,13 @@ pub fn self_test_comparison(outputs: &Outputs) -> Result<()> {
     for part in 0..3 {
         let mut altered = output.clone();
         corrupt_one_byte(altered.parts_mut()[part]);
-        let differences = describe_differences(outputs, &outputs.clone().into_iter().chain([(id.clone(), altered)]).collect());
-        anyhow::ensure!(differences.len() == 1, "an injected difference in {id} was detected {} times: {differences:?}", differences.len());
+        let differences =
+            describe_differences(outputs, &outputs.clone().into_iter().chain([(id.clone(), altered)]).collect());
+        anyhow::ensure!(
+            differences.len() == 1,
+            "an injected difference in {id} was detected {} times: {differences:?}",
+            differences.len()
+        );
     }
     Ok(())
 }

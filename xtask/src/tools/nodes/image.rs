@@ -123,7 +123,9 @@ fn copy_jdk_and_rocketmq(root: &Path, home: &str, jdk: &Path, jars: &Path) -> Re
     // Extract each jar's logback configuration to conf/, where the official distribution also has it.
     for name in ["broker", "controller", "namesrv", "proxy", "tools"] {
         let mut jar = Command::new("jar");
-        jar.arg("xf").arg(jars.join(format!("rocketmq-{name}-{ROCKETMQ_VERSION}.jar"))).arg(format!("rmq.{name}.logback.xml"));
+        jar.arg("xf")
+            .arg(jars.join(format!("rocketmq-{name}-{ROCKETMQ_VERSION}.jar")))
+            .arg(format!("rmq.{name}.logback.xml"));
         process::output(jar.current_dir(home.join("conf")))?;
     }
     fs::write(home.join("bin/mqadmin"), MQADMIN_SCRIPT)?;

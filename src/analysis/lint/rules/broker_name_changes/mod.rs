@@ -22,6 +22,6 @@ pub(super) fn check_broker_name(context: &LintContext<'_>, server: &Server<'_>) 
         "each start makes a new broker, and clients lose the queues of the old one: it is called like its Pod";
     let help = "set `brokerName` in a file, and name that with `-c`";
     (uses_pod_name
-        && matches!(context.inventory.store_of(server.component), Ok((_, Some(volume))) if volume.source.is_persistent()))
+        && matches!(context.inventory.store_volume(server.component), Ok((_, Some(volume))) if volume.source.is_persistent()))
     .then(|| Diagnostic::warning(CODE, message).at(server.command_location()).help(help))
 }

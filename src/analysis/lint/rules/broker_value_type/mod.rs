@@ -38,12 +38,12 @@ pub(super) fn check_config_value(key: &Key, value: &Fact<String>, version: Optio
     let is_trimmed = key.is_string_or_enum() && version.is_none_or(Version::trims_text_values);
     let problem = check_value(key, if is_trimmed { value.trim() } else { value }).err()?;
     let severity = if matches!(problem, ValueProblem::BoolCase(_)) { Severity::Warning } else { Severity::Error };
-    let message = msg!("`{}` is not read as it is written: {}", key.name, describe_expected(problem));
+    let message = msg!("`{}` is not read as it is written: {}", key.name, describe_expected_value(problem));
     Some(value.finding(severity, CODE, message).note(describe_consequence(problem)).help(help_for_problem(problem)))
 }
 
 /// Returns an "expected ..." phrase that describes what a valid value looks like.
-pub(crate) fn describe_expected(problem: ValueProblem) -> Message {
+pub(crate) fn describe_expected_value(problem: ValueProblem) -> Message {
     match problem {
         ValueProblem::OuterBlanks => "expected no blank at either end".into(),
         ValueProblem::ControlCharacter(ch) => {

@@ -42,18 +42,22 @@ const QUOTES: [char; 14] = ['"', '\'', '“', '”', '„', '‘', '’', '‚',
 fn check_trailing_space(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
     let is_name = ["brokerName", "brokerClusterName", "brokerIP1"].contains(&entry.key.as_str())
         || entry.key.starts_with("storePath");
-    (config.version.is_none() && is_name && entry.value.ends_with([' ', '\t']) && !entry.value.trim().is_empty())
-        .then(|| {
+    (config.version.is_none() && is_name && entry.value.ends_with([' ', '\t']) && !entry.value.trim().is_empty()).then(
+        || {
             let message = msg!("before 5.2.0, the blank at the end is a part of the value of `{}`", entry.key.value);
             entry.value.info(CODE, message).help("take the blanks out")
-        })
+        },
+    )
 }
 
 /// Reports stray text in a config value, such as a comment, quotes or a second key. The finding never quotes the value,
 /// which can be a password.
 fn check_value_text(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
     let (key, value) = (entry.key.as_str(), entry.value.as_str());
-    if matches!(config.completeness, Completeness::Scripted(_)) || config.role == Role::Proxy || value.starts_with("{\"") {
+    if matches!(config.completeness, Completeness::Scripted(_))
+        || config.role == Role::Proxy
+        || value.starts_with("{\"")
+    {
         return None;
     }
     // A line without a valid key is reported by `unknown-broker-key`.

@@ -148,7 +148,8 @@ fn path_in_container(context: &LintContext<'_>, server: &Server<'_>, file: FileI
 /// Detects a broker config that no container mounts, while a broker runs without one.
 fn check_unmounted_broker_config(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let lacks_config = |server: &&Server<'_>| {
-        let reads_custom_config = server.component.config != Config::None && !server.component.files().contains(&FileId::SHIPPED);
+        let reads_custom_config =
+            server.component.config != Config::None && !server.component.files().contains(&FileId::SHIPPED);
         !reads_custom_config && server.component.mounted.is_empty() && server.program().is_some()
     };
     let declared = context.servers_with_role(Role::Broker).filter(lacks_config).flat_map(|server| {

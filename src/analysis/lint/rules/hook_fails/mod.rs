@@ -17,7 +17,12 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-pub(super) fn check_probe(_: &LintContext<'_>, server: &Server<'_>, probe_name: &str, probe: &Node) -> Option<Diagnostic> {
+pub(super) fn check_probe(
+    _: &LintContext<'_>,
+    server: &Server<'_>,
+    probe_name: &str,
+    probe: &Node,
+) -> Option<Diagnostic> {
     let (exec, home) = (probe.get("exec")?, rocketmq_home(server)?);
     let args = exec.items("command");
     let call = find_wrong_program_path(

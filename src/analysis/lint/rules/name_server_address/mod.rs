@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::{Check, LintContext, Rule, Server, ServerConfig};
 use crate::analysis::discovery::{NodeConstraint, Service, Workload};
 use crate::analysis::lint::settings::{Completeness, has_placeholder};
-use crate::analysis::lint::shared::hosts::{DnsName, AddressProblem, is_loopback, is_placeholder, pod_name_problem};
+use crate::analysis::lint::shared::hosts::{AddressProblem, DnsName, is_loopback, is_placeholder, pod_name_problem};
 use crate::analysis::lint::shared::name_servers::{NAME_SERVER_CLIENTS, NameServerList, name_server_list};
 use crate::cluster::Role;
 use crate::diagnostic::source::Location;
@@ -127,8 +127,8 @@ fn syntax_problem(role: Role, address_list: &str) -> Option<AddressProblem> {
         ));
     }
     let mut seen = BTreeSet::new();
-    address_list.split([';', ',']).map(str::trim).filter(|address| !address.is_empty()).find_map(|address| {
-        match address.rsplit_once(':') {
+    address_list.split([';', ',']).map(str::trim).filter(|address| !address.is_empty()).find_map(
+        |address| match address.rsplit_once(':') {
             _ if is_placeholder(address.split(':').next()?) => {
                 Some(address_error(msg!("no name server is found: `{}` is no address", address), help))
             }
@@ -141,8 +141,8 @@ fn syntax_problem(role: Role, address_list: &str) -> Option<AddressProblem> {
                 "name each name server once".into(),
             )),
             _ => None,
-        }
-    })
+        },
+    )
 }
 
 /// Detects a broker that lists some Pods of a name server StatefulSet, but not all.
@@ -166,10 +166,16 @@ fn partial_registration_problem(listed_count: u32, total_count: u32) -> Option<A
         listed_count,
         total_count
     );
-    (listed_count < total_count).then(|| address_error(message, "list each name server by its own name, with `;` between them"))
+    (listed_count < total_count)
+        .then(|| address_error(message, "list each name server by its own name, with `;` between them"))
 }
 
-fn address_problem<'a>(context: &LintContext<'a>, server: &Server<'a>, host: &str, port: u16) -> Option<AddressProblem> {
+fn address_problem<'a>(
+    context: &LintContext<'a>,
+    server: &Server<'a>,
+    host: &str,
+    port: u16,
+) -> Option<AddressProblem> {
     if is_loopback(host) {
         // With the host network, the loopback address reaches a name server on the same node.
         let name_servers = context.servers_in_namespace(server.namespace(), Role::NameServer);
@@ -255,8 +261,10 @@ fn missing_service_problem<'a>(
     if is_joined_name_server(server, host) {
         return None;
     }
-    let (name_servers, named) =
-        (context.servers_in_namespace(server.namespace(), Role::NameServer), context.service(name.namespace, name.service));
+    let (name_servers, named) = (
+        context.servers_in_namespace(server.namespace(), Role::NameServer),
+        context.service(name.namespace, name.service),
+    );
     // Consider name servers in another namespace only if their Service has the name that the address uses.
     let same_name_service = context
         .service(None, name.service)

@@ -107,10 +107,10 @@ fn check_broker_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 }
 
 fn describe_port_allocation(first: &NodePort, second: &NodePort) -> Message {
-    if first.rule == second.rule {
-        return first.rule.clone();
+    if first.formula == second.formula {
+        return first.formula.clone();
     }
-    msg!("{}; {}", first.rule, second.rule)
+    msg!("{}; {}", first.formula, second.formula)
 }
 
 /// Returns the values field that causes a node port clash, and the help text. The field is the port step or group

@@ -41,7 +41,7 @@ fn check_probe_deadline(context: &LintContext<'_>, server: &Server<'_>) -> Optio
     if hook_fails::check_probe(context, server, name, probe).is_some() {
         return None;
     }
-    let volume = context.inventory.store_of(server.component).ok().and_then(|(_, volume)| volume);
+    let volume = context.inventory.store_volume(server.component).ok().and_then(|(_, volume)| volume);
     let is_large = volume.and_then(|volume| volume.claim_size.as_ref()).is_some_and(|size| **size >= LARGE_STORE_BYTES);
     let seconds = probe_deadline_seconds(probe)?;
     if seconds > if is_large { LARGE_STORE_STARTUP_SECONDS } else { MIN_STARTUP_SECONDS } {

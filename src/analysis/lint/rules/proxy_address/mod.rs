@@ -24,8 +24,7 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
             && server.program().is_some_and(|program| program.role == Role::Proxy || program.is_broker_with_proxy())
     };
     let is_known = |server: &&Server<'_>| {
-        uses_image_config(server)
-            || (server.role == Role::Proxy && server.config.completeness != Completeness::Unknown)
+        uses_image_config(server) || (server.role == Role::Proxy && server.config.completeness != Completeness::Unknown)
     };
     let server = context.backends(service).find(is_known)?;
     let (file, target) = (&server.config, server.target_port(port)?);

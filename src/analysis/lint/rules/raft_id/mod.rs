@@ -49,7 +49,8 @@ fn check_duplicate_address(config: &ServerConfig) -> Option<Diagnostic> {
 fn check_missing_id(config: &ServerConfig) -> Option<Diagnostic> {
     let group = config.enabled_entry("enableDLegerCommitLog")?;
     let message = "the broker ends when it starts: `dLegerSelfId` is missing";
-    config.lacks_key("dLegerSelfId")
+    config
+        .lacks_key("dLegerSelfId")
         .then(|| group.value.error(CODE, message).help("add the id of this member, such as `dLegerSelfId=n0`"))
 }
 

@@ -52,11 +52,9 @@ fn check_colocated_replicas(context: &LintContext<'_>, broker: &Server<'_>) -> O
     let is_replica = |other: &Server<'_>| {
         !other.runs_in(broker.container_spec) && other.is_broker() && other.config.value("brokerName") == Some(name)
     };
-    (broker.config.value("brokerRole") != Some("SLAVE") && context.servers_in_pod(broker).any(is_replica)).then(
-        || {
-            Diagnostic::warning(CODE, "this broker and its copies are in one Pod, and end together")
-                .at(broker.container_spec.get("name").unwrap_or(&broker.container_spec).location)
-                .help("give each copy a Pod of its own, on another node")
-        },
-    )
+    (broker.config.value("brokerRole") != Some("SLAVE") && context.servers_in_pod(broker).any(is_replica)).then(|| {
+        Diagnostic::warning(CODE, "this broker and its copies are in one Pod, and end together")
+            .at(broker.container_spec.get("name").unwrap_or(&broker.container_spec).location)
+            .help("give each copy a Pod of its own, on another node")
+    })
 }

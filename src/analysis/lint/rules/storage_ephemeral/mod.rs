@@ -87,7 +87,7 @@ fn check_controllers(model: &Model, diagnostics: &mut Diagnostics) {
 /// covers config files that are read unmodified.
 fn check_scripted_store_path(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let is_scripted = matches!(server.config.completeness, Completeness::Scripted(Some(_)))
-        && context.inventory.store_of(server.component).is_err();
+        && context.inventory.store_volume(server.component).is_err();
     let is_moved = server.scripts.mention(&["storePath", "user.home", "su ", "gosu", "ln -s"]);
     let is_known = |key| server.config.lacks_key(key) || server.config.value(key).is_some();
     if !is_scripted || is_moved {

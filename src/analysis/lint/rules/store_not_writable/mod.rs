@@ -53,7 +53,7 @@ fn check_store(context: &LintContext<'_>, storage: &StorageIndex<'_>, server: &S
     if !server.image().is_some_and(Image::is_official) {
         return None;
     }
-    let volume = context.inventory.store_of(server.component).ok()?.1?;
+    let volume = context.inventory.store_volume(server.component).ok()?.1?;
 
     // An init container that mounts the volume can change its owner.
     if server.pod.init_containers().flat_map(Container::volume_mounts).any(|mount| is_named(mount, &volume.name)) {
@@ -117,9 +117,7 @@ impl<'a> StorageIndex<'a> {
                     template.get("metadata").is_some_and(|metadata| is_named(metadata, &volume.name))
                 })?
             }
-            VolumeSource::Claim(Some(name)) => {
-                self.pvcs.get(&(server.namespace().map(str::to_owned), name.clone()))?
-            }
+            VolumeSource::Claim(Some(name)) => self.pvcs.get(&(server.namespace().map(str::to_owned), name.clone()))?,
             _ => return None,
         };
         let spec = claim.get("spec")?;

@@ -72,7 +72,7 @@ fn check_across_workloads(context: &LintContext<'_>, findings: &mut Vec<Diagnost
 
 /// Returns the store volume and its mount, if the volume is persistent and the same for all Pods of the workload.
 fn shared_store<'a>(context: &'a LintContext<'_>, server: &Server<'a>) -> Option<(&'a Volume, &'a Mount)> {
-    let volume = context.inventory.store_of(server.component).ok()?.1?;
+    let volume = context.inventory.store_volume(server.component).ok()?.1?;
     let mut mounts = server.container.mounts.iter().filter(|mount| mount.volume == volume.name);
     let is_per_pod = mounts
         .clone()

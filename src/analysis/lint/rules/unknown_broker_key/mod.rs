@@ -72,7 +72,7 @@ fn finding_for_values(keys: KnownKeys, version: Version, entry: &ConfigEntry) ->
         .note("RocketMQ ignores keys that it does not know, without a word in its log");
     finding.help(match (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key)) {
         (Some(absence), None) => {
-            msg!("`{}` {}: take it out, or change `version`", entry.key.value, describe_absence(absence))
+            msg!("`{}` {}: take it out, or change `version`", entry.key.value, describe_key_absence(absence))
         }
         (_, Some(name)) => Message::suggestion(name),
         (None, None) => "take it out; a key of a custom image goes into `broker.configUnchecked`".into(),
@@ -107,7 +107,7 @@ fn has_legacy_maped_spelling(key: &str) -> bool {
 }
 
 /// Returns a phrase such as "is gone since 5.0.0" that explains why a RocketMQ version does not read a key.
-pub(crate) fn describe_absence(absence: Absence) -> Message {
+pub(crate) fn describe_key_absence(absence: Absence) -> Message {
     match absence {
         Absence::Until(version) => msg!("exists from {} on", version),
         Absence::Since(version) => msg!("is gone since {}", version),
@@ -133,11 +133,7 @@ fn check_line(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> 
         [ConfigFile::NameServer, ConfigFile::Controller].into_iter().find_map(|file| newest_key_definition(file, name))
     };
     let Some(key) = newest_key_definition(file, name).or_else(|| is_embedded.then(embedded)?) else {
-        return if proxy_accepts_key_spelling(config, name) {
-            None
-        } else {
-            Some(unknown_key_finding(config, entry))
-        };
+        return if proxy_accepts_key_spelling(config, name) { None } else { Some(unknown_key_finding(config, entry)) };
     };
     check_renamed(config, entry)
         .or_else(|| check_key_version_support(config, entry))
@@ -177,8 +173,7 @@ fn check_maped_file_size_rename(version: Option<Version>, entry: &ConfigEntry) -
 
 /// Returns true if a proxy accepts `key` as a variant spelling. Up to 5.3.3, proxies ignore case, `_` and `-` in keys.
 fn proxy_accepts_key_spelling(config: &ServerConfig, key: &str) -> bool {
-    let is_early =
-        config.role == Role::Proxy && config.version.is_none_or(|version| version < Version::new(5, 4, 0));
+    let is_early = config.role == Role::Proxy && config.version.is_none_or(|version| version < Version::new(5, 4, 0));
     let table = config.version.and_then(|version| keys::for_version(version).table()).or_else(|| Table::all().last());
     is_early
         && !key.contains('.')
@@ -208,8 +203,7 @@ fn check_key_version_support(config: &ServerConfig, entry: &ConfigEntry) -> Opti
         .table()
         .or_else(|| Table::all().find(|oldest| oldest.version().major == version.major))?;
     // `versions-apart` reports a server that does not exist in this version.
-    if table.key(file, key).is_some() || proxy_accepts_key_spelling(config, key) || table.keys(file).next().is_none()
-    {
+    if table.key(file, key).is_some() || proxy_accepts_key_spelling(config, key) || table.keys(file).next().is_none() {
         return None;
     }
     if let Some(exact) = table.keys(file).find(|known| known.name.eq_ignore_ascii_case(key)) {

@@ -13,9 +13,8 @@ pub(super) const RULE: Rule =
 fn check_versions<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let (image, version) = (server.container.image.as_ref()?, server.version()?);
     let brokers = context.servers_in_namespace(server.namespace(), Role::Broker);
-    let broker_version = |is_v5: bool| {
-        brokers.iter().filter_map(|broker| broker.config.version).find(|broker| broker.is_v5() == is_v5)
-    };
+    let broker_version =
+        |is_v5: bool| brokers.iter().filter_map(|broker| broker.config.version).find(|broker| broker.is_v5() == is_v5);
     let has_proxy = server.role == Role::Proxy || server.program().is_some_and(Program::is_broker_with_proxy);
     let (severity, message) = match server.role {
         Role::Proxy | Role::Broker if !version.is_v5() && image.is_official() && has_proxy => {

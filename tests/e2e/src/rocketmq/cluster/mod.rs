@@ -189,14 +189,19 @@ impl<'a> Cluster<'a> {
         loop {
             let responses: Vec<Result<ClusterInfoSnapshot>> =
                 self.name_servers.iter().map(|server| Self::query_name_server(*server)).collect();
-            let views: Vec<ClusterInfoSnapshot> = responses.iter().filter_map(|view| view.as_ref().ok().cloned()).collect();
+            let views: Vec<ClusterInfoSnapshot> =
+                responses.iter().filter_map(|view| view.as_ref().ok().cloned()).collect();
             if let Some(extract) = (views.len() == responses.len()).then(|| extract(&views)).flatten() {
                 return Ok(extract);
             }
             if begin.elapsed() > timeout {
                 let last: Vec<String> =
                     self.name_servers.iter().zip(&responses).map(|(at, view)| describe_response(*at, view)).collect();
-                bail!("it took longer than {} s until {description}; seen last:\n{}", timeout.as_secs(), last.join("\n"));
+                bail!(
+                    "it took longer than {} s until {description}; seen last:\n{}",
+                    timeout.as_secs(),
+                    last.join("\n")
+                );
             }
             thread::sleep(POLL_INTERVAL);
         }

@@ -110,8 +110,14 @@ impl Driver {
     }
 
     /// Starts sending continuously. `route_refresh` overrides the producer's route refresh interval.
-    pub fn start_producing(&self, topic: &str, send_interval: Duration, route_refresh: Option<Duration>) -> Result<ProducerStats> {
-        let route_refresh = route_refresh.map_or_else(String::new, |route_refresh| format!(" {}", route_refresh.as_millis()));
+    pub fn start_producing(
+        &self,
+        topic: &str,
+        send_interval: Duration,
+        route_refresh: Option<Duration>,
+    ) -> Result<ProducerStats> {
+        let route_refresh =
+            route_refresh.map_or_else(String::new, |route_refresh| format!(" {}", route_refresh.as_millis()));
         // Use the long startup timeout, because the first producer has to load the client library.
         self.run_command(&format!("produce {topic} start {}{route_refresh}", send_interval.as_millis()), START_TIMEOUT)
     }

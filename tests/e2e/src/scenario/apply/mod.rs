@@ -53,8 +53,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements, sample_interval: usiz
         let stem = example.trim_start_matches("examples/").trim_end_matches(".yaml");
         let mut accepted = apply_to_empty_namespace(testbed, example, &format!("empty-{sample_interval}-{stem}"));
         if index % sample_interval == 0 {
-            accepted =
-                accepted.and_then(|()| apply_to_used_namespace(testbed, example, &format!("used-{sample_interval}-{stem}")));
+            accepted = accepted
+                .and_then(|()| apply_to_used_namespace(testbed, example, &format!("used-{sample_interval}-{stem}")));
         }
         Assertion::ApiServer.attribute_error(accepted.with_context(|| example.clone()))?;
     }

@@ -27,7 +27,11 @@ const PORT_RANGE_ERROR: &str = "The range of valid ports is 30000-32767";
 
 fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     let testbed = &harness.testbed;
-    let settings = ControlPlaneSettings { name: "stock-plane", port: 7443, node_port_range: ControlPlaneSettings::DEFAULT_NODE_PORTS };
+    let settings = ControlPlaneSettings {
+        name: "stock-plane",
+        port: 7443,
+        node_port_range: ControlPlaneSettings::DEFAULT_NODE_PORTS,
+    };
     let control_plane = ControlPlane::start(&testbed.tools.kubernetes, &testbed.scratch, settings)?;
     let render = |example| manifest::render(&testbed.tools, Release::DEFAULT_NAME, NAMESPACE, &["-f", example]);
     let three_nodes = render("examples/three-nodes.yaml")?;

@@ -57,8 +57,7 @@ fn without_operator_resources(yaml: &str) -> String {
 
 fn referenced_namespaces(yaml: &str) -> impl Iterator<Item = &str> {
     let suffixes = yaml.split("namespace: ").skip(1).chain(yaml.split("\"namespace\": \"").skip(1));
-    suffixes
-        .map(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').next().unwrap_or_default())
+    suffixes.map(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').next().unwrap_or_default())
 }
 
 /// Returns how many objects pass a server-side dry run. An unknown field or a warning is an error.
@@ -88,8 +87,12 @@ mod tests {
 
     #[test]
     fn only_operator_resources_are_removed() {
-        let (service, custom_resource) = ("---\nkind: Service\n", "---\r\napiVersion: rocketmq.apache.org/v1alpha1\r\n");
-        assert_eq!(without_operator_resources(&format!("a: 1\n{custom_resource}{service}{custom_resource}")), format!("a: 1\n{service}"));
+        let (service, custom_resource) =
+            ("---\nkind: Service\n", "---\r\napiVersion: rocketmq.apache.org/v1alpha1\r\n");
+        assert_eq!(
+            without_operator_resources(&format!("a: 1\n{custom_resource}{service}{custom_resource}")),
+            format!("a: 1\n{service}")
+        );
     }
 
     #[test]

@@ -16,7 +16,12 @@ const RESUME_TIME: Duration = Duration::from_secs(15);
 /// Kills the master, notes whether a replica is elected and producers resume, and restarts the old master.
 ///
 /// Producers need not resume: with `acknowledge: twoCopies`, a group of two brokers rejects sends while one is down.
-pub fn test_failover(release: &Release, traffic: &mut Traffic, broker_count: usize, notes: &mut Vec<String>) -> Result<()> {
+pub fn test_failover(
+    release: &Release,
+    traffic: &mut Traffic,
+    broker_count: usize,
+    notes: &mut Vec<String>,
+) -> Result<()> {
     if broker_count < 2 || !has_elections(release) {
         notes.push("failover: not tested, this cluster has none".to_owned());
         return Ok(());

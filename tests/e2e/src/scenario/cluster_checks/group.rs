@@ -31,19 +31,23 @@ const EXPECTED_BROKER_SETTINGS: [(&str, &str); 3] =
 pub(super) fn check_master_elected(context: &mut CheckContext) -> Result<()> {
     let broker_count = context.broker_count;
     context.release.with_admin_client(|cluster| {
-        cluster.poll_name_servers(&format!("{BROKER_GROUP} has {broker_count} members and a leader"), ELECTION_TIMEOUT, |views| {
-            let groups = views.iter().map(|view| view.group(BROKER_GROUP));
-            let is_complete = |group: &BrokerGroup| group.brokers.len() == broker_count && group.master().is_some();
-            groups.into_iter().any(|group| is_complete(&group)).then_some(())
-        })
+        cluster.poll_name_servers(
+            &format!("{BROKER_GROUP} has {broker_count} members and a leader"),
+            ELECTION_TIMEOUT,
+            |views| {
+                let groups = views.iter().map(|view| view.group(BROKER_GROUP));
+                let is_complete = |group: &BrokerGroup| group.brokers.len() == broker_count && group.master().is_some();
+                groups.into_iter().any(|group| is_complete(&group)).then_some(())
+            },
+        )
     })
 }
 
 /// Checks that all name servers report the same brokers.
 pub(super) fn check_name_servers_agree(context: &mut CheckContext) -> Result<()> {
-    let all = context
-        .release
-        .with_admin_client(|cluster| cluster.wait_for_brokers(BROKER_GROUP, context.broker_count, REGISTRATION_TIMEOUT))?;
+    let all = context.release.with_admin_client(|cluster| {
+        cluster.wait_for_brokers(BROKER_GROUP, context.broker_count, REGISTRATION_TIMEOUT)
+    })?;
     ensure!(all.brokers.len() == context.broker_count, "{all}");
     Ok(())
 }
@@ -60,7 +64,9 @@ pub(super) fn check_broker_ids_kept(context: &mut CheckContext) -> Result<()> {
     if context.broker_ids_before.is_empty() {
         return Ok(());
     }
-    context.release.with_admin_client(|cluster| cluster.wait_for_brokers(BROKER_GROUP, context.broker_count, REJOIN_TIMEOUT))?;
+    context
+        .release
+        .with_admin_client(|cluster| cluster.wait_for_brokers(BROKER_GROUP, context.broker_count, REJOIN_TIMEOUT))?;
     let actual = broker_ids(context.release)?;
     ensure!(
         actual == context.broker_ids_before,
@@ -80,7 +86,11 @@ pub(super) fn check_settings_applied(context: &mut CheckContext) -> Result<()> {
             let text = response.text()?;
             for (key, expected) in EXPECTED_BROKER_SETTINGS {
                 let actual = text.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
-                ensure!(actual == Some(expected), "{address} has {key}={}, expected {expected}", actual.unwrap_or("nothing"));
+                ensure!(
+                    actual == Some(expected),
+                    "{address} has {key}={}, expected {expected}",
+                    actual.unwrap_or("nothing")
+                );
             }
         }
         Ok(())

@@ -83,7 +83,8 @@ fn await_name_resolves(context: &CheckContext, name: &str, pod: &PodHandle) -> R
         // On a busy machine, a single query may time out.
         let response = dns::query(&to_fqdn(context, name), "A");
         last = format!("{response:?}");
-        let is_match = |records: &[String]| records.len() == 1 && (records.first() == address.as_ref() || records == service);
+        let is_match =
+            |records: &[String]| records.len() == 1 && (records.first() == address.as_ref() || records == service);
         Ok(response.is_ok_and(|records| is_match(&records)).then_some(()))
     });
     records.with_context(|| format!("{name} must resolve to {}; the last answer is {last}", pod.name))

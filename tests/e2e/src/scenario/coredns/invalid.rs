@@ -25,7 +25,8 @@ fn check_fallthrough_required(fixture: &Fixture) -> Result<()> {
     let merged = fixture.rmq_output(&["merge", "-"], &fixture.read_stock_corefile("kubeadm")?)?;
     let no_fallthrough = merged.replacen("        fallthrough\n", "", 1);
     ensure!(no_fallthrough != merged, "the snippet has no line `fallthrough`:\n{merged}");
-    let server = Server::start(fixture.testbed, "closed", &[("Corefile", &no_fallthrough)], Some(fixture.upstream.address()))?;
+    let server =
+        Server::start(fixture.testbed, "closed", &[("Corefile", &no_fallthrough)], Some(fixture.upstream.address()))?;
     let status = server.query("www.upstream.example", "A")?.status;
     ensure!(status == "SERVFAIL", "without `fallthrough` another name is answered with {status}");
     Ok(())

@@ -4,7 +4,9 @@ use std::net::Ipv4Addr;
 
 use anyhow::{Context, Result, ensure};
 
-use super::queries::{ExpectedResolution, ensure_dns_healthy, ensure_resolution, ensure_same_responses, unrelated_responses};
+use super::queries::{
+    ExpectedResolution, ensure_dns_healthy, ensure_resolution, ensure_same_responses, unrelated_responses,
+};
 use super::server::Server;
 use super::{BrokerName, Fixture};
 use crate::report::assertion::Assertion;
@@ -33,7 +35,8 @@ fn check_forwarding(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
     let query_text = names.first().map(|broker| query_line(&broker.name)).context("no name")?;
     let count_before = central_dns.count_log_lines(&query_text);
     // The central CoreDNS resolves the brokers' names, but the unmodified cache does not forward those queries to it.
-    ensure_resolution(&default_cache, names, ExpectedResolution::NxDomain).context("it must not know what CoreDNS was told")?;
+    ensure_resolution(&default_cache, names, ExpectedResolution::NxDomain)
+        .context("it must not know what CoreDNS was told")?;
     ensure!(central_dns.count_log_lines(&query_text) == count_before, "CoreDNS was asked, although nothing says so");
     let merged = fixture.rmq_output(&["merge", "--nodelocaldns", "-"], &stock)?;
     let removed = fixture.rmq_output(&["merge", "--remove", "-"], &merged)?;

@@ -63,7 +63,10 @@ pub fn ensure_same_responses(before: &[DnsResponse], after: &[DnsResponse]) -> R
 /// Fails unless the responses to the unrelated queries are those of a working cluster DNS.
 pub fn ensure_dns_healthy(unrelated_responses: &[DnsResponse]) -> Result<()> {
     let response_for = |name: &str| {
-        UNRELATED_QUERIES.iter().position(|(query_name, _)| *query_name == name).and_then(|at| unrelated_responses.get(at))
+        UNRELATED_QUERIES
+            .iter()
+            .position(|(query_name, _)| *query_name == name)
+            .and_then(|at| unrelated_responses.get(at))
     };
     for (name, status, record) in [
         ("kubernetes.default.svc.cluster.local", "NOERROR", " A 10.96.0.1"),

@@ -132,7 +132,8 @@ impl Server {
     pub fn query(&self, name: &str, record_type: &str) -> Result<DnsResponse> {
         let mut dig = Command::new("dig");
         dig.arg(format!("@{}", self.address())).args(["+time=2", "+tries=3", "+noall", "+comments", "+answer"]);
-        let printed = capture_stdout(dig.args(["-t", record_type, name])).with_context(|| format!("{name} {record_type}"))?;
+        let printed =
+            capture_stdout(dig.args(["-t", record_type, name])).with_context(|| format!("{name} {record_type}"))?;
         DnsResponse::parse_dig_output(&String::from_utf8_lossy(&printed))
     }
 

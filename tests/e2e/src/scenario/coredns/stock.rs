@@ -5,8 +5,8 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail, ensure};
 
 use super::queries::{
-    DnsResponse, ExpectedResolution, check_reverse_lookup, ensure_dns_healthy, ensure_resolution, ensure_same_responses,
-    unrelated_responses,
+    DnsResponse, ExpectedResolution, check_reverse_lookup, ensure_dns_healthy, ensure_resolution,
+    ensure_same_responses, unrelated_responses,
 };
 use super::{BrokerName, Fixture};
 use crate::parallel;
@@ -113,7 +113,11 @@ fn check_strategy(
         .check(removed == text, || format!("the lines are not taken out as they were put in:\n{removed}"))?;
     let server =
         fixture.start_coredns(&format!("{}-{strategy}", stock.name), &[("Corefile", &merged), K3S_NODE_HOSTS_FILE])?;
-    ensure_resolution(&server, names, if strategy == "rewrite" { ExpectedResolution::Services } else { ExpectedResolution::Nodes })?;
+    ensure_resolution(
+        &server,
+        names,
+        if strategy == "rewrite" { ExpectedResolution::Services } else { ExpectedResolution::Nodes },
+    )?;
     ensure_same_responses(before, &unrelated_responses(&server)?)?;
     let has_reverse = strategy == "hosts" && stock.supports_reverse_lookup;
     names.iter().try_for_each(|broker| check_reverse_lookup(&server, broker, has_reverse))

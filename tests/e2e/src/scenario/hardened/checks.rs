@@ -57,8 +57,8 @@ pub fn check_brokers_share_node(testbed: &Arc<Testbed>) -> Result<()> {
     cordon_all_but_one(testbed)?;
     for kind in ["ConfigMap", "StatefulSet"] {
         let objects = release.objects.iter().filter(|object| object["kind"] == kind);
-        let mut broker_objects =
-            objects.filter(|object| object["metadata"]["name"].as_str().is_some_and(|name| name.starts_with(BROKER_GROUP)));
+        let mut broker_objects = objects
+            .filter(|object| object["metadata"]["name"].as_str().is_some_and(|name| name.starts_with(BROKER_GROUP)));
         let object = broker_objects.next().with_context(|| format!("no {kind} of brokers"))?;
         Assertion::ApiServer.attribute_error(testbed.client().apply(object))?;
     }

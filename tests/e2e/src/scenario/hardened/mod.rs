@@ -109,7 +109,8 @@ fn run_omitting_each_pass(harness: &mut Harness, measured: &mut Measurements) ->
 fn check_fails_without_pass(harness: &Harness, pass: &'static str, expected: Assertion) -> Result<String> {
     log_progress(&format!("without {pass} it must fail at {expected}"));
     let namespace = format!("no-{pass}");
-    let result = check_all(harness, &namespace, RUN_AS_ROOT_VALUE, PassSelection::AllExcept(pass), &mut Measurements::default());
+    let result =
+        check_all(harness, &namespace, RUN_AS_ROOT_VALUE, PassSelection::AllExcept(pass), &mut Measurements::default());
     harness.testbed.restore_nodes()?;
     harness.testbed.force_drain_namespace(&namespace)?;
     let Err(error) = result else { bail!("without {pass} every check passes, and {expected} must fail") };

@@ -78,7 +78,11 @@ fn describe_detection(mutant: &Mutant, took: Duration) -> String {
 }
 
 /// Runs all checks on an unmutated cluster.
-fn check_unmutated_cluster(harness: &mut Harness, topology: ClusterTopology, measured: &mut Measurements) -> Result<()> {
+fn check_unmutated_cluster(
+    harness: &mut Harness,
+    topology: ClusterTopology,
+    measured: &mut Measurements,
+) -> Result<()> {
     log_progress(&format!("the control of {} must pass every check", topology.description()));
     if topology != ClusterTopology::SingleBroker {
         let release = harness.shared_cluster(measured)?;

@@ -32,7 +32,12 @@ fn check_disconnected_host(fixture: &Fixture) -> Result<()> {
     pod_a.reconnect()?;
     pod_a.reconnect()?;
     expect_dial("a mended host", Some(pod_b), (pod_a.address(), PORT), &expected_reply(pod_a, pod_b.address()))?;
-    expect_dial("anybody, being mended", Some(pod_a), (pod_b.address(), PORT), &expected_reply(pod_b, pod_a.address()))?;
+    expect_dial(
+        "anybody, being mended",
+        Some(pod_a),
+        (pod_b.address(), PORT),
+        &expected_reply(pod_b, pod_a.address()),
+    )?;
     ensure!(open.is_alive(TIMEOUT), "a connection does not come back after the cut");
     Ok(())
 }

@@ -58,8 +58,9 @@ impl<'pod_a> Fixture<'pod_a> {
         }
         fixture.set_endpoints()?;
         // Wait for the routing rule of the Service `echo`, which is the last rule that the tests depend on.
-        fixture
-            .await_dial_outcome(None, (fixture.cluster_ip("echo")?, PORT), |outcome| *outcome == DialOutcome::Timeout)?;
+        fixture.await_dial_outcome(None, (fixture.cluster_ip("echo")?, PORT), |outcome| {
+            *outcome == DialOutcome::Timeout
+        })?;
         Ok(fixture)
     }
 
@@ -127,9 +128,13 @@ pub fn expect_dial(
     (address, port): (Ipv4Addr, u16),
     expected: &DialOutcome,
 ) -> Result<()> {
-    let actual = dial(source, (address, port), if *expected == DialOutcome::Timeout { NO_RESPONSE_TIMEOUT } else { TIMEOUT })?;
+    let actual =
+        dial(source, (address, port), if *expected == DialOutcome::Timeout { NO_RESPONSE_TIMEOUT } else { TIMEOUT })?;
     let origin = source.map_or("the fabric", Host::name);
-    ensure!(actual == *expected, "{origin} dials {description}, {address}:{port}: expected {expected:?}, got {actual:?}");
+    ensure!(
+        actual == *expected,
+        "{origin} dials {description}, {address}:{port}: expected {expected:?}, got {actual:?}"
+    );
     Ok(())
 }
 

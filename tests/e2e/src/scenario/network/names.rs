@@ -21,8 +21,11 @@ pub fn check_name_resolution(fixture: &Fixture) -> Result<()> {
 }
 
 fn check_names_resolve(fixture: &Fixture) -> Result<()> {
-    let (pod_a, pod_b, one) =
-        (fixture.pod_a.address().to_string(), fixture.pod_b.address().to_string(), fixture.cluster_ip("one")?.to_string());
+    let (pod_a, pod_b, one) = (
+        fixture.pod_a.address().to_string(),
+        fixture.pod_b.address().to_string(),
+        fixture.cluster_ip("one")?.to_string(),
+    );
     let full = |name: &str| format!("{name}.{NAMESPACE}.svc.cluster.local");
     await_records(&full("headless"), "A", &[&pod_a, &pod_b])?;
     await_records(&full("net-a.headless"), "A", &[&pod_a])?;

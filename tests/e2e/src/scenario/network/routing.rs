@@ -24,7 +24,12 @@ fn check_host_connectivity(fixture: &Fixture) -> Result<()> {
     let Fixture { pod_a, pod_b, .. } = fixture;
     expect_dial("b by its address", Some(pod_a), (pod_b.address(), PORT), &expected_reply(pod_b, pod_a.address()))?;
     expect_dial("a by its address", Some(pod_b), (pod_a.address(), PORT), &expected_reply(pod_a, pod_b.address()))?;
-    expect_dial("itself by its address", Some(pod_a), (pod_a.address(), PORT), &expected_reply(pod_a, pod_a.address()))?;
+    expect_dial(
+        "itself by its address",
+        Some(pod_a),
+        (pod_a.address(), PORT),
+        &expected_reply(pod_a, pod_a.address()),
+    )?;
     expect_dial("a by its address", None, (pod_a.address(), PORT), &expected_reply(pod_a, GATEWAY_IP))?;
     expect_dial("a closed port", Some(pod_a), (pod_b.address(), CLOSED_PORT), &Refused)
 }
@@ -72,12 +77,15 @@ fn check_balancing_and_affinity(fixture: &Fixture) -> Result<()> {
     ensure!(two.len() == 2, "of two endpoints these got 40 connections: {two:?}");
     let sticky = distinct_dial_outcomes(pod_b, fixture.cluster_ip("sticky")?)?;
     fixture.apply_endpoint_slice("one", PORT, &[(pod_b, "node1")])?;
-    fixture
-        .await_dial_outcome(None, (fixture.cluster_ip("one")?, PORT), |outcome| *outcome == expected_reply(pod_b, GATEWAY_IP))?;
+    fixture.await_dial_outcome(None, (fixture.cluster_ip("one")?, PORT), |outcome| {
+        *outcome == expected_reply(pod_b, GATEWAY_IP)
+    })?;
     let later = distinct_dial_outcomes(pod_b, fixture.cluster_ip("sticky")?)?;
     ensure!(sticky.len() == 1 && sticky == later, "one client, many endpoints: {sticky:?}, then {later:?}");
     fixture.apply_endpoint_slice("one", PORT, &[(pod_a, "node1")])?;
-    fixture.await_dial_outcome(None, (fixture.cluster_ip("one")?, PORT), |outcome| *outcome == expected_reply(pod_a, GATEWAY_IP))
+    fixture.await_dial_outcome(None, (fixture.cluster_ip("one")?, PORT), |outcome| {
+        *outcome == expected_reply(pod_a, GATEWAY_IP)
+    })
 }
 
 fn check_internal_addresses_private(fixture: &Fixture) -> Result<()> {

@@ -84,8 +84,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for change in text.split("\n== ").skip(1) {
         count += 1;
         let description = change.lines().next().unwrap_or_default();
-        let mismatch_list =
-            find_plan_mismatches(testbed, change, &format!("planned-{count}")).with_context(|| description.to_owned())?;
+        let mismatch_list = find_plan_mismatches(testbed, change, &format!("planned-{count}"))
+            .with_context(|| description.to_owned())?;
         mismatches.extend(mismatch_list.into_iter().map(|mismatch_list| format!("{description}: {mismatch_list}")));
     }
     ensure!(count > 0, "there are no changes");

@@ -43,7 +43,8 @@ const SET_JSON_ARGS: &[&str] = &[r#"broker.tolerations=[{"operator":"Exists"}]"#
 
 /// Generates a random invocation.
 pub fn arbitrary_invocation() -> impl Strategy<Value = Invocation> {
-    let values_source = select(vec![ValuesSource::File, ValuesSource::File, ValuesSource::Stdin, ValuesSource::TwoFiles]);
+    let values_source =
+        select(vec![ValuesSource::File, ValuesSource::File, ValuesSource::Stdin, ValuesSource::TwoFiles]);
     let text = (values_source, select(vec![Style::Block, Style::Block, Style::BlockWithCrlf, Style::Flow]));
     let flags =
         (arbitrary_flag_subset(SET_ARGS), arbitrary_flag_subset(SET_STRING_ARGS), arbitrary_flag_subset(SET_JSON_ARGS));

@@ -58,7 +58,14 @@ pub fn arbitrary_topology() -> impl Strategy<Value = ClusterTopology> {
     let storage_type = select(vec!["claim", "claim", "local", "hostPath", "emptyDir"]);
     let memory = (256..=4096u32, 128..=2048u32);
     (version, size, arbitrary_exposure(), storage_type, 0..=2u16, memory).prop_map(
-        |(version, (groups, replicas, namesrv_replicas), exposure, storage_type, spare_nodes, (heap_mib, direct_memory_mib))| ClusterTopology {
+        |(
+            version,
+            (groups, replicas, namesrv_replicas),
+            exposure,
+            storage_type,
+            spare_nodes,
+            (heap_mib, direct_memory_mib),
+        )| ClusterTopology {
             version,
             groups,
             replicas,
@@ -74,7 +81,13 @@ pub fn arbitrary_topology() -> impl Strategy<Value = ClusterTopology> {
 
 fn arbitrary_exposure() -> impl Strategy<Value = Exposure> {
     let advertise = select(vec!["", "address", "name"]);
-    let node_port = (advertise, 30100..=31000u16, 4..=8u16, 0..=12u16)
-        .prop_map(|(advertise, base_port, port_step, unused_ports)| Exposure::NodePort { advertise, base_port, port_step, unused_ports });
+    let node_port = (advertise, 30100..=31000u16, 4..=8u16, 0..=12u16).prop_map(
+        |(advertise, base_port, port_step, unused_ports)| Exposure::NodePort {
+            advertise,
+            base_port,
+            port_step,
+            unused_ports,
+        },
+    );
     prop_oneof![Just(Exposure::None), node_port]
 }
