@@ -144,6 +144,18 @@ fn a_command_that_cannot_be_rewritten_safely_is_skipped() {
         ("another image", "corp/rocketmq:4.9.7", with_heap(script), "an image that is not the official one"),
         ("no version", "apache/rocketmq:latest", with_heap(script), "the tag of its image names no version"),
         ("an entrypoint", IMAGE, with_heap("args: [broker]"), "the manifest does not say how it starts"),
+        (
+            "a variable assignment before the script",
+            IMAGE,
+            with_heap("command: [sh, -c, \"TZ=UTC sh mqbroker\"]"),
+            "variables stand in front of it",
+        ),
+        (
+            "a variable assignment before java",
+            IMAGE,
+            with_heap("command: [sh, -c, \"TZ=UTC java org.apache.rocketmq.broker.BrokerStartup\"]"),
+            "variables stand in front of it",
+        ),
         ("a wrapper", IMAGE, with_heap("command: [tini, --, sh, mqbroker]"), "another program stands in front of it"),
         (
             "a command after it",

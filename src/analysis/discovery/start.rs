@@ -264,10 +264,10 @@ fn parse_program(words: &[String]) -> Option<Program> {
         is_known || is_assignment(word) || word.starts_with('-')
     };
     let prefix_len = words.iter().take_while(is_prefix).count();
-    let (before, rest) = words.split_at_checked(prefix_len)?;
+    let (prefix, rest) = words.split_at_checked(prefix_len)?;
     let (first, after) = rest.split_first()?;
-    let is_wrapped = before.iter().any(|word| WRAPPER_COMMANDS.contains(&basename(word)));
-    let is_exec = before.iter().any(|word| word == "exec");
+    let is_wrapped = prefix.iter().any(|word| WRAPPER_COMMANDS.contains(&basename(word)));
+    let is_exec = prefix.iter().any(|word| word == "exec");
     let build = |role, word: &str, before: &[String], arguments: &[String], call| Program {
         role,
         word: word.to_owned(),
@@ -278,7 +278,7 @@ fn parse_program(words: &[String]) -> Option<Program> {
         is_last: false,
         range: 0..0,
         behind: 0,
-        has_assignments: before.iter().any(|word| is_assignment(word)),
+        has_assignments: prefix.iter().any(|word| is_assignment(word)),
     };
     if let Some(role) = lookup_role(&START_SCRIPTS, basename(first)) {
         return Some(build(role, basename(first), &[], after, LaunchMethod::Script));
