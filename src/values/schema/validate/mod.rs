@@ -169,7 +169,7 @@ impl Validator<'_> {
     fn check_k8s_schema(&mut self, target: FieldValue, fragment: Fragment) {
         for mut diagnostic in check_fragment(target.node, fragment, target.path).iter().cloned() {
             diagnostic.help.get_or_insert_with(|| "write it as the Kubernetes API describes this field".to_owned());
-            self.diagnostics.push(diagnostic);
+            self.report(diagnostic);
         }
     }
 
