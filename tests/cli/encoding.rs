@@ -102,7 +102,7 @@ fn hosts_files_and_corefiles_keep_their_encoding() {
         };
         let (code, expected) = run(&[], text.into());
         let expected = String::from_utf8(expected).unwrap();
-        assert!(code == 0 && expected.contains("rocketmq-broker-2") || expected.contains("x-broker-2"), "{expected}");
+        assert!(code == 0 && (expected.contains("rocketmq-broker-2") || expected.contains("x-broker-2")), "{expected}");
         for encode in ENCODERS {
             assert_eq!(run(&[], encode(text)), (0, encode(&expected)));
             assert_eq!(run(&["--remove"], encode(&expected)), (0, encode(text)));

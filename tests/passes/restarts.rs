@@ -95,30 +95,20 @@ fn find_document<'a>(stream: &'a str, kind: &str) -> &'a str {
 #[test]
 fn a_broker_that_would_lose_its_messages_is_not_restarted_by_any_pass() {
     let cases = [
-        ("", "4.9.7", "/home/rocketmq/store/commitlog lies in no volume"),
-        (
-            "        - {name: gone, mountPath: /home/rocketmq/store}\n",
-            "4.9.7",
-            "lies in volume `gone`, which goes with",
-        ),
-        (
-            "        - {name: bare, mountPath: /home/rocketmq/store}\n",
-            "4.9.7",
-            "lies in volume `bare`, which goes with",
-        ),
-        ("        - {name: new, mountPath: /home/rocketmq}\n", "4.9.7", "lies in volume `new`, which goes with"),
-        ("        - {name: disk, mountPath: /home/rocketmq/logs}\n", "4.9.7", "commitlog lies in no volume"),
-        ("        - {name: disk, mountPath: /root}\n", "4.9.7", "/home/rocketmq/store/commitlog lies in no volume"),
-        ("        - {name: node, mountPath: /home/rocketmq/store}\n", "4.9.7", "the next Pod may get another"),
+        ("", "/home/rocketmq/store/commitlog lies in no volume"),
+        ("        - {name: gone, mountPath: /home/rocketmq/store}\n", "lies in volume `gone`, which goes with"),
+        ("        - {name: bare, mountPath: /home/rocketmq/store}\n", "lies in volume `bare`, which goes with"),
+        ("        - {name: new, mountPath: /home/rocketmq}\n", "lies in volume `new`, which goes with"),
+        ("        - {name: disk, mountPath: /home/rocketmq/logs}\n", "commitlog lies in no volume"),
+        ("        - {name: disk, mountPath: /root}\n", "/home/rocketmq/store/commitlog lies in no volume"),
+        ("        - {name: node, mountPath: /home/rocketmq/store}\n", "the next Pod may get another"),
         (
             "        - {name: disk, mountPath: /home/rocketmq/store/commitlog}\n",
-            "4.9.7",
             "/home/rocketmq/store/config lies in no volume",
         ),
     ];
-    for (container, version, reason) in cases {
-        let image = if version == "4.9.7" { "apache/rocketmq:4.9.7" } else { "apache/rocketmq:4.9.3" };
-        let stream = Broker { image, container, ..Broker::default() }.to_yaml();
+    for (container, reason) in cases {
+        let stream = Broker { container, ..Broker::default() }.to_yaml();
         let output = harden(&stream);
         assert_eq!(find_document(&output.text, "StatefulSet"), find_document(&stream, "StatefulSet"), "{container}");
         assert!(
