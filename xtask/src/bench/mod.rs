@@ -39,20 +39,26 @@ pub fn run(args: &[String]) -> Result<()> {
         [flag] if flag == "--lint" => return lint::run_benchmark().and_then(ensure_budgets_met),
         [flag] if flag == "--growth" => return growth::run_benchmark().and_then(ensure_budgets_met),
         [flag] if flag == "--plan" => return plan::run_benchmark().and_then(ensure_budgets_met),
+        [flag] if flag == "--post-render" => return benchmark_post_render().and_then(ensure_budgets_met),
+        [flag] if flag == "--helm-plugin" => return helm_plugin::run_benchmark().and_then(ensure_budgets_met),
         [flag] if flag == "--cluster" => return e2e::run_scenarios(&["gaps-beside-stock"]),
         [] => DEFAULT_RUN_COUNT,
         [count] => count.parse().with_context(|| format!("not a number of spawns: {count}"))?,
-        _ => bail!("usage: cargo xtask bench [SPAWNS | --page | --lint | --growth | --plan | --cluster]"),
+        _ => bail!("unknown arguments; `cargo xtask help` lists those of `bench`"),
     };
     let is_render_met = benchmark_render_cpu(run_count)?;
-    streams::check_all_images_rewritten()?;
-    let is_post_render_met = streams::run_benchmark()?;
-    let is_linear = scale::run_benchmark()? & growth::run_benchmark()? & plan::run_benchmark()?;
+    let is_post_render_met = benchmark_post_render()?;
+    let is_linear = growth::run_benchmark()? & plan::run_benchmark()?;
     let is_lint_met = lint::run_benchmark()?;
     println!();
     size::print_artifact_sizes()?;
     let is_plugin_met = helm_plugin::run_benchmark()?;
     ensure_budgets_met(is_render_met && is_post_render_met && is_linear && is_lint_met && is_plugin_met)
+}
+
+fn benchmark_post_render() -> Result<bool> {
+    streams::check_all_images_rewritten()?;
+    Ok(streams::run_benchmark()? & scale::run_benchmark()?)
 }
 
 fn ensure_budgets_met(within_budget: bool) -> Result<()> {

@@ -26,6 +26,10 @@ usage: cargo xtask TASK
   bench --page           measures the web UI's download size and typing latency in Chromium
   bench --lint           compares `rmq lint` with kubeconform on 5 MB of manifests, and checks its scaling
   bench --plan           measures how the time and memory of `rmq plan` grow, up to two files of 10 MiB
+  bench --post-render    compares `rmq post-render` with cat and kustomize, and checks its scaling
+  bench --helm-plugin    measures the size and latency of the WebAssembly plugin for Helm 4
+  bench --growth         checks that `lint`, `import` and `plan` take linear time and memory on repetitive input
+  bench --cluster        compares the throughput of a rendered cluster with that of stock RocketMQ
   agent                  builds agent/rmq-agent.jar reproducibly from agent/src (needs a JDK and Maven)
   agent fmt [FILE…]      formats the agent's Java files
   agent test [CLASS…]    runs the agent's JUnit tests; -DKEY=VALUE sets a system property

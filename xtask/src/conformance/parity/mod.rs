@@ -76,7 +76,7 @@ fn compare_with_native(profile: Profile, frontends: &[Frontend]) -> Result<()> {
         frontends.iter().map(|frontend| Ok((*frontend, frontend.build(profile)?))).collect::<Result<Vec<_>>>()?;
     let dir = build::target().join("parity").join(profile.name());
     let streams = ParityRun { dir: dir.join("streams"), cases: streams::post_render_cases()? };
-    // The web module does not export `post-render`.
+    // The web module's `postRender` returns a preview for the web UI, not the output of the command.
     let post_render_builds: Vec<_> =
         builds.iter().filter(|(frontend, _)| *frontend != Frontend::Web).cloned().collect();
     process::timed_step("third-party manifests", || streams.compare(&native, &post_render_builds))?;
