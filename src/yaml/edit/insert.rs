@@ -16,7 +16,8 @@ pub(super) fn plan_insertion(
     if parent.children.is_empty() && !target.is_in_flow && !(parent.is_flow && parent_steps.is_empty()) {
         return set::replace_value(tree, &target, &change::wrap_in_collection(step.clone(), value.clone()));
     }
-    if parent.keys().any(|key| key.is_merge) {
+    // Lists have no keys, and scanning a long one for every appended item would take quadratic time.
+    if matches!(step, Step::Key(_)) && parent.keys().any(|key| key.is_merge) {
         return Err(CannotEdit::Merged);
     }
     let index = match (step, strategy) {
