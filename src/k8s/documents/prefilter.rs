@@ -17,7 +17,7 @@ use crate::yaml;
 /// case-sensitively, as in RocketMQ.
 const ROCKETMQ_KEYWORDS: [&str; 4] = ["namesrv", "NAMESRV", "Leger", "brokerClusterName"];
 const MAX_KEYWORD_LEN: usize = resource_list::API_GROUP.len();
-const CHUNK_SIZE: usize = 128 << 10;
+const CHUNK_SIZE: usize = 16 << 10;
 
 /// The suffixes after `mq` in the names of RocketMQ's start scripts.
 const START_SCRIPT_SUFFIXES: [&[u8]; 4] = [b"namesrv", b"broker", b"controller", b"proxy"];
@@ -75,7 +75,7 @@ pub fn may_contain_config_file(stream: &[u8]) -> bool {
     })
 }
 
-/// Splits the input into chunks that fit the CPU cache, because each is searched several times. Chunks overlap so that
+/// Splits the input into chunks that fit the L1 cache, because each is searched several times. Chunks overlap so that
 /// no keyword is missed at a boundary.
 fn overlapping_chunks(length: usize) -> impl Iterator<Item = Range<usize>> {
     (0..length.max(1)).step_by(CHUNK_SIZE).map(move |start| start..length.min(start + CHUNK_SIZE + MAX_KEYWORD_LEN))
