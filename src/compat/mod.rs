@@ -3,6 +3,9 @@
 //! Each inline module here holds the old names of one library module, which re-exports them with a hidden glob import.
 //! They are not `#[deprecated]`, because that would break programs that deny warnings.
 //!
+//! Two differences remain: some structs have gained fields, and the reason in a `Known` error is a `Message` instead of
+//! a `String`. A `Message` dereferences to `str`, and converts to `String` with `into()`.
+//!
 //! **Invariant:** the library does not use these names. Unit tests build it without this module.
 
 #![expect(missing_docs, reason = "the current names have the documentation")]
