@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use super::discovery::{ConfigText, Finder, Inventory, Workload};
 use super::lint::{self, SkippedFile};
 use crate::cluster::{Fact, Role};
+use crate::collect::CollectOrdered;
 use crate::diagnostic::Diagnostics;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::k8s::documents::{self, Document, is_manifest};
@@ -87,8 +88,7 @@ impl<'a> LoadedInput<'a> {
         };
         let overridden: Vec<Workload> = self.inventory.workloads.iter().rev().filter(is_overridden).cloned().collect();
         if !overridden.is_empty() {
-            let mut indexes = BTreeSet::new();
-            indexes.extend(overridden.iter().map(|workload| workload.place.document));
+            let indexes = overridden.iter().map(|workload| workload.place.document).collect_set();
             self.items.retain(|item| !matches!(item, InputItem::Manifest(index) if indexes.contains(index)));
             self.run_discovery();
         }

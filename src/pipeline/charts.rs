@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Location, SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, msg};
 use crate::k8s::documents::{self, Origin};
@@ -30,7 +31,7 @@ pub fn add_chart_origins(sources: &Sources, findings: &Diagnostics, templates: &
 
 /// Returns the source template of each document in the files with findings, keyed by the document's start offset.
 fn templates_by_offset(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(SourceId, usize), Option<String>> {
-    let files: BTreeSet<SourceId> = findings.iter().filter_map(|finding| Some(finding.location?.source)).collect();
+    let files: BTreeSet<SourceId> = findings.iter().filter_map(|finding| Some(finding.location?.source)).collect_set();
     let mut origins = BTreeMap::new();
     for file in files.into_iter().filter(|file| sources.text(*file).contains("# Source: ")) {
         for document in documents::split(file, sources.text(file)).iter().flatten() {
@@ -58,7 +59,7 @@ fn find_source_values(sources: &Sources, file: SourceId, template: &str, locatio
         "- name:" | "name:" => None,
         _ => candidate.starts_with(key).then_some(candidate),
     });
-    let referenced: BTreeSet<String> = matching.map(|line| referenced_values(line)).collect();
+    let referenced: BTreeSet<String> = matching.map(|line| referenced_values(line)).collect_set();
     referenced.first().filter(|only| referenced.len() == 1 && !only.is_empty()).cloned()
 }
 

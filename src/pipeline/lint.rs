@@ -13,6 +13,7 @@ use crate::analysis::lint::{self, SkippedFile, rules};
 use crate::analysis::load::{InputItem, LoadedInput, load};
 use crate::analysis::survival::Setup;
 use crate::cluster::model::Model;
+use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, Severity, code, msg};
 use crate::k8s::documents::{self, Document};
@@ -68,7 +69,7 @@ pub(crate) fn lint_unless_duplicates(sources: &Sources, files: &[SourceId]) -> O
     let mut defined = BTreeSet::new();
     let is_new = |file: &SourceId| {
         let (inventory, _) = crate::analysis::load::discover(sources, &[*file]);
-        let keys: BTreeSet<String> = inventory.workloads.iter().map(|workload| workload.identity.key()).collect();
+        let keys: BTreeSet<String> = inventory.workloads.iter().map(|workload| workload.identity.key()).collect_set();
         keys.into_iter().all(|key| defined.insert(key))
     };
     (files.len() == 1 || files.iter().all(is_new)).then(|| lint(sources, files)).filter(|linted| !linted.has_twins)
@@ -82,8 +83,8 @@ pub(super) fn lint_loaded(sources: &Sources, loaded: &mut LoadedInput<'_>) -> Li
     let LoadedInput { inventory, documents, trees, config_files, .. } = &*loaded;
     let definitions = inventory.workloads.iter();
     let definitions: BTreeSet<(String, SourceId)> =
-        definitions.filter_map(|workload| Some((workload.identity.key(), workload.location?.source))).collect();
-    let names: BTreeSet<&String> = definitions.iter().map(|(name, _)| name).collect();
+        definitions.filter_map(|workload| Some((workload.identity.key(), workload.location?.source))).collect_set();
+    let names: BTreeSet<&String> = definitions.iter().map(|(name, _)| name).collect_set();
     result.has_twins = names.len() < definitions.len();
     if result.seen == 0 {
         for unclassified in &inventory.unsure {

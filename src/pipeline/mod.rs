@@ -37,6 +37,8 @@ pub use expand::SENTINEL;
 pub(crate) use lint::lint_unless_duplicates;
 pub use lint::{LintReport, lint};
 pub use plan::{assess, plan};
+#[cfg(feature = "cli")]
+pub(crate) use post_render::post_render_without_report;
 pub use post_render::{
     ChangedObject, Expansion, PostRendered, cluster_documents, post_render, post_render_config, post_render_in_full,
     try_pass_through,

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::agent;
 use crate::cluster::Cluster;
+use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
 use crate::k8s::patch::{Patch, Target};
@@ -40,7 +41,8 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
             diagnostics.extend(check_target_exists(cluster, patch, objects));
         }
     }
-    let former_names: BTreeSet<String> = objects.iter().filter_map(Rendered::former_name).map(str::to_owned).collect();
+    let former_names: BTreeSet<String> =
+        objects.iter().filter_map(Rendered::former_name).map(str::to_owned).collect_set();
     let stale =
         cluster.processes().filter(|process| agent::uses_former_name(&process.workload.extra_volumes, &former_names));
     let stale_roles: Vec<_> = stale.map(|process| Some(process.role)).collect();

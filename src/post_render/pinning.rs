@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::target::TargetWorkload;
 use crate::analysis::discovery::volume::VolumeSource;
 use crate::analysis::discovery::{Inventory, Workload};
+use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 use crate::yaml::{FieldPath, Node};
 
@@ -52,11 +53,14 @@ fn shared_node_conflict(inventory: &Inventory, group: &[&Workload]) -> Option<Me
 fn shared_pvc_conflict(group: &[&Workload]) -> Option<Message> {
     let mut seen = BTreeSet::new();
     let pvc = group.iter().find_map(|workload| {
-        let mut pvcs = BTreeSet::new();
-        pvcs.extend(workload.volumes.iter().filter_map(|volume| match &volume.source {
-            VolumeSource::Claim(name) => name.as_deref(),
-            _ => None,
-        }));
+        let pvcs = workload
+            .volumes
+            .iter()
+            .filter_map(|volume| match &volume.source {
+                VolumeSource::Claim(name) => name.as_deref(),
+                _ => None,
+            })
+            .collect_set();
         pvcs.into_iter().find(|pvc| workload.count() > 1 || !seen.insert(*pvc))
     })?;
     Some(msg!("Pods of its group share the PVC `{}`, which can bind them to one node", pvc))

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::code_sets::{CLIENT_ADDRESS_CODES, DEDUPLICATED_CODES};
 use super::rules::{Suppression, config_line, password_in_config};
 use super::tables::SUPPRESSIONS;
+use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Location, SourceId};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics};
 
@@ -53,9 +54,9 @@ fn consequence_predicate<I: Iterator<Item = (Code, Option<Location>)>>(
     findings: I,
 ) -> impl Fn(Code, Option<Location>) -> bool + use<I> {
     let locations: BTreeSet<(u16, Option<Location>)> =
-        findings.map(|(code, location)| (code.number, location)).collect();
+        findings.map(|(code, location)| (code.number, location)).collect_set();
     let files: BTreeSet<(u16, Option<SourceId>)> =
-        locations.iter().map(|(number, location)| (*number, location.map(|location| location.source))).collect();
+        locations.iter().map(|(number, location)| (*number, location.map(|location| location.source))).collect_set();
     move |Code { number, .. }, location| {
         let file = location.map(|location| location.source);
         SUPPRESSIONS.iter().any(|&(cause, suppression)| match suppression {

@@ -1,12 +1,13 @@
 //! The input of manifest checks: the RocketMQ servers, and indexes of the objects around them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::kind::{config_role, may_hold_passwords};
 use super::server::Server;
 use super::settings::ServerConfig;
 use crate::analysis::discovery::{ConfigMap, ConfigText, Inventory, ObjectPath, Service, ServicePort, Workload};
 use crate::cluster::Role;
+use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Location, Sources};
 use crate::k8s::documents::{Identity, Object, is_unrelated, may_contain_config_file, objects};
 use crate::rocketmq::Version;
@@ -58,11 +59,11 @@ impl<'a> LintContext<'a> {
         });
         let mut servers: Vec<Server<'a>> = servers.collect();
         servers.shrink_to_fit();
-        let read_locations: BTreeSet<_> = servers
+        let read_locations = servers
             .iter()
             .flat_map(|server| server.component.files())
             .filter_map(|id| inventory.file(*id)?.text.location)
-            .collect();
+            .collect_set();
         let standalone_files = files
             .iter()
             .filter(|(_, file)| file.text.location.is_none_or(|location| !read_locations.contains(&location)));

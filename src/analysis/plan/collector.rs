@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::verdict::Verdict;
 use super::{Assessment, ChangeNote, Effect, Severity};
+use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 
 /// The tie-breaker for sorting effects of equal severity. Earlier variants are printed first.
@@ -84,7 +85,8 @@ impl EffectCollector {
             let is_notable = |entry: &RankedEffect| !is_routine(entry) && entry.effect.severity > Severity::Small;
             self.result.notable = self.entries.iter().position(is_notable);
         }
-        let listed_objects: BTreeSet<&String> = self.entries.iter().flat_map(|entry| &entry.effect.objects).collect();
+        let listed_objects: BTreeSet<&String> =
+            self.entries.iter().flat_map(|entry| &entry.effect.objects).collect_set();
         self.result.plan.changed = self.changed.iter().filter(|object| !listed_objects.contains(object)).count();
         self.result.plan.unknown = self.result.not_assessed.iter().map(ChangeNote::message).collect();
         self.result.plan.effects = self.entries.into_iter().map(|entry| entry.effect).collect();

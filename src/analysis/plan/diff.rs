@@ -1,12 +1,13 @@
 //! Computes the field-level diff between two versions of a Kubernetes object.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde_json::Value;
 
 use super::defaults::{field_default, is_free_form};
 use super::json::{ABSENT, Lookup, scalar_to_string};
 use crate::analysis::discovery::agent;
+use crate::collect::CollectOrdered;
 use crate::diagnostic::redact::{self, TextKind, hide};
 use crate::k8s::Quantity;
 use crate::k8s::view::POD_SPEC_PATH;
@@ -75,8 +76,7 @@ impl Change<'_> {
 
     /// Returns true if the new list of scalars contains every item of the old one.
     pub(super) fn is_superset(&self) -> bool {
-        let mut new_items = BTreeSet::new();
-        new_items.extend(self.new.as_array().into_iter().flatten().map(Value::to_string));
+        let new_items = self.new.as_array().into_iter().flatten().map(Value::to_string).collect_set();
         self.old.as_array().into_iter().flatten().all(|item| new_items.contains(&item.to_string()))
     }
 
@@ -172,10 +172,11 @@ impl<'a> Differ<'a, '_> {
         match (old, new) {
             _ if is_one_sided && is_atomic => self.push([old, new], None, false),
             (Value::Object(_) | Value::Null, Value::Object(_) | Value::Null) => {
-                let mut keys = BTreeSet::new();
-                keys.extend(
-                    [old, new].into_iter().filter_map(Value::as_object).flat_map(|map| map.keys().map(String::as_str)),
-                );
+                let keys = [old, new]
+                    .into_iter()
+                    .filter_map(Value::as_object)
+                    .flat_map(|map| map.keys().map(String::as_str))
+                    .collect_set();
                 for key in keys {
                     self.segments.push(PathSegment { key: key.to_owned(), item: None });
                     self.compare([old.field(key), new.field(key)], [old, new]);

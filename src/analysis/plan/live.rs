@@ -55,7 +55,7 @@ impl Status {
     pub(super) fn record_object(&mut self, identity: &Identity, object: &Value) {
         match identity.kind.as_str() {
             "Node" if object.at("spec.unschedulable") == true => {
-                drop(self.cordoned_nodes.insert(identity.name.clone()))
+                self.cordoned_nodes.insert(identity.name.clone());
             }
             "Node" => {
                 self.schedulable_nodes += 1;

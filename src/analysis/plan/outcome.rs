@@ -14,6 +14,7 @@ use crate::analysis::connectivity::BlockedConnection;
 use crate::analysis::survival::{CutOff, Messages, Sending};
 use crate::cluster::Role;
 use crate::cluster::reach::{self, Position};
+use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 
 pub(super) fn assess(comparison: &Comparison<'_>, transition: &Transition<'_>, collector: &mut EffectCollector) {
@@ -148,10 +149,13 @@ fn report_lost_access(comparison: &Comparison<'_>, collector: &mut EffectCollect
 fn report_blocked_connections(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
     let describe =
         |blocked: &BlockedConnection| format!("{} → {}:{}", blocked.from.name, blocked.to.name, blocked.port);
-    let mut existing = BTreeSet::new();
-    existing.extend(
-        comparison.old.analysis.blocked.iter().map(|blocked| format!("{} {}", describe(blocked), blocked.is_certain)),
-    );
+    let existing = comparison
+        .old
+        .analysis
+        .blocked
+        .iter()
+        .map(|blocked| format!("{} {}", describe(blocked), blocked.is_certain))
+        .collect_set();
     for blocked in comparison
         .new
         .analysis

@@ -1,7 +1,5 @@
 //! Finds Service connections that a change breaks. A Service is updated at once, but its Pods are replaced one by one.
 
-use std::collections::BTreeSet;
-
 use super::collector::{EffectCollector, Rank};
 use super::comparison::Comparison;
 use super::side::{Side, label};
@@ -9,6 +7,7 @@ use super::transition::Transition;
 use super::{Effect, Severity};
 use crate::analysis::discovery::{DiscoveredComponent, Service, ServicePort, Workload};
 use crate::cluster::{Listener, Role};
+use crate::collect::CollectOrdered;
 use crate::diagnostic::msg;
 
 pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_>, collector: &mut EffectCollector) {
@@ -243,10 +242,10 @@ fn report_lost_addresses(
     // Skip roles without remaining Pods: the `scaling` module reports those.
     let has_pods = |role: &Role| comparison.new.workloads_with_role(*role).any(|(workload, _)| workload.count() > 0);
     for role in [Role::NameServer, Role::Proxy].into_iter().filter(has_pods) {
-        let mut kept = BTreeSet::new();
-        kept.extend(
-            client_addresses(comparison.new, role).into_iter().filter_map(|address| address.keys.into_iter().next()),
-        );
+        let kept = client_addresses(comparison.new, role)
+            .into_iter()
+            .filter_map(|address| address.keys.into_iter().next())
+            .collect_set();
         let all = client_addresses(comparison.old, role);
         for is_external in [false, true] {
             let old = all.iter().filter(|address| address.is_external == is_external);

@@ -13,6 +13,7 @@ use super::live::{self, Status};
 use super::related::References;
 use crate::analysis::discovery::{DetailLevel, DiscoveredComponent, Finder, Inventory, ObjectPath, Workload};
 use crate::cluster::Role;
+use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostics, Message};
 use crate::k8s::documents::Identity;
@@ -188,10 +189,12 @@ impl<'a> Side<'a> {
     /// Returns true if both sides have a RocketMQ workload with the same kind and name.
     pub fn shares_workload_with(&self, other: &Self) -> bool {
         let names = |side: &Self| -> BTreeSet<String> {
-            let mut names = BTreeSet::new();
-            names.extend(
-                side.inventory.workloads.iter().map(|workload| label(&workload.identity.kind, &workload.identity.name)),
-            );
+            let names = side
+                .inventory
+                .workloads
+                .iter()
+                .map(|workload| label(&workload.identity.kind, &workload.identity.name))
+                .collect_set();
             names
         };
         !names(self).is_disjoint(&names(other))

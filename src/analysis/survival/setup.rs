@@ -9,6 +9,7 @@ use super::{Assessment, Assumption, AssumptionKind, Failure, Messages, NodeStatu
 use crate::analysis::lint::rules;
 use crate::cluster::model::{Known, Model, PodGroup};
 use crate::cluster::{Cluster, ExternalAddress, Role, naming};
+use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostics, Severity};
 use crate::values::{Mode, ServiceType};
 
@@ -324,8 +325,8 @@ impl Setup {
             return pending;
         }
         let scenario = Scenario::new(&self.model, &self.status, (names, 0), None);
-        let mut exclusive = BTreeSet::new();
-        exclusive.extend(groups_with_required_anti_affinity(&self.model).map(|pod_group| pod_group.name.as_str()));
+        let exclusive =
+            groups_with_required_anti_affinity(&self.model).map(|pod_group| pod_group.name.as_str()).collect_set();
         for pod_group in self.model.pod_groups() {
             let failed: Vec<&str> = scenario.known_failed_pods(pod_group).map(|(pod, _)| pod).collect();
             let mut occupied = BTreeSet::new();

@@ -172,7 +172,9 @@ fn post_render(
     let config = pipeline::post_render_config(&session.sources, manifests, config_file)
         .map(|config| apply_flags(config, matches));
     let is_hardening = config.value.as_ref().is_some_and(|config| config.harden);
-    (config.and_then(|config| pipeline::post_render(&session.sources, manifests, &config, &release)), is_hardening)
+    let needs_report = is_hardening || report_path(matches).is_some();
+    let run = if needs_report { pipeline::post_render } else { pipeline::post_render_without_report };
+    (config.and_then(|config| run(&session.sources, manifests, &config, &release)), is_hardening)
 }
 
 /// Writes the `--report` file, if requested. Call this before printing manifests, so a failed write prints nothing.

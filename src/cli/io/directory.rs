@@ -5,6 +5,7 @@ use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
+use crate::collect::CollectOrdered;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::output::files::ManifestFile;
 use crate::output::manifest::TEMPLATE_SOURCE_PREFIX;
@@ -97,7 +98,7 @@ fn is_rendered_manifest(path: &Path) -> bool {
 
 /// Returns the manifests from earlier runs that this run did not write. `kubectl apply -f DIR` would apply them too.
 fn stale_manifests(directory: &Path, files: &[ManifestFile]) -> Vec<String> {
-    let written: BTreeSet<&str> = files.iter().map(|file| file.name.as_str()).collect();
+    let written: BTreeSet<&str> = files.iter().map(|file| file.name.as_str()).collect_set();
     let entries = fs::read_dir(directory).into_iter().flatten().flatten();
     let entries = entries.filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_file()));
     let names = entries.filter_map(|entry| entry.file_name().into_string().ok());

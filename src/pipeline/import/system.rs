@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::item::{Content, Item};
+use crate::collect::CollectOrdered;
 
 /// The default of `brokerClusterName`, and of `clusterName` in the values.
 pub(super) const DEFAULT_CLUSTER: &str = "DefaultCluster";
@@ -65,7 +66,7 @@ pub(super) fn find_system_topics(table: &BTreeMap<String, Item>) -> BTreeSet<Str
             || name.starts_with(REVIVE_TOPIC_PREFIX)
             || name.starts_with(BROKER_MEMBER_TOPIC_PREFIX)
     };
-    let mut system: BTreeSet<String> = table.keys().filter(is_fixed).cloned().collect();
+    let mut system: BTreeSet<String> = table.keys().filter(is_fixed).cloned().collect_set();
     // `mqadmin exportMetadata` removes all system topics, including those named after the cluster and the broker.
     let is_unfiltered = !system.is_empty();
     let inherits = |name: &str, topic| {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::cluster::{Cluster, RequestedRelease, Role};
+use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Location, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, msg};
 use crate::pipeline::rendered::MultiDocumentYaml;
@@ -22,13 +23,13 @@ pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) 
     let unpatched = (!cluster.patches.is_empty()).then(|| render::render(&cluster, &[]).ok()).flatten();
     let unpatched = unpatched.map(|objects| RenderedFindings::new(&objects).keys());
     if let Some(before) = &unpatched {
-        let before: BTreeSet<u16> = before.iter().map(|(code, ..)| *code).collect();
-        let after: BTreeSet<u16> = patched.findings.iter().map(|finding| finding.code.number).collect();
+        let before: BTreeSet<u16> = before.iter().map(|(code, ..)| *code).collect_set();
+        let after: BTreeSet<u16> = patched.findings.iter().map(|finding| finding.code.number).collect_set();
         // Drop a finding about the values if a user patch fixes the problem in the rendered manifests.
         findings.retain(|finding| !before.contains(&finding.code.number) || after.contains(&finding.code.number));
     }
-    let codes: BTreeSet<u16> = findings.iter().map(|finding| finding.code.number).collect();
-    let locations: BTreeSet<_> = findings.iter().map(|finding| (finding.code.number, finding.location)).collect();
+    let codes: BTreeSet<u16> = findings.iter().map(|finding| finding.code.number).collect_set();
+    let locations = findings.iter().map(|finding| (finding.code.number, finding.location)).collect_set();
     let (values, mut added) = (OriginFinder { cluster: &cluster, tree }, BTreeSet::new());
     for finding in patched.findings.iter() {
         let object = finding.location.and_then(|location| objects.get(patched.yaml.object_at(location)));

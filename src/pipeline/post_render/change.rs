@@ -34,7 +34,8 @@ impl ChangedObject {
         reserialize_reason: Option<CannotEdit>,
     ) -> Option<Self> {
         let (is_empty, anew) = (plan.is_empty(), reserialize_reason.filter(|_| !plan.planned.is_empty()));
-        let ObjectPlan { planned: changes, added, left, .. } = plan;
+        let ObjectPlan { planned: mut changes, added, left, .. } = plan;
+        changes.shrink_to_fit();
         (!is_empty).then_some(Self { identity, origin, changes, added, left, anew })
     }
 }

@@ -15,7 +15,7 @@ use findings::empty_input_error;
 use outcome::OutputSegment;
 pub use outcome::{Expansion, PostRendered};
 pub use resource_list::post_render_config;
-use walk::{ParseMode, is_unrelated, walk};
+use walk::{WalkMode, is_unrelated, walk};
 
 use super::expand;
 use crate::cluster::RequestedRelease;
@@ -76,7 +76,7 @@ pub fn post_render(
     if let Some(result) = try_pass_through(text.as_bytes(), config) {
         return result;
     }
-    run(sources, input, config, release, ParseMode::Lazy)
+    run(sources, input, config, release, WalkMode::Lazy)
 }
 
 /// Words that mark a line as an error message, which is safe to show.
@@ -93,6 +93,18 @@ fn no_object_error(source: SourceId, text: &str) -> Diagnostic {
     if ERROR_MARKERS.iter().any(|word| line.contains(word)) { error } else { error.secret() }
 }
 
+/// As [`post_render`], but may omit [`PostRendered::objects`] and [`PostRendered::edits`], which can need more memory
+/// than the input. They are complete after hardening and for a `ResourceList`. Does not try the fast path.
+#[cfg(feature = "cli")]
+pub(crate) fn post_render_without_report(
+    sources: &Sources,
+    input: SourceId,
+    config: &Config,
+    release: &RequestedRelease,
+) -> Report<PostRendered> {
+    run(sources, input, config, release, WalkMode::OutputOnly)
+}
+
 /// As [`post_render`], but parses every document in full. Tests compare the fast paths with it.
 ///
 /// # Diagnostics
@@ -105,7 +117,7 @@ pub fn post_render_in_full(
     config: &Config,
     release: &RequestedRelease,
 ) -> Report<PostRendered> {
-    run(sources, input, config, release, ParseMode::Full)
+    run(sources, input, config, release, WalkMode::Full)
 }
 
 fn run(
@@ -113,13 +125,13 @@ fn run(
     input: SourceId,
     config: &Config,
     release: &RequestedRelease,
-    parse_mode: ParseMode,
+    mode: WalkMode,
 ) -> Report<PostRendered> {
     let text = sources.text(input);
     if !config.allow_empty && documents::is_without_objects(text.as_bytes()) {
         return Report::failed(no_object_error(input, text));
     }
-    walk(sources, input, config, release, parse_mode)
+    walk(sources, input, config, release, mode)
 }
 
 /// Returns the documents that can contain a `RocketMQCluster` as inputs, so that diagnostics can mask their secrets.

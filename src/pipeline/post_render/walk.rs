@@ -17,13 +17,15 @@ use crate::post_render::{self, Checksums, Config, ObjectPlan, Pass};
 use crate::values;
 use crate::yaml::{Node, Value};
 
-/// How much of the input is parsed.
+/// How much of the input is parsed, and how much of the work is recorded.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum ParseMode {
+pub(super) enum WalkMode {
     /// Parse every document in full, on every access.
     Full,
     /// Parse only the documents and fields that can affect the result.
     Lazy,
+    /// Like `Lazy`, but omits the changes and edits that only a report needs.
+    OutputOnly,
 }
 
 pub(super) fn walk(
@@ -31,10 +33,10 @@ pub(super) fn walk(
     input: SourceId,
     config: &Config,
     release: &RequestedRelease,
-    parse_mode: ParseMode,
+    mode: WalkMode,
 ) -> Report<PostRendered> {
     Report::from(documents::split(input, sources.text(input))).and_then(|documents| {
-        let mut walk = PostRenderer::new(sources, input, config, release, parse_mode, &documents);
+        let mut walk = PostRenderer::new(sources, input, config, release, mode, &documents);
         match documents::resource_list_of(&documents) {
             Some(list) => walk.process_resource_list(&documents, &list),
             None => walk.process_documents(&documents),
@@ -57,7 +59,7 @@ pub(super) struct PostRenderer<'a> {
     passes: Vec<&'static Pass>,
     /// The charts that already have a test hook.
     charts_with_hooks: BTreeSet<String>,
-    parse_mode: ParseMode,
+    mode: WalkMode,
     /// True if nothing in the input relates to RocketMQ.
     is_unrelated: bool,
     /// For each document, true if parsing can be skipped: it has no `rmq` resource and cannot cause a diagnostic.
@@ -100,11 +102,11 @@ impl<'a> PostRenderer<'a> {
         input: SourceId,
         config: &'a Config,
         release: &'a RequestedRelease,
-        parse_mode: ParseMode,
+        mode: WalkMode,
         documents: &[Document<'_>],
     ) -> Self {
         let passes = post_render::enabled(config);
-        let is_lazy = parse_mode == ParseMode::Lazy;
+        let is_lazy = mode != WalkMode::Full;
         let is_unrelated = is_lazy && is_unrelated(sources.text(input).as_bytes(), &passes);
         let is_skippable = |document: &Document<'_>| {
             let text = document.content();
@@ -116,7 +118,7 @@ impl<'a> PostRenderer<'a> {
             config,
             release,
             charts_with_hooks: if is_unrelated { BTreeSet::new() } else { expand::charts_with_test_hooks(documents) },
-            parse_mode,
+            mode,
             is_unrelated,
             skippable: documents.iter().map(is_skippable).collect(),
             needs_inventory: !is_unrelated && passes.iter().any(|pass| pass.extent.is_hardening()),
@@ -147,6 +149,11 @@ impl PostRenderer<'_> {
         }
         for (index, document) in documents.iter().enumerate() {
             self.process_document(document, documents.get(index + 1));
+            // The restart check after hardening reads the changes.
+            if self.mode == WalkMode::OutputOnly && !self.needs_inventory {
+                self.result.objects.clear();
+                self.result.edits.clear();
+            }
         }
         if !self.needs_inventory && !self.is_unrelated {
             self.finish_discovery(documents);
@@ -162,7 +169,7 @@ impl PostRenderer<'_> {
             let is_third_party = |object: &Object<'_>| matches!(expand::classify(object), Ok(None));
             let is_skippable = is_object && documents::objects(&node).iter().all(is_third_party);
             if let Some(skippable) = self.skippable.get_mut(document.index) {
-                *skippable = is_skippable && self.parse_mode == ParseMode::Lazy;
+                *skippable = is_skippable && self.mode != WalkMode::Full;
             }
         }
         self.finish_discovery(documents);
@@ -176,7 +183,7 @@ impl PostRenderer<'_> {
 
     /// Parses a document: in full if it may change, and otherwise only the parts that discovery needs.
     fn read(&self, document: &Document<'_>, may_change: bool) -> Result<Node, Diagnostics> {
-        if may_change || self.parse_mode == ParseMode::Full { document.read() } else { document.skim() }
+        if may_change || self.mode == WalkMode::Full { document.read() } else { document.skim() }
     }
 
     fn is_skippable(&self, document: &Document<'_>) -> bool {
@@ -189,9 +196,9 @@ impl PostRenderer<'_> {
         let has_global_pass = self.passes.iter().any(|pass| !pass.extent.is_hardening());
         // YAML escapes can hide a keyword from the text search, so also parse any document not proven unrelated.
         let may_conceal = || has_global_pass && !self.is_unrelated && !documents::is_unrelated(text.as_bytes());
-        match self.parse_mode {
-            ParseMode::Full => !self.passes.is_empty(),
-            ParseMode::Lazy => {
+        match self.mode {
+            WalkMode::Full => !self.passes.is_empty(),
+            WalkMode::Lazy | WalkMode::OutputOnly => {
                 self.result.found.has_document(self.current_document)
                     || post_render::may_change(&self.passes, text)
                     || may_conceal()

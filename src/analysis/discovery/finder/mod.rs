@@ -1,5 +1,6 @@
 //! Collects facts from one object at a time, and combines them into the inventory.
 
+use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -170,7 +171,7 @@ impl Finder {
     /// Removes workloads whose owner is also in the input, such as the Pods and `ReplicaSets` from `kubectl get all`.
     fn remove_owned_workloads(&mut self) {
         let name = |identity: &Identity| (identity.namespace.clone(), identity.kind.clone(), identity.name.clone());
-        let all: BTreeSet<_> = self.candidates.iter().map(|candidate| name(&candidate.workload.identity)).collect();
+        let all = self.candidates.iter().map(|candidate| name(&candidate.workload.identity)).collect_set();
         self.candidates.retain(|CandidateWorkload { workload, .. }| {
             let mut owners = workload.owner.iter().flat_map(live::owner_chain);
             !owners.any(|(kind, name)| all.contains(&(workload.identity.namespace.clone(), kind, name)))

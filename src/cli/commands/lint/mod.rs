@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use crate::analysis::lint::{self, SkippedFile};
+use crate::collect::CollectOrdered;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
 use crate::pipeline::{self, LintReport};
@@ -86,7 +87,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let locations = findings
         .iter()
         .flat_map(|finding| finding.location.into_iter().chain(finding.labels.iter().map(|label| label.location)));
-    for file in locations.map(|location| location.source).collect::<BTreeSet<_>>() {
+    for file in locations.map(|location| location.source).collect_set() {
         session.inputs.push(Input::File(file));
         session.inputs.extend(pipeline::cluster_documents(&session.sources, file));
     }
@@ -124,7 +125,7 @@ fn filter_findings(
     report: &LintReport,
     explicit_files: &[SourceId],
 ) -> (Diagnostics, usize) {
-    let explicit_files: BTreeSet<&SourceId> = explicit_files.iter().collect();
+    let explicit_files: BTreeSet<&SourceId> = explicit_files.iter().collect_set();
     let mut reported = report.findings.clone();
     for (file, skip) in &report.left {
         let at = Location { source: *file, span: Span::new(0, 0) };
@@ -160,7 +161,7 @@ fn filter_findings(
     // If a file contains pasted terminal output, report only that cause, and drop the resulting syntax errors.
     let is_cause = |finding: &&Diagnostic| finding.code == code::PASTED_TEXT && finding.severity == Severity::Error;
     let source = |finding: &Diagnostic| finding.location.map(|at| at.source);
-    let explained: BTreeSet<_> = kept.iter().filter(is_cause).map(source).collect();
+    let explained = kept.iter().filter(is_cause).map(source).collect_set();
     let symptoms = [code::INVALID_YAML, code::NOT_A_MAPPING, code::OTHER_FORMAT];
     kept.retain(|finding| !symptoms.contains(&finding.code) || !explained.contains(&source(finding)));
     kept.sort();

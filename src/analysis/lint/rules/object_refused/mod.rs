@@ -7,6 +7,7 @@ use crate::analysis::discovery::Service;
 use crate::analysis::discovery::volume::Mount;
 use crate::analysis::lint::settings::has_placeholder;
 use crate::cluster::Role;
+use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::k8s::schema;
 use crate::k8s::view::WorkloadKind;
@@ -117,7 +118,7 @@ fn has_dns_label_syntax(text: &str) -> bool {
 
 /// Validates objects against the Kubernetes schema. These findings have their own codes from `diagnostic::code`.
 fn check_schema(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    let names: BTreeSet<&str> = context.services().map(|service| service.identity.name.as_str()).collect();
+    let names: BTreeSet<&str> = context.services().map(|service| service.identity.name.as_str()).collect_set();
     let ingresses = context
         .inventory
         .ingresses

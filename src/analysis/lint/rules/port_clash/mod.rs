@@ -10,6 +10,7 @@ use super::{Check, LintContext, ModelCheck, Rule, node_port_out_of_range};
 use crate::analysis::discovery::{ObjectPath, Service, ServicePort, is_rendered_by_rmq};
 use crate::cluster::node_ports::{MIN_PORT_STEP, NodePort, auxiliary_ports, node_ports};
 use crate::cluster::{Cluster, Fact, Metrics};
+use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, msg};
 use crate::rocketmq::ports;
 
@@ -131,7 +132,7 @@ fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<
 
 /// Reports one finding for each Service, with a label for each further port that is in use or out of range.
 fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    let selecting: BTreeSet<&ObjectPath> = context.services().map(|service| &service.place).collect();
+    let selecting: BTreeSet<&ObjectPath> = context.services().map(|service| &service.place).collect_set();
     let is_relevant = |service: &&Service| {
         let has_port = service.ports.iter().any(|port| matches!(port.port, ports::NAME_SERVER | ports::BROKER));
         // Skip Services that `rmq` rendered: the values may configure another node port range, and are validated

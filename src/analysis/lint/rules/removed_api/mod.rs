@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{Check, LintContext, Rule};
+use crate::collect::CollectOrdered;
 use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::k8s::documents::Object;
 
@@ -26,7 +27,7 @@ const REMOVED_API_VERSIONS: [(&str, &str, &str); 9] = [
 
 fn check_api_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let namespaces: BTreeSet<Option<&str>> =
-        context.inventory.workloads.iter().map(|workload| workload.identity.namespace.as_deref()).collect();
+        context.inventory.workloads.iter().map(|workload| workload.identity.namespace.as_deref()).collect_set();
     for (version, identity) in &context.inventory.betas {
         let is_in_namespace = identity
             .namespace
