@@ -245,7 +245,7 @@ fn logback_option(name: &str) -> String {
     format!(" -Drmq.logback.configurationFile=\"${{ROCKETMQ_HOME}}/conf/rmq.{name}.logback.xml\"")
 }
 
-/// Returns the Java main class of a role, and the role's name in its Logback config file name.
+/// Returns `(main class, log name)` for a role. The log name selects the Logback config file.
 fn main_class(role: Role) -> (&'static str, &'static str) {
     match role {
         Role::NameServer => ("org.apache.rocketmq.namesrv.NamesrvStartup", "namesrv"),

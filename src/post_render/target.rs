@@ -31,7 +31,7 @@ impl<'a> TargetWorkload<'a> {
         Some(Self { workload, components, path, spec, effect: template_change_effect(object) })
     }
 
-    /// Returns each component with its container, both as discovered and with the changes of the previous passes.
+    /// Returns each component with two versions of its container: as discovered, and after the previous passes.
     pub(super) fn containers<'o>(
         &self,
         object: &'o Object<'_>,

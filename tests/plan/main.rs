@@ -36,7 +36,7 @@ fn worst_severity(assessment: &Assessment) -> Option<Severity> {
     assessment.plan.effects.first().map(|effect| effect.severity)
 }
 
-/// Renders values with an optional `--set_json-json`; `None` if they are invalid.
+/// Renders values with an optional `--set-json`; `None` if they are invalid.
 fn try_render(values: &str, set_json: Option<&str>) -> Option<String> {
     let mut sources = Sources::new();
     let mut inputs = vec![Input::File(sources.add("values.yaml", values))];

@@ -16,7 +16,7 @@ pub(crate) struct RenderResult {
     pub(crate) diagnostics: Diagnostics,
 }
 
-/// Renders one values file, with an optional `--set_json-json` expression.
+/// Renders one values file, with an optional `--set-json` expression.
 pub(crate) fn render(name: &str, text: &str, set_json: Option<&str>, only: &[&str]) -> RenderResult {
     let mut sources = Sources::new();
     let mut inputs = vec![Input::File(sources.add(name, text))];

@@ -71,7 +71,7 @@ const NO_WARNING_NEEDED: &[&str] = &[
     "tls.enabled in",
 ];
 
-/// Returns each valid change in `flips.txt` as the text of its base values and a `--set_json-json` expression.
+/// Returns each valid change in `flips.txt` as the text of its base values and a `--set-json` expression.
 pub(crate) fn mutations() -> Vec<(String, String)> {
     parse_mutation_table()
         .iter()

@@ -68,7 +68,7 @@ fn values_with_manifests(step: usize) -> Vec<(String, String)> {
     all
 }
 
-/// Returns values with a `--set_json-json` expression applied: `lint` reads only files.
+/// Returns values with a `--set-json` expression applied: `lint` reads only files.
 fn apply_set_json(base: &str, set_json: &str) -> Option<String> {
     let mut sources = Sources::new();
     let inputs = [Input::File(sources.add("base.yaml", base)), Input::SetJson(sources.add("--set-json[0]", set_json))];

@@ -56,7 +56,7 @@ string_enum! {
     CutOff {
         /// A broker that is not pinned to a node advertises the address of a node that may have failed (RMQ501).
         AtBrokers = "at-brokers",
-        /// External clients reach the proxies through a failed node.
+        /// External clients lose the proxies, because they connect to the address of a failed node.
         AtProxies = "at-proxies",
         /// No proxy is available until Kubernetes starts another one.
         NoProxy = "no-proxy",

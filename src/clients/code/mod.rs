@@ -167,6 +167,7 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
     generate_files(access, language, &reach).map_or_else(Report::failed, |files| Report::ok(files).prepend(warnings))
 }
 
+/// Generates the example project for one client library. `reach` has the addresses for the client's location.
 fn generate_files(access: &Access, language: &Language, reach: &Reach) -> Result<Vec<File>, Diagnostics> {
     if reach.verdict == Verdict::Fails {
         return Err(unreachable_error(access, language, reach));

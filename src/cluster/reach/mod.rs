@@ -23,7 +23,7 @@ pub struct Endpoint {
     pub role: Role,
     /// The name of the Pod.
     pub pod: String,
-    /// The name of the Service that exposes the Pod externally, if there is such a Service.
+    /// The name of the Pod's external Service. It is meaningful only if the Pod is exposed through a Service.
     pub service: String,
     /// The fully qualified DNS name of the Pod.
     pub fqdn: String,

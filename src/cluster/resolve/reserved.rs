@@ -128,7 +128,7 @@ fn security_reserved_names(cluster: &Cluster, section: &'static str) -> Reserved
     ReservedNames { section, container: "", env, volumes, mount_paths }
 }
 
-/// Reports names in the values that `rmq` or an earlier item already uses in the same Pod.
+/// Reports extra environment variables, volumes and containers whose name is already in use in their Pod.
 pub(super) fn check_reserved_names(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     for names in RESERVED_NAMES {
         let security = security_reserved_names(cluster, names.section);

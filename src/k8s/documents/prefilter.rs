@@ -172,9 +172,11 @@ fn may_join_into_keyword(before: &[u8], after: &[u8]) -> bool {
         && after.trim_ascii_start().first().is_some_and(can_join)
 }
 
-/// Returns true if a hexadecimal escape may encode a character of a keyword, or the delimiter before a keyword.
-fn escape_may_hide_keyword(code: &[u8], digit_count: usize) -> bool {
-    let Some((code, next)) = code.split_at_checked(digit_count) else { return true };
+/// Returns true if a hexadecimal escape may be part of a keyword, or may directly precede one.
+///
+/// `text` starts at the digits of the escape, and runs to the end of the input.
+fn escape_may_hide_keyword(text: &[u8], digit_count: usize) -> bool {
+    let Some((code, next)) = text.split_at_checked(digit_count) else { return true };
     let code = std::str::from_utf8(code).ok().and_then(|code| u32::from_str_radix(code, 16).ok());
     let is_letter = |code| char::from_u32(code).is_some_and(|ch| ch.is_ascii_alphanumeric() || ch == '.');
     code.is_none_or(is_letter) || next.first().is_some_and(|next| b"mMrR".contains(next))

@@ -16,7 +16,7 @@ pub(super) fn title(client: &Client, diagram: &Diagram, language: Language) -> S
             Some(name) => {
                 return labels::SAME_NAMESPACE.format(language, &[&truncate(name, 180, Font::Proportional(13))]);
             }
-            None => labels::SAME_UNKNOWN_NAMESPACE,
+            None => labels::SAME_NAMESPACE_UNNAMED,
         },
     };
     name.text(language).to_owned()

@@ -66,7 +66,8 @@ pub(super) const MEMORY: Localized = Localized(", {} memory", "，{} 内存");
 pub(super) const OUTSIDE: Localized = Localized("Outside Kubernetes", "Kubernetes 之外");
 pub(super) const OTHER_CLUSTER: Localized = Localized("In another Kubernetes cluster", "另一个 Kubernetes 集群");
 pub(super) const SAME_NAMESPACE: Localized = Localized("In namespace {}", "命名空间 {} 内");
-pub(super) const SAME_UNKNOWN_NAMESPACE: Localized = Localized("In their own namespace", "同一命名空间内");
+/// Replaces [`SAME_NAMESPACE`] if the input does not name the cluster's namespace.
+pub(super) const SAME_NAMESPACE_UNNAMED: Localized = Localized("In their own namespace", "同一命名空间内");
 pub(super) const OTHER_NAMESPACE: Localized = Localized("In other namespaces", "其他命名空间");
 
 pub(super) const WORKS: Localized = Localized("works", "可以连通");

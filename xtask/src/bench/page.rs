@@ -1,4 +1,4 @@
-//! The download size of the released web UI, and its typing latency compared with a worker that only echoes.
+//! Measures the web UI's download size and typing latency. The latency baseline is a Web Worker that does no work.
 
 use std::path::{Path, PathBuf};
 

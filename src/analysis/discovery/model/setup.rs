@@ -12,7 +12,7 @@ use crate::diagnostic::source::Sources;
 use crate::values::ServiceType;
 
 impl Setup {
-    /// Reads manifests. Unlike [`Model::from_manifests`], this also uses the status of Pods, workloads and Nodes.
+    /// Builds the input of the failure analysis: the [`Model`], plus the status of Pods, workloads and Nodes.
     ///
     /// `clusters` lists the workloads of each independent cluster, if there are several.
     pub(crate) fn from_manifests(inventory: &Inventory, sources: &Sources, clusters: &[Vec<usize>]) -> Self {

@@ -41,8 +41,8 @@ pub const REBOOTED: Scenario = Scenario {
 
 pub const REBOOTED_WITH_CONTROLLERS: Scenario = REBOOTED.with_controllers(
     "master-rebooted",
-    "controller mode on 5.5.0: the node of the master, the leader controller and a name server loses power, then \
-         another node",
+    "controller mode on 5.5.0: two nodes lose power in turn; the first runs the master, the leader controller and \
+     a name server",
 );
 
 pub const BY_ADDRESS: Scenario = Scenario {

@@ -38,6 +38,7 @@ enum Action {
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
+    /// What `rmq coredns merge` would print.
     output: String,
     /// The text before and after the merge, for the diff view.
     before: String,
