@@ -1,5 +1,5 @@
-# Each client needs an account, and may do only what its rules allow. Nobody can listen: clients speak TLS. Passwords and the key
-# stand in Secrets. Copies and elections need neither: there only brokers are let in.
+# ACL and TLS: each client authenticates as an ACL user, limited by its rules. Passwords and the private key are in Secrets.
+# Replication and elections use neither ACL nor TLS, so NetworkPolicies restrict access to their ports.
 mode: controller
 version: 5.5.0
 
@@ -11,13 +11,13 @@ acl:
     secret: orders-account
     rules:
     - topic: orders
-    # Whatever its consumers call their group.
+    # Any consumer group.
     - group: "*"
       allow: sub
 
 tls:
   enabled: true
-  # One of cert-manager.
+  # A cert-manager issuer.
   issuer: company
 
 topics:

@@ -1,4 +1,4 @@
-# Every image comes from a registry of your own; `rmq images --script skopeo` prints the commands that fill it.
+# All images are pulled from a private registry. `rmq images --script skopeo` prints the commands that mirror them.
 mode: controller
 version: 5.5.0
 

@@ -1,10 +1,10 @@
-# Three brokers on three nodes, advertised at the addresses of their nodes: no name has to resolve anywhere, inside or
-# outside. Each broker keeps its messages in a folder of its own node, and so runs where it is advertised.
+# Three brokers on three nodes. Each advertises its node's IP address, so clients need no DNS records for brokers.
+# Each broker stores messages in a local directory, which pins it to that node.
 mode: controller
 version: 5.5.0
 timezone: Asia/Shanghai
 
-# Put your own here: `kubectl get nodes -o wide` shows names and addresses.
+# Replace these with your nodes. `kubectl get nodes -o wide` shows their names and addresses.
 nodes:
 - name: node1
   address: 192.168.1.176

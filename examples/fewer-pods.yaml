@@ -1,4 +1,4 @@
-# A controller inside each name server: three Pods less, and the name servers keep data.
+# A controller embedded in each name server: three fewer Pods, but the name servers become stateful.
 mode: controller
 version: 5.5.0
 

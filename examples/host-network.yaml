@@ -1,5 +1,5 @@
-# Brokers in the network of their nodes: no Service stands between them and their clients. Each has the address of its node, and
-# keeps its messages there.
+# Brokers on the host network: clients connect to them directly, without a Service.
+# Each broker uses its node's IP address, and stores messages on that node.
 mode: controller
 version: 5.5.0
 

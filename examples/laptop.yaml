@@ -1,5 +1,5 @@
-# Everything on one node, small: for trying things out, such as killing the master. Nothing here survives the loss of that
-# node.
+# A small single-node cluster for experiments, such as killing the master to watch a failover.
+# It does not survive the loss of that node.
 mode: controller
 version: 5.5.0
 

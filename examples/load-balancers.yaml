@@ -1,12 +1,12 @@
-# Load balancers of a cloud, or of MetalLB, for clients outside: one for each broker, one for the name servers, and one for the
-# proxies, where clients that speak gRPC come in.
+# Cloud or MetalLB load balancers for external clients: one per broker, one for the name servers,
+# and one for the proxies, which serve gRPC clients.
 mode: controller
 version: 5.5.0
 
 external:
   type: loadBalancer
   loadBalancer:
-    # Reserved addresses. Who has none leaves them out at first: the next steps of `rmq render` read those that were given.
+    # Reserved IP addresses. If you have none, omit them at first: `rmq render` prints how to look up the assigned ones.
     # With ExternalDNS, `external.domain` is enough.
     addresses:
       rocketmq-namesrv: 192.168.1.241

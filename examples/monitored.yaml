@@ -1,5 +1,5 @@
-# Prometheus watches the cluster: it finds every Pod by itself, wakes somebody when messages are at risk, and Grafana has a
-# dashboard. For the Prometheus Operator, as kube-prometheus-stack installs it.
+# Monitoring: a PodMonitor, Prometheus alerts that fire when messages are at risk, and a Grafana dashboard.
+# Requires the Prometheus Operator, as installed by kube-prometheus-stack.
 mode: controller
 version: 5.5.0
 
@@ -9,7 +9,7 @@ proxy:
 metrics:
   podMonitor:
     enabled: true
-    # Your Prometheus looks for this label, unless it was told to take every PodMonitor.
+    # Prometheus selects PodMonitors by this label, unless it is configured to select all of them.
     labels: {release: kube-prometheus-stack}
   alerts:
     enabled: true

@@ -1,15 +1,15 @@
-# One way in for every client: two proxies, to which any node leads. Clients that speak gRPC need them, and no client outside has
-# to reach a broker.
+# One endpoint for all clients: two proxies, reachable through any node. gRPC clients require a proxy.
+# External clients need no direct access to the brokers.
 mode: controller
 version: 5.5.0
 
 proxy:
   enabled: true
   service: NodePort
-  # A node, or a name that leads to several.
+  # A node's IP address, or a DNS name that resolves to several nodes.
   address: 192.168.1.176
 
-# What the applications need from the first minute. Clients that speak gRPC send to a topic only what its type allows.
+# Topics and consumer groups to create at installation. gRPC clients can send only messages that match the topic's type.
 topics:
 - name: orders
 - name: order-steps

@@ -1,5 +1,5 @@
-# A master and two replicas that nobody puts in its place: while it is down, its messages can be read, and new ones go to
-# the other group.
+# Two broker groups, each with a master and two replicas, without automatic failover.
+# While a master is down, its messages can still be consumed, and new messages go to the other group.
 mode: replicated
 version: 5.5.0
 

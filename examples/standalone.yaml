@@ -1,4 +1,4 @@
-# Two brokers on RocketMQ 5.5 without copies: if one is down, its messages wait until it is back.
+# Two brokers on RocketMQ 5.5, without replication. While a broker is down, its messages are unavailable.
 mode: standalone
 version: 5.5.0
 

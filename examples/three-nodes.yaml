@@ -1,5 +1,5 @@
-# Three brokers on three nodes, for clients inside and outside: brokers are advertised by name, as in the original chart.
-# Outside, and in other namespaces, the names rocketmq-broker-0..2 must resolve to the nodes; name servers have addresses.
+# Three brokers on three nodes, for in-cluster and external clients. Brokers advertise names, as in the original chart.
+# Externally and in other namespaces, rocketmq-broker-0..2 must resolve to the nodes. Name servers need no DNS records.
 mode: dledger
 version: 4.9.7
 timezone: Asia/Shanghai
@@ -15,15 +15,15 @@ nodes:
 external:
   type: nodePort
   advertise: name
-  # The name servers and the console have ports below 30000: kube-apiserver must run with
-  # --service-node-port-range=28000-32767, or it refuses their Services.
+  # The name servers and RocketMQ Dashboard use node ports below 30000: kube-apiserver must run with
+  # --service-node-port-range=28000-32767, or it rejects their Services.
   nodePortRange: 28000-32767
 
 namesrv:
   nodePort: 29870   # name server i: 29870 + i
 
 broker:
-  port: 30011       # broker i: 30011 + 4 * i, inside and outside
+  port: 30011       # broker i: 30011 + 4 * i, in-cluster and external
 
 topics:
 - name: TopicTest

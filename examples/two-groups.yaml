@@ -1,5 +1,5 @@
-# Twice the capacity: a second group of brokers, with ports of its own. Topics must be created on it before it takes any
-# message.
+# A second broker group, with its own ports, doubles the capacity.
+# It receives no messages until topics are created on it.
 mode: controller
 version: 5.5.0
 

@@ -1,10 +1,10 @@
 #!/bin/sh
-# Puts bin/rmq into a checkout that Helm has taken as a plugin.
+# Builds bin/rmq in a source checkout that is installed as a Helm plugin.
 set -eu
 cd "$HELM_PLUGIN_DIR"
 if ! command -v cargo >/dev/null; then
-    echo 'rmq: this is a checkout without bin/rmq, and there is no cargo to build it
-Say `helm plugin uninstall rmq`, then install Rust (https://rustup.rs) and try again, or take a package of rmq.' >&2
+    echo 'rmq: cannot build bin/rmq in this source checkout: cargo is not installed or not on PATH
+Run `helm plugin uninstall rmq`. Then install Rust (https://rustup.rs) and try again, or install a prebuilt rmq package.' >&2
     exit 1
 fi
 if [ -z "${CARGO_TARGET_DIR:-}" ]; then

@@ -1,5 +1,5 @@
-# `helm template --post-renderer rmq-post-renderer` in Helm 4. Helm 3 breaks on this file: there,
-# `--post-renderer` takes the path of the program itself.
+# `helm template --post-renderer rmq-post-renderer` in Helm 4. This file breaks plugin loading in Helm 3, where
+# `--post-renderer` takes the path of the executable.
 apiVersion: v1
 type: postrenderer/v1
 name: rmq-post-renderer

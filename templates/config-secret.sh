@@ -1,7 +1,7 @@
-# Puts the lines of a Secret behind those that a broker has from its ConfigMap.
+# Appends the settings in a Secret to the broker config from the ConfigMap.
 set -eu
 umask 077
 cd /run/rocketmq
-# Where there are accounts, the file has been made anew just now.
+# With ACL enabled, the credentials script has just regenerated the file.
 [ -e account ] || cat "/etc/rocketmq/$POD_NAME.conf" > "$POD_NAME.conf"
 cat /secrets/broker.conf >> "$POD_NAME.conf"

@@ -1,7 +1,7 @@
-# Waits until the name that this broker tells to clients leads somewhere. A broker looks it up once, when it starts, and
-# without an address it fails at every message.
+# Waits until this broker's advertised name resolves. A broker resolves the name only once, at startup.
+# If that lookup fails, every send fails.
 name=$(sed -n 's/^brokerIP1=//p' "/etc/rocketmq/$POD_NAME.conf")
 until getent hosts "$name" > /dev/null; do
-  echo "$name has no DNS record yet. ExternalDNS makes one; else make it yourself, for the load balancer of Service $POD_NAME."
+  echo "$name has no DNS record yet. Wait for ExternalDNS, or create a record for the load balancer of Service $POD_NAME."
   sleep 5
 done

@@ -1,4 +1,4 @@
-# What Argo CD runs in the folder of an Application that names the plugin `rmq`.
+# The command that Argo CD runs in the source directory of an Application that uses the `rmq` plugin.
 apiVersion: argoproj.io/v1alpha1
 kind: ConfigManagementPlugin
 metadata:

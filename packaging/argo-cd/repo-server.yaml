@@ -4,9 +4,9 @@ spec:
     spec:
       containers:
       - name: rmq
-        # The image of rmq in your own registry.
+        # The rmq image in your registry.
         image: registry.example/rmq:0.1.0
-        # Argo CD puts this program there. It takes the requests and starts rmq.
+        # Argo CD provides this binary. It serves plugin requests by running rmq.
         command: [/var/run/argocd/argocd-cmp-server]
         securityContext:
           runAsNonRoot: true

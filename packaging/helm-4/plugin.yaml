@@ -1,5 +1,5 @@
-# `helm template --post-renderer rmq-post-renderer` in Helm 4, with the `rmq` of your PATH: `helm plugin install packaging/helm-4`.
-# Packages have rmq-post-renderer.plugin.yaml instead. Helm 3 breaks on both files.
+# `helm template --post-renderer rmq-post-renderer` in Helm 4, using the `rmq` on your PATH: `helm plugin install packaging/helm-4`.
+# Packages use rmq-post-renderer.plugin.yaml instead. Either file breaks plugin loading in Helm 3.
 apiVersion: v1
 type: postrenderer/v1
 name: rmq-post-renderer

@@ -7,12 +7,12 @@ spec:
   homepage: "{home}"
   shortDescription: Render RocketMQ clusters from a short values file
   description: |
-    Turns a short values file into the manifests of an Apache RocketMQ cluster
-    that runs: names, ports and addresses that fit each other, for clients
-    inside the Kubernetes cluster and outside. Values are checked against the
-    RocketMQ version. It prints manifests and never contacts a cluster.
+    Renders the manifests for an Apache RocketMQ cluster from a short values
+    file, with consistent names, ports and addresses for in-cluster and
+    external clients. Values are validated against the RocketMQ version.
+    The plugin only prints manifests, and never contacts a cluster.
   caveats: |
-    For the Tab key, kubectl looks for one more file on PATH:
+    To enable tab completion, add this script to your PATH:
       kubectl rmq completion kubectl > ~/.local/bin/kubectl_complete-rmq
       chmod +x ~/.local/bin/kubectl_complete-rmq
   platforms:

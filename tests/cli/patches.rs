@@ -38,7 +38,7 @@ fn patches_edit_only_their_targets_and_keep_comments() {
     let changed: Vec<&str> = before.iter().zip(&after).filter(|(a, b)| a != b).map(|(_, after)| *after).collect();
     assert_eq!(changed.len(), 3, "{changed:#?}");
     // Template comments are kept, because patches edit the text in place.
-    assert_eq!(changed.iter().filter(|text| text.contains("  # Messages outlive the StatefulSet.\n")).count(), 2);
+    assert_eq!(changed.iter().filter(|text| text.contains("  # Keep the PVCs, and their messages,")).count(), 2);
     assert_eq!(changed.iter().filter(|text| text.contains("      - name: agent\n")).count(), 2);
     assert_eq!(changed.iter().filter(|text| text.contains("    own: m4rk3r-s3cr3t\n")).count(), 1);
 }

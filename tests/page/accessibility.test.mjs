@@ -18,7 +18,7 @@ async function auditAllTabs({ serve, open, screenshot }, locale, colorScheme) {
   // Bypass the page's CSP, which would block the injected axe-core script.
   const { page } = await open((await serve()).url, { locale, colorScheme, bypassCSP: true });
   const name = (view) => `${view}-${locale.slice(0, 2)}-${colorScheme}`;
-  await page.getByRole("button", { name: locale.startsWith("zh") ? "从问答开始" : "Start from questions" }).click();
+  await page.getByRole("button", { name: locale.startsWith("zh") ? "配置向导" : "Setup wizard" }).click();
   await page.locator('[value="balancers"]').check();
   const violations = (await findViolations(page)).map((line) => `questions: ${line}`);
   await screenshot(page, name("questions"));
@@ -30,7 +30,7 @@ async function auditAllTabs({ serve, open, screenshot }, locale, colorScheme) {
     if (mode === "post-render") {
       await page.getByRole("button", { name: locale.startsWith("zh") ? "已有的清单" : "Your manifests" }).click();
       const stream = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata:\n  name: rocketmq-broker\nspec:\n  serviceName: b\n  selector: {matchLabels: {app: b}}\n  template:\n    metadata: {labels: {app: b}}\n    spec:\n      containers:\n      - name: broker\n        image: apache/rocketmq:4.9.7\n        command: [sh, mqbroker]\n        ports: [{containerPort: 10911}]\n";
-      await replaceEditorText(page, locale.startsWith("zh") ? "清单流" : "The stream of manifests", stream);
+      await replaceEditorText(page, locale.startsWith("zh") ? "YAML 清单" : "Manifests as YAML", stream);
     }
     for (const tab of tabs) {
       await page.locator(`#tab-${tab}`).click();

@@ -51,7 +51,7 @@ export const tests = {
     await waitForResult(page);
     await replaceEditorText(page, VALUES_LABEL, "broker:\n  replicas: three\n");
     await page.locator('#panel[data-state="stale"]').waitFor();
-    await page.getByText("Line 2 has an error. This is the result of the last valid values.").waitFor();
+    await page.getByText("Line 2 has an error. Showing the last valid result.").waitFor();
     await page.getByText("Out of date").waitFor();
     await page.locator('[data-code="RMQ011"]').waitFor();
     await screenshot(page, "stale");
@@ -133,7 +133,7 @@ export const tests = {
     const bomb = deflateSync(Buffer.alloc(200 << 20, " "), { level: 9 }).subarray(2).toString("base64url");
     for (const address of [link.slice(0, -40), `${link.split("#")[0]}#s=%%%`, `${link.split("#")[0]}#s=${bomb}`]) {
       const other = await open(address);
-      await other.page.getByRole("alert").filter({ hasText: "The link cannot be read" }).waitFor();
+      await other.page.getByRole("alert").filter({ hasText: "The link is truncated or corrupted" }).waitFor();
       await waitForResult(other.page);
     }
   },
@@ -145,7 +145,7 @@ export const tests = {
     await page.locator('#panel[data-state="fresh"]').waitFor({ timeout: 30_000 });
     await page.getByRole("button", { name: "Your manifests" }).click();
     const document = "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  text: |\n" + `    ${"y".repeat(95)}\n`.repeat(52_000);
-    await replaceEditorText(page, "The stream of manifests", document);
+    await replaceEditorText(page, "Manifests as YAML", document);
     await page.locator('#panel[data-state="fresh"]').waitFor({ timeout: 30_000 });
     assert.equal(await page.getByText("rmq stopped").count(), 0);
   },
@@ -220,8 +220,8 @@ export const tests = {
     await waitForResult(page);
     for (const marker of ["trap me", "trap me: memory"]) {
       await replaceEditorText(page, VALUES_LABEL, `# ${marker}\nmode: dledger\n`);
-      await page.getByText("rmq stopped and was started again").waitFor();
-      await page.getByText("rmq stopped while it worked on this text").waitFor();
+      await page.getByText("rmq stopped and was restarted").waitFor();
+      await page.getByText("rmq stopped while processing this input").waitFor();
       assert.equal(await readValues(page), `# ${marker}\nmode: dledger\n`);
       await screenshot(page, "restarted");
       await replaceEditorText(page, VALUES_LABEL, "mode: dledger\n");

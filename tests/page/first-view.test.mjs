@@ -63,7 +63,7 @@ export const tests = {
       await waitFor(async () => (await readValues(page)) !== text, "the edit");
       await page.locator('#panel:not([data-state="pending"])').waitFor();
       assert.equal(await page.locator(".strip").getAttribute("data-errors"), "0", await readValues(page));
-      assert.match(await editorText(page, "CoreDNS of the cluster"), /192\.168\.1\.176 rocketmq-broker-0/);
+      assert.match(await editorText(page, "Cluster CoreDNS"), /192\.168\.1\.176 rocketmq-broker-0/);
       assert.deepEqual(await page.locator(".strip button.warning").allTextContents(), text.includes("type: local") ? [] : [" 1 warning"], "only RMQ501 may remain");
     }
   },
@@ -80,6 +80,6 @@ export const tests = {
     await page.getByText("Baseline: the values in the link").waitFor();
     await page.locator("#panel").getByText("Nothing changes.").waitFor();
     await page.getByRole("button", { name: "Your manifests" }).click();
-    assert.deepEqual([await editorText(page, "The stream of manifests"), await page.getByLabel("Harden").isChecked()], [state.stream, false]);
+    assert.deepEqual([await editorText(page, "Manifests as YAML"), await page.getByLabel("Harden").isChecked()], [state.stream, false]);
   },
 };

@@ -16,9 +16,9 @@ async function openWithClickCounter({ serve, open }, options = {}) {
 export const tests = {
   "a beginner gets manifests that run on a single node": async (fixtures) => {
     const { page, press, clicks } = await openWithClickCounter(fixtures, CLIPBOARD_PERMISSIONS);
-    await press("Start from questions");
+    await press("Setup wizard");
     await press("Try it on one machine", "radio");
-    await press("Show me the cluster");
+    await press("Generate values");
     await press("Install", "tab");
     const { bytes } = await captureDownload(page, () => press("Download manifests.yaml"));
     // Two name servers, which can share a node, and one broker.
@@ -30,9 +30,9 @@ export const tests = {
 
   "an operator with external clients gets manifests, and a link for a colleague": async (fixtures) => {
     const { page, press, clicks } = await openWithClickCounter(fixtures, CLIPBOARD_PERMISSIONS);
-    await press("Start from questions");
+    await press("Setup wizard");
     await press("through node ports", "radio");
-    await press("Show me the cluster");
+    await press("Generate values");
     await press("Map", "tab");
     await press(/^The nodes in the values/, "textbox");
     await page.keyboard.insertText(KUBECTL_NODES_OUTPUT);
@@ -48,7 +48,7 @@ export const tests = {
     const colleague = await fixtures.open(await readCopiedLink(page));
     await colleague.page.locator(".reach").getByText("10.0.0.1:30001;10.0.0.2:30002;10.0.0.3:30003").waitFor();
     await waitForResult(colleague.page);
-    assert.match(await editorText(colleague.page, "Program"), /10\.0\.0\.1:30001/);
+    assert.match(await editorText(colleague.page, "Sample client"), /10\.0\.0\.1:30001/);
     assert.equal(await clicks(), 10);
   },
 
@@ -59,8 +59,8 @@ export const tests = {
     await pasteIntoBox(page, manifests);
     await page.locator('.map [data-finding="RMQ601"]').click();
     await page.locator('.values [data-code="RMQ601"]').first().waitFor();
-    await press("See what rmq changes");
-    await page.getByText("These are your manifests with the changes").waitFor();
+    await press("Review rmq's changes");
+    await page.getByText("Your manifests with rmq's changes").waitFor();
     const { bytes } = await captureDownload(page, () => press("Download"));
     assert.ok(!manifests.includes("exec java") && bytes.includes("exec java"));
     assert.equal(await clicks(), 4);
@@ -70,7 +70,7 @@ export const tests = {
     const { page, press, clicks } = await openWithClickCounter(fixtures, { ...PHONE_VIEWPORT, locale: "zh-CN" });
     await press("拓扑图", "tab");
     await page.locator("#panel .map").getByRole("button", { name: /^node2/ }).click();
-    await page.locator(".off").getByText("node2 已关闭。 写入最多中断 20 秒，已确认的消息不丢失。").waitFor();
+    await page.locator(".off").getByText("node2 已宕机。 写入最多中断 20 秒，已确认的消息不丢失。").waitFor();
     await fixtures.screenshot(page, "telephone-chinese");
     await press("安装", "tab");
     assert.equal((await captureDownload(page, () => press("下载 manifests.yaml"))).name, "manifests.yaml");

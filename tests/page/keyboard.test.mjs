@@ -26,11 +26,11 @@ export const tests = {
   "the wizard, a finding and its rule documentation are reachable by keyboard": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
-    await pressUntilFocused(page, "Tab", /button Start from questions/);
+    await pressUntilFocused(page, "Tab", /button Setup wizard/);
     await page.keyboard.press("Enter");
     await pressUntilFocused(page, "Tab", /input Only clients in the same/);
     await page.keyboard.press("ArrowDown");
-    await pressUntilFocused(page, "Tab", /button Show me the cluster/);
+    await pressUntilFocused(page, "Tab", /button Generate values/);
     await page.keyboard.press("Enter");
     await waitForResult(page);
     assert.match(await describeFocus(page), /^section Result/, "the focus is lost with the questions");
@@ -76,7 +76,7 @@ export const tests = {
           visited.push(await describeFocus(page));
         }
         assert.ok(visited.filter((description) => description.startsWith(`tab ${name}`)).length === 2, `${mode}, ${name}: no way round after ${visited.length}: ${visited.slice(-5)}`);
-        for (const pattern of [/^(textbox Values as YAML|textbox The stream)/, /^tabpanel/, /^button Share/, /^button 中文/]) {
+        for (const pattern of [/^(textbox Values as YAML|textbox Manifests as YAML)/, /^tabpanel/, /^button Share/, /^button 中文/]) {
           assert.ok(visited.some((description) => pattern.test(description)), `${mode}, ${name}: ${pattern} is not reached: ${[...new Set(visited)].join("; ")}`);
         }
       }

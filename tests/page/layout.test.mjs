@@ -8,7 +8,7 @@ export const tests = {
   "every tab fits a phone screen": async ({ serve, open, screenshot }) => {
     const { page } = await open((await serve()).url, PHONE_VIEWPORT);
     await openTab(page, "Values");
-    await page.getByRole("button", { name: "Start from questions" }).click();
+    await page.getByRole("button", { name: "Setup wizard" }).click();
     await page.getByLabel("through load balancers").check();
     await assertFitsViewport(page, "questions");
     await screenshot(page, "telephone-questions");

@@ -40,16 +40,16 @@ export const tests = {
     await page.locator(".outcome").getByText("If node2 fails:").waitFor();
     await page.keyboard.press("Enter");
     // The banner lists the failed nodes, every client is marked as failing, and one click resets the simulation.
-    await page.locator(".off.outage").getByText("2 are off: node2, node3.").waitFor();
+    await page.locator(".off.outage").getByText("2 are down: node2, node3.").waitFor();
     assert.equal(await map.locator("[data-from].bad").count(), 4);
     assert.equal(await map.locator(".won").count(), 0);
     await screenshot(page, "map-without-two");
-    await page.getByRole("button", { name: "Switch all on again" }).click();
+    await page.getByRole("button", { name: "Restore all" }).click();
     await page.locator(".off").waitFor({ state: "hidden" });
     assert.deepEqual(await failedItems(), []);
     // Clicking a map item opens the related tab.
     await map.getByRole("button", { name: /^Outside Kubernetes/ }).press("Enter");
-    await page.getByRole("button", { name: "outside of Kubernetes", pressed: true }).waitFor();
+    await page.getByRole("button", { name: "outside Kubernetes", pressed: true }).waitFor();
     await openTab(page, "Map");
     await map.getByRole("button", { name: /^broker-1/ }).click();
     await page.getByRole("textbox", { name: "Manifest of StatefulSet/rocketmq-broker" }).waitFor();
@@ -61,13 +61,13 @@ export const tests = {
     await openTab(page, "Map");
     await waitForResult(page);
     const node = page.locator(".map").getByRole("button", { name: /^node 2/ });
-    await page.getByText("Select a node to see what happens").waitFor();
+    await page.getByText("Select a node to simulate its failure").waitFor();
     // The animations are short, so record them as they start.
     await page.locator(".map").evaluate(({ shadowRoot }) => {
       new MutationObserver(() => (window.moved ??= shadowRoot.getAnimations().map(({ effect }) => effect.target.getAttribute("class")))).observe(shadowRoot, { childList: true });
     });
     await node.click();
-    await page.locator(".off").getByText("node 2 is off. Producers resume within 20 s").waitFor();
+    await page.locator(".off").getByText("node 2 is down. Producers resume within 20 s").waitFor();
     await page.locator(".map [data-from=same-namespace]").getByText("goes on after 6 s, at most 20").waitFor();
     assert.deepEqual(await page.locator(".map :is(.won, .lost)").allTextContents(), ["new master", "was master"]);
     assert.deepEqual([...new Set(await page.evaluate(() => window.moved))].sort(), ["good back", "won"]);
@@ -99,7 +99,7 @@ export const tests = {
     await accept.click();
     await page.locator(".map [data-node=work1]").getByText("10.0.0.1").waitFor();
     await waitForResult(page);
-    assert.deepEqual(await status.locator("p:visible").allTextContents(), ["Selected: work1, work2, work3.", "Left out: old (not Ready).", "Left out: head (control plane)."]);
+    assert.deepEqual(await status.locator("p:visible").allTextContents(), ["Selected: work1, work2, work3.", "Skipped: old (not Ready).", "Skipped: head (control plane)."]);
     assert.match(await readValues(page), /- name: work1\n *address: "?10\.0\.0\.1"?\n/);
     assert.ok((await page.locator(".map [data-from].good").count()) > 0);
     assert.equal(await field.isVisible(), false);

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { ROOT } from "./browser.mjs";
 import { pasteIntoBox, waitForResult, replaceEditorText, openTab, PHONE_VIEWPORT, editorText, readValues, waitFor } from "./user.mjs";
 
-const MANIFESTS_LABEL = "The stream of manifests";
+const MANIFESTS_LABEL = "Manifests as YAML";
 const NAME_SERVER_MANIFESTS = `---
 apiVersion: v1
 kind: Service
@@ -93,7 +93,7 @@ export const tests = {
     await page.locator(".verdict").getByText("errors remain").waitFor();
     await openTab(page, "Map");
     await replaceEditorText(page, MANIFESTS_LABEL, "apiVersion: v1\nkind: Service\nmetadata: {name: web}\n");
-    await page.locator("#panel").getByText("There is no RocketMQ in these manifests").waitFor();
+    await page.locator("#panel").getByText("These manifests contain no RocketMQ components").waitFor();
     assert.equal(await page.locator(".good:visible").count(), 0);
   },
 
@@ -133,7 +133,7 @@ export const tests = {
     await page.locator('.map [data-finding="RMQ510"]').click();
     await waitFor(async () => (await activeLine(page)) === "brokerIP1=127.0.0.1", "the line of the finding");
     await openTab(page, "Connect");
-    await page.getByText("This file does not tell").waitFor();
+    await page.getByText("Connectivity cannot be determined from this file").waitFor();
     const { items } = JSON.parse(execFileSync(rmq, ["render", "live", "-q", "-o", "json"], { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] }));
     await loadThroughBox(page, `apiVersion: v1\nitems:\n${items.map((item) => `- ${JSON.stringify(item)}\n`).join("")}kind: List\n`);
     await page.locator(".map [data-pod=live-broker-2]").waitFor();
@@ -142,7 +142,7 @@ export const tests = {
     await openTab(page, "Connect");
     await page.locator(".reach").getByText(/^chart-namesrv-0\./).waitFor();
     await loadThroughBox(page, "broker:\n  size: {master: 1, replica: 0}\n  service: {port: 10911}\nnameserver: {replicaCount: 1}\ndashboard: {enabled: true}\ningress: {enabled: false}\n");
-    await page.locator("#panel").getByText("This belongs to another Helm chart").waitFor();
+    await page.locator("#panel").getByText("This is a file from another Helm chart").waitFor();
     assert.equal(await page.locator(".good:visible").count(), 0);
   },
 

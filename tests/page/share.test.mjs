@@ -18,19 +18,19 @@ export const tests = {
     await waitForResult(page);
     await chooseFromMenu(page, '[data-example="three-nodes"]');
     await openTab(page, "Connect");
-    await page.getByRole("button", { name: "outside of Kubernetes", pressed: true }).waitFor();
+    await page.getByRole("button", { name: "outside Kubernetes", pressed: true }).waitFor();
     await waitForResult(page);
     const shown = await readConnectionCard(page);
     assert.equal(shown["Name servers"], "192.168.1.176:29870;192.168.1.177:29871;192.168.1.178:29872");
-    assert.equal(shown["TCP ports that the firewall must let through"], "29870, 29871, 29872, 30011, 30015, 30019");
-    assert.match(shown["Lines for the hosts file"], /^192\.168\.1\.176 rocketmq-broker-0\n/);
+    assert.equal(shown["TCP ports to open in the firewall"], "29870, 29871, 29872, 30011, 30015, 30019");
+    assert.match(shown["Hosts file entries"], /^192\.168\.1\.176 rocketmq-broker-0\n/);
     await page.getByRole("button", { name: "Copy a link for a colleague" }).click();
     const link = await readCopiedLink(page);
     await chooseFromMenu(page, '[data-example="standalone"]');
     const ownValues = await readValues(page);
     await page.goto("about:blank");
     await page.goto(link);
-    await page.getByRole("button", { name: "outside of Kubernetes", pressed: true }).waitFor();
+    await page.getByRole("button", { name: "outside Kubernetes", pressed: true }).waitFor();
     await waitForResult(page);
     assert.deepEqual(await readConnectionCard(page), shown);
     assert.equal(await page.getByRole("textbox", { name: "Values as YAML" }).count(), 0);
@@ -50,9 +50,9 @@ export const tests = {
     await pasteIntoBox(page, manifests.replaceAll("mq-namesrv", () => "a'$(echo)b"));
     await page.getByRole("tab", { name: "Report" }).waitFor();
     await openTab(page, "Connect");
-    await page.getByRole("button", { name: "in the namespace of the cluster" }).click();
+    await page.getByRole("button", { name: "in the same namespace" }).click();
     await waitForResult(page);
-    const test = (await readConnectionCard(page))["A test, from where the program runs"];
+    const test = (await readConnectionCard(page))["Test from the client's machine"];
     assert.match(execFileSync("sh", ["-c", `nc() { echo "$2 $3"; }; ${test}`], { encoding: "utf8" }), /^a'\$\(echo\)b\.shop\.svc\.cluster\.local 9876$/m);
   },
 
@@ -62,7 +62,7 @@ export const tests = {
     await page.getByRole("button", { name: "Share" }).click();
     assert.equal(await readCopiedLink(page), page.url());
     await page.clock.fastForward(12_000);
-    await page.getByText("The link is copied").waitFor({ state: "detached" });
+    await page.getByText("Link copied").waitFor({ state: "detached" });
   },
 
   "the single-file build warns that its link is local, and offers the values": async ({ open, file }) => {
@@ -70,7 +70,7 @@ export const tests = {
     await waitForResult(page);
     await page.clock.pauseAt(Date.now() + 600_000);
     await page.getByRole("button", { name: "Share" }).click();
-    await page.getByText("works for nobody else").waitFor();
+    await page.getByText("others cannot open it").waitFor();
     const { bytes } = await captureDownload(page, () => page.getByRole("button", { name: "Download values.yaml" }).click());
     assert.equal(bytes.toString(), await readValues(page));
   },

@@ -33,7 +33,7 @@ function runCli(rmq, args, files) {
 
 async function runTour({ page }, { rmq, open, out, screenshot }, title) {
   await completeWizard(page, ["Also external clients, through node ports"]);
-  assert.match(await readValues(page), /^# What may happen when a node fails\? No acknowledged message is lost: .*\n(# .*\? .*\n){4}mode: controller\n/);
+  assert.match(await readValues(page), /^# What is acceptable when a node fails\? No acknowledged message is lost: .*\n(# .*\? .*\n){4}mode: controller\n/);
   await selectView(page, "Form");
   await page.locator('details[data-path="external"] > summary').click();
   await page.locator('.field[data-path="external.advertise"] select').selectOption("name");
@@ -83,13 +83,13 @@ async function runTour({ page }, { rmq, open, out, screenshot }, title) {
 
   // The broker names are merged into the user's Corefile.
   await openTab(page, "CoreDNS");
-  await page.getByLabel("For", { exact: true }).selectOption("merge");
+  await page.getByLabel("Output", { exact: true }).selectOption("merge");
   await page.getByLabel("Your Corefile, or its ConfigMap").fill(COREFILE);
   await waitForResult(page);
-  await page.waitForFunction(() => document.body.innerText.includes("After the merge"));
+  await page.waitForFunction(() => document.body.innerText.includes("Merged result"));
   const merge = ["coredns", "merge", "-f", "values.yaml", "Corefile"];
   const merged = runCli(rmq, merge, { "values.yaml": after, Corefile: COREFILE }).toString();
-  await waitFor(async () => (await editorText(page, "CoreDNS of the cluster")) === merged, "the merged Corefile");
+  await waitFor(async () => (await editorText(page, "Cluster CoreDNS")) === merged, "the merged Corefile");
   await screenshot(page, `tour-${title}`);
 
   // A link opens the same state in a fresh profile.
@@ -118,7 +118,7 @@ export const tests = {
     await waitForResult(page);
     await replaceEditorText(page, "Values as YAML", "# mine\nnamesrv:\n  replicas: 1 # for now\n");
     const finding = page.locator('[data-code="RMQ201"]');
-    await finding.getByRole("button", { name: "Set it" }).click();
+    await finding.getByRole("button", { name: "Apply fix" }).click();
     await finding.waitFor({ state: "detached" });
     assert.equal(await readValues(page), "# mine\nnamesrv:\n  replicas: 3 # for now\n");
   },
@@ -144,7 +144,7 @@ export const tests = {
   "a link preserves the saved state, and later edits persist": async ({ serve, open }) => {
     const { page } = await open((await serve()).url);
     await waitForResult(page);
-    const notice = page.getByText("What you had here before is kept");
+    const notice = page.getByText("Your previous work is saved");
     const [shared, own, later] = ["# shared\nbroker:\n  groups: 2\n", "# mine\nbroker:\n  groups: 3\n", "# mine, later\n"];
     await replaceEditorText(page, "Values as YAML", shared);
     await waitForResult(page);
@@ -177,7 +177,7 @@ export const tests = {
     await page.reload();
     await waitForResult(page);
     assert.equal(await readValues(page), later);
-    await page.getByRole("button", { name: "Bring it back" }).click();
+    await page.getByRole("button", { name: "Restore", exact: true }).click();
     await page.waitForFunction(() => document.querySelector("#panel")?.dataset.state === "fresh");
     await waitFor(async () => (await readValues(page)) === own, "the text from before the link");
     assert.equal(await notice.isVisible(), false);
@@ -214,7 +214,7 @@ export const tests = {
     const { page } = await open((await serve()).url);
     await page.getByRole("button", { name: "Your manifests" }).click();
     await page.getByText("Paste manifests to see").first().waitFor();
-    await replaceEditorText(page, "The stream of manifests", readFileSync(join(ROOT, "tests/data/lint/quickstart.yaml"), "utf8"));
+    await replaceEditorText(page, "Manifests as YAML", readFileSync(join(ROOT, "tests/data/lint/quickstart.yaml"), "utf8"));
     await waitForResult(page);
     await openTab(page, "Report");
     await waitForResult(page);

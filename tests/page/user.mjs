@@ -19,9 +19,9 @@ export async function waitForResult(page) {
 
 /** Opens the wizard, selects these answers, and submits them. */
 export async function completeWizard(page, answers = []) {
-  await page.getByRole("button", { name: /^(Start from questions|从问答开始)$/ }).click();
+  await page.getByRole("button", { name: /^(Setup wizard|配置向导)$/ }).click();
   for (const label of answers) await page.getByLabel(label, { exact: true }).check();
-  await page.getByRole("button", { name: /Show me the cluster|生成集群配置/ }).click();
+  await page.getByRole("button", { name: /Generate values|生成集群配置/ }).click();
   await waitForResult(page);
 }
 

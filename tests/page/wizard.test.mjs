@@ -70,7 +70,7 @@ export const tests = {
     assert.deepEqual([await storageClassRadio.isDisabled(), await page.getByLabel("through node ports").isChecked()], [true, true]);
     await page.getByLabel("through load balancers").check();
     assert.ok(await storageClassRadio.isChecked());
-    await page.getByRole("button", { name: "Show me the cluster" }).click();
+    await page.getByRole("button", { name: "Generate values" }).click();
     await page.locator(".counts").getByText("The domain is still an example").waitFor();
     await page.goBack();
     await page.getByLabel("ExternalDNS domain").fill("");
@@ -79,7 +79,7 @@ export const tests = {
     const text = await readValues(page);
     assert.match(text, /type: loadBalancer\n$/);
     await openTab(page, "Connect");
-    await page.getByRole("button", { name: "outside of Kubernetes", pressed: true }).waitFor();
+    await page.getByRole("button", { name: "outside Kubernetes", pressed: true }).waitFor();
     await page.goBack();
     await page.getByLabel("Try it on one machine").check();
     await page.getByRole("button", { name: "Cancel" }).click();

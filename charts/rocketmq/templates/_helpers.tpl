@@ -1,4 +1,4 @@
-{{/* The name of the cluster and the start of every object's name: in a parent chart with the name or alias of this one. */}}
+{{/* The cluster name, which prefixes every object name. In a subchart, it includes the chart's name or alias. */}}
 {{- define "rmq.fullname" -}}
 {{- if .Values.fullnameOverride -}}
 {{- .Values.fullnameOverride -}}
@@ -9,18 +9,18 @@
 {{- end -}}
 {{- end -}}
 
-{{/* What Helm wants on every object of a release. */}}
+{{/* The standard Helm labels for every object in a release. */}}
 {{- define "rmq.labels" -}}
 app.kubernetes.io/managed-by: {{ .Release.Service | quote }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | quote }}
 {{- end -}}
 
-{{/* The values of rmq: without those of Helm and of this chart. */}}
+{{/* The values for rmq, without the keys that belong to Helm or to this chart. */}}
 {{- define "rmq.values" -}}
 {{- omit .Values "global" "enabled" "fullnameOverride" | toYaml -}}
 {{- end -}}
 
-{{/* A mapping without its nulls, as JSON: a null stands for a value that is not given. */}}
+{{/* A mapping without its nulls, as JSON: null means that a value is unset. */}}
 {{- define "rmq.given" -}}
 {{- $given := dict -}}
 {{- range $key, $value := . -}}
@@ -33,18 +33,18 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- toJson $given -}}
 {{- end -}}
 
-{{/* The values completed with the defaults of rmq, as JSON. */}}
+{{/* The values merged with rmq's defaults, as JSON. */}}
 {{- define "rmq.complete" -}}
 {{- $defaults := .Files.Get "files/defaults.json" | fromJson -}}
 {{- mergeOverwrite $defaults (include "rmq.given" .Values | fromJson) | toJson -}}
 {{- end -}}
 
-{{/* Whether a boolean is true, in quotes or not. */}}
+{{/* Whether a boolean, quoted or not, is true. */}}
 {{- define "rmq.isOn" -}}
 {{- if has (toString . | lower) (list "true" "yes" "on" "y") -}}true{{- end -}}
 {{- end -}}
 
-{{/* The image of RocketMQ, of completed values: at the mirror registry in place of its own, when there is a mirror. */}}
+{{/* The RocketMQ image, in the mirror registry if one is set. Argument: the merged values. */}}
 {{- define "rmq.image" -}}
 {{- $tag := .image.tag | default .version -}}
 {{- $reference := printf "%s%s%s" .image.repository (ternary "@" ":" (hasPrefix "sha256:" $tag)) $tag -}}
@@ -56,7 +56,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- if $registry -}}{{ $registry }}/{{ end -}}{{ $reference }}
 {{- end -}}
 
-{{/* The addresses of the name servers, of a list of the name, the namespace and completed values. */}}
+{{/* The name server addresses. Argument: a list of the name, the namespace and the merged values. */}}
 {{- define "rmq.nameServers" -}}
 {{- $name := index . 0 -}}
 {{- $namespace := index . 1 -}}
@@ -69,7 +69,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- join ";" $addresses -}}
 {{- end -}}
 
-{{/* hostAliases of a Pod that talks to brokers, of a list of the name and completed values, as JSON under `items`. */}}
+{{/* hostAliases for a Pod that connects to brokers, as JSON under `items`. Argument: a list of the name and the merged values. */}}
 {{- define "rmq.hostAliases" -}}
 {{- $name := index . 0 -}}
 {{- $values := index . 1 -}}
@@ -92,7 +92,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- dict "items" $aliases | toJson -}}
 {{- end -}}
 
-{{/* Requests and limits with every amount as text, as JSON; nothing for those that are empty. */}}
+{{/* Requests and limits as JSON, with quantities as strings. Empty ones are omitted. */}}
 {{- define "rmq.resources" -}}
 {{- $resources := dict -}}
 {{- range $kind, $amounts := . -}}

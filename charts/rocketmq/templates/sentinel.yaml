@@ -1,4 +1,4 @@
-# The post-renderer takes this out. Without it the API server says that it knows no such kind, and so what to do.
+# The post-renderer removes this object. If it does not run, the install fails on this unknown kind, whose name gives the fix.
 apiVersion: rmq.dev/v1alpha1
 kind: InstallWithRmqPostRenderer
 metadata:

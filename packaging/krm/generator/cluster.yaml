@@ -5,7 +5,7 @@ metadata:
   namespace: mq
   annotations:
     config.kubernetes.io/local-config: "true"
-    # kustomize looks for the program on the PATH.
+    # kustomize looks up rmq on the PATH.
     config.kubernetes.io/function: |
       exec: {path: rmq, args: [post-render]}
 spec:

@@ -4,7 +4,7 @@ metadata:
   name: post-render
   annotations:
     config.kubernetes.io/local-config: "true"
-    # kustomize looks for the program on the PATH.
+    # kustomize looks up rmq on the PATH.
     config.kubernetes.io/function: |
       exec: {path: rmq, args: [post-render]}
 spec:

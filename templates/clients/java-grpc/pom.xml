@@ -12,7 +12,7 @@
   </properties>
 
   <dependencies>
-    <!-- Its versions are its own, not those of the servers. -->
+    <!-- This client is versioned independently of the servers. -->
     <dependency>
       <groupId>org.apache.rocketmq</groupId>
       <artifactId>rocketmq-client-java</artifactId>
@@ -21,7 +21,7 @@
   </dependencies>
 
   <build>
-    <!-- The class lies beside this file. -->
+    <!-- The source file is in the same directory as this file. -->
     <sourceDirectory>.</sourceDirectory>
     <plugins>
       <plugin>

@@ -12,7 +12,7 @@
   </properties>
 
   <dependencies>
-    <!-- A newer client talks to older servers. -->
+    <!-- A newer client works with older servers. -->
     <dependency>
       <groupId>org.apache.rocketmq</groupId>
       <artifactId>rocketmq-client</artifactId>
@@ -21,7 +21,7 @@
   </dependencies>
 
   <build>
-    <!-- The class lies beside this file. -->
+    <!-- The source file is in the same directory as this file. -->
     <sourceDirectory>.</sourceDirectory>
     <plugins>
       <plugin>

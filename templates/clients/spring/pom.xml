@@ -39,7 +39,7 @@
   </dependencies>
 
   <build>
-    <!-- The class and its settings lie beside this file. -->
+    <!-- The source file and its config are in the same directory as this file. -->
     <sourceDirectory>.</sourceDirectory>
     <resources>
       <resource>

@@ -103,7 +103,7 @@ export class Engine {
     if (coalesceKey === null) return;
     const superseded = this.#queue.filter((job) => job.coalesceKey === coalesceKey);
     this.#queue = this.#queue.filter((job) => job.coalesceKey !== coalesceKey);
-    for (const job of superseded) job.onError(new EngineError("superseded", "a later request took its place"));
+    for (const job of superseded) job.onError(new EngineError("superseded", "superseded by a later request"));
   }
 
   #dispatch(): void {
@@ -116,7 +116,7 @@ export class Engine {
     this.#queue.splice(this.#queue.indexOf(job), 1);
     this.#runningJob = job;
     this.#lastRequestId += 1;
-    this.#timeout = setTimeout(() => this.#restart("slow", `no answer within ${TIMEOUT_MS / 1000} s`), TIMEOUT_MS);
+    this.#timeout = setTimeout(() => this.#restart("slow", `no response within ${TIMEOUT_MS / 1000} s`), TIMEOUT_MS);
     this.#send({ id: this.#lastRequestId, call: job.call, request: job.request });
   }
 

@@ -26,7 +26,7 @@ async function load(module: ModuleVariant, wasm: string | ArrayBuffer): Promise<
 function handleCall(id: number, call: string, request: string): void {
   try {
     const handler = wasmExports[call];
-    if (handler === undefined) throw new Error(`the module has no call ${call}`);
+    if (handler === undefined) throw new Error(`the module does not export ${call}`);
     post({ id, response: handler(request) });
   } catch (error) {
     // A WebAssembly trap is fatal, because it leaves the module's memory in an unknown state. Other errors are not.

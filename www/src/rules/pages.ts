@@ -13,6 +13,6 @@ export function hasRulePage(code: string): boolean {
 export async function loadRulePage(code: string, language: Language): Promise<string> {
   const { PAGES } = await LANGUAGES[language]();
   const page = Object.entries(PAGES).find(([path]) => path.endsWith(`/${code}.md`));
-  if (page === undefined) throw new Error(`no page of ${code}`);
+  if (page === undefined) throw new Error(`no documentation for ${code}`);
   return page[1];
 }

@@ -74,26 +74,26 @@ fn values_file() -> String {
 }
 
 const VALUES_HEADER: &str = "\
-# Everything that stands in docs/values.md may stand here. Behind the version, the most common keys with their defaults
-# are comments: take `# ` away from the lines of a block to set it. The chart has one key of its own:
-# fullnameOverride: orders   # the name of the cluster; default: the name of the release
+# This file accepts every value in docs/values.md. After `version`, the most common keys are commented out, with
+# their defaults. Uncomment a block to set it. The chart adds one key:
+# fullnameOverride: orders   # the cluster name; defaults to the release name
 #
 ";
 
 /// Returns the values schema with the additional keys of Helm and of the chart.
 fn chart_values_schema() -> Result<String> {
     let mut schema: Value =
-        serde_json::from_str(&values::schema(Language::English)).context("the schema is no JSON")?;
+        serde_json::from_str(&values::schema(Language::English)).context("the schema is not valid JSON")?;
     let properties = schema["properties"].as_object_mut().context("the schema has no properties")?;
     properties.extend(into_json_object(json!({
-        "global": {"description": "What a parent chart gives to all of its charts; not used.", "type": ["object", "null"]},
+        "global": {"description": "Global values from a parent chart; ignored here.", "type": ["object", "null"]},
         "enabled": {
-            "description": "For the `condition` of a parent chart; not used by this one.",
+            "description": "For a parent chart's `condition`. This chart ignores it.",
             "type": ["boolean", "null"],
         },
         "fullnameOverride": {
-            "description": "The name of the cluster, with which the names of all objects begin. \
-                            Empty takes the name of the release, in a parent chart with the name or alias of this one.",
+            "description": "The cluster name, which prefixes all object names. \
+                            Defaults to the release name; in a subchart, the chart's name or alias is appended.",
             "type": ["string", "null"],
             "pattern": "^$|^[a-z]([a-z0-9-]*[a-z0-9])?$",
             "maxLength": 52,
@@ -110,15 +110,15 @@ fn into_json_object(value: Value) -> Map<String, Value> {
 /// Returns the defaults of the values that the template of the smoke test reads.
 fn smoke_test_defaults() -> Result<String> {
     let mut sources = Sources::new();
-    let loaded = values::load(&sources, &[]).value.context("the defaults are refused")?;
+    let loaded = values::load(&sources, &[]).value.context("the default values are invalid")?;
     let text = values::show(&loaded, &sources);
     let span = Span::new(0, text.len());
     let source = sources.add("defaults", text.as_str());
-    let node = yaml::parse(source, &text, span, Duplicates::Refuse).ok().context("the defaults cannot be read")?;
+    let node = yaml::parse(source, &text, span, Duplicates::Refuse).ok().context("cannot parse the default values")?;
     let all = serde_json::to_value(&node)?;
     let mut chosen = json!({});
     for pointer in SMOKE_TEST_VALUE_POINTERS {
-        let value = all.pointer(pointer).with_context(|| format!("there is no value {pointer}"))?;
+        let value = all.pointer(pointer).with_context(|| format!("no default value at {pointer}"))?;
         let keys = pointer.split('/').skip(1);
         *keys.fold(&mut chosen, |node, key| &mut node[key]) = value.clone();
     }

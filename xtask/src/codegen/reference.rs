@@ -13,7 +13,7 @@ pub fn render_values_reference(language: Language) -> String {
     page.write_line(language.pick("# Values", "# 配置值（values）"));
     page.write_line("");
     page.write_line(language.pick(INTRO, INTRO_ZH));
-    page.write_line(language.pick("## The whole cluster", "## 整个集群"));
+    page.write_line(language.pick("## Cluster-wide values", "## 集群级配置"));
     page.write_table(ROOT, "");
     while !page.pending_sections.is_empty() {
         let (field, path) = page.pending_sections.remove(0);
@@ -25,7 +25,7 @@ pub fn render_values_reference(language: Language) -> String {
     collect_common_sections(ROOT, "", &mut sections);
     let last = sections.pop().unwrap_or_default();
     let (others, comma) = (sections.join(language.pick(", ", "、")), language.pick(" and ", " 和 "));
-    let (before, after) = (language.pick("These stand under ", "以下字段可用于 "), language.pick(".", "。"));
+    let (before, after) = (language.pick("These fields apply to ", "以下字段可用于 "), language.pick(".", "。"));
     page.write_line(&format!("{before}{others}{comma}{last}{after}"));
     page.write_table(&[COMMON], "");
     page.out.pop();
@@ -37,14 +37,14 @@ pub fn render_values_reference(language: Language) -> String {
 }
 
 const INTRO: &str = "\
-Every value is optional: `rmq init values.yaml` writes a file with the ones that most clusters need.
-`null` gives a value its default again.
-`rmq schema` prints a JSON schema, with which editors complete and check your file.
-Every component also takes the [common fields](#common-fields).
+Every value is optional: `rmq init values.yaml` writes a file with the values that most clusters need.
+Set a value to `null` to restore its default.
+`rmq schema` prints a JSON schema for completion and validation in editors.
+Every component also accepts the [common fields](#common-fields).
 ";
 const INTRO_ZH: &str = "\
-所有值均可省略：`rmq init values.yaml` 会写出多数集群需要的值。
-写 `null` 恢复默认值。
+所有值均可省略：`rmq init values.yaml` 会生成包含常用配置的文件。
+设为 `null` 可恢复默认值。
 `rmq schema` 输出 JSON schema，编辑器可据此补全和检查。
 每个组件还可以使用[公共字段](#公共字段)。
 ";
@@ -89,7 +89,7 @@ impl ReferencePage {
     fn write_table(&mut self, fields: Fields, path: &str) {
         let before = self.out.len();
         self.write_line("");
-        self.write_line(self.language.pick("| Field | Default | Meaning |", "| 字段 | 默认值 | 说明 |"));
+        self.write_line(self.language.pick("| Field | Default | Description |", "| 字段 | 默认值 | 说明 |"));
         self.write_line("|---|---|---|");
         let head = self.out.len();
         self.write_rows(fields, path);

@@ -1,4 +1,4 @@
-{{- /* Helm 3 sends no hooks through a post-renderer, so this is the Job of `rmq render --only smoke-test`; a test keeps them equal. */ -}}
+{{- /* Helm 3 does not post-render hooks, so this duplicates the Job from `rmq render --only smoke-test`; a test keeps them equal. */ -}}
 {{- $values := include "rmq.complete" . | fromJson -}}
 {{- $name := include "rmq.fullname" . -}}
 {{- $test := $values.smokeTest -}}

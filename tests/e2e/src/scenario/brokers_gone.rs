@@ -29,7 +29,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     }
     Assertion::SmokeTest.check(!succeeded, || format!("it succeeded without a broker: {log}"))?;
     Assertion::SmokeTest
-        .check(log.contains("FAILED: no message was taken"), || format!("it does not say why: {log}"))?;
+        .check(log.contains("FAILED: no message could be sent"), || format!("it does not say why: {log}"))?;
     faults::await_healthy(release, BROKER_GROUP, 3)?;
     check_smoke_test(release)
 }

@@ -23,7 +23,7 @@ usage: cargo xtask install [--prefix DIR]
        cargo xtask uninstall [--prefix DIR]
 
 Builds rmq as WebAssembly, and installs `kubectl rmq`, `rmq` and the post-renderer for Helm 3 and 4.
-The commands go to cargo's bin directory, and the files to ~/.local/share/rmq.
+Commands are installed in cargo's bin directory, and other files in ~/.local/share/rmq.
 
   --prefix DIR  use DIR/bin and DIR/share/rmq instead";
 

@@ -24,10 +24,10 @@ pub fn print_install_summary(layout: &InstallLayout, links: &[(CommandLink, Link
     }
     println!(
         "
-Check it:    kubectl rmq version
+Verify:      kubectl rmq version
 Helm 3:      helm install NAME CHART --post-renderer {POST_RENDERER}
 Helm 4:      HELM_PLUGINS={} helm install NAME CHART --post-renderer {POST_RENDERER}
-Remove it:   cargo xtask uninstall{}
+Uninstall:   cargo xtask uninstall{}
 
 Helm's plugin directory is unchanged, because a Helm 4 plugin there disables all plugins of Helm 3.
 If you use only Helm 4, run this once and omit HELM_PLUGINS:
@@ -54,7 +54,7 @@ fn warn_about_path(layout: &InstallLayout, links: &[(CommandLink, LinkPathState)
         if let Some(other) =
             directories.iter().take(position).map(|directory| directory.join(name)).find(|path| path.is_file())
         {
-            eprintln!("\nwarning: {} comes first on your PATH, and hides {}", other.display(), link.path.display());
+            eprintln!("\nwarning: {} comes first on your PATH, and shadows {}", other.display(), link.path.display());
         }
     }
 }

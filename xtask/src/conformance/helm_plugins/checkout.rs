@@ -24,7 +24,7 @@ pub fn check_without_cargo(version: HelmVersion) -> Result<()> {
     symlink(process::find_program("sh").context("no sh")?, path.join("sh"))?;
     let helm = helm.with_path(path);
     let result = helm.install_plugin(&checkout, &[])?;
-    result.expect_failure(1, "there is no cargo to build it", "a checkout without cargo")?;
+    result.expect_failure(1, "cargo is not installed", "a checkout without cargo")?;
     ensure!(
         result.stderr.contains("helm plugin uninstall rmq"),
         "the error does not say how to recover:\n{}",
