@@ -37,130 +37,190 @@ macro_rules! codes {
 codes! {
     /// The codes of the range 0xx, each with its description.
     INPUT_CODES:
-    /// The text is not YAML as Kubernetes reads it.
+    /// The input is not valid YAML, or uses syntax that Kubernetes does not accept.
+    /// Fix: correct the syntax at the reported line; check the indentation, tabs and quotes.
     INVALID_YAML = 1 "invalid-yaml";
-    /// A key stands twice in one mapping of the values.
+    /// A YAML mapping contains the same key more than once.
+    /// Fix: keep one of the entries; if two objects were concatenated, separate them with `---`.
     DUPLICATE_KEY = 2 "duplicate-key";
-    /// The values hold more than one YAML document.
+    /// A values file contains more than one YAML document.
+    /// Fix: put each document in its own file and pass each with `-f`; for manifests, use `rmq lint`.
     SEVERAL_DOCUMENTS = 3 "several-documents";
-    /// The values are not a mapping.
+    /// A values file, config file or manifest is not a YAML mapping at the top level.
+    /// Fix: use `key: value` lines with an ASCII space after each colon, or remove the document.
     NOT_A_MAPPING = 4 "not-a-mapping";
-    /// The input is larger than `rmq` reads.
+    /// The input exceeds the size limit of `rmq`.
+    /// Fix: check that you passed the correct file; split large manifests into smaller files.
     INPUT_TOO_LARGE = 5 "input-too-large";
-    /// The input is neither UTF-8 nor UTF-16 text.
+    /// The input is not valid UTF-8 or UTF-16 text.
+    /// Fix: convert the file to UTF-8, for example with `iconv -f GBK -t UTF-8`.
     NOT_UTF8 = 6 "not-utf8";
-    /// A file cannot be read or written.
+    /// A file cannot be read or written, or an output file already exists.
+    /// Fix: check the path, the permissions and the free disk space, or choose another output path.
     UNREADABLE_FILE = 7 "unreadable-file";
-    /// A document is of another apiVersion or kind than the command takes.
+    /// The command does not support the `apiVersion`, `kind` or structure of a document.
+    /// Fix: use the kind or file type that the message names; move a `RocketMQCluster` out of any List.
     WRONG_KIND = 8 "wrong-kind";
-    /// No field of the values has this name.
+    /// The values or the post-render config contain an unknown key.
+    /// Fix: correct its spelling or indentation, or remove it; `rmq schema` lists the valid keys for values.
     UNKNOWN_KEY = 10 "unknown-key";
-    /// A value is of another type than its field.
+    /// A value has the wrong type for its field.
+    /// Fix: use the type that the message names; quote strings that look like numbers or booleans.
     WRONG_TYPE = 11 "wrong-type";
-    /// A number lies outside the range of its field.
+    /// A number is outside the allowed range of its field.
+    /// Fix: use a number between the minimum and maximum shown in the message.
     OUT_OF_RANGE = 12 "out-of-range";
-    /// A value has the right type, but its field cannot take it.
+    /// A field or command-line option has an invalid value.
+    /// Fix: use one of the values, or the format, that the message shows.
     INVALID_VALUE = 13 "invalid-value";
-    /// A `--set` expression cannot be read.
+    /// A `--set` expression cannot be parsed or applied.
+    /// Fix: use `PATH=VALUE`, such as `--set broker.groups=2`; use `--set-json` for a whole list or mapping.
     INVALID_SET = 14 "invalid-set";
-    /// Two inputs contradict each other.
+    /// Two settings or inputs conflict with each other.
+    /// Fix: change or remove one of the two that the message names.
     CONTRADICTION = 15 "contradiction";
-    /// A name is not valid in Kubernetes or in DNS.
+    /// A name is not a valid Kubernetes or DNS name, or makes a generated object name too long.
+    /// Fix: use only lower-case letters, digits and `-`, and shorten the name if necessary.
     INVALID_NAME = 16 "invalid-name";
-    /// A key is set that the rest of the values makes ineffective.
+    /// A key is set but has no effect, usually because another setting disables it.
+    /// Fix: remove the key, or enable the setting that it depends on.
     IGNORED_KEY = 17 "ignored-key";
-    /// The RocketMQ version is not known.
+    /// The RocketMQ version is malformed or is not supported by this `rmq` release.
+    /// Fix: set `version` to one that `rmq version` lists, or upgrade `rmq`; put tag suffixes in `image.tag`.
     UNKNOWN_VERSION = 18 "unknown-version";
-    /// The RocketMQ version lies between two known ones.
+    /// `rmq` has no config key list for this RocketMQ version, so it checks keys against another version.
+    /// Fix: check your config keys against the RocketMQ release notes, or use a version that `rmq version` lists.
     VERSION_BETWEEN_TABLES = 19 "version-between-tables";
-    /// `--only` names nothing that is rendered.
+    /// `render --only` matches no rendered object, or `client --file` matches no generated file.
+    /// Fix: use a name from `rmq render -o name`, or a component or file that the message lists.
     NOTHING_SELECTED = 20 "nothing-selected";
-    /// A manifest of an earlier run lies beside those that were written.
+    /// The output directory contains stale manifests from an earlier run, which `kubectl apply -f` would also apply.
+    /// Fix: delete the listed files if you no longer need them.
     STALE_FILE = 21 "stale-file";
-    /// More is wrong than is worth printing.
+    /// The output was truncated because there are too many findings.
+    /// Fix: resolve the findings shown, or hide some with `rmq lint --ignore`, and run again.
     TOO_MANY_FINDINGS = 22 "too-many-findings";
-    /// A rendered object is too large for the API server or for etcd.
+    /// A rendered object exceeds, or is close to, the size limit of the API server or etcd.
+    /// Fix: declare fewer topics, consumer groups or config keys, or move large content to a volume.
     CONFIG_TOO_LARGE = 23 "config-too-large";
-    /// A changed document would not be read as planned: a defect of `rmq`.
+    /// A document that `post-render` edited failed verification, which is a bug in `rmq`.
+    /// Fix: report the bug and attach the document without secrets; disable the passes until it is fixed.
     NOT_READ_BACK = 24 "not-read-back";
-    /// A patch is for an object that is not rendered.
+    /// The `target` of a patch matches no rendered object.
+    /// Fix: correct its `kind`, `name` or `component`; `rmq render -o name` lists the objects.
     PATCH_WITHOUT_TARGET = 25 "patch-without-target";
-    /// A patch cannot be applied to its object.
+    /// A patch cannot be applied to its target object, for example because a path does not exist.
+    /// Fix: render the object without the patch, and correct the path or operation to match it.
     PATCH_NOT_APPLICABLE = 26 "patch-not-applicable";
-    /// A patch changes what `rmq` works out itself and relies on.
+    /// A patch changes a field that `rmq` generates and that other objects depend on.
+    /// Fix: remove that change from the patch, and use the corresponding setting in the values instead.
     PATCHED_FACT = 27 "patched-fact";
-    /// A stream of manifests holds no object.
+    /// The input is empty or contains no Kubernetes objects, usually because the previous command failed.
+    /// Fix: check the command that generated it; if intended, use `{}` as values or `post-render --allow-empty`.
     EMPTY_STREAM = 28 "empty-stream";
-    /// Brokers are not advertised by names, so there is none to resolve.
+    /// The brokers do not advertise hostnames that need custom DNS records or hosts file entries.
+    /// Fix: skip this step; to advertise hostnames, set `external.type: nodePort` and `external.advertise: name`.
     NOTHING_TO_RESOLVE = 29 "nothing-to-resolve";
-    /// A hosts line needs an IPv4 address, but the values give a node by name.
+    /// A hosts entry requires an IPv4 address, but the input has only a hostname, or no address, for the target.
+    /// Fix: pass values that list each node's IPv4 address in `nodes`, or use `rmq coredns rewrite`.
     NODE_WITHOUT_ADDRESS = 30 "node-without-address";
-    /// CoreDNS does not load a Corefile: it cannot read it, or does not know a word in it.
+    /// The Corefile has a syntax error or an unknown plugin, so CoreDNS may fail to load it.
+    /// Fix: correct the reported line; keep an unknown plugin only if your CoreDNS build includes it.
     COREFILE_SYNTAX = 31 "corefile-syntax";
-    /// The input holds no Corefile that can be changed, or several.
+    /// The input does not contain exactly one editable Corefile.
+    /// Fix: pass one Corefile, or the output of `kubectl -n kube-system get configmap coredns -o yaml`.
     NO_COREFILE = 32 "no-corefile";
-    /// No server block of a Corefile answers the names, or more than one.
+    /// No server block in the Corefile serves the broker hostnames, or more than one does.
+    /// Fix: select the DNS port with `--port`, or set `external.domain` to a domain that one server block serves.
     SERVER_BLOCK_UNCLEAR = 33 "server-block-unclear";
-    /// What cannot be seen from a Corefile decides: a file, an import, a variable of the environment.
+    /// The Corefile depends on a file, import or environment variable that `rmq` cannot inspect.
+    /// Fix: check that content for conflicting hostnames, zones or `hosts` blocks; replace variables with values.
     COREFILE_UNSEEN = 34 "corefile-unseen";
-    /// A line of somebody else leads a name of the cluster already.
+    /// The Corefile or hosts file already has an entry for a broker hostname that is not managed for this cluster.
+    /// Fix: remove that entry, or change the cluster name or `external.domain`.
     NAME_TAKEN = 35 "name-taken";
-    /// The marked lines of a cluster are not whole, or not there.
+    /// The marker comments around this cluster's DNS entries are missing, unpaired or duplicated.
+    /// Fix: check the cluster name and namespace, or delete the markers and their entries and add them again.
     BROKEN_MARKERS = 36 "broken-markers";
-    /// A `hosts` block of a Corefile cannot take lines.
+    /// The broker entries cannot be added safely to the existing `hosts` plugin in the Corefile.
+    /// Fix: keep one `hosts` block directly in the server block, covering the broker domain, or use `--strategy zone`.
     HOSTS_UNFIT = 37 "hosts-unfit";
-    /// A Corefile cannot take the lines of this strategy.
+    /// The selected DNS strategy is incompatible with this Corefile.
+    /// Fix: choose another `--strategy`, such as `hosts`, and check that you passed the correct Corefile.
     STRATEGY_UNFIT = 38 "strategy-unfit";
-    /// Something in a Corefile may be a surprise, with our lines or without.
+    /// The Corefile or its ConfigMap may not behave as you expect, whether or not `rmq` edits it.
+    /// Fix: follow the help in the finding; if your distribution overwrites the ConfigMap, use `rmq coredns custom`.
     COREFILE_BEHAVIOUR = 39 "corefile-behaviour";
-    /// A strategy cannot work on a distribution of Kubernetes.
+    /// The selected DNS strategy is not supported on this Kubernetes distribution.
+    /// Fix: set `--strategy` or `dns.strategy` to a strategy that the message suggests.
     STRATEGY_NOT_SUPPORTED = 40 "strategy-not-supported";
-    /// `NodeLocal DNSCache` does not ask `CoreDNS` for names outside of the cluster domain.
+    /// `NodeLocal DNSCache` bypasses `CoreDNS` for names outside the cluster domain, such as the broker hostnames.
+    /// Fix: if your nodes run it, also run `rmq coredns merge` or `rmq coredns custom` with `--nodelocaldns`.
     NODE_LOCAL_BYPASS = 41 "node-local-bypass";
-    /// Names are those of Services, or could be.
+    /// The broker domain overlaps the cluster domain, so broker hostnames can shadow Service names.
+    /// Fix: set `external.domain` to a domain that does not overlap the cluster domain, such as `mq.example.com`.
     SERVICES_SHADOWED = 42 "services-shadowed";
-    /// The domain of names belongs to others, or is resolved in another way.
+    /// The broker domain is a public domain that you do not control, or ends in `.local`, which mDNS resolves.
+    /// Fix: set `external.domain` to a domain that you own, or to one under `.internal`.
     FOREIGN_DOMAIN = 43 "foreign-domain";
-    /// Names of one label are first looked for in the search list of a Pod.
+    /// Broker hostnames have no domain, so a Service with the same name in the client's namespace takes precedence.
+    /// Fix: set `external.domain` if other namespaces have Services with these names.
     SINGLE_LABEL = 44 "single-label";
-    /// Something of another cluster has no place in the values.
+    /// `rmq import` skipped or changed a topic, consumer group, ACL user or setting from the existing cluster.
+    /// Fix: review each listed entry; correct the file and import again, or configure it later with `mqadmin`.
     NOT_IMPORTED = 45 "not-imported";
-    /// The file is of another kind: it has to become manifests first.
+    /// `rmq lint` cannot check this file format, such as a Helm template, kustomization or Docker Compose file.
+    /// Fix: lint rendered manifests: `helm template . | rmq lint -` or `kubectl kustomize . | rmq lint -`.
     OTHER_FORMAT = 46 "other-format";
-    /// A word that ignores findings has no effect.
+    /// An ignore comment, annotation or `--ignore` value is incomplete or suppresses no finding.
+    /// Fix: remove it, or use a valid code; a comment also needs a reason: `# rmq:ignore RMQ510 only for tests`.
     IGNORE_WITHOUT_EFFECT = 47 "ignore-without-effect";
-    /// Nothing in a folder describes RocketMQ.
+    /// The directory contains no RocketMQ manifests, values or config files.
+    /// Fix: pass another directory; for a Helm chart, run `helm template . | rmq lint -`.
     NOTHING_TO_LINT = 48 "nothing-to-lint";
-    /// The input contains terminal output, such as a shell prompt or a log line, or has a form that kubectl does not read.
+    /// The input contains terminal output, such as a shell prompt or log line, or is in a form that kubectl rejects.
+    /// Fix: remove the reported text, or export the manifests again with `kubectl get … -o yaml > FILE`.
     PASTED_TEXT = 49 "pasted-text";
-    /// A file or directory may describe RocketMQ, but `lint` could not check it.
+    /// A file or directory may contain RocketMQ resources, but `rmq lint` could not check it.
+    /// Fix: repair the symbolic link or pass its target; for values, `rmq render -f FILE` lists the unknown keys.
     FILE_NOT_CHECKED = 50 "file-not-checked";
-    /// No client at the position that was asked for can reach the cluster.
+    /// A client in the selected language cannot connect to the cluster from the `--from` location.
+    /// Fix: change the values as the message suggests, or choose another `--from` or `--lang`.
     OUT_OF_REACH = 60 "out-of-reach";
-    /// The value cannot be changed where it stands in the text.
+    /// A value cannot be edited automatically because of how it is written in the YAML.
+    /// Fix: edit the value directly in the YAML text.
     NOT_EDITABLE = 61 "not-editable";
-    /// `--without` names neither a node nor a Pod of the cluster.
+    /// The input does not contain the node or Pod named in `--without`, or the required RocketMQ components.
+    /// Fix: check the name, and include the broker manifests in the input.
     NOT_THERE = 62 "not-there";
-    /// Manifests do not say enough to tell what comes of a loss, or at which addresses brokers answer.
+    /// The input is incomplete or ambiguous, so `rmq` cannot determine broker addresses or the effect of a failure.
+    /// Fix: include the ConfigMaps and Services; if there are several clusters, select one by name or with `-n`.
     OUTCOME_UNKNOWN = 63 "outcome-unknown";
-    /// Two descriptions of a cluster have nothing in common.
+    /// The two inputs of `rmq plan` do not describe the same RocketMQ cluster.
+    /// Fix: pass the old and new state of one cluster; for values, set `--name` and `-n` to match it.
     NOTHING_IN_COMMON = 64 "nothing-in-common";
-    /// A template of `rmq` cannot be rendered: a defect of `rmq`.
+    /// An internal error occurred while rendering, which is a bug in `rmq`.
+    /// Fix: report the bug and attach your values without secrets.
     TEMPLATE_FAILURE = 90 "template-failure";
 }
 
 codes! {
     /// The codes of the range 1xx, each with its description.
     MANIFEST_CODES:
-    /// The kind of the object has no field of this name.
+    /// An object has a field that is not in the Kubernetes schema for its kind.
+    /// Fix: correct its spelling or indentation, or remove it; `kubectl explain` lists the valid fields.
     UNKNOWN_FIELD = 101 "unknown-field";
-    /// A value is of another type than its field has in Kubernetes.
+    /// A field has a different type or format than the Kubernetes schema requires.
+    /// Fix: use the type that the message names; quote numbers and booleans in string fields, such as `env` values.
     WRONG_FIELD_TYPE = 102 "wrong-field-type";
-    /// An object is so large, or so strange to `rmq`, that its fields were not all checked.
+    /// An object is too large to validate completely, so some of its fields were not checked.
+    /// Fix: validate the object with `kubectl apply --dry-run=server`.
     UNCHECKED_OBJECT = 103 "unchecked-object";
-    /// Members of one broker group stand in several workloads, which restart at the same time.
+    /// Hardening restarts several workloads at the same time, and they may run replicas of the same broker group.
+    /// Fix: roll out one workload at a time, and wait until its brokers are ready before you continue.
     RESTARTED_AT_ONCE = 110 "restarted-at-once";
-    /// Each Pod of a group gets a node of its own; with fewer nodes one stays Pending.
+    /// Hardening adds Pod anti-affinity that requires one node per replica; with fewer nodes, a Pod stays Pending.
+    /// Fix: provide enough nodes, or list only the other passes under `passes` in the post-render config.
     NODE_FOR_EACH_MEMBER = 111 "node-for-each-member";
 }
 

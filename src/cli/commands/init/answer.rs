@@ -27,7 +27,7 @@ pub(super) fn parse_name(answer: &str) -> Result<String, InvalidAnswer> {
     validate_format(answer, &NAME)
 }
 
-/// Parses the answer to "May a message be lost when one machine dies?".
+/// Parses the answer to the prompt about message loss.
 pub(super) fn parse_mode(answer: &str) -> Result<Mode, InvalidAnswer> {
     match answer.to_ascii_lowercase().as_str() {
         "" | "no" | "n" => Ok(Mode::Controller),
