@@ -249,7 +249,7 @@ fn external_access_rejects_a_node_without_an_address() {
     let report = render(values);
     assert!(report.value.is_none());
     let messages: Vec<&str> = report.diagnostics.iter().map(|diagnostic| diagnostic.message.as_str()).collect();
-    assert!(messages.contains(&"node `a` has no address at which clients outside come in"), "{messages:?}");
+    assert!(messages.contains(&"node `a` has no address for external clients"), "{messages:?}");
     assert_eq!(messages.iter().filter(|message| message.contains("no address")).count(), 2);
 }
 

@@ -232,7 +232,7 @@ fn the_locale_chooses_the_language() {
 fn translation_keeps_message_arguments_unchanged() {
     for (english, chinese) in [
         ("`broker.replicas` is a string, but an integer is expected", "`broker.replicas` 是字符串，应为整数"),
-        ("cannot read `a {b} is c`: there is no such file", "无法读取 `a {b} is c`：没有这个文件"),
+        ("cannot read `a {b} is c`: no such file or directory", "无法读取 `a {b} is c`：文件或目录不存在"),
         ("unknown field `{}` in Pod `x`", "Pod `x` 中有未知字段 `{}`"),
         ("unknown key `a string`", "未知的键 `a string`"),
         ("unknown key `a string` in `b`", "未知的键 `a string`（位于 `b`）"),

@@ -76,11 +76,11 @@ fn the_description_states_which_clients_can_connect() {
 #[test]
 fn the_replica_label_states_how_many_brokers_may_fail() {
     for (values, expected) in [
-        ("", "3 message copies, one broker may fail"),
-        ("{mode: dledger, version: 4.9.7, broker: {replicas: 5}}", "5 message copies, 2 brokers may fail"),
-        ("controller: {replicas: 1}", "3 message copies, no broker may fail"),
-        ("mode: replicated", "3 message copies, no failover"),
-        ("mode: standalone", "one message copy, no broker may fail"),
+        ("", "3 replicas, tolerates 1 broker down"),
+        ("{mode: dledger, version: 4.9.7, broker: {replicas: 5}}", "5 replicas, tolerates 2 brokers down"),
+        ("controller: {replicas: 1}", "3 replicas, no fault tolerance"),
+        ("mode: replicated", "3 replicas, no failover"),
+        ("mode: standalone", "1 replica, no fault tolerance"),
     ] {
         let image = &svg_variants(&diagram_from_values(values))[0];
         assert!(text_elements(image).iter().any(|(_, text)| *text == expected), "{values}: {:?}", text_elements(image));
@@ -168,7 +168,7 @@ fn no_client_is_shown_as_working_if_the_manifests_have_errors() {
     let healthy = include_str!("data/lint/healthy.yaml");
     assert!(manifests_svg(healthy).contains("class=\"good\" data-from"));
     let unexposed = include_str!("data/lint/healthy-outside.yaml").replace(", nodePort: 30080", "");
-    assert!(manifests_svg(&unexposed).contains("the name servers are not open outside"));
+    assert!(manifests_svg(&unexposed).contains("name servers are not exposed"));
     let wrong_name_server =
         include_str!("data/lint/healthy-outside.yaml").replace("namesrvAddr=", "namesrvAddr=10.0.0.1:9876,");
     assert!(manifests_svg(&wrong_name_server).contains("does not work: RMQ203"));

@@ -28,7 +28,7 @@ type ParsedCommand = Result<(&'static Subcommand, ArgMatches), clap::Error>;
 
 const ROOT_COMMAND: Subcommand = Subcommand {
     name: "rmq",
-    about: "RocketMQ on Kubernetes: turns a short values file into the manifests of a cluster. rmq never contacts a cluster.",
+    about: "Render Kubernetes manifests for a RocketMQ cluster from a short values file. rmq never connects to a cluster.",
     examples: "\
 Examples:
   {program} init values.yaml                    create a values file
@@ -111,15 +111,16 @@ fn parse(program: &str, mut args: &[OsString]) -> ParsedCommand {
     // If a flag precedes the subcommand name, the name lookup above stops early, and clap resolves the subcommand.
     while let Some((name, child)) = matches.remove_subcommand() {
         let missing = || {
-            definition.error(ErrorKind::MissingSubcommand, language::translate_message(&msg!("a command is missing")))
+            definition
+                .error(ErrorKind::MissingSubcommand, language::translate_message(&msg!("a subcommand is required")))
         };
         command = command.find(&name).ok_or_else(missing)?;
         matches = child;
     }
     let cluster_flag = CLUSTER_FLAGS.into_iter().find(|flag| matches.contains_id(flag));
     if let Some(flag) = cluster_flag {
-        let problem = msg!("`--{}` has nothing to act on: rmq never contacts a cluster", flag);
-        let tip = msg!("tip: give it to the command that does: {}", format!("kubectl apply --{flag} VALUE -f -"));
+        let problem = msg!("`--{}` is not supported: rmq never connects to a cluster", flag);
+        let tip = msg!("tip: pass the flag to kubectl instead: {}", format!("kubectl apply --{flag} VALUE -f -"));
         let message = format!("{}\n\n  {}", language::translate_message(&problem), language::translate_message(&tip));
         return Err(definition.error(ErrorKind::ArgumentConflict, message));
     }

@@ -163,7 +163,7 @@ fn truncate(diagnostics: Diagnostics) -> Diagnostics {
 }
 
 fn omitted_findings_note(count: usize) -> Diagnostic {
-    Diagnostic::info(code::TOO_MANY_FINDINGS, msg!("{} more findings are not printed", count))
+    Diagnostic::info(code::TOO_MANY_FINDINGS, msg!("{} more findings are not shown", count))
 }
 
 fn colour_mode(is_terminal: bool) -> Colour {

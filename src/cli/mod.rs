@@ -3,6 +3,7 @@
 //! **Invariant:** this module has no RocketMQ or Kubernetes logic. It only does I/O around calls to the library.
 
 mod args;
+mod client_errors;
 mod commands;
 mod emit;
 mod io;

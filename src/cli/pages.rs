@@ -39,20 +39,20 @@ pub(crate) fn documentation(name: &str, language: Language) -> Option<String> {
     section.map(|section| format!("{}\n", section.trim_end())).or_else(|| {
         let (code, description) = description()?;
         let english = description.trim();
-        Some(format!(
-            "{code} {}\n{}\n",
-            code.name,
-            language.pick(english, chinese::code_description(*code).unwrap_or(english))
-        ))
+        let description = language.pick(english, chinese::code_description(*code).unwrap_or(english));
+        let label = language.pick("Fix: ", "解决办法：");
+        let (problem, fix) = description.split_once(label)?;
+        Some(format!("{code} {}\n{}\n{label}{fix}\n", code.name, problem.trim_end()))
     })
 }
 
-/// Returns the first sentence and the full page of a rule, which SARIF viewers display.
+/// Returns the summary and the full page of a rule, which SARIF viewers display.
 pub(crate) fn summary_and_page(code: &str, language: Language) -> [String; 2] {
     let page = documentation(code, language).unwrap_or_default();
     let is_text = |line: &&str| !["#", "Severity: ", "级别："].iter().any(|start| line.starts_with(start));
     let summary = page.lines().skip(1).filter(is_text).find(|line| !line.is_empty());
-    [summary.unwrap_or(code).to_owned(), page]
+    let summary = summary.and_then(|line| line.split(language.pick("Fix: ", "解决办法：")).next());
+    [summary.unwrap_or(code).trim_end().to_owned(), page]
 }
 
 #[cfg(test)]
@@ -60,12 +60,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_rule_has_a_page_in_both_languages() {
+    fn every_code_has_a_page_with_a_fix_in_both_languages() {
         let codes = lint::MODEL_RULES.iter().map(|rule| rule.code).chain(lint::CODES.iter().copied());
-        for code in codes {
+        for code in codes.chain(code::INPUT_CODES.iter().chain(code::MANIFEST_CODES).map(|(code, _)| *code)) {
             for language in [Language::English, Language::Chinese] {
+                let fix = language.pick("Fix", "解决办法");
                 let page = documentation(&code.to_string(), language);
-                assert!(page.is_some_and(|page| page.contains(code.name)), "{code}");
+                assert!(page.is_some_and(|page| page.contains(code.name) && page.contains(fix)), "{code}");
             }
         }
     }

@@ -56,15 +56,15 @@ pub fn addresses(access: &Access) -> Vec<Address> {
 /// The source and the purpose of connections to a port.
 type SourceAndPurpose = (&'static str, &'static str);
 
-const ROUTE_TRAFFIC: SourceAndPurpose = ("clients, brokers, console", "tells where brokers are");
-const MESSAGE_TRAFFIC: SourceAndPurpose = ("clients, brokers, console", "takes and gives messages");
-const TOPIC_SYNC_TRAFFIC: SourceAndPurpose = ("brokers of the group", "copies topics from the leader");
-const RAFT_TRAFFIC: SourceAndPurpose = ("brokers of the group", "Raft: copies messages");
-const REPLICATION_TRAFFIC: SourceAndPurpose = ("brokers of the group", "copies messages from the master");
-const CONTROLLER_TRAFFIC: SourceAndPurpose = ("brokers, other controllers", "elects masters");
-const GRPC_TRAFFIC: SourceAndPurpose = ("clients that speak gRPC", "takes and gives messages");
-const REMOTING_TRAFFIC: SourceAndPurpose = ("clients that speak remoting", "takes and gives messages");
-const CONSOLE_TRAFFIC: SourceAndPurpose = ("browsers", "web console");
+const ROUTE_TRAFFIC: SourceAndPurpose = ("clients, brokers, Dashboard", "route lookup");
+const MESSAGE_TRAFFIC: SourceAndPurpose = ("clients, brokers, Dashboard", "produce and consume");
+const TOPIC_SYNC_TRAFFIC: SourceAndPurpose = ("brokers in the same group", "topic sync from the master");
+const RAFT_TRAFFIC: SourceAndPurpose = ("brokers in the same group", "Raft replication");
+const REPLICATION_TRAFFIC: SourceAndPurpose = ("brokers in the same group", "replication from the master");
+const CONTROLLER_TRAFFIC: SourceAndPurpose = ("brokers, other controllers", "master election");
+const GRPC_TRAFFIC: SourceAndPurpose = ("gRPC clients", "produce and consume");
+const REMOTING_TRAFFIC: SourceAndPurpose = ("remoting clients", "produce and consume");
+const CONSOLE_TRAFFIC: SourceAndPurpose = ("browsers", "RocketMQ Dashboard");
 const METRICS_TRAFFIC: SourceAndPurpose = ("Prometheus", "metrics");
 
 impl Address {

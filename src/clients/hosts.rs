@@ -69,7 +69,7 @@ pub enum Form {
 /// RMQ029 if there is no name to resolve; RMQ030 if a node's address is a host name.
 pub fn lines(access: &Access, os: Os, form: Form) -> Result<String, Diagnostics> {
     let mut head = vec![format!("{}, for {}", title_comment(&access.release), os.path())];
-    head.extend(os.flush_command().map(|command| format!("# read at once after: {command}")));
+    head.extend(os.flush_command().map(|command| format!("# flush the DNS cache: {command}")));
     head.extend(records_with_addresses(access)?.iter().map(format_entry));
     Ok(match form {
         Form::Lines => head.iter().flat_map(|line| [line, os.line_end()]).collect(),
@@ -125,9 +125,12 @@ fn validated_text(sources: &Sources, file: SourceId) -> Result<&str, Diagnostics
     let is_invalid =
         |(at, byte): (usize, u8)| byte == 0 || (byte == b'\r' && text.as_bytes().get(at + 1) != Some(&b'\n'));
     let Some(at) = text.bytes().enumerate().position(is_invalid) else { return Ok(text) };
-    let message = "this is no hosts file: a NUL byte, or a carriage return without a line feed, stands in it";
+    let message = "not a hosts file: it contains a NUL byte, or a carriage return without a line feed";
     let location = Location { source: file, span: Span::new(at, at + 1) };
-    Err(Diagnostic::error(code::UNREADABLE_FILE, message).at(location).help("give the hosts file of a machine").into())
+    Err(Diagnostic::error(code::UNREADABLE_FILE, message)
+        .at(location)
+        .help("pass a hosts file, such as `/etc/hosts`")
+        .into())
 }
 
 fn title_comment(release: &Release) -> String {
@@ -154,20 +157,23 @@ fn find_conflict(records: &[(Ipv4Addr, Record)], line: &str, start: usize, file:
 
 fn conflict_error(record: &Record, address: &str, expected: Ipv4Addr, location: Location) -> Diagnostic {
     let excerpt: String = address.chars().take(45).collect();
-    let message = msg!("this line leads `{}` to {}, not to {}", record.name, excerpt.escape_debug(), expected);
+    let message = msg!("this hosts entry maps `{}` to {} instead of {}", record.name, excerpt.escape_debug(), expected);
     Diagnostic::error(code::NAME_TAKEN, message)
         .at(Some(location))
-        .note("resolvers take the first line of a name, or all of them")
-        .help("take the name out of this line, or mend `nodes` in the values; lines between the markers of `rmq` are updated by it")
+        .note("resolvers use either the first entry for a name or all of its entries")
+        .help(
+            "remove the name from this line, or fix `nodes` in the values; `rmq` updates only the lines between its \
+             markers",
+        )
 }
 
 fn broken_marker_error(file: SourceId, marker: &Range<usize>, markers: &Markers) -> Diagnostics {
     let location = Location { source: file, span: Span::new(marker.start, marker.end) };
     let help = msg!(
-        "let the lines stand between one `{}` and one `{}`, or remove them with both",
+        "keep exactly one `{}` before the entries and one `{}` after them, or remove the entries and both markers",
         markers.begin(),
         markers.end()
     );
-    let message = "this marker of `rmq` has no partner, or stands twice";
+    let message = "this `rmq` marker comment is unmatched or duplicated";
     Diagnostic::error(code::BROKEN_MARKERS, message).at(Some(location)).help(help).into()
 }

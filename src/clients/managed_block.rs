@@ -34,8 +34,8 @@ impl Markers {
 
     /// Returns the info diagnostic that reports that there is no managed block to remove.
     pub fn nothing_to_remove(&self) -> Diagnostic {
-        let message = msg!("there are no lines of this cluster to take out: no line `{}`", self.begin);
-        let help = "give the name and the namespace with which they were put in";
+        let message = msg!("nothing to remove for this cluster: marker `{}` not found", self.begin);
+        let help = "pass the release name and namespace that you used to add the entries";
         Diagnostic::info(code::BROKEN_MARKERS, message).help(help)
     }
 

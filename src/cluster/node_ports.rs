@@ -22,12 +22,16 @@ pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
         ports.extend((0..*cluster.name_servers.replicas).map(|ordinal| NodePort {
             port: first.with(u32::from(**first) + ordinal),
             owner: naming::pod(&naming::name_servers(release), ordinal),
-            formula: msg!("name server i has {} + i", **first),
+            formula: msg!("name server i uses port {} + i", **first),
         }));
     }
     let (first, stride, step) = (&brokers.first_port, *brokers.group_port_stride, *brokers.port_step);
-    let formula =
-        msg!("member m of group g has {} + {} * g + {} * m, and the port two below it", **first, stride, step);
+    let formula = msg!(
+        "replica m of broker group g uses port {} + {} * g + {} * m, and that port minus 2",
+        **first,
+        stride,
+        step
+    );
     for group in cluster.groups.iter().filter(|_| cluster.external.exposure.has_node_ports()) {
         for member in &group.members {
             for port in [member.port].into_iter().chain(group.vip_port(member)) {
@@ -47,7 +51,7 @@ pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
         ports.extend([grpc, &proxies.remoting_port].map(|port| single_port(port, naming::proxies(release), formula)));
     }
     if let Some(console) = cluster.console.as_ref().filter(|console| *console.service == ServiceType::NodePort) {
-        let formula = "the console has a node port of its own";
+        let formula = "RocketMQ Dashboard uses its own node port";
         ports.extend(console.node_port.as_ref().map(|port| single_port(port, naming::console(release), formula)));
     }
     ports

@@ -37,6 +37,6 @@ impl TryFrom<String> for PortRange {
     type Error = &'static str;
 
     fn try_from(text: String) -> Result<Self, Self::Error> {
-        Self::parse(&text).ok_or("not a range of ports")
+        Self::parse(&text).ok_or("not a port range")
     }
 }

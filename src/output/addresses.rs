@@ -20,22 +20,20 @@ pub fn table(addresses: &[Address], translate: Translate) -> String {
 pub fn table_in(addresses: &[Address], translator: Translator) -> String {
     let translate_text = |english: &str| translator.translate_text(english);
     let suffix = common_domain(addresses);
-    let title = translator.message(&msg!("Inside the Kubernetes cluster, where these names end in {}:", suffix));
+    let title = translator.message(&msg!("In-cluster addresses (all names end in {}):", suffix));
     let rows = addresses.iter().map(|address| internal_row(address, &suffix, translator));
     let internal =
-        format!("{title}\n{}", format_table(["COMPONENT", "INSIDE", "FROM", "FOR"].map(translate_text), rows));
+        format!("{title}\n{}", format_table(["COMPONENT", "ADDRESS", "SOURCE", "PURPOSE"].map(translate_text), rows));
     let rows = addresses.iter().filter_map(|address| external_row(address, translator));
     if rows.clone().next().is_none() {
-        return format!(
-            "{internal}\n{}\n",
-            translate_text("Clients outside of the Kubernetes cluster cannot connect.")
-        );
+        return format!("{internal}\n{}\n", translate_text("External clients cannot connect."));
     }
-    let external = format_table(["COMPONENT", "OUTSIDE", "AT", "FROM", "FOR"].map(translate_text), rows);
+    let external =
+        format_table(["COMPONENT", "EXTERNAL ADDRESS", "EXPOSED AT", "SOURCE", "PURPOSE"].map(translate_text), rows);
     let tests = port_test_commands(addresses);
-    let heading = translate_text("From where the clients run, each of these must succeed:");
+    let heading = translate_text("Run these checks from the client machines; each must succeed:");
     let tests = if tests.is_empty() { tests } else { format!("\n{heading}\n{tests}") };
-    format!("{internal}\n{}\n{external}{tests}", translate_text("Outside:"))
+    format!("{internal}\n{}\n{external}{tests}", translate_text("External addresses:"))
 }
 
 fn internal_row(address: &Address, suffix: &str, translator: Translator) -> [String; 4] {
@@ -153,7 +151,7 @@ pub fn firewalld_in(addresses: &[Address], translator: Translator) -> String {
         }
     }
     if nodes.is_empty() {
-        let comment = "# no node has a port to open: clients outside of the Kubernetes cluster cannot connect";
+        let comment = "# no node ports to open: external clients cannot connect";
         return translator.translate_text(comment) + "\n";
     }
     nodes

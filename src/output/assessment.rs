@@ -7,13 +7,12 @@ use crate::diagnostic::Message;
 use crate::i18n::chinese;
 use crate::i18n::{Language, Localized};
 
-const UNCHANGED: Localized = Localized("Nothing changes.", "没有任何变化。");
+const UNCHANGED: Localized = Localized("No changes.", "没有任何变化。");
 const COMPARED_OBJECTS_UNCHANGED: Localized =
-    Localized("Nothing changes in the objects that were compared.", "已比较的对象没有任何变化。");
+    Localized("No changes in the compared objects.", "已比较的对象没有任何变化。");
 const ALL_CHANGES_HARMLESS: Localized =
-    Localized("Nothing restarts, and every change is known to be harmless.", "没有重启，且每项变更都已确认无害。");
-const ONLY_UNRELATED_CHANGES: Localized =
-    Localized("Nothing changes in RocketMQ's objects.", "RocketMQ 的对象没有任何变化。");
+    Localized("No Pods restart, and all changes are known to be harmless.", "没有重启，且每项变更都已确认无害。");
+const ONLY_UNRELATED_CHANGES: Localized = Localized("No changes in RocketMQ objects.", "RocketMQ 的对象没有任何变化。");
 const ONE_UNASSESSED_CHANGE: Localized =
     Localized("1 change is not assessed: its effect is unknown.", "有 1 项变更未评估，其影响未知。");
 const MANY_UNASSESSED_CHANGES: Localized =
@@ -22,11 +21,11 @@ const NOT_ASSESSED: Localized = Localized("Not assessed:", "未评估：");
 const HARMLESS_COUNT: Localized =
     Localized("Harmless changes: {} (listed by `-o json`).", "无害的变更：{} 项（可用 `-o json` 列出）。");
 const UNRELATED_COUNT: Localized = Localized(
-    "Objects unrelated to RocketMQ that change: {} (not assessed).",
+    "Changed objects unrelated to RocketMQ: {} (not assessed).",
     "与 RocketMQ 无关且有变化的对象：{} 个（未评估）。",
 );
 const NOT_COMPARED: Localized = Localized(
-    "Not compared, because the live objects include none: {}. Their new state is harmless.",
+    "Not compared, because they are absent from the live objects: {}. Their new state is harmless.",
     "以下类型在现有对象中没有出现，因此未比较：{}。它们的新状态无害。",
 );
 const GUIDE_LINK: Localized = Localized("Guide: docs/guides/{}", "操作指南：docs/zh/guides/{}");

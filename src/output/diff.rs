@@ -12,7 +12,7 @@ const CONTEXT_LINES: usize = 3;
 pub fn unified(name: &str, before: &str, after: &str) -> String {
     let diff = TextDiff::from_lines(before, after);
     let name = super::one_line(name);
-    let (old, new) = (format!("{name} (as it is)"), format!("{name} (merged)"));
+    let (old, new) = (format!("{name} (current)"), format!("{name} (merged)"));
     let unified = diff.unified_diff().context_radius(CONTEXT_LINES).header(&old, &new).to_string();
     let escape = |character| if matches!(character, '\t' | '\n') { character } else { replace_control(character) };
     let line = |line: &str| {

@@ -15,7 +15,7 @@ const MAX_LISTED: usize = 10;
 const ALSO_AT: Localized = Localized("also at {}", "同样出现在 {}");
 const ALSO_AT_WITH_DETAILS: Localized = Localized("also at {} ({})", "同样出现在 {}（{}）");
 const MORE_LOCATIONS: Localized = Localized(
-    "and at {} more: `--message-format concise` lists every location",
+    "and {} more: use `--message-format concise` to list all locations",
     "另有 {} 处：`--message-format concise` 会列出全部位置",
 );
 

@@ -28,7 +28,7 @@ pub fn table(images: &[ImageUse], translate: Translate) -> String {
         // Pad to the length of `digest`, so the column has the same width even if all images use tags.
         [image.reference.clone(), format!("{kind:6}"), image.used_by.join(", ")]
     };
-    format_table(["IMAGE", "BY", "USED BY"].map(translate_text), images.iter().map(row))
+    format_table(["IMAGE", "TYPE", "USED BY"].map(translate_text), images.iter().map(row))
 }
 
 /// Returns a hint on how to pin a mutable tag; `None` if all images are pinned by digest.
@@ -36,8 +36,8 @@ pub fn pin_hint(images: &[ImageUse]) -> Option<String> {
     let unpinned = images.iter().find(|image| !is_pinned(&image.reference))?;
     let tag = Reference::parse(&unpinned.reference)?.tag?;
     Some(format!(
-        "A tag can be moved to another image by whoever owns the repository. To pin one, put the digest behind it:\n  \
-         image:\n    tag: {tag}@sha256:DIGEST    # skopeo inspect --format '{{{{.Digest}}}}' docker://{}\n",
+        "Tags are mutable: the repository owner can point one to another image. To pin an image, append its \
+         digest:\n  image:\n    tag: {tag}@sha256:DIGEST    # skopeo inspect --format '{{{{.Digest}}}}' docker://{}\n",
         unpinned.reference
     ))
 }
@@ -55,7 +55,7 @@ fn copy_commands(image: &ImageUse, tool: CopyTool, registry: Option<&str>) -> Op
     let source = &image.source_reference;
     let target = registry.map_or_else(|| image.reference.clone(), |registry| mirrored(registry, source));
     let Some((from, to)) = Reference::parse(source).zip(Reference::parse(&target)) else {
-        return Some(format!("# {} is no image that can be copied\n", write::scalar(source)));
+        return Some(format!("# cannot copy {}: invalid image reference\n", write::scalar(source)));
     };
     let (from, to) = ((pull_reference(&from), push_reference(&from)), push_reference(&to));
     (from.1 != to).then(|| match tool {

@@ -60,10 +60,10 @@ fn parse_object(object: &Rendered) -> Result<Node, Diagnostics> {
 
 /// Wraps a parse error and drops its location, which points into generated text that the user has not seen.
 fn template_failure(object: &Rendered, error: &Diagnostic) -> Diagnostic {
-    let message = msg!("the text of {}/{} is not read back: {}", object.kind, object.name, error.message);
+    let message = msg!("cannot parse the rendered YAML of {}/{}: {}", object.kind, object.name, error.message);
     Diagnostic::error(code::TEMPLATE_FAILURE, message)
-        .note(msg!("it was made from the template `{}`", object.template))
-        .help("report this as a defect of `rmq`; `-o yaml` prints the text as it is")
+        .note(msg!("rendered from the template `{}`", object.template))
+        .help("report this as a bug in `rmq`; use `-o yaml` to print the unparsed output")
 }
 
 #[derive(Serialize)]

@@ -36,14 +36,14 @@ fn source_label(source: &AllowedSource, language: Language) -> String {
             Localized("{} (except {})", "{}（{} 除外）").format(language, &[cidr, &except.join(", ")])
         }
         AllowedSource::Pods { namespaces: Some(namespaces), pods: Some(pods) } => {
-            Localized("namespaces with `{}` (Pods with `{}`)", "匹配 `{}` 的命名空间中匹配 `{}` 的 Pod")
+            Localized("namespaces matching `{}` (Pods matching `{}`)", "匹配 `{}` 的命名空间中匹配 `{}` 的 Pod")
                 .format(language, &[namespaces, pods])
         }
         AllowedSource::Pods { namespaces: Some(namespaces), pods: None } => {
-            Localized("namespaces with `{}`", "匹配 `{}` 的命名空间").format(language, &[namespaces])
+            Localized("namespaces matching `{}`", "匹配 `{}` 的命名空间").format(language, &[namespaces])
         }
         AllowedSource::Pods { namespaces: None, pods } => {
-            Localized("Pods with `{}`", "匹配 `{}` 的 Pod").format(language, &[pods.as_deref().unwrap_or_default()])
+            Localized("Pods matching `{}`", "匹配 `{}` 的 Pod").format(language, &[pods.as_deref().unwrap_or_default()])
         }
     }
 }
@@ -72,17 +72,17 @@ fn format_requirements(reach: &Reach, language: Language) -> String {
 
 const SENTENCE_TEMPLATE: Localized = Localized("  {}.\n", "  {}。\n");
 const NAME_SERVERS_HEADING: Localized =
-    Localized("Name servers to give to the client:", "提供给客户端的 NameServer 地址：");
-const DNS_NAMES_HEADING: Localized = Localized("Names that must resolve there:", "客户端须能解析的名称：");
-const CONNECTIONS_HEADING: Localized = Localized("TCP connections that must be let through:", "需要放行的 TCP 连接：");
-const GRPC_HEADING: Localized = Localized("Clients that speak gRPC connect to:", "使用 gRPC 的客户端连接：");
+    Localized("Name server addresses for the client:", "提供给客户端的 NameServer 地址：");
+const DNS_NAMES_HEADING: Localized = Localized("Names that the client must resolve:", "客户端须能解析的名称：");
+const CONNECTIONS_HEADING: Localized = Localized("TCP connections to allow:", "需要放行的 TCP 连接：");
+const GRPC_HEADING: Localized = Localized("gRPC endpoints:", "使用 gRPC 的客户端连接：");
 
 fn position_label(position: Position) -> Localized {
     match position {
         Position::SameNamespace => Localized("Clients in the same namespace", "同一命名空间的客户端"),
         Position::OtherNamespace => Localized("Clients in other namespaces", "其他命名空间的客户端"),
         Position::OtherCluster => Localized("Clients in another Kubernetes cluster", "其他 Kubernetes 集群的客户端"),
-        Position::Outside => Localized("Clients outside", "集群外的客户端"),
+        Position::Outside => Localized("External clients", "集群外的客户端"),
     }
 }
 
@@ -90,7 +90,7 @@ fn verdict_label(verdict: Verdict) -> Localized {
     match verdict {
         Verdict::Works => Localized("works", "可以连接"),
         Verdict::WorksWithNames => Localized("works once the names resolve", "名称能解析后即可连接"),
-        Verdict::Fails => Localized("cannot work", "无法连接"),
+        Verdict::Fails => Localized("cannot connect", "无法连接"),
     }
 }
 
@@ -102,16 +102,16 @@ fn format_section(title: &str, lines: impl Iterator<Item = String>) -> String {
 fn dns_name_line(name: &Name, language: Language) -> String {
     let by = match name.by {
         Resolver::ClusterDns => {
-            Localized("{} -> {}, by the cluster DNS, as it is", "{} -> {}，由集群 DNS 解析，无需配置")
+            Localized("{} -> {}, via cluster DNS (no setup needed)", "{} -> {}，由集群 DNS 解析，无需配置")
         }
         Resolver::ToldClusterDns => {
-            Localized("{} -> {}, by the cluster DNS, once it is told", "{} -> {}，由集群 DNS 解析，须先配置")
+            Localized("{} -> {}, via cluster DNS (setup required)", "{} -> {}，由集群 DNS 解析，须先配置")
         }
         Resolver::HostsFile => Localized(
-            "{} -> {}, by the hosts file of the machine, or its DNS, once it is told",
+            "{} -> {}, via the client's hosts file or DNS (setup required)",
             "{} -> {}，由客户端机器的 hosts 文件或 DNS 解析，须先配置",
         ),
-        Resolver::NetworkDns => Localized("{} -> {}, by the DNS of the network", "{} -> {}，由所在网络的 DNS 解析"),
+        Resolver::NetworkDns => Localized("{} -> {}, via the network's DNS", "{} -> {}，由所在网络的 DNS 解析"),
     };
     by.format(language, &[&name.name, &name.leads_to])
 }

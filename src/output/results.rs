@@ -93,17 +93,17 @@ fn change_entries(nodes: &[&Node], object: &ChangedObject) -> Vec<Entry> {
         let before = report::display_value(change.before.as_deref());
         let after = report::display_value(change.after.as_deref());
         let effect = report::describe_effect(change.effect);
-        let message = format!("changed by the pass {}: {before} -> {after}; {effect}{rewrite_note}", change.pass);
+        let message = format!("changed by pass {}: {before} -> {after}; {effect}{rewrite_note}", change.pass);
         info(message).with_field(Some(one_line(&change.path)))
     });
     let added = object.added.iter().map(|added| {
         let new = one_line(&added.identity.to_string());
         let effect = report::describe_effect(added.effect);
-        info(format!("{new} added by the pass {}; {effect}", added.pass))
+        info(format!("{new} added by pass {}; {effect}", added.pass))
     });
     let skipped = report::skip_reasons(object).into_iter().map(|(why, passes)| {
         let noun = if passes.contains(',') { "passes" } else { "pass" };
-        info(format!("left alone by the {noun} {passes}: {}", one_line(why)))
+        info(format!("skipped by {noun} {passes}: {}", one_line(why)))
     });
     changes.chain(added).chain(skipped).collect()
 }

@@ -24,13 +24,13 @@ const NO_BROKER_FAILS: Localized = Localized("no broker fails", "没有 Broker �
 const NO_LOSS: Localized = Localized("no acknowledged message is lost", "已确认的消息不丢失");
 const MESSAGES_AT_RISK: Localized = Localized("message loss cannot be ruled out ({})", "无法排除消息丢失（{}）");
 const MESSAGES_UNAVAILABLE: Localized =
-    Localized("some messages are unavailable meanwhile", "部分消息在恢复之前无法读取");
+    Localized("some messages are unavailable until recovery", "部分消息在恢复之前无法读取");
 const UNAVAILABLE_OR_LOST: Localized =
     Localized("some messages are unavailable or lost ({})", "部分消息无法读取或会丢失（{}）");
 const MESSAGES_LOST: Localized = Localized("acknowledged messages can be lost", "可能丢失已确认的消息");
 
 const VERDICT_TEMPLATE: Localized = Localized("{}: {}, and {}.", "{}：{}，{}。");
-const DISCONNECT_CAVEAT: Localized = Localized(" But some clients may be disconnected.", "但部分客户端可能断开。");
+const DISCONNECT_CAVEAT: Localized = Localized(" Some clients may be disconnected.", "但部分客户端可能断开。");
 const CONDITION_TEMPLATE: Localized = Localized(" This holds only if {}.", "前提是：{}。");
 const ASSUMPTION_TEMPLATE: Localized = Localized(" This assumes that {}.", "此结论假定：{}。");
 
@@ -45,7 +45,8 @@ const PENDING_PODS: Localized = Localized(
 );
 /// RocketMQ clients refresh their routes every 30 s by default, and no server setting can shorten that.
 const PAUSE_MEASURED: Localized = Localized(
-    "The pause was measured with the recommended client settings. Without `setPollNameServerInterval(1000)`, add up to 30 s.",
+    "The pause was measured with the recommended client settings. Without `setPollNameServerInterval(1000)`, add up \
+     to 30 s.",
     "中断时长在推荐的客户端设置下测得。未设置 `setPollNameServerInterval(1000)` 时，最多再加 30 秒。",
 );
 const PAUSE_NOT_MEASURED: Localized =
@@ -191,24 +192,26 @@ fn join_names(names: &[String], language: Language) -> String {
 
 fn describe_reason(reason: Reason) -> Localized {
     match reason {
-        Reason::Untouched => Localized("This failure does not affect them", "不受此故障影响"),
+        Reason::Untouched => Localized("The failure does not affect these brokers", "不受此故障影响"),
         Reason::TakenOver => Localized("A replica becomes master", "一个副本成为新的主 Broker"),
-        Reason::MasterLeft => Localized("The master is one of them", "主 Broker 仍在"),
-        Reason::TooFewLeft => Localized("That is too few to acknowledge a message", "剩余副本太少，无法确认写入"),
-        Reason::NoHeir => Localized("This configuration has no automatic failover", "此配置没有自动主备切换"),
+        Reason::MasterLeft => Localized("The master keeps running", "主 Broker 仍在"),
+        Reason::TooFewLeft => {
+            Localized("Too few replicas remain to acknowledge messages", "剩余副本太少，无法确认写入")
+        }
+        Reason::NoHeir => Localized("This configuration has no automatic failover", "此配置没有自动故障切换"),
         Reason::NoElection => {
             Localized("The controllers have no quorum to elect a master", "控制器失去多数派，无法选出主 Broker")
         }
         Reason::HeirGone => Localized(
-            "The controllers may elect a failed broker, which blocks failover until it returns",
-            "控制器可能选中同样发生故障的 Broker，在它恢复之前无法完成主备切换",
+            "The controllers may elect a failed broker, which blocks failover until it recovers",
+            "控制器可能选中同样发生故障的 Broker，在它恢复之前无法完成故障切换",
         ),
         Reason::NoNameServer => Localized(
             "Clients cannot look up the new master without a name server",
             "没有 NameServer，客户端查不到新的主 Broker",
         ),
         Reason::AddressGone => Localized(
-            "The master may advertise the address of the failed node, although it runs on another",
+            "The master may advertise the failed node's address, although it runs on another node",
             "主 Broker 虽在其他节点上运行，注册的却可能是故障节点的地址",
         ),
     }
@@ -228,15 +231,15 @@ fn describe_loss_cause(cause: LossCause) -> Localized {
             "在此版本上，新的主 Broker 可能缺少主题或消息（RMQ405）。",
         ),
         LossCause::IncompleteReplicas => Localized(
-            "A config key leaves replicas without some messages (RMQ406).",
+            "A config setting causes replicas to miss some messages (RMQ406).",
             "某个配置项导致副本缺少部分消息（RMQ406）。",
         ),
         LossCause::Unreplicated => Localized(
-            "The master acknowledges messages before the replica that succeeds it has them.",
+            "The master acknowledges messages before they reach the replica that would replace it.",
             "主 Broker 确认消息时，接替它的副本可能还没有收到该消息。",
         ),
         LossCause::Unflushed => Localized(
-            "Every broker that has the latest messages can fail before it flushes them to disk.",
+            "All brokers that have the latest messages can fail before flushing them to disk.",
             "保存最新消息的 Broker 可能在刷盘之前全部故障。",
         ),
     }
@@ -245,15 +248,17 @@ fn describe_loss_cause(cause: LossCause) -> Localized {
 fn describe_disconnect(reason: CutOff) -> Localized {
     match reason {
         CutOff::AtBrokers => Localized(
-            "External clients reach each broker at the address of one node, but it can run on another (RMQ501).",
+            "External clients reach each broker through one node's address, but the broker can run on another node \
+             (RMQ501).",
             "集群外的客户端以节点地址访问 Broker，而 Broker 可能在另一节点上运行（RMQ501）。",
         ),
         CutOff::AtProxies => Localized(
-            "External clients reach the proxies at the address of one node. Set `proxy.address` to another endpoint.",
+            "External clients reach the proxies through one node's address. Set `proxy.address` to another endpoint.",
             "集群外的客户端以某一节点的地址访问 Proxy。可用 `proxy.address` 指定其他入口。",
         ),
         CutOff::NoProxy => Localized(
-            "No proxy remains. After a node failure, Kubernetes needs about six minutes and a schedulable node to replace one.",
+            "No proxy remains. After a node failure, Kubernetes needs about six minutes and a schedulable node to \
+             replace one.",
             "没有剩余的 Proxy。节点故障后，Kubernetes 约需六分钟才能在可调度的节点上重建它。",
         ),
         CutOff::NoNameServer => Localized(

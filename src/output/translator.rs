@@ -64,8 +64,8 @@ impl Translator {
     pub(super) fn format_change_value(self, value: Option<&str>) -> String {
         let Some(value) = value else { return self.translate_text("nothing") };
         // `PlannedChange` summarizes a multi-line value as "a text of N lines", so match that string to translate it.
-        match value.strip_prefix("a text of ").and_then(|rest| rest.strip_suffix(" lines")) {
-            Some(count) => self.format("a text of {} lines", &[&one_line(count)]),
+        match value.strip_prefix("text with ").and_then(|rest| rest.strip_suffix(" lines")) {
+            Some(count) => self.format("text with {} lines", &[&one_line(count)]),
             None => one_line(value),
         }
     }

@@ -98,7 +98,7 @@ fn select_cluster(inventory: &mut Inventory, trees: &[Node], release: &Requested
     let Some(selected) = requested.first().copied().or(clusters.first()) else { return Diagnostics::new() };
     let warning = inventory.first_broker(selected).filter(|_| requested.len() != 1).map(|broker| {
         let message = msg!(
-            "the input has {} independent clusters: showing the one with {}",
+            "the input contains {} independent clusters; showing the one that includes {}",
             clusters.len(),
             broker.qualified_name()
         );
@@ -123,13 +123,13 @@ fn from_values(cluster: &Cluster) -> Report<Connectivity> {
 
 fn unknown_address_warning(inventory: &Inventory, component: &DiscoveredComponent) -> Option<Diagnostic> {
     let workload = inventory.workload(component)?;
-    let message = msg!("{} is left out: these manifests do not tell its addresses", workload.identity);
+    let message = msg!("{} is omitted: its addresses cannot be determined from these manifests", workload.identity);
     let why = component.why_ports_are_unknown();
-    let help = "`mqadmin clusterList` shows the addresses that running brokers tell clients";
+    let help = "run `mqadmin clusterList` to see the addresses that the running brokers advertise";
     Some(Diagnostic::warning(code::OUTCOME_UNKNOWN, message).at(workload.location).note(why).help(help))
 }
 
 fn no_broker_error() -> Diagnostics {
-    let message = "these manifests have no broker whose addresses are known";
-    Diagnostic::error(code::NOT_THERE, message).help("give the manifests of the brokers too").into()
+    let message = "cannot determine any broker address from these manifests";
+    Diagnostic::error(code::NOT_THERE, message).help("include the broker manifests in the input").into()
 }

@@ -19,7 +19,7 @@ pub fn add_chart_origins(sources: &Sources, findings: &Diagnostics, templates: &
         let template = template.as_deref().filter(|_| *source == location.source)?;
         let name = template.escape_debug();
         Some(match templates.iter().find_map(|file| find_source_values(sources, *file, template, location)) {
-            Some(values) => msg!("the line comes from {} in {}", values, name),
+            Some(values) => msg!("this line is rendered from {} in {}", values, name),
             None => msg!("{} comes from {}", msg!("the object"), name),
         })
     };

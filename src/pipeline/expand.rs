@@ -66,18 +66,19 @@ fn api_group() -> &'static str {
 fn unknown_kind_error(object: &Object<'_>) -> Diagnostic {
     let Identity { api_version, kind, .. } = &object.identity;
     if kind.is_empty() {
-        let message = msg!("an object of `{}` has no `kind`", api_version.escape_debug());
+        let message = msg!("an object with apiVersion `{}` has no `kind`", api_version.escape_debug());
         let location = object.node.get("apiVersion").and_then(|node| node.location);
         let error = Diagnostic::error(code::WRONG_KIND, message).at(location).path("kind");
-        return error.help(msg!("write `kind: {}`; the document may have been cut off", values::KIND));
+        return error.help(msg!("add `kind: {}`, and check whether the document is truncated", values::KIND));
     }
     let is_kind = [values::KIND, SENTINEL].contains(&kind.as_str());
     let field = if is_kind { "apiVersion" } else { "kind" };
     let help = match nearest(kind, [values::KIND]) {
         Some(suggestion) if !is_kind => msg!("did you mean `{}`?", suggestion),
-        _ => msg!("write `apiVersion: {}` and `kind: {}`", values::API_VERSION, values::KIND),
+        _ => msg!("use `apiVersion: {}` and `kind: {}`", values::API_VERSION, values::KIND),
     };
-    let message = msg!("`rmq` knows no `{}` of `{}`", kind.escape_debug(), api_version.escape_debug());
+    let message =
+        msg!("`rmq` does not support kind `{}` with apiVersion `{}`", kind.escape_debug(), api_version.escape_debug());
     let location = object.node.get(field).and_then(|node| node.location);
     Diagnostic::error(code::WRONG_KIND, message).at(location).path(field).help(help)
 }

@@ -57,7 +57,7 @@ fn cluster_objects(sources: &Sources, file: SourceId) -> Vec<(Identity, Input)> 
 
 /// Returns the warning that only one of several clusters is described.
 pub(super) fn several_clusters_warning(clusters: &[(Identity, Input)], selected: &Identity) -> Diagnostics {
-    let message = msg!("the input has {} independent clusters: showing {}", clusters.len(), selected);
+    let message = msg!("the input contains {} independent clusters; showing {}", clusters.len(), selected);
     let warning =
         Diagnostic::warning(code::OUTCOME_UNKNOWN, message).help(msg!("select a cluster with `-n` or its name"));
     if clusters.len() > 1 { warning.into() } else { Diagnostics::new() }
@@ -69,8 +69,11 @@ pub(super) fn manifest_files(sources: &Sources, inputs: &[Input]) -> Result<Vec<
     let files: Vec<SourceId> =
         inputs.iter().filter_map(file).filter(|file| contains_manifests(sources, *file)).collect();
     if !files.is_empty() && files.len() < inputs.len() {
-        let error = Diagnostic::error(code::CONTRADICTION, "values have no effect on manifests");
-        return Err(error.help("give either the manifests, or all values from which they were made").into());
+        let error = Diagnostic::error(
+            code::CONTRADICTION,
+            "values and manifests cannot be combined: values have no effect on rendered manifests",
+        );
+        return Err(error.help("pass either the manifests, or all the values that they were rendered from").into());
     }
     Ok(files)
 }

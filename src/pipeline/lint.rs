@@ -88,7 +88,7 @@ pub(super) fn lint_loaded(sources: &Sources, loaded: &mut LoadedInput<'_>) -> Li
     result.has_twins = names.len() < definitions.len();
     if result.seen == 0 {
         for unclassified in &inventory.unsure {
-            let reason = msg!("nothing tells what `{}` runs", unclassified.container);
+            let reason = msg!("cannot determine what container `{}` runs", unclassified.container);
             result.unseen_said.push(msg!("{}: {}", unclassified.identity, reason));
         }
     }
@@ -192,7 +192,7 @@ fn check_document(
     for object in documents::objects(tree) {
         missing_versions.extend(lint::check_missing_api_version(&object).into_iter().collect());
         if object.identity.group() == KUBEBLOCKS_API_GROUP && document.content().contains("rocketmq") {
-            result.unseen_said.push(msg!("{}: {}", object.identity, msg!("KubeBlocks makes its Pods")));
+            result.unseen_said.push(msg!("{}: {}", object.identity, msg!("its Pods are created by KubeBlocks")));
         }
         match expand::classify(&object) {
             Ok(Some(RmqResource::Cluster)) => {

@@ -196,16 +196,16 @@ fn nothing_selected_error(selector: &str, objects: &[Rendered]) -> Diagnostic {
     let candidates: Vec<String> = render::Component::names().map(str::to_owned).chain(names).collect();
     let help = match nearest(selector, candidates.iter().map(String::as_str)) {
         Some(suggestion) if suggestion == selector => {
-            "these values make no such part; `-o name` lists what they make".into()
+            "these values do not render that component; use `-o name` to list the rendered objects".into()
         }
         Some(suggestion) => msg!("did you mean `{}`?", suggestion),
         None => msg!(
-            "give KIND/NAME as `-o name` lists them, or one of {}",
+            "specify KIND/NAME as listed by `-o name`, or one of: {}",
             render::Component::names().collect::<Vec<_>>().join(", ")
         ),
     };
     let excerpt: String = selector.chars().take(80).collect();
-    Diagnostic::error(code::NOTHING_SELECTED, msg!("`--only {}` selects nothing", excerpt.escape_debug())).help(help)
+    Diagnostic::error(code::NOTHING_SELECTED, msg!("`--only {}` matches no objects", excerpt.escape_debug())).help(help)
 }
 
 /// Lists the images of a cluster. Images of user-added containers are pulled as written, without the mirror registry.

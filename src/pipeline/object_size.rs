@@ -31,11 +31,11 @@ fn check_object_size(object: &Rendered) -> Option<Diagnostic> {
     };
     let diagnostic = if size > limit {
         let message =
-            msg!("`{}` is too large to be stored: it has at least {} bytes, and the limit is {}", name, size, limit);
+            msg!("`{}` is too large to store: it is at least {} bytes, and the limit is {}", name, size, limit);
         Diagnostic::error(code::CONFIG_TOO_LARGE, message)
     } else if object.text.len() > ETCD_LIMIT_BYTES {
         let message = msg!(
-            "`{}` is close to the limit of etcd: it has at least {} bytes, and the limit is {}",
+            "`{}` is close to the etcd size limit: it is at least {} bytes, and the limit is {}",
             name,
             size,
             limit

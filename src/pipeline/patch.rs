@@ -100,7 +100,7 @@ fn patched_text(text: &str, before: &Node, after: &Node) -> String {
 fn check_schema(object: &Node) -> Diagnostics {
     let with_help = |error: &Diagnostic| match &error.help {
         Some(_) => error.clone(),
-        None => error.clone().help("write it as the Kubernetes API describes this field"),
+        None => error.clone().help("see the Kubernetes API reference for this field"),
     };
     crate::k8s::schema::check(object).iter().map(with_help).collect()
 }
@@ -118,7 +118,7 @@ fn check_target_exists(cluster: &Cluster, patch: &Patch, objects: &[Rendered]) -
     let fields = [("kind", kind), ("name", name), ("component", component)];
     let given: Vec<String> =
         fields.iter().filter_map(|(key, value)| Some(format!("{key} `{}`", value.as_ref()?))).collect();
-    let message = msg!("no object of the cluster has {}", given.join(" and "));
+    let message = msg!("the patch target matches nothing: no rendered object has {}", given.join(" and "));
     let field = format!("{}.target", patch.path);
     let help =
         did_you_mean(&patch.target, objects).unwrap_or_else(|| "list the objects with `rmq render -o name`".into());

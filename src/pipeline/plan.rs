@@ -64,8 +64,8 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
     });
     let [old, new] = Side::read_both(before, after)?;
     if !old.has_servers() || !new.has_servers() || !old.shares_workload_with(&new) {
-        let message = "these two do not describe the same cluster, so nothing can be said about a change";
-        let help = "give the manifests or values before and after the change, with the same name of the cluster";
+        let message = "the old and new inputs do not describe the same RocketMQ cluster, so they cannot be compared";
+        let help = "pass the manifests or values from before and after the change, with the same cluster name";
         return Err(Diagnostic::error(code::NOTHING_IN_COMMON, message).help(help).into());
     }
     Ok(plan::assess(&old, &new))

@@ -32,7 +32,7 @@ pub fn survey(sources: &Sources, files: &[SourceId]) -> Report<Survey> {
     let mut loaded = load(sources, files);
     let findings = lint_loaded(sources, &mut loaded).findings;
     if loaded.inventory.parts.is_empty() {
-        let message = "these manifests have no RocketMQ";
+        let message = "these manifests contain no RocketMQ components";
         return Report::failed(Diagnostic::error(code::NOT_THERE, message));
     }
     let model = Model::from_manifests(&loaded.inventory, sources);

@@ -112,7 +112,9 @@ fn assess(setup: &Setup, failure: &Failure) -> Result<Assessment, Diagnostics> {
         return Err(unknown_name_error(setup, name).into());
     }
     setup.assess(failure).map_err(|why| {
-        Diagnostic::error(code::OUTCOME_UNKNOWN, "these manifests do not say what comes of it").note(why).into()
+        Diagnostic::error(code::OUTCOME_UNKNOWN, "cannot determine the effect of the failure from these manifests")
+            .note(why)
+            .into()
     })
 }
 
@@ -132,11 +134,11 @@ fn unknown_name_error(setup: &Setup, name: &str) -> Diagnostic {
     let model = setup.model();
     let excerpt: String = name.chars().take(80).collect();
     let error =
-        Diagnostic::error(code::NOT_THERE, msg!("the cluster has no node and no Pod `{}`", excerpt.escape_debug()));
+        Diagnostic::error(code::NOT_THERE, msg!("the cluster has no node or Pod named `{}`", excerpt.escape_debug()));
     let help = match nearest(name, model.names()) {
         Some(suggestion) => msg!("did you mean `{}`?", suggestion),
-        None if model.nodes.is_empty() => "give the name of a Pod or of a node".into(),
-        None => msg!("its nodes are {}", model.nodes.join(", ")),
+        None if model.nodes.is_empty() => "specify a Pod name or a node name".into(),
+        None => msg!("available nodes: {}", model.nodes.join(", ")),
     };
     error.help(help)
 }

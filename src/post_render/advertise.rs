@@ -13,7 +13,7 @@ use crate::yaml::{FieldPath, Node, Value};
 
 pub(super) const PASS: Pass = Pass {
     name: "advertise",
-    about: "Writes brokerIP1 and brokerIP2 where they are missing and a headless Service gives the Pod a name",
+    about: "Sets missing brokerIP1 and brokerIP2 to the Pod's DNS name in its headless Service",
     extent: Trigger::Hardening,
     run,
 };
@@ -37,10 +37,10 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         }
         match pod_dns_name(context, file, broker) {
             Ok(address) => {
-                let reason = msg!("clients and other brokers are told {} in place of an address of the Pod", address);
+                let reason = msg!("the broker advertises {} instead of its Pod IP", address);
                 steps.set_because(path, append_keys(text, &missing, &address), effect, reason);
             }
-            Err(reason) => steps.skip(msg!("`{}` gets no {}: {}", key, missing.join(" and "), reason)),
+            Err(reason) => steps.skip(msg!("`{}` is left without {}: {}", key, missing.join(" and "), reason)),
         }
     }
 }
@@ -64,53 +64,50 @@ fn append_keys(text: &str, keys: &[&str], address: &str) -> String {
 /// The name ends in `.svc`, so the DNS search path completes it with any cluster domain.
 fn pod_dns_name(context: &Context<'_>, file: FileId, component: &DiscoveredComponent) -> Result<String, Message> {
     let inventory = context.found;
-    let workload = inventory.workload(component).ok_or("nothing makes its Pods")?;
+    let workload = inventory.workload(component).ok_or("no workload creates its Pods")?;
     if inventory.readers(file).count() > 1 {
-        return Err("several workloads read it".into());
+        return Err("several workloads read the file".into());
     }
     let ordinal = sole_reader_ordinal(component, workload, file)?;
     if workload.is_on_host_network {
-        return Err("its Pods have the addresses of their nodes".into());
+        return Err("the Pods use the host network".into());
     }
     if !workload.has_cluster_dns {
-        return Err("its Pods do not use the DNS of the Kubernetes cluster as it is".into());
+        return Err("the Pods do not use the default cluster DNS settings".into());
     }
     if let Some(service) = inventory.external_service(workload, ordinal) {
-        return Err(msg!(
-            "{} stands before it: clients outside come in over it, and they do not know the names of Pods",
-            service.identity
-        ));
+        return Err(msg!("external clients connect through {} and cannot resolve Pod DNS names", service.identity));
     }
     let service = headless_service(inventory, workload)?;
     let namespace = workload.identity.namespace.as_deref().or(context.namespace);
-    let namespace = namespace.ok_or("its Kubernetes namespace is not known; give it with -n")?;
+    let namespace = namespace.ok_or("the namespace is unknown; pass it with -n")?;
     Ok(format!("{}.{service}.{namespace}.svc", workload.pod_name(ordinal)))
 }
 
 /// Returns the StatefulSet ordinal of the only Pod that reads `file`, or why there is no such Pod.
 fn sole_reader_ordinal(component: &DiscoveredComponent, workload: &Workload, file: FileId) -> Result<u32, Message> {
     if !workload.is_stateful() {
-        return Err(msg!("Pods of a {} have no names that stay", workload.identity.kind));
+        return Err(msg!("Pods of a {} have no stable names", workload.identity.kind));
     }
-    let Config::Files(files) = &component.config else { return Err("no Pod is known to read it".into()) };
+    let Config::Files(files) = &component.config else { return Err("no Pod is known to read the file".into()) };
     let is_shared = files.len() == 1 && workload.count() > 1;
     let mut ordinals = files.iter().enumerate().filter(|(_, id)| **id == file);
     match (ordinals.next(), ordinals.next()) {
         (Some((ordinal, _)), None) if !is_shared => u32::try_from(ordinal).map_err(|error| error.to_string().into()),
-        _ => Err("several Pods read it, and each needs an address of its own".into()),
+        _ => Err("several Pods read the file, and each needs its own address".into()),
     }
 }
 
 /// Returns the headless Service of the Pods. It must publish unready Pods: a broker resolves its own name at startup.
 fn headless_service<'a>(inventory: &'a Inventory, workload: &'a Workload) -> Result<&'a str, Message> {
-    let name = workload.service_name.as_ref().ok_or("its StatefulSet names no Service")?;
-    let missing = || msg!("Service {} of its StatefulSet is not in the stream", name.value);
+    let name = workload.service_name.as_ref().ok_or("the StatefulSet has no `serviceName`")?;
+    let missing = || msg!("the StatefulSet's Service {} is not in the input", name.value);
     let service = inventory.service_of(workload, &name.value).ok_or_else(missing)?;
     if !service.is_headless {
-        return Err(msg!("{} is not headless, so it names no Pods", service.identity));
+        return Err(msg!("{} is not headless, so the Pods have no DNS names", service.identity));
     }
     if !service.publishes_unready {
-        return Err(msg!("{} names Pods only when they are ready; set publishNotReadyAddresses", service.identity));
+        return Err(msg!("{} publishes DNS names only for ready Pods; set publishNotReadyAddresses", service.identity));
     }
     Ok(&service.identity.name)
 }

@@ -14,12 +14,8 @@ use crate::k8s::documents::{Identity, Object};
 use crate::k8s::view::{Container, WorkloadKind};
 use crate::yaml::{Entry, FieldPath, Mapping, Node, mapping};
 
-pub(super) const PASS: Pass = Pass {
-    name: "checksum",
-    about: "Restarts Pods when a ConfigMap that they mount changes",
-    extent: Trigger::Hardening,
-    run,
-};
+pub(super) const PASS: Pass =
+    Pass { name: "checksum", about: "Restarts Pods when a mounted ConfigMap changes", extent: Trigger::Hardening, run };
 
 /// The annotation that carries the hash.
 const CHECKSUM_ANNOTATION: &str = "rmq.dev/mounted-config-checksum";
@@ -39,7 +35,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         }
     }
     if !missing.is_empty() {
-        steps.skip(msg!("ConfigMap {} is not in the stream, so it does not count", missing.join(", ")));
+        steps.skip(msg!("ConfigMap {} is not in the input, so the checksum excludes it", missing.join(", ")));
     }
     if config_maps.is_empty() {
         return;

@@ -55,26 +55,26 @@ pub const FIELDS: Fields = &[&[
     Field::new(
         "allowEmpty",
         Kind::Switch(false),
-        "Takes a stream without any object, which is an error otherwise; `--allow-empty` is the same.",
-        "接受没有任何对象的流，否则报错；等同于 `--allow-empty`。",
+        "Accepts input with no objects, which is otherwise an error. Same as `--allow-empty`.",
+        "接受不含任何对象的输入（默认报错）；等同于 `--allow-empty`。",
     ),
     Field::new(
         "harden",
         Kind::Switch(false),
-        "Runs every hardening pass on the RocketMQ workloads of the stream; `--harden` is the same.",
-        "对流中的 RocketMQ 工作负载执行所有加固步骤；等同于 `--harden`。",
+        "Runs all hardening passes on the RocketMQ workloads in the input. Same as `--harden`.",
+        "对输入中的 RocketMQ 工作负载执行所有加固步骤；等同于 `--harden`。",
     ),
     Field::new(
         "passes",
         Kind::Texts(&PASS_NAME_FORMAT),
-        "The hardening passes that run, by name, when `harden` is off.",
+        "Names of the hardening passes to run when `harden` is off.",
         "`harden` 关闭时要执行的加固步骤名称。",
     ),
     Field::new(
         "images",
         Kind::Section(&[IMAGE_FIELDS]),
-        "The images of all workloads in the stream, not only of RocketMQ.",
-        "流中所有工作负载（不限于 RocketMQ）的镜像。",
+        "Image settings for all workloads in the input, not only RocketMQ.",
+        "输入中所有工作负载（不限于 RocketMQ）的镜像设置。",
     ),
 ]];
 
@@ -82,28 +82,27 @@ const IMAGE_FIELDS: &[Field] = &[
     Field::new(
         "registry",
         Kind::optional_text(&format::REGISTRY),
-        "A mirror registry that takes the place of the registry of every image.",
+        "A mirror registry that replaces the registry of every image.",
         "镜像仓库地址，替换每个镜像原有的仓库。",
     ),
     Field::new(
         "pullSecrets",
         Kind::Texts(&format::SECRET_NAME),
-        "Names of Secrets that are added to `imagePullSecrets` of every Pod.",
+        "Names of Secrets to add to every Pod's `imagePullSecrets`.",
         "加入每个 Pod 的 `imagePullSecrets` 的 Secret 名称。",
     ),
     Field::new(
         "digests",
         Kind::TextMap { key: &format::IMAGE, value: &DIGEST_FORMAT },
-        "The digest of an image by its reference, with or without the mirror registry: \
-         `apache/rocketmq:4.9.7: sha256:…`.",
+        "Digests by image reference, with or without the mirror registry: `apache/rocketmq:4.9.7: sha256:…`.",
         "按镜像引用（可含或不含镜像仓库）给出摘要：`apache/rocketmq:4.9.7: sha256:…`。",
     ),
 ];
 
 const PASS_NAME_FORMAT: Format = Format {
     expected: "the name of a hardening pass",
-    help: "take one of `placement`, `disruption-budget`, `graceful-stop`, `security`, `advertise`, `ports`, `config-keys` \
-           and `checksum`",
+    help: "use one of `placement`, `disruption-budget`, `graceful-stop`, `security`, `advertise`, `ports`, \
+         `config-keys` or `checksum`",
     pattern: Some("^[a-z-]+$"),
     check: |text| {
         let is_pass = super::ALL.iter().any(|pass| pass.name == text && pass.extent.is_hardening());
@@ -113,7 +112,7 @@ const PASS_NAME_FORMAT: Format = Format {
 
 const DIGEST_FORMAT: Format = Format {
     expected: "a digest",
-    help: "write `sha256:` with 64 hexadecimal digits",
+    help: "use `sha256:` followed by 64 hexadecimal digits",
     pattern: Some("^sha256:[a-f0-9]{64}$"),
     check: |text| {
         let is_digest = text.starts_with("sha256:") && (format::TAG.check)(text).is_ok();
@@ -141,10 +140,7 @@ fn parse_config_fields(source: SourceId, text: &str) -> Result<Node, Diagnostics
         Value::Mapping(_) => Ok(node),
         other => {
             let message = msg!("the configuration is {}, but a mapping is expected", other.type_name());
-            Err(Diagnostic::error(code::NOT_A_MAPPING, message)
-                .at(node.location)
-                .help("write `key: value` lines")
-                .into())
+            Err(Diagnostic::error(code::NOT_A_MAPPING, message).at(node.location).help("use `key: value` lines").into())
         }
     }
 }
@@ -165,9 +161,12 @@ fn extract_spec(node: &Node) -> Result<Node, Diagnostics> {
         return Ok(node.get("spec").cloned().unwrap_or_else(|| Node::generated(yaml::Mapping::new())));
     }
     let location = node.get("kind").or_else(|| node.get("apiVersion")).and_then(|node| node.location);
-    let message = msg!("the configuration is no `{}` of `{}`", KIND, API_VERSION);
-    let help =
-        msg!("write plain fields, or `apiVersion: {}`, `kind: {}` and the fields under `spec`", API_VERSION, KIND);
+    let message = msg!("the configuration must have kind `{}` and apiVersion `{}`", KIND, API_VERSION);
+    let help = msg!(
+        "use top-level fields only, or `apiVersion: {}` and `kind: {}` with the fields under `spec`",
+        API_VERSION,
+        KIND
+    );
     Err(Diagnostic::error(code::WRONG_KIND, message).at(location).help(help).into())
 }
 

@@ -18,7 +18,7 @@ use crate::yaml::{FieldPath, Node, Value};
 
 pub(super) const PASS: Pass = Pass {
     name: "config-keys",
-    about: "Takes keys that the version does not read out of config files, and corrects values that it misreads",
+    about: "Removes config keys that the RocketMQ version ignores, and corrects values that it misreads",
     extent: Trigger::Hardening,
     run,
 };
@@ -61,10 +61,10 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         let Some(text) = object.node.at(&path).and_then(Node::as_str) else { continue };
         match identify_reader(context.found, file) {
             FileReader::NoServer => {}
-            FileReader::Unknown(reason) => steps.skip(msg!("`{}` stays as it is: {}", key, reason)),
+            FileReader::Unknown(reason) => steps.skip(msg!("`{}` is unchanged: {}", key, reason)),
             FileReader::Known(kind, version) => {
                 let Some(corrected) = correct_file(text, kind, version) else {
-                    steps.skip(msg!("`{}`, all of it: rmq does not know the keys of {}", key, version));
+                    steps.skip(msg!("`{}` is unchanged: rmq has no config key list for RocketMQ {}", key, version));
                     continue;
                 };
                 for (line, reason) in corrected.skipped.iter().rev() {
@@ -97,7 +97,7 @@ fn identify_reader(inventory: &Inventory, file: FileId) -> FileReader {
         Role::Broker => ConfigFile::Broker,
         Role::NameServer => ConfigFile::NameServer,
         Role::Controller => ConfigFile::Controller,
-        Role::Proxy => return FileReader::Unknown("rmq changes no JSON inside a text".into()),
+        Role::Proxy => return FileReader::Unknown("rmq does not edit embedded JSON".into()),
         Role::Console | Role::Exporter | Role::Toolbox | Role::SmokeTest | Role::Topics => return FileReader::NoServer,
     };
     let version = match official_version(first) {
@@ -105,7 +105,7 @@ fn identify_reader(inventory: &Inventory, file: FileId) -> FileReader {
         Err(reason) => return FileReader::Unknown(reason),
     };
     if readers.any(|other| other.role != first.role || official_version(other) != Ok(version)) {
-        return FileReader::Unknown("several programs or versions read it".into());
+        return FileReader::Unknown("several components or RocketMQ versions read the file".into());
     }
     FileReader::Known(kind, version)
 }
@@ -114,7 +114,7 @@ fn identify_reader(inventory: &Inventory, file: FileId) -> FileReader {
 fn classify_unread_file(inventory: &Inventory, file: FileId) -> FileReader {
     match inventory.first_mounting_component(file).map(|component| (component.role, &component.config)) {
         Some((role, Config::Unknown(reason))) => {
-            FileReader::Unknown(msg!("it may be another file that the {} reads, because {}", role.as_str(), reason))
+            FileReader::Unknown(msg!("the {} may read a different config file: {}", role.as_str(), reason))
         }
         _ => FileReader::NoServer,
     }
@@ -124,9 +124,9 @@ fn classify_unread_file(inventory: &Inventory, file: FileId) -> FileReader {
 fn official_version(component: &DiscoveredComponent) -> Result<Version, Message> {
     let image = component.image().ok_or("its container has no image")?;
     if !image.is_official() {
-        return Err(msg!("`{}` is no official image, so it may read other keys", image.reference));
+        return Err(msg!("`{}` is not an official image and may read other keys", image.reference));
     }
-    Image::version(image).ok_or_else(|| msg!("the tag of `{}` names no version", image.reference))
+    Image::version(image).ok_or_else(|| msg!("the tag of `{}` contains no version", image.reference))
 }
 
 /// A corrected config file.
@@ -197,7 +197,7 @@ fn choose_action(
     let excerpt: String = lint::redacted_key(name, value).chars().take(80).collect();
     let Some(key) = table.key(kind, name) else {
         if !is_exact_version {
-            return EntryAction::Skip(msg!("rmq does not know whether {} reads `{}`", version, excerpt));
+            return EntryAction::Skip(msg!("rmq does not know whether RocketMQ {} reads `{}`", version, excerpt));
         }
         return EntryAction::Remove(removal_reason(table, kind, version, &excerpt));
     };
@@ -211,11 +211,11 @@ fn removal_reason(table: Table, kind: ConfigFile, version: Version, name: &str) 
     let candidates: Vec<&str> = table.keys(kind).map(|key| key.name).collect();
     let reason = match table.absence(kind, name) {
         Some(absence) => msg!("`{}` {}", name, lint::describe_key_absence(absence)),
-        None => msg!("{} does not read `{}`", version, name),
+        None => msg!("RocketMQ {} does not read `{}`", version, name),
     };
     match nearest(name, candidates) {
-        Some(suggestion) => msg!("{}, taken out (did you mean `{}`?)", reason, suggestion),
-        None => msg!("{}, taken out", reason),
+        Some(suggestion) => msg!("{}, so it is removed (did you mean `{}`?)", reason, suggestion),
+        None => msg!("{}, so it is removed", reason),
     }
 }
 
@@ -223,19 +223,15 @@ fn correct_value(key: &Key, value: &str, version: Version, problem: ValueProblem
     let name = key.name;
     match problem {
         ValueProblem::BoolCase(flag) => {
-            EntryAction::Replace(flag.to_string(), msg!("`{}` in lower case", name), Effect::None)
+            EntryAction::Replace(flag.to_string(), msg!("lowercased the value of `{}`", name), Effect::None)
         }
         ValueProblem::NotBool if nearest(value, ["true", "false"]) == Some("false") => {
-            let reason = msg!("`{}` is read as false, and now says so", name);
+            let reason = msg!("set `{}` to false, the value already in effect", name);
             EntryAction::Replace("false".to_owned(), reason, Effect::None)
         }
         ValueProblem::OuterBlanks => trim_whitespace(key, value.trim(), version),
         ValueProblem::ControlCharacter('\t') if value.trim() != value => trim_whitespace(key, value.trim(), version),
-        _ => EntryAction::Skip(msg!(
-            "`{}` is not read as it is written: {}",
-            name,
-            lint::describe_expected_value(problem)
-        )),
+        _ => EntryAction::Skip(msg!("`{}` has an invalid value: {}", name, lint::describe_expected_value(problem))),
     }
 }
 
@@ -244,26 +240,32 @@ fn trim_whitespace(key: &Key, trimmed: &str, version: Version) -> EntryAction {
     let name = key.name;
     let is_text = matches!(key.kind, KeyType::String);
     if key.is_string_or_enum() && version.trims_text_values() {
-        return EntryAction::Replace(trimmed.to_owned(), msg!("blanks behind `{}`", name), Effect::None);
+        return EntryAction::Replace(
+            trimmed.to_owned(),
+            msg!("removed trailing whitespace from `{}`", name),
+            Effect::None,
+        );
     }
     if IDENTITY_KEYS.contains(&name) || is_text && name.starts_with("storePath") {
-        let current_state = if is_text { "the blanks are part of it today" } else { "the blanks hide it today" };
+        let current_state =
+            if is_text { "it is currently part of the value" } else { "it currently makes RocketMQ ignore the value" };
         return EntryAction::Skip(msg!(
-            "`{}` keeps its blanks: {}, and others rely on what it is",
+            "whitespace in `{}` is kept: {}, and other components depend on the effective value",
             name,
             current_state
         ));
     }
     if check_value(key, trimmed).is_err() {
-        return EntryAction::Skip(msg!("`{}` cannot be read, with or without its blanks", name));
+        return EntryAction::Skip(msg!("the value of `{}` is invalid even without its whitespace", name));
     }
     if RETENTION_KEYS.contains(&name) && !keeps_retention(key, trimmed) {
         return EntryAction::Skip(msg!(
-            "`{}` keeps its blanks: they hide it today, and once it counts, messages are deleted that are kept now",
+            "whitespace in `{}` is kept: removing it would activate the value and delete messages that are now \
+             retained",
             name
         ));
     }
-    let reason = msg!("`{}` counts from now on: blanks hid its value", name);
+    let reason = msg!("`{}` now takes effect: whitespace made RocketMQ ignore it", name);
     EntryAction::Replace(trimmed.to_owned(), reason, Effect::RollingRestart)
 }
 

@@ -12,7 +12,7 @@ use crate::yaml::{FieldPath, Node, Value, mapping};
 
 pub(super) const PASS: Pass = Pass {
     name: "disruption-budget",
-    about: "Lets a drain take one member of a group, or one name server, at a time",
+    about: "Lets a node drain evict only one replica of a broker group, or one name server, at a time",
     extent: Trigger::Hardening,
     run,
 };
@@ -42,19 +42,22 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
 /// Returns the selector for a new PodDisruptionBudget; `None` if an earlier workload's PDB covers these Pods.
 fn pdb_selector<'a>(inventory: &'a Inventory, workload: &'a Workload) -> Result<Option<&'a Selector>, Message> {
     if !workload.kind().is_some_and(has_scale_subresource) {
-        return Err(msg!("a budget cannot count the Pods of a {}", workload.identity.kind));
+        return Err(msg!("a PodDisruptionBudget cannot count the replicas of a {}", workload.identity.kind));
     }
     let selector = pod_selector(workload)?;
     let selected = inventory.selected_pods(workload);
     // A Pod that two `PodDisruptionBudgets` select cannot be evicted.
     if let Some(other) = selected.other {
-        return Err(msg!("its selector counts Pods of {} too, and a Pod may have one budget only", other.identity));
+        return Err(msg!(
+            "its selector also matches Pods of {}, and a Pod must have only one PodDisruptionBudget",
+            other.identity
+        ));
     }
     if selected.pods < 2 {
-        return Err("it has one Pod, so a budget would protect nothing or stop every drain".into());
+        return Err("with one Pod, a PodDisruptionBudget would protect nothing or block every node drain".into());
     }
     if let Some(existing) = inventory.budget_with_same_name(workload) {
-        return Err(msg!("the name of {} is taken", existing.identity));
+        return Err(msg!("{} already exists", existing.identity));
     }
     let is_first = selected.first.is_some_and(|first| first.place == workload.place);
     Ok(is_first.then_some(selector))

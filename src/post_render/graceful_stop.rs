@@ -18,7 +18,7 @@ use crate::yaml::{FieldPath, Node, Value, list};
 
 pub(super) const PASS: Pass = Pass {
     name: "graceful-stop",
-    about: "Lets Java get SIGTERM, and gives it time to close its store",
+    about: "Delivers SIGTERM to the JVM, and allows time to close the store",
     extent: Trigger::Hardening,
     run,
 };
@@ -38,7 +38,9 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
                 }
                 longest_grace_period = longest_grace_period.max(Some(grace_period));
             }
-            Err(reason) => steps.skip(msg!("SIGTERM does not reach Java in container {}: {}", container.name, reason)),
+            Err(reason) => {
+                steps.skip(msg!("SIGTERM does not reach the JVM in container {}: {}", container.name, reason))
+            }
         }
     }
     if let Some(grace_period) = longest_grace_period {
@@ -95,7 +97,7 @@ impl CommandChange {
         target: &TargetWorkload<'_>,
         steps: &mut Steps,
     ) {
-        let reason = "its shell becomes Java, which then gets SIGTERM";
+        let reason = "the shell now execs the JVM, so that it receives SIGTERM";
         match self {
             Self::ShellScript(field, text) => {
                 steps.set_because(container_path.clone().join(&field), text, target.effect, reason);
@@ -126,13 +128,13 @@ fn plan_command_change(
         .iter()
         .filter(|other| other.container.as_ref().is_some_and(|other| other.path == container.path));
     if programs.count() > 1 {
-        return Err("several programs run in it".into());
+        return Err("the container runs several programs".into());
     }
     let start = StartCommand::from_container(&container_spec, str::to_owned);
     let program = start.programs.iter().find(|program| program.role == component.role);
-    let program = program.ok_or("the manifest does not say how it starts")?;
+    let program = program.ok_or("the manifest does not show the start command")?;
     if program.call == LaunchMethod::Wrapped {
-        return Err("another program stands in front of it".into());
+        return Err("a wrapper program starts the server".into());
     }
     match &start.line {
         None if program.call == LaunchMethod::Java => Ok(None),
@@ -159,20 +161,20 @@ fn plan_script_change(
         return Ok(None);
     }
     if !line.is_plain {
-        return Err("its shell runs more than plain commands".into());
+        return Err("the shell script is too complex to rewrite".into());
     }
     if !program.is_last {
-        return Err("its shell goes on after it".into());
+        return Err("the shell runs more commands after the server exits".into());
     }
     if line.has_background {
-        return Err("its shell runs something else beside it".into());
+        return Err("the shell also runs a background process".into());
     }
     let slice = |range: std::ops::Range<usize>| line.text.get(range).unwrap_or_default();
     let (before, after) = (slice(0..program.range.start), slice(program.range.end..line.text.len()));
     let command = match program.call {
-        LaunchMethod::Java if program.has_assignments => return Err("variables stand in front of it".into()),
+        LaunchMethod::Java if program.has_assignments => return Err("variable assignments precede the command".into()),
         LaunchMethod::Java => format!("exec {}", slice(program.range.clone())),
-        _ if program.has_assignments => return Err("variables stand in front of it".into()),
+        _ if program.has_assignments => return Err("variable assignments precede the command".into()),
         _ => {
             let java = java_command(container, container_spec, program)?;
             let arguments = slice(program.behind..program.range.end);
@@ -186,8 +188,7 @@ fn plan_script_change(
 }
 
 /// The skip reason for a start script that word-splits or globs an argument: calling `java` directly would differ.
-const SPLIT_ARGUMENT_SKIP_REASON: &str =
-    "the script of the image splits one of its arguments at blanks, or takes it for a pattern";
+const SPLIT_ARGUMENT_SKIP_REASON: &str = "the image's start script would word-split or glob-expand an argument";
 
 /// Returns true for an argument that an unquoted `$@` leaves unchanged.
 fn is_unchanged_by_shell(argument: &str) -> bool {
@@ -214,21 +215,21 @@ fn java_command(
     program: &Program,
 ) -> Result<String, Message> {
     let image = container.image.as_deref().filter(|image| image.is_official());
-    let version = image.ok_or("a script of an image that is not the official one starts it")?.version();
-    let version = version.ok_or("the tag of its image names no version")?;
+    let version = image.ok_or("a script in an unofficial image starts the server")?.version();
+    let version = version.ok_or("the image tag contains no version")?;
     if program.is_broker_with_proxy() {
-        return Err("broker and proxy share its process".into());
+        return Err("the broker and the proxy share one process".into());
     }
     let is_script = |path: &str| path.contains("/bin/") || path.ends_with("/bin");
     if container.mounts.iter().any(|mount| is_script(&mount.path)) {
-        return Err("a volume lies over the scripts of the image".into());
+        return Err("a volume is mounted over the image's scripts".into());
     }
     if let Some(name) = SCRIPT_VARIABLES.iter().find(|name| env_entry(container_spec, name).is_some()) {
-        return Err(msg!("the variable `{}` changes what the script of the image does", name));
+        return Err(msg!("the variable `{}` affects the image's start script", name));
     }
     let options = env_entry(container_spec, "JAVA_OPT_EXT").and_then(|entry| entry.get("value")).and_then(Node::as_str);
     let options = options.filter(|options| options.contains("-Xmx"));
-    let options = options.ok_or("the script of the image chooses the heap; write -Xms and -Xmx into JAVA_OPT_EXT")?;
+    let options = options.ok_or("the image's start script sets the heap size; set -Xms and -Xmx in JAVA_OPT_EXT")?;
     let has_collector =
         options.split_whitespace().any(|option| option.starts_with("-XX:+Use") && option.ends_with("GC"));
     let collector = if has_collector { "" } else { " -XX:+UseG1GC" };

@@ -30,7 +30,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         match rewrite_image(context.config, image) {
             Ok(rewritten) if rewritten != image => steps.set(path, rewritten, effect),
             Ok(_) => {}
-            Err(reason) => steps.skip(msg!("`{}` stays `{}`: {}", path, write::scalar(image), reason)),
+            Err(reason) => steps.skip(msg!("`{}` remains `{}`: {}", path, write::scalar(image), reason)),
         }
     }
     // On an existing Pod, only the images are mutable.
@@ -63,14 +63,14 @@ fn image_change_effect(kind: Option<WorkloadKind>) -> Effect {
 fn rewrite_image(config: &Config, image: &str) -> Result<String, &'static str> {
     let registry = config.images.registry.trim_end_matches('/');
     if !registry.is_empty() && (image == ISTIO_PLACEHOLDER_IMAGE || Reference::parse(image).is_none()) {
-        return Err("it is a placeholder; what fills it in has to name the mirror");
+        return Err("the image is a placeholder; set the mirror registry in the tool that replaces it");
     }
     let (name, pinned) = image.split_once('@').map_or((image, None), |(name, digest)| (name, Some(digest)));
     let mirrored_name = mirrored(registry, name);
     let configured = config.images.digest(name).or_else(|| config.images.digest(strip_registry(registry, name)?));
     match (configured, pinned) {
         (Some(configured), Some(pinned)) if configured != pinned => {
-            Err("it is pinned to another digest than the configuration has")
+            Err("the image is pinned to a digest that differs from the configured one")
         }
         (Some(digest), _) | (None, Some(digest)) => Ok(format!("{mirrored_name}@{digest}")),
         (None, None) => Ok(mirrored_name),

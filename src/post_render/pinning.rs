@@ -26,7 +26,7 @@ pub(super) fn find_anti_affinity_conflict(
     // A broker group with very many workloads is not compared pairwise, so any pinned Pod is a possible conflict.
     let large_group_conflict = || {
         let node = pinned_nodes(inventory, workload).next().filter(|_| is_large)?;
-        Some(msg!("its Pod is pinned to the node `{}`, which other members of its group may use too", node))
+        Some(msg!("its Pod is pinned to node `{}`, which other replicas in its group may also use", node))
     };
     let possible_conflict = || {
         let reason =
@@ -46,7 +46,10 @@ fn pinned_nodes<'a>(inventory: &'a Inventory, workload: &'a Workload) -> impl It
 fn shared_node_conflict(inventory: &Inventory, group: &[&Workload]) -> Option<Message> {
     let mut seen = BTreeSet::new();
     let node = group.iter().flat_map(|workload| pinned_nodes(inventory, workload)).find(|node| !seen.insert(*node))?;
-    Some(msg!("Pods of its group are pinned to the node `{}`, so required anti-affinity would leave one Pending", node))
+    Some(msg!(
+        "several Pods of its group are pinned to node `{}`, so required anti-affinity would leave one Pending",
+        node
+    ))
 }
 
 /// Describes a PVC that several Pods of the group share. A `ReadWriteOnce` volume binds them all to one node.

@@ -13,7 +13,7 @@ use crate::yaml::{Value, mapping};
 
 pub(super) const PASS: Pass = Pass {
     name: "placement",
-    about: "Keeps the members of a group, and the name servers, on different nodes",
+    about: "Schedules the replicas of a broker group, and the name servers, on different nodes",
     extent: Trigger::Hardening,
     run,
 };
@@ -53,8 +53,8 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
 }
 
 /// Why a workload with a PodDisruptionBudget is skipped.
-const HAS_PDB_SKIP_REASON: &str = "its chart brings a disruption budget, so somebody has thought of its nodes; name the pass under \
-                      `passes` of the configuration to keep its Pods apart all the same";
+const HAS_PDB_SKIP_REASON: &str = "the chart has its own PodDisruptionBudget, so its Pod placement is kept; list \
+     `placement` under `passes` to add anti-affinity anyway";
 
 /// Returns true if the chart has its own PodDisruptionBudget and the user has not requested this pass by name.
 /// The chart's placement is then kept, because required anti-affinity leaves Pods Pending on a single node.
@@ -72,21 +72,21 @@ fn missing_selectors<'a>(context: &Context<'a>, target: &TargetWorkload<'a>) -> 
     if let Some(large_group) = context.found.large_group(target.workload) {
         let selector = large_group.selector.as_ref().ok_or_else(|| {
             let count = large_group.workloads;
-            msg!("its group has members in {} workloads; give their Pods a label that no others have", count)
+            msg!("its broker group spans {} workloads; add a label that only their Pods have", count)
         })?;
         let is_covered = target.workload.apart.iter().any(|rule| rule.covers(selector));
         return Ok(if is_covered { Vec::new() } else { vec![selector] });
     }
     let group = context.found.replica_workloads(target.workload)?;
     if group.iter().map(|member| member.count()).sum::<u32>() < 2 {
-        return Err("there is one member, so there is nothing to keep apart".into());
+        return Err("a single replica needs no anti-affinity".into());
     }
     let mut selectors: Vec<&Selector> = Vec::new();
     for member in &group {
         let selector = pod_selector(member)?;
         let is_in_group = |other: &Workload| group.iter().any(|member| member.identity == other.identity);
         if let Some(other) = context.found.workloads_of(member, selector).find(|other| !is_in_group(other)) {
-            return Err(msg!("its selector counts Pods of {} too, which are no members", other.identity));
+            return Err(msg!("its selector also matches Pods of {}, which are outside its group", other.identity));
         }
         if !target.workload.has_anti_affinity(member) && !selectors.contains(&selector) {
             selectors.push(selector);
@@ -99,7 +99,7 @@ fn missing_selectors<'a>(context: &Context<'a>, target: &TargetWorkload<'a>) -> 
 pub(super) fn pod_selector(workload: &Workload) -> Result<&Selector, Message> {
     let selector = workload.selector.as_ref().filter(|selector| selector.matches(&workload.labels));
     let is_not_empty = |selector: &&Selector| !selector.labels.is_empty() || !selector.expressions.is_empty();
-    selector.filter(is_not_empty).ok_or_else(|| msg!("{} has no selector that fits its Pods", workload.identity))
+    selector.filter(is_not_empty).ok_or_else(|| msg!("{} has no selector that matches its Pods", workload.identity))
 }
 
 fn anti_affinity_term(selector: &Selector) -> Value {
@@ -111,12 +111,14 @@ fn avoid_surge(object: &Object<'_>, workload: &Workload, steps: &mut Steps) -> R
     match FirstRolloutStep::from_workload(object, workload) {
         FirstRolloutStep::StopOldPod => {}
         FirstRolloutStep::SurgeByDefault => {
-            disable_surge(steps, "with a node for each Pod, none is left for one that starts before another stops");
+            disable_surge(steps, "with one Pod per node, a surge Pod may have no node to run on");
         }
         FirstRolloutStep::ExplicitSurge => {
-            return Err("its strategy starts a new Pod before it stops an old one, and no node would be left for it; \
-                        set spec.strategy.rollingUpdate.maxUnavailable to 1"
-                .to_owned());
+            return Err(
+                "its update strategy starts a new Pod before stopping an old one, and no node may be free for \
+                 it; set spec.strategy.rollingUpdate.maxUnavailable to 1"
+                    .to_owned(),
+            );
         }
     }
     Ok(())

@@ -174,7 +174,7 @@ impl ObjectPlan {
         let mut next = self.changed.take().unwrap_or_else(|| original.clone());
         let before = next.at(&path).cloned();
         if change.apply(&mut next).is_err() {
-            let reason = msg!("`{}` cannot be set: something on the way to it is no mapping", path);
+            let reason = msg!("`{}` cannot be set: a parent field is not a mapping", path);
             self.left.push(Skipped { pass, why: reason });
             self.changed = self.replay(original);
             return;
@@ -239,7 +239,7 @@ fn format_masked_value(path: &FieldPath, node: &Node, original: Option<&Node>) -
         return MASK.to_owned();
     }
     if let Some(text) = node.as_str().filter(|text| text.contains('\n')) {
-        return format!("a text of {} lines", text.lines().count());
+        return format!("text with {} lines", text.lines().count());
     }
     let mut text = write::flow(&without_secrets(names().next_back().unwrap_or_default(), node));
     // Commands and environment variables can hold secrets, so mask everything except the tokens that the pass added.

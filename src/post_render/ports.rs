@@ -15,7 +15,7 @@ use crate::yaml::{FieldPath, Node, Value};
 
 pub(super) const PASS: Pass = Pass {
     name: "ports",
-    about: "Gives brokers the node port that clients are told, and closes ports that nobody should reach",
+    about: "Aligns node ports with the ports that brokers advertise, and removes internal or unused ports",
     extent: Trigger::Hardening,
     run,
 };
@@ -61,16 +61,16 @@ impl ExternalService<'_> {
         match self.listener_on_port(number) {
             Ok(Some(listener)) if listener.is_internal() => match self.check_port_removable(listener) {
                 Ok(()) => return Some(listener),
-                Err(reason) => steps.skip(msg!("port {} stays open outside: {}", label, reason)),
+                Err(reason) => steps.skip(msg!("port {} remains exposed: {}", label, reason)),
             },
             // On the host network, the broker advertises its node's address and listens there itself.
             Ok(Some(Listener::Main | Listener::Vip)) | Err(_) if self.workload.is_on_host_network => {}
             Ok(Some(Listener::Main | Listener::Vip)) => self.align_node_port(port, number, &label, steps),
             Err(reason) if number == DLEDGER || has_internal_port_name(port) => {
-                steps.skip(msg!("port {} may be for members of the group only, but {}", label, reason));
+                steps.skip(msg!("port {} may be internal to the broker group, but {}", label, reason));
             }
             Err(reason) if port.node_port.as_ref().is_some_and(|node_port| node_port.value != number) => {
-                steps.skip(msg!("port {} may not be the one that clients are told: {}", label, reason));
+                steps.skip(msg!("port {} may differ from the advertised port: {}", label, reason));
             }
             Ok(_) | Err(_) => {}
         }
@@ -102,7 +102,7 @@ impl ExternalService<'_> {
     /// The port must stay if the brokers' config names this Service, because replicas then connect through it.
     fn check_port_removable(&self, listener: Listener) -> Result<(), Message> {
         let key = if listener == Listener::Raft { "dLegerPeers" } else { "brokerIP2" };
-        let Config::Files(files) = &self.broker.config else { return Err("its config file is not known".into()) };
+        let Config::Files(files) = &self.broker.config else { return Err("its config file is unknown".into()) };
         let host = |peer: &str| {
             let without_id = peer.split_once('-').map_or(peer, |(_, rest)| rest);
             let address = if listener == Listener::Raft { without_id } else { peer };
@@ -111,7 +111,8 @@ impl ExternalService<'_> {
         let mut values = files.iter().filter_map(|file| self.inventory.setting(*file, key));
         if values.any(|value| value.split(';').any(|peer| self.is_service_host(&host(peer)))) {
             return Err(msg!(
-                "`{}` names this Service, so members talk over it; give them a headless Service, then take the {} out",
+                "`{}` refers to this Service, so replicas connect through it; switch them to a headless Service, then \
+                 remove the {}",
                 key,
                 listener.as_str()
             ));
@@ -140,14 +141,14 @@ impl ExternalService<'_> {
             return;
         }
         if service.ordinal(workload).is_none() && workload.count() > 1 {
-            let reason = "several brokers stand behind one node port; each needs a Service of its own";
-            return steps.skip(msg!("port {} stays as it is: {}", port_label, reason));
+            let reason = "several brokers share one node port; create a Service for each";
+            return steps.skip(msg!("port {} is unchanged: {}", port_label, reason));
         }
         let range = DEFAULT_NODE_PORT_RANGE;
         if !range.contains(container_port) {
             return steps.skip(msg!(
-                "port {} cannot be reached from outside: clients are told {}, which is no node port ({} to {}); write the \
-                 node port as `listenPort` into the config file of the broker",
+                "port {} is unreachable for external clients: the broker advertises {}, outside the node port range \
+                 ({} to {}); set the broker's `listenPort` to the node port",
                 port_label,
                 container_port,
                 range.first,
@@ -156,14 +157,14 @@ impl ExternalService<'_> {
         }
         if let Some(owner) = inventory.node_ports.get(&container_port).filter(|owner| **owner != service.identity) {
             return steps.skip(msg!(
-                "port {} cannot be {} on the nodes, which {} has",
+                "port {} cannot use node port {}: {} already uses it",
                 port_label,
                 container_port,
                 owner
             ));
         }
         let path = FieldPath::from(["spec", "ports"]).index(port.index).key("nodePort");
-        let reason = msg!("name servers tell clients port {} of the {}", container_port, broker.role.as_str());
+        let reason = msg!("clients connect to port {}, which the {} advertises", container_port, broker.role.as_str());
         steps.set_because(path, i64::from(container_port), Effect::None, reason);
     }
 }
@@ -188,12 +189,14 @@ fn remove_service_ports(
     let count = object.node.at(&list).and_then(Node::as_sequence).map_or(0, <[Node]>::len);
     if !internal_ports.is_empty() && internal_ports.len() == count {
         let kind = &service.kind.value;
-        return steps
-            .skip(msg!("all its ports are for members of the group only; make it no {}, or take it out", kind));
+        return steps.skip(msg!(
+            "all its ports are internal to the broker group; change its type from {}, or remove the Service",
+            kind
+        ));
     }
     // Removal runs from the end, so that earlier indexes stay valid.
     for (index, listener) in internal_ports.into_iter().rev() {
-        let reason = format!("the {} is for members of the group only", listener.as_str());
+        let reason = format!("the {} is internal to the broker group", listener.as_str());
         steps.remove_because(list.clone().index(index), Effect::None, reason);
     }
 }
@@ -216,7 +219,11 @@ fn remove_stale_container_ports(
         let stale_ports = ports_without_listener(*node, &listen_ports);
         match port_opening_option(node) {
             Some(option) if !stale_ports.is_empty() => {
-                steps.skip(msg!("ports of container {} stay: `{}` can open some", container.name, option));
+                steps.skip(msg!(
+                    "the ports of container {} are kept: `{}` may open some of them",
+                    container.name,
+                    option
+                ));
             }
             _ => remove_unreferenced_ports(inventory, target, *node, &container.path, stale_ports, steps),
         }
@@ -250,7 +257,7 @@ fn remove_unreferenced_ports(
     let (used, unused): (Vec<_>, Vec<_>) = stale_ports.into_iter().partition(|(_, name, _)| is_used(*name));
     for (_, name, number) in used {
         let name = name.unwrap_or_default();
-        steps.skip(msg!("port {} stays, though nothing listens on it: `{}` is used", number, name));
+        steps.skip(msg!("port {} has no listener but is kept: its name `{}` is referenced", number, name));
     }
     let list = container_path.clone().key("ports");
     let count = container.ports().len();

@@ -14,7 +14,7 @@ use crate::yaml::{FieldPath, Node, Value, list, mapping};
 
 pub(super) const PASS: Pass = Pass {
     name: "security",
-    about: "Runs servers of the official image as its own user, without privileges",
+    about: "Runs official images as the image's non-root user, without privileges",
     extent: Trigger::Hardening,
     run,
 };
@@ -43,7 +43,9 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
                     server.set_read_only_root(context.found, component, steps);
                 }
             }
-            Err(why) => steps.skip(msg!("container {} keeps its user and rights: {}", container.name, why)),
+            Err(why) => {
+                steps.skip(msg!("the user and privileges of container {} are unchanged: {}", container.name, why))
+            }
         }
     }
     if runs_as_image_user {
@@ -89,7 +91,7 @@ impl TargetContainer<'_> {
         match self.effective_security_field("runAsUser") {
             Some(Value::Int(IMAGE_UID)) => Ok(ContainerUser::ExplicitImageUid),
             Some(Value::Int(0)) => {
-                let why = "it runs as root, and what root wrote another user cannot open";
+                let why = "it runs as root, and another user could not open the files that root wrote";
                 Err(self
                     .persistent_mount_path()
                     .map_or_else(|| why.into(), |path| msg!("{}: {}", Message::from(why), path)))
@@ -97,7 +99,7 @@ impl TargetContainer<'_> {
             Some(_) => Ok(ContainerUser::Other),
             None => match self.container.image.as_deref() {
                 Some(image) if image.is_official() => Ok(ContainerUser::ImageDefault),
-                Some(image) => Err(msg!("the user of `{}` is not known", image.reference)),
+                Some(image) => Err(msg!("the user of image `{}` is unknown", image.reference)),
                 None => Err("it has no image".into()),
             },
         }
@@ -135,7 +137,8 @@ impl TargetContainer<'_> {
             list.unwrap_or_default().iter().filter_map(Node::as_str).map(str::to_ascii_uppercase).collect::<Vec<_>>()
         };
         if !capabilities("add").is_empty() {
-            return steps.skip(msg!("container {} keeps its capabilities: it asks for some", self.container.name));
+            return steps
+                .skip(msg!("container {} keeps its capabilities: it sets `capabilities.add`", self.container.name));
         }
         if !capabilities("drop").contains(&"ALL".to_owned()) {
             self.set_security_field(&["capabilities", "drop"], list(["ALL".into()]), steps);
@@ -156,7 +159,7 @@ impl TargetContainer<'_> {
             None => self.set_security_field(&["readOnlyRootFilesystem"], true, steps),
             Some(why) => {
                 let name = &self.container.name;
-                steps.skip(msg!("the root file system of container {} stays writable: {}", name, why));
+                steps.skip(msg!("the root filesystem of container {} remains writable: {}", name, why));
             }
         }
     }
@@ -166,14 +169,16 @@ impl TargetContainer<'_> {
     fn writable_root_reason(&self, inventory: &Inventory, component: &DiscoveredComponent) -> Option<Message> {
         let mut directories = vec!["/tmp".to_owned(), format!("{IMAGE_HOME_DIR}/logs")];
         match (component.role, &component.config) {
-            (_, Config::Unknown(why)) => return Some(msg!("what it writes is not known: {}", why)),
+            (_, Config::Unknown(why)) => {
+                return Some(msg!("its write paths depend on an unknown config file: {}", why));
+            }
             (Role::NameServer, _) => directories.push(format!("{IMAGE_HOME_DIR}/namesrv")),
             (Role::Broker, Config::Files(files)) => {
                 directories
                     .extend(files.iter().flat_map(|file| store_directories(|key| inventory.setting(*file, key))));
             }
             (Role::Broker, Config::None) => directories.extend(store_directories(|_| None)),
-            _ => return Some(msg!("what a {} writes is not known for sure", component.role.as_str())),
+            _ => return Some(msg!("the paths that the {} writes to are unknown", component.role.as_str())),
         }
         let moves_logs = |entry: &Node| {
             let text = entry.get("value").and_then(Node::as_str).unwrap_or_default();
@@ -181,10 +186,10 @@ impl TargetContainer<'_> {
         };
         let entries = self.container_spec.env();
         if entries.iter().any(moves_logs) || self.container.image.as_deref().and_then(Image::version).is_none() {
-            return Some("where it writes its logs is not known".into());
+            return Some("its log directory is unknown".into());
         }
         let missing = directories.into_iter().find(|directory| !self.is_writable(directory));
-        missing.map(|directory| msg!("nothing is mounted at {}", directory))
+        missing.map(|directory| msg!("no writable volume is mounted at {}", directory))
     }
 
     fn is_writable(&self, path: &str) -> bool {
@@ -229,7 +234,7 @@ fn set_fs_group(target: &TargetWorkload<'_>, object: &Object<'_>, steps: &mut St
         names.into_iter().any(|name| pvc_volumes.contains(&name))
     };
     if other_containers.into_iter().any(mounts_pvc) {
-        return steps.skip("fsGroup stays open: another container uses the same claim");
+        return steps.skip("fsGroup is not set: another container mounts one of the PVCs");
     }
     let path = target.path.clone().key("securityContext");
     steps.set(path.clone().key("fsGroup"), IMAGE_UID, target.effect);

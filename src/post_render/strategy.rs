@@ -68,12 +68,12 @@ pub(super) fn prevent_concurrent_store_use(context: &Context<'_>, object: &Objec
     match FirstRolloutStep::from_workload(object, workload) {
         FirstRolloutStep::StopOldPod => {}
         FirstRolloutStep::SurgeByDefault => {
-            disable_surge(steps, "the new Pod needs the store of the old one, and could wait for it for ever");
+            disable_surge(steps, "the new Pod needs the old Pod's store, and could otherwise block forever");
         }
         FirstRolloutStep::ExplicitSurge => steps.skip_risky_restart(object.node, || {
             Some(
-                "its strategy starts the new Pod before it stops the old one, and both need one store; set \
-                 spec.strategy.type to Recreate"
+                "its update strategy starts the new Pod before stopping the old one, and both need the same store; \
+                 set spec.strategy.type to Recreate"
                     .into(),
             )
         }),

@@ -123,7 +123,7 @@ fn write_escaped_scalar(output: &mut Output<'_>, state: &mut State<'_, '_>, valu
         (Some(text), _) if state.name().ends_with(".xml.j2") => output.write_str(&escape_xml(text))?,
         (Some(text), _) => output.write_str(&yaml::write::scalar(text))?,
         (None, true) => output.write_fmt(format_args!("{value}"))?,
-        (None, false) => return Err(Error::new(ErrorKind::BadEscape, format!("a {} is no scalar", value.kind()))),
+        (None, false) => return Err(Error::new(ErrorKind::BadEscape, format!("a {} is not a scalar", value.kind()))),
     }
     Ok(())
 }
@@ -136,6 +136,6 @@ fn escape_xml(text: &str) -> String {
 fn render_error(error: &Error) -> Diagnostics {
     let location = format!("{}:{}", error.name().unwrap_or("a template"), error.line().unwrap_or(0));
     Diagnostic::error(code::TEMPLATE_FAILURE, msg!("{} cannot be rendered: {}", location, error.kind()))
-        .help("this is a defect of rmq: please report it together with the values, without secrets")
+        .help("this is a bug in rmq: please report it and attach your values, without secrets")
         .into()
 }

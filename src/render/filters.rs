@@ -75,6 +75,6 @@ fn empty_output() -> Value {
 fn subtree_node(value: &Value) -> Result<&Node, Error> {
     match value.downcast_object_ref::<Subtree>() {
         Some(subtree) => Ok(&subtree.0),
-        None => Err(Error::new(ErrorKind::InvalidOperation, format!("a {} is no subtree", value.kind()))),
+        None => Err(Error::new(ErrorKind::InvalidOperation, format!("a {} is not a subtree", value.kind()))),
     }
 }

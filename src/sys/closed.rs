@@ -48,7 +48,7 @@ pub use linux::is_closed;
 
 /// Returns true if the stream's file descriptor is not open in the WASI host.
 #[cfg(target_os = "wasi")]
-#[expect(unsafe_code, reason = "every call of WASI is unsafe")]
+#[expect(unsafe_code, reason = "all WASI calls are unsafe")]
 pub fn is_closed(stream: Stream) -> bool {
     // SAFETY: the call takes no pointers from this code, and accepts any number as a file descriptor.
     unsafe { wasi::fd_fdstat_get(stream as wasi::Fd) }.is_err_and(|error| error == wasi::ERRNO_BADF)

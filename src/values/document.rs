@@ -41,8 +41,8 @@ pub(super) fn check_size(name: &str, bytes: usize) -> Result<(), Diagnostics> {
     if bytes <= MAX_INPUT_BYTES {
         return Ok(());
     }
-    let message = msg!("{} holds {} bytes, but at most {} are read", quote(name), bytes, MAX_INPUT_BYTES);
-    Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help("give a values file, not a stream of manifests").into())
+    let message = msg!("{} is {} bytes, which exceeds the limit of {}", quote(name), bytes, MAX_INPUT_BYTES);
+    Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help("pass a values file, not rendered manifests").into())
 }
 
 /// Reads an input other than a `--set` expression. A comment-only file yields no values and no diagnostics.
@@ -76,13 +76,14 @@ fn parse_single_document(source: SourceId, text: &str) -> Result<Option<Node>, D
 }
 
 fn multiple_documents_error(first: &Node, second: &Node) -> Diagnostic {
-    let diagnostic = Diagnostic::error(code::SEVERAL_DOCUMENTS, "the values hold more than one document")
+    let diagnostic = Diagnostic::error(code::SEVERAL_DOCUMENTS, "the values file contains more than one YAML document")
         .at(second.location)
         .label(first.location, "the first document");
     if first.get("kind").is_some() {
-        return diagnostic.help("these are manifests: check them with `rmq lint`, change them with `rmq post-render`");
+        return diagnostic
+            .help("these are manifests: use `rmq lint` to check them or `rmq post-render` to modify them");
     }
-    diagnostic.help("put each document into a file of its own, and give all of them together")
+    diagnostic.help("put each document in its own file, and pass all the files")
 }
 
 fn unwrap_document(node: Node, text: &str) -> Report<ParsedValues> {
@@ -98,7 +99,7 @@ fn unwrap_document(node: Node, text: &str) -> Report<ParsedValues> {
 
 fn root_type_error(node: &Node, text: &str) -> Diagnostic {
     let message = msg!("the values are {}, but a mapping is expected", node.value.type_name());
-    let help = node.as_str().and_then(typo::missing_space_help).unwrap_or("write `key: value` lines");
+    let help = node.as_str().and_then(typo::missing_space_help).unwrap_or("use `key: value` lines");
     let diagnostic = Diagnostic::error(code::NOT_A_MAPPING, message).at(node.location).help(help);
     node.as_str().and_then(|_| typo::as_lookalike_diagnostic(&diagnostic, text)).unwrap_or(diagnostic)
 }
@@ -109,10 +110,10 @@ fn wrong_kind_error(document: &Node) -> Option<Diagnostic> {
     let (key, expected) = required.into_iter().find(|(key, expected)| text(key) != Some(expected))?;
     let message = match text(key) {
         Some(actual) => msg!("`{}` is {}, but `{}` is expected", key, quote(actual), expected),
-        None => msg!("the document has no `{}: {}`", key, expected),
+        None => msg!("the document is missing `{}: {}`", key, expected),
     };
     let location = document.get(key).and_then(|value| value.location).or(document.location);
-    let help = msg!("give plain values, or a document of `apiVersion: {}` and `kind: {}`", API_VERSION, KIND);
+    let help = msg!("pass plain values, or a document with `apiVersion: {}` and `kind: {}`", API_VERSION, KIND);
     Some(Diagnostic::error(code::WRONG_KIND, message).at(location).path(key).help(help))
 }
 
@@ -133,7 +134,7 @@ fn read_wrapped_document(document: &Mapping) -> Report<ParsedValues> {
                 diagnostics.extend(unused_metadata_diagnostics(metadata));
             }
             ("spec" | "metadata", _) => {
-                let help = "write one `key: value` per line, indented below the key";
+                let help = "use one `key: value` per line, indented below the parent key";
                 diagnostics.push(not_a_mapping_error(&entry.key, &entry.value).help(help));
             }
             ("status", _) => diagnostics.push(ignored_key_info(entry, "status")),
@@ -172,7 +173,7 @@ fn read_string_map(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics)
             }
         }
         _ => {
-            let help = "write one `name: \"text\"` per line, indented below the key";
+            let help = "use one `name: \"text\"` per line, indented below the parent key";
             diagnostics.push(not_a_mapping_error(&path, &entry.value).help(help));
         }
     }
@@ -181,7 +182,7 @@ fn read_string_map(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics)
 
 fn not_a_string_error(path: &str, node: &Node) -> Diagnostic {
     let message = msg!("`{}` is {}, but a string is expected", path, node.value.type_name());
-    Diagnostic::error(code::WRONG_TYPE, message).at(node.location).path(path).help("put it in quotes")
+    Diagnostic::error(code::WRONG_TYPE, message).at(node.location).path(path).help("quote the value")
 }
 
 fn unused_metadata_diagnostics(metadata: &Mapping) -> Diagnostics {
@@ -191,10 +192,10 @@ fn unused_metadata_diagnostics(metadata: &Mapping) -> Diagnostics {
 }
 
 fn ignored_key_info(entry: &Entry, path: &str) -> Diagnostic {
-    Diagnostic::info(code::IGNORED_KEY, msg!("`{}` is not used", clip(path)))
+    Diagnostic::info(code::IGNORED_KEY, msg!("`{}` is ignored", clip(path)))
         .at(entry.key_location.or(entry.value.location))
         .path(clip(path))
-        .help("set `labels` and `annotations` of a component to put them on its objects")
+        .help("to add labels or annotations to a component's objects, set its `labels` or `annotations`")
 }
 
 fn not_a_mapping_error(path: &str, node: &Node) -> Diagnostic {
@@ -205,7 +206,7 @@ fn not_a_mapping_error(path: &str, node: &Node) -> Diagnostic {
 fn unknown_key_error(entry: &Entry, key: &str) -> Diagnostic {
     let help = match nearest(key, ["metadata", "spec"]) {
         Some(suggestion) => Message::suggestion(suggestion),
-        None => "put values under `spec`".into(),
+        None => "move values under `spec`".into(),
     };
     Diagnostic::error(code::UNKNOWN_KEY, msg!("unknown key `{}` in a `{}` document", clip(key), KIND))
         .at(entry.key_location.or(entry.value.location))
@@ -221,12 +222,12 @@ pub(super) fn merge_metadata_field(
 ) -> Diagnostics {
     let Some(incoming) = incoming else { return Diagnostics::new() };
     let conflict = current.as_ref().filter(|old| old.text != incoming.text).map(|old| {
-        let message = msg!("`{}` is {}, but another file says {}", path, quote(&incoming.text), quote(&old.text));
+        let message = msg!("`{}` is {}, but another file sets it to {}", path, quote(&incoming.text), quote(&old.text));
         Diagnostic::error(code::CONTRADICTION, message)
             .at(incoming.location)
             .path(path)
-            .label(old.location, "the other one")
-            .help("give one cluster at a time, or make both files name the same one")
+            .label(old.location, "the conflicting value")
+            .help("pass the files of one cluster at a time, or use the same value in both files")
     });
     *current = Some(incoming);
     conflict.into_iter().collect()

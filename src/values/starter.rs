@@ -99,26 +99,26 @@ fn header_comment(options: &Starter) -> String {
 fn mode_description(mode: Mode) -> Localized {
     match mode {
         Mode::Controller => Localized(
-            "This is a cluster with failover: each message lies on several brokers, and if one fails, another takes \
-             over within seconds. No message that was acknowledged is lost with one machine.",
-            "这个集群支持主备自动切换：每条消息保存在多个 Broker 上，一个故障时，几秒内由另一个接替。\
-             任何一台机器故障，都不会丢失已确认的消息。",
+            "This cluster has automatic failover: each message is replicated to several brokers, and a failed master \
+             is replaced within seconds. No acknowledged message is lost if one machine fails.",
+            "这个集群支持自动故障切换：每条消息保存在多个 Broker 上，主 Broker 故障时，几秒内由另一个接替。任何一台机器故障，都不会丢失已确认的消息。",
         ),
         Mode::Replicated => Localized(
-            "Each message lies on several brokers, but nobody takes over: while the master of a group is down, its \
-             messages can be read, and new ones go to other groups.",
-            "每条消息保存在多个 Broker 上，但不自动切换：主节点恢复之前，该组只能读、不能写，新消息写入其他组。",
+            "This cluster replicates each message to several brokers, but has no automatic failover. While a master \
+             is down, its group is read-only, and new messages go to other broker groups.",
+            "每条消息保存在多个 Broker 上，但没有自动故障切换：主 Broker 恢复之前，该组只能读、不能写，新消息写入其他组。",
         ),
         Mode::Standalone => Localized(
-            "These are brokers without copies: while one is down, its messages wait. \
-             Groups can be added, and topics that lie on several take messages all the time.",
+            "This cluster has no replication: while a broker is down, its messages are unavailable. You can add \
+             broker groups; a topic that spans several groups stays writable when one is down.",
             "这些 Broker 没有副本：Broker 恢复之前，其中的消息无法读取。\
              可以增加组数；分布在多个组上的主题始终可以写入。",
         ),
         Mode::Dledger => Localized(
-            "This is a 4.9.7 DLedger cluster: Raft groups that elect a new leader without help. From 5.2.0 on this mode \
-             loses acknowledged messages after an unclean restart, and `rmq` refuses that. For new clusters take \
-             `mode: controller`; between the two there is only a second cluster: their data does not mix.",
+            "This is a RocketMQ 4.9.7 DLedger cluster: each broker group elects its own leader with Raft. On 5.2.0 \
+             and later, this mode loses acknowledged messages after an unclean restart, so `rmq` rejects it. Use \
+             `mode: controller` for new clusters. The two storage formats are incompatible: switching modes requires \
+             migrating to a new cluster.",
             "这是 4.9.7 的 DLedger 集群：基于 Raft，自动选主。从 5.2.0 起，该模式在非正常重启后会丢失已确认的消息，\
              `rmq` 会拒绝。新集群请用 `mode: controller`；两者数据不互通，只能另建集群迁移。",
         ),

@@ -35,10 +35,14 @@ pub(super) fn reject_unicode_breaks(text: &str, range: Range<usize>) -> Result<(
 pub(super) fn unicode_break_error(ch: char, offset: usize) -> ParseError {
     let code = u32::from(ch);
     let message = msg!(
-        "the invisible character U+{} is a line break to Kubernetes, but not to other readers",
+        "invisible character U+{} is a line break in Kubernetes, but not in other YAML parsers",
         format!("{:04X}", code)
     );
-    ParseError::new(offset..offset + ch.len_utf8(), message, "write it as an escape in double quotes, or remove it")
+    ParseError::new(
+        offset..offset + ch.len_utf8(),
+        message,
+        "remove the character, or escape it in a double-quoted string",
+    )
 }
 
 /// Replaces Unicode line breaks with line feeds, padded with spaces to preserve byte offsets.

@@ -59,7 +59,7 @@ impl<'de> Deserializer<'de> for &'de Node {
     ) -> Result<V::Value, Self::Error> {
         match self.as_str() {
             Some(variant) => StrDeserializer::new(variant).deserialize_enum(name, variants, visitor),
-            None => Err(de::Error::custom(format_args!("{} is no variant", self.value.type_name()))),
+            None => Err(de::Error::custom(format_args!("{} is not an enum variant", self.value.type_name()))),
         }
     }
 

@@ -24,7 +24,7 @@ impl ParseError {
     }
 
     pub(super) fn duplicate_key(key: &str, range: Range<usize>, first_occurrence: Range<usize>) -> Self {
-        let error = Self::new(range, msg!("the key `{}` stands twice in one mapping", key), "keep one of the two");
+        let error = Self::new(range, msg!("duplicate key `{}`", key), "remove one of the two");
         Self { first_occurrence: Some(first_occurrence), ..error }
     }
 
@@ -38,7 +38,7 @@ impl ParseError {
         let code = if self.first_occurrence.is_some() { code::DUPLICATE_KEY } else { code::INVALID_YAML };
         Diagnostic::error(code, *self.message)
             .at(locate(self.range))
-            .label(self.first_occurrence.map(locate), "it stands here first")
+            .label(self.first_occurrence.map(locate), "first defined here")
             .help(self.help)
     }
 }
@@ -121,45 +121,47 @@ fn find_unknown_escape(text: &str) -> Option<usize> {
 
 fn message_and_help(kind: &ErrorKind) -> (Option<&'static str>, &'static str) {
     match kind {
-        _ if is_tab_error(kind) => (Some("a tab stands where YAML takes only spaces"), "replace the tab by spaces"),
-        ErrorKind::UnclosedQuotedScalar => (Some("the quoted text does not end"), "close the quote"),
+        _ if is_tab_error(kind) => (Some("YAML does not allow a tab here"), "replace the tab with spaces"),
+        ErrorKind::UnclosedQuotedScalar => (Some("unterminated quoted string"), "add the closing quote"),
         ErrorKind::UnknownQuotedScalarEscape => (
-            Some("the double-quoted text holds an escape that YAML does not know"),
-            "write a backslash as `\\\\`, or put the text in single quotes",
+            Some("invalid escape sequence in a double-quoted string"),
+            "escape the backslash as `\\\\`, or use single quotes",
         ),
         ErrorKind::UnexpectedEofFlowSequence
         | ErrorKind::UnexpectedEofFlowMapping
         | ErrorKind::UnexpectedEofImplicitFlowMapping
-        | ErrorKind::UnclosedFlowCollection { .. } => (Some("a bracket is not closed"), "close the bracket"),
+        | ErrorKind::UnclosedFlowCollection { .. } => {
+            (Some("unclosed bracket or brace"), "add the closing bracket or brace")
+        }
         ErrorKind::UnknownAnchor => {
-            (Some("the alias names no anchor that stands before it"), "put the text that begins with `*` in quotes")
+            (Some("the alias refers to an undefined anchor"), "quote strings that start with `*`")
         }
         ErrorKind::RecursionLimitExceeded => (Some(super::TOO_DEEP_MESSAGE), "flatten the document"),
         ErrorKind::DirectiveDisallowed => {
-            (Some("Kubernetes does not read YAML directives"), "remove the line that begins with `%`")
+            (Some("Kubernetes does not support YAML directives"), "remove the line that starts with `%`")
         }
         ErrorKind::MappingValueNotAllowed | ErrorKind::InvalidColonPlacement => (
-            Some("a `: ` stands where no key is expected"),
-            "put the value in quotes if it holds `: `, or correct the indentation",
+            Some("unexpected `: ` where a key is not allowed"),
+            "quote the value if it contains `: `, or fix the indentation",
         ),
         ErrorKind::SimpleKeyExpected | ErrorKind::InvalidSimpleKey | ErrorKind::ExpectedBlockMappingKey => {
-            (Some("this line is no `key: value` pair"), "write `key: value`, or correct the indentation")
+            (Some("expected a `key: value` pair"), "use `key: value`, or fix the indentation")
         }
         ErrorKind::UnexpectedCharacter { character: '@' | '`' | '%' } => {
-            (Some("no plain text begins with this character"), "put the text in quotes")
+            (Some("an unquoted string cannot start with this character"), "quote the string")
         }
         ErrorKind::ExpectedBlockSequenceEntry => {
-            (Some("this line is no item of the list above it"), "begin it with `- `, or correct the indentation")
+            (Some("expected a list item"), "start the line with `- `, or fix the indentation")
         }
         ErrorKind::BlockSequenceEntryNotAllowed => {
-            (Some("a list cannot begin on the line of its key"), "put the list on the next line")
+            (Some("a block list cannot start on the same line as its key"), "move the list to the next line")
         }
         ErrorKind::InvalidTrailingDoubleQuotedScalar | ErrorKind::InvalidTrailingSingleQuotedScalar => {
-            (Some("text follows the closing quote"), "put the whole value in one pair of quotes")
+            (Some("unexpected text after the closing quote"), "enclose the whole value in one pair of quotes")
         }
         ErrorKind::InvalidIndentation | ErrorKind::InvalidBlockScalarIndent => {
-            (None, "indent the line as its neighbours are indented")
+            (None, "match the indentation of the surrounding lines")
         }
-        _ => (None, "correct the YAML at this place"),
+        _ => (None, "fix the YAML syntax here"),
     }
 }

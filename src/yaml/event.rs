@@ -189,8 +189,8 @@ impl<'a> EventConverter<'a> {
         let range = self.absolute_offset(range.start)..self.absolute_offset(range.end);
         Err(ParseError::new(
             range,
-            "the name of an anchor holds a character that Kubernetes does not take",
-            "use letters, digits, `_` and `-`, and write a blank behind the name",
+            "the anchor name contains a character that Kubernetes does not allow",
+            "use only letters, digits, `_` and `-`, and add a space after the name",
         ))
     }
 
@@ -200,7 +200,11 @@ impl<'a> EventConverter<'a> {
             return Ok(());
         }
         let position = self.absolute_offset(range.start);
-        Err(ParseError::new(position..position + 1, "the document is one block of text", "put the text under a key"))
+        Err(ParseError::new(
+            position..position + 1,
+            "the whole document is a single block scalar",
+            "put the text under a key",
+        ))
     }
 
     /// Rejects plain scalars in flow collections that YAML 1.1 reads differently: `[?a]`, `[a?b]`, `[:a]`, `{a:}`.
@@ -219,8 +223,8 @@ impl<'a> EventConverter<'a> {
         let position = self.absolute_offset(indicator.map_or(range.end, |indicator| range.start + indicator));
         Err(ParseError::new(
             position..position + 1,
-            "this text in brackets means different things to different YAML readers",
-            "write a blank after `:` and put texts with `?`, and those that begin with `:`, in quotes",
+            "this unquoted string in brackets or braces is ambiguous: YAML parsers read it differently",
+            "add a space after `:`, and quote strings that contain `?` or start with `:`",
         ))
     }
 
@@ -233,8 +237,8 @@ impl<'a> EventConverter<'a> {
         let position = self.absolute_offset(range.start);
         Err(ParseError::new(
             position..position + 1,
-            "Kubernetes takes this comma for a part of the tag before it",
-            "write a value behind the tag, or a blank",
+            "Kubernetes parses this comma as part of the preceding YAML tag",
+            "add a value or a space after the tag",
         ))
     }
 }
@@ -307,11 +311,11 @@ fn check_characters(input: &str, input_start: usize) -> Result<bool, ParseError>
         return Ok(input.contains(breaks::is_unicode_break));
     };
     let message = match ch {
-        '\u{feff}' => "an invisible byte order mark, U+FEFF, stands inside the document".into(),
+        '\u{feff}' => "the document contains an invisible byte order mark (U+FEFF) after its start".into(),
         _ => msg!("YAML does not allow the control character U+{}", format!("{:04X}", u32::from(ch))),
     };
     let range = input_start + offset..input_start + offset + ch.len_utf8();
-    Err(ParseError::new(range, message, "write it as an escape in double quotes, or remove it"))
+    Err(ParseError::new(range, message, "remove the character, or escape it in a double-quoted string"))
 }
 
 fn is_forbidden_char(ch: char) -> bool {

@@ -68,11 +68,11 @@ impl AliasBudget {
 
     fn check_limits(&self) -> Result<(), &'static str> {
         if self.copied_bytes > MAX_COPIED_BYTES {
-            return Err("the aliases repeat more than 64 MiB");
+            return Err("YAML aliases expand to more than 64 MiB");
         }
         let is_excessive =
             self.aliased_values > 100 && self.decoded_values > 1000 && self.aliased_ratio() > self.allowed_ratio();
-        if is_excessive { Err("nearly the whole document consists of repeated aliases") } else { Ok(()) }
+        if is_excessive { Err("the document contains excessive aliasing") } else { Ok(()) }
     }
 
     #[expect(clippy::cast_precision_loss, reason = "Kubernetes computes the ratio in the same way")]

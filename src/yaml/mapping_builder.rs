@@ -11,7 +11,7 @@ use super::parse::Duplicates;
 use super::{Entry, Mapping, Node, Value, scalar};
 use crate::diagnostic::source::{Location, SourceId, Span};
 
-const INVALID_MERGE_MESSAGE: &str = "a merge key `<<` takes a mapping or a list of mappings";
+const INVALID_MERGE_MESSAGE: &str = "the merge key `<<` requires a mapping or a list of mappings";
 
 pub(super) struct MappingBuilder {
     source: SourceId,
@@ -72,7 +72,7 @@ impl MappingBuilder {
 
     fn push_key(&mut self, value: Value, range: Range<usize>) -> Result<(), ParseError> {
         let name = scalar::key_to_string(value).map_err(|message| {
-            ParseError::new(range.clone(), message, "write the key as text; render a template before it is read")
+            ParseError::new(range.clone(), message, "use a string as the key; if this is a template, render it first")
         })?;
         if self.duplicates == Duplicates::Refuse
             && let Some(first) = self.explicit_entry(&name)
@@ -114,5 +114,5 @@ impl MappingBuilder {
 }
 
 pub(super) fn invalid_merge_error(range: &Range<usize>) -> ParseError {
-    ParseError::new(range.clone(), INVALID_MERGE_MESSAGE, "put `<<` in quotes if it is an ordinary key")
+    ParseError::new(range.clone(), INVALID_MERGE_MESSAGE, "quote `<<` if it is a literal key")
 }

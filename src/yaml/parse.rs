@@ -14,7 +14,7 @@ use super::{MAX_DEPTH, Node, TOO_DEEP_MESSAGE, Value, breaks, scalar, typo};
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
 
-const ALIAS_LIMIT_HELP: &str = "write the values out instead of using aliases";
+const ALIAS_LIMIT_HELP: &str = "inline the values instead of using aliases";
 
 /// How to handle duplicate keys in a mapping.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,11 +63,7 @@ fn build_tree(mut builder: Builder, text: &str, span: Span) -> Result<Node, Pars
     let range = span.range();
     if text.get(range.clone()).is_none() {
         let end = text.len();
-        return Err(ParseError::new(
-            end..end,
-            "the text ends before the document does",
-            "report this as a defect of `rmq`",
-        ));
+        return Err(ParseError::new(end..end, "unexpected end of input", "report this as a bug in `rmq`"));
     }
     if builder.duplicates == Duplicates::Refuse {
         breaks::reject_unicode_breaks(text, range.clone())?;
@@ -79,9 +75,9 @@ fn build_tree(mut builder: Builder, text: &str, span: Span) -> Result<Node, Pars
 
 /// Returns the diagnostic for a document separator that Kubernetes rejects.
 pub fn split_diagnostic(source: SourceId, error: super::SplitError) -> Diagnostic {
-    Diagnostic::error(code::INVALID_YAML, "a line that begins with `---` goes on with text")
+    Diagnostic::error(code::INVALID_YAML, "unexpected text after the document separator `---`")
         .at(Location { source, span: error.line })
-        .help("put the text on the next line, or indent the line if it belongs to a longer text")
+        .help("move the text to the next line, or indent the line if it is part of a multi-line string")
 }
 
 /// A completed node, with the cost of copying it for an alias.
@@ -230,7 +226,11 @@ impl Builder {
 
     fn handle_alias(&mut self, anchor: usize, range: Range<usize>) -> Result<(), ParseError> {
         let Some(target) = self.anchors.get(&anchor) else {
-            return Err(ParseError::new(range, "the alias stands inside of what it names", "write the value out"));
+            return Err(ParseError::new(
+                range,
+                "the alias is inside the value that it refers to",
+                "replace the alias with a value",
+            ));
         };
         self.budget
             .count_alias(target.cost)
@@ -264,7 +264,7 @@ impl Builder {
     fn attach(&mut self, mut completed: CompletedNode, range: Range<usize>) -> Result<(), ParseError> {
         if !self.current_mapping().is_some_and(|mapping| mapping.expects_key()) {
             completed.node.value = scalar::normalize_float(completed.node.value).map_err(|message| {
-                ParseError::new(range.clone(), message, "write a finite number, or put it in quotes")
+                ParseError::new(range.clone(), message, "use a finite number, or quote the value")
             })?;
         }
         let Some(open) = self.stack.last_mut() else {

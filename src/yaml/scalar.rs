@@ -60,7 +60,7 @@ fn resolve_number(text: &str) -> Option<Value> {
 /// Normalizes a value as Kubernetes' conversion to JSON does: integral floats become integers.
 pub(super) fn normalize_float(value: Value) -> Result<Value, String> {
     match value {
-        Value::Float(float) if !float.is_finite() => Err("Kubernetes has no value for infinity or `.nan`".to_owned()),
+        Value::Float(float) if !float.is_finite() => Err("Kubernetes does not support `.inf` or `.nan`".to_owned()),
         Value::Float(float) => Ok(number::float_to_int(float).map_or(value, Value::Int)),
         _ => Ok(value),
     }
@@ -74,13 +74,13 @@ pub(super) fn resolve_tagged(tag: &str, text: &str) -> Result<Value, Message> {
         "timestamp" => resolve_timestamp(text).ok_or_else(|| tag_mismatch_message(text, short)),
         "binary" => from_base64(text)
             .map(|bytes| Value::String(decode_utf8_lossy(&bytes)))
-            .ok_or_else(|| "the text after `!!binary` is not Base64".into()),
+            .ok_or_else(|| "the `!!binary` value is not valid base64".into()),
         _ => Ok(Value::String(text.to_owned())),
     }
 }
 
 fn tag_mismatch_message(text: &str, tag: &str) -> Message {
-    msg!("`{}` cannot be read as `!!{}`", text.escape_debug(), tag)
+    msg!("`{}` is not a valid `!!{}`", text.escape_debug(), tag)
 }
 
 fn resolve_as(tag: &str, text: &str) -> Option<Value> {
@@ -168,8 +168,8 @@ pub(super) fn key_to_string(value: Value) -> Result<String, &'static str> {
         Value::Bool(flag) => Ok(flag.to_string()),
         Value::Int(int) => Ok(int.to_string()),
         Value::Float(float) => Ok(number::format_float_key(float)),
-        Value::Null => Err("a key is null"),
-        Value::Uint(_) => Err("a key is a number above the range of signed 64 bits"),
-        Value::Sequence(_) | Value::Mapping(_) => Err("a key is a list or a mapping"),
+        Value::Null => Err("a mapping key cannot be null"),
+        Value::Uint(_) => Err("a numeric mapping key exceeds the signed 64-bit range"),
+        Value::Sequence(_) | Value::Mapping(_) => Err("a key cannot be a list or a mapping"),
     }
 }

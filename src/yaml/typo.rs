@@ -7,8 +7,8 @@ use super::error::{ParseError, character_at};
 use crate::diagnostic::source::{Location, Span};
 use crate::diagnostic::{Diagnostic, msg};
 
-const COLON_HELP: &str = "put a space behind the colon: `key: value`";
-const DASH_HELP: &str = "begin each item with `- `, a dash and a space";
+const COLON_HELP: &str = "add a space after the colon: `key: value`";
+const DASH_HELP: &str = "start each item with `- ` (a dash and a space)";
 
 /// A sentinel that `ascii_equivalent` returns for a zero-width character, which should be deleted.
 const DELETE_MARKER: char = '\0';
@@ -71,15 +71,15 @@ fn find_lookalike(text: &str, is_typo: impl Fn(&str, char) -> bool) -> Option<Pa
     })?;
     let code = u32::from(ch);
     let (message, help) = match intended {
-        DELETE_MARKER => (msg!("an invisible character, U+{}, stands here", format!("{:04X}", code)), "remove it"),
+        DELETE_MARKER => (msg!("unexpected invisible character U+{}", format!("{:04X}", code)), "remove it"),
         ' ' => (
-            msg!("an invisible character, U+{}, stands in the place of a space", format!("{:04X}", code)),
-            "type an ordinary space instead; at the end of a line, remove it",
+            msg!("found invisible character U+{} instead of a space", format!("{:04X}", code)),
+            "replace it with an ASCII space; at the end of a line, remove it",
         ),
-        ':' => (msg!("`{}` is not the colon of YAML", ch), "type `: `, a colon and a space"),
+        ':' => (msg!("`{}` is not an ASCII colon", ch), "replace it with `: ` (a colon and a space)"),
         _ => (
-            msg!("`{}` (U+{}) stands in the place of `{}`", ch, format!("{:04X}", code), intended),
-            "type it again with the keyboard switched to English",
+            msg!("found `{}` (U+{}) instead of `{}`", ch, format!("{:04X}", code), intended),
+            "retype the character with an English keyboard layout",
         ),
     };
     Some(ParseError::new(offset..offset + ch.len_utf8(), message, help))
@@ -99,17 +99,13 @@ pub(crate) fn missing_space_help(text: &str) -> Option<&'static str> {
 
 /// Non-YAML lines that often end up in a file, as (prefix, message, help).
 const NON_YAML_LINES: [(&str, &str, &str); 5] = [
-    (
-        "```",
-        "this line is no YAML: it marks the ends of an example in a chat or on a page",
-        "remove the lines with three backticks",
-    ),
+    ("```", "this line is a Markdown code fence, not YAML", "remove the lines with three backticks"),
     ("<<<<<<<", CONFLICT_MESSAGE, CONFLICT_HELP),
     ("=======", CONFLICT_MESSAGE, CONFLICT_HELP),
     (">>>>>>>", CONFLICT_MESSAGE, CONFLICT_HELP),
-    ("//", "this is no comment in YAML", "begin comments with `#`"),
+    ("//", "`//` does not start a comment in YAML", "start comments with `#`"),
 ];
-const CONFLICT_MESSAGE: &str = "Git left a conflict here";
+const CONFLICT_MESSAGE: &str = "unresolved Git merge conflict";
 const CONFLICT_HELP: &str =
     "keep one of the two versions, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`";
 
@@ -170,7 +166,7 @@ fn has_key(line: &str) -> bool {
 fn detect_unspaced_dash(line: &str) -> Option<ParseError> {
     let start = line.len() - line.trim_start().len();
     (missing_space_help(line) == Some(DASH_HELP))
-        .then(|| ParseError::new(start..start + 1, "no space stands behind this dash", DASH_HELP))
+        .then(|| ParseError::new(start..start + 1, "missing space after this dash", DASH_HELP))
 }
 
 /// Reports a key that lacks its colon, or the space after the colon.
@@ -180,8 +176,8 @@ fn detect_malformed_key(line: &str) -> Option<ParseError> {
         return None;
     }
     let (at, message, help) = match code.find(':') {
-        Some(offset) => (offset, "no space stands behind this colon", COLON_HELP),
-        None => (code.len().checked_sub(1)?, "no colon stands behind this key", "put `: ` behind it"),
+        Some(offset) => (offset, "missing space after this colon", COLON_HELP),
+        None => (code.len().checked_sub(1)?, "missing colon after this key", "add `: ` after the key"),
     };
     Some(ParseError::new(character_at(code, at), message, help))
 }

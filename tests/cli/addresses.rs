@@ -16,10 +16,7 @@ fn table_rows<'a>(table: &'a str, title: &str) -> Vec<Vec<&'a str>> {
 #[test]
 fn address_table_lists_every_port_once() {
     let table = run_addresses(&[]);
-    assert!(
-        table.starts_with("Inside the Kubernetes cluster, where these names end in .mq.svc.cluster.local:\n"),
-        "{table}"
-    );
+    assert!(table.starts_with("In-cluster addresses (all names end in .mq.svc.cluster.local):\n"), "{table}");
     let inside = table_rows(&table, "Inside");
     // Three name servers; three ports for each of three brokers; console and metrics.
     assert_eq!(inside.len(), 3 + 9 + 2, "{table}");

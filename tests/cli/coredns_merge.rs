@@ -100,10 +100,10 @@ fn an_error_points_at_its_location_in_the_manifest() {
     let dir = fixture_dir();
     let stream = "kind: ConfigMap\ndata:\n  Corefile: |\n    .:53 {\n        // names\n        errors\n    }\n";
     let error = merge_command(&dir, &["--message-format", "concise", "-"]).stdin(stream).run().failure();
-    assert!(error.contains("<stdin>:5:9: error[RMQ031] expected the name of a plugin, found `//`"), "{error}");
+    assert!(error.contains("<stdin>:5:9: error[RMQ031] expected a plugin name, found `//`"), "{error}");
     let quoted = "kind: ConfigMap\ndata:\n  Corefile: \".:53 {\\n  // names\\n}\\n\"\n";
     let error = merge_command(&dir, &["-"]).stdin(quoted).run().failure();
-    assert!(error.contains("it is line 2 of the Corefile") && error.contains("use `#`"), "{error}");
+    assert!(error.contains("at line 2 of the Corefile") && error.contains("use `#`"), "{error}");
 }
 
 #[test]

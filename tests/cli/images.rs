@@ -74,5 +74,5 @@ fn an_invalid_image_reference_is_reported_and_not_copied() {
 #[test]
 fn a_copy_script_without_a_target_registry_is_an_error() {
     let stderr = rmq(["images", "--script", "nerdctl"]).run().failure();
-    assert!(stderr.contains("give one with `--to`"), "{stderr}");
+    assert!(stderr.contains("specify a registry with `--to`"), "{stderr}");
 }

@@ -41,7 +41,7 @@ fn a_file_is_overwritten_only_with_force() {
     assert_eq!(init(&[]).success(), "");
     let first = dir.read("values.yaml");
     let rejected = init(&["--registry", "r.example"]).failure();
-    assert!(rejected.contains("`values.yaml` is already there") && rejected.contains("--force"), "{rejected}");
+    assert!(rejected.contains("`values.yaml` already exists") && rejected.contains("--force"), "{rejected}");
     assert_eq!(dir.read("values.yaml"), first);
     init(&["--registry", "r.example", "--force"]).success();
     assert!(dir.read("values.yaml").contains("r.example"));

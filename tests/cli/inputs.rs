@@ -36,7 +36,7 @@ fn binary_or_invalidly_encoded_input_is_rejected() {
     rmq: error[RMQ006] the bytes at utf16.yaml:1:2 are not UTF-16
     ");
     let stderr = rmq(["render", "-f", "-"]).stdin(b"\x1f\x8b\x08\0".to_vec()).run().failure();
-    assert!(stderr.contains("it looks like gzip: unpack it"), "{stderr}");
+    assert!(stderr.contains("the file appears to be gzip-compressed: decompress it"), "{stderr}");
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn empty_values_render_the_default_cluster() {
 fn empty_stdin_is_an_error_instead_of_the_default_cluster() {
     for args in [&["render", "-f", "-"][..], &["survives", "-f", "-"], &["lint", "-"]] {
         let stderr = rmq(args.to_vec()).stdin("").run().failure();
-        assert!(stderr.contains("nothing came from stdin"), "{args:?}: {stderr}");
+        assert!(stderr.contains("no input received on stdin"), "{args:?}: {stderr}");
     }
 }
 
@@ -91,7 +91,7 @@ fn an_invalid_set_file_expression_is_reported_at_the_expression() {
 #[test]
 fn an_image_tag_that_contradicts_version_needs_image_home() {
     for (image, expected) in [
-        ("{tag: 5.3.0}", "error[RMQ015] `image.tag` holds RocketMQ 5.3.0, but `version` is 5.5.0"),
+        ("{tag: 5.3.0}", "error[RMQ015] `image.tag` specifies RocketMQ 5.3.0, but `version` is 5.5.0"),
         ("{tag: 5.3.0-alpine}", "error[RMQ015]"),
         ("{tag: 5.5.0-alpine}", ""),
         ("{tag: our-build-7}", ""),

@@ -135,7 +135,7 @@ fn codes_and_keys_are_explained() {
         (&["brokerIP1=127.0.0.1"], "brokerIP1 (broker.conf)"),
         (&["RMQ028"], "empty-stream"),
         (&["brokerIP1"], "The address that name servers tell clients"),
-        (&["broker.conf", "haListenPort", "--version", "5.5.0"], "versions: all that are known"),
+        (&["broker.conf", "haListenPort", "--version", "5.5.0"], "versions: all supported versions"),
         (&["metricsExporterType"], "versions: 5.1.0 – "),
     ] {
         let output = rmq([&["explain"], args].concat()).run();
@@ -161,7 +161,7 @@ fn skipped_checks_are_reported() {
     let stderr = rmq(["lint", "-"]).stdin(stream.as_str()).run().stderr;
     assert!(
         stderr
-            .contains("not checked in StatefulSet default/broker-0-replica-1: the entrypoint of the image chooses it"),
+            .contains("not checked in StatefulSet default/broker-0-replica-1: the image's entrypoint selects the file"),
         "{stderr}"
     );
     let chinese = rmq(["lint", "-"]).env("LANG", "zh_CN.UTF-8").stdin(stream.as_str()).run().stderr;
@@ -188,7 +188,7 @@ fn findings_in_a_chart_name_the_template_and_the_value() {
     assert!(alone.matches("warning[RMQ331]").count() == 1 && alone.contains("also at <stdin>:"), "{alone}");
     let both = rmq(["lint", "-", "chart"]).current_dir(dir.path()).stdin(stream).run();
     assert!(
-        both.stdout.contains("the line comes from `dashboard.tag` in mq/templates/web/pod.yaml"),
+        both.stdout.contains("this line is rendered from `dashboard.tag` in mq/templates/web/pod.yaml"),
         "{}",
         both.stdout
     );
@@ -265,7 +265,7 @@ fn an_external_client_needs_an_exposed_name_server_or_proxy() {
     );
     for (text, expected) in [
         (by_proxy, "192.0.2.11:30080 (mq-proxy)"),
-        (&unexposed, "cannot work\n  the name servers have no fixed port outside"),
+        (&unexposed, "cannot work\n  the name servers are not exposed on a fixed port"),
         (&exposed, "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
         (&host_network, "NODE:9876 (mq-namesrv)"),
         (&host_network.replace("IP1=192.0.2.11", "IP1=mq-broker.shop.svc"), "leads to the proxies, not to brokers"),

@@ -13,6 +13,7 @@ mod coredns_custom;
 mod coredns_merge;
 mod encoding;
 mod escaping;
+mod explain;
 mod harden;
 mod helm;
 mod hosts;

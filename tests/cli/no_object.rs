@@ -21,7 +21,7 @@ fn an_error_message_given_as_input_is_quoted_in_the_diagnostic() {
     ] {
         for args in [&["post-render"][..], &["post-render", "--harden"]] {
             let stderr = rmq(args).stdin(text).run().failure();
-            assert!(stderr.contains("error[RMQ028]: there is no object in the stream"), "{text}: {stderr}");
+            assert!(stderr.contains("error[RMQ028]: the input contains no Kubernetes objects"), "{text}: {stderr}");
             assert!(stderr.contains(excerpt) && stderr.contains("--> <stdin>:"), "{text}: {stderr}");
         }
         assert_eq!(rmq(["post-render", "--allow-empty"]).stdin(text).run().success(), text);
@@ -62,7 +62,7 @@ fn an_empty_file_is_not_silently_treated_as_the_default_cluster() {
     for args in [&["survives", "-f"][..], &["lint"], &["lint", "values.yaml"], &["lint", "-f"]] {
         for (file, location) in [("empty.yaml", "1:1"), ("marked.yaml", "1:1"), ("off.yaml", "2:1")] {
             let stderr = run(args, file).failure();
-            assert!(stderr.contains("error[RMQ028]: there is no object in this file"), "{args:?} {file}: {stderr}");
+            assert!(stderr.contains("error[RMQ028]: this file contains no objects"), "{args:?} {file}: {stderr}");
             assert!(stderr.contains(&format!("--> {file}:{location}\n")), "{args:?} {file}: {stderr}");
         }
         assert_eq!(run(args, "comments.yaml").success(), run(args, "values.yaml").success());

@@ -56,7 +56,7 @@ fn an_unrelated_file_at_an_output_path_aborts_the_run() {
     fs::create_dir(dir.path().join("out")).expect("a directory");
     let dir = dir.with_file("out/StatefulSet-rocketmq-broker.yaml", "mine\n");
     let stderr = render_to_dir(&dir, &[]).failure();
-    assert!(stderr.contains("is already there, and `rmq` did not write it"), "{stderr}");
+    assert!(stderr.contains("is already there, and was not written by `rmq`"), "{stderr}");
     assert_eq!(dir.list("out"), ["StatefulSet-rocketmq-broker.yaml"]);
     assert_eq!(dir.read("out/StatefulSet-rocketmq-broker.yaml"), "mine\n");
 }

@@ -80,11 +80,14 @@ fn incomplete_input_is_an_error_in_every_command() {
             "Name:      mq\n\nData\n====\nbroker.conf:\n----\n".to_owned(),
             "error[RMQ049]: this is a table or description",
         ),
-        (Value::from(HEALTHY_MANIFESTS).to_string(), "error[RMQ049]: this is a whole file in one JSON string"),
+        (
+            Value::from(HEALTHY_MANIFESTS).to_string(),
+            "error[RMQ049]: the input is a whole file encoded as one JSON string",
+        ),
         (serde_yaml::to_string(&parse_objects(HEALTHY_MANIFESTS)).unwrap(), "error[RMQ049]: this is a YAML list"),
         (
             format!("// exported\n{:#}", parse_objects(HEALTHY_MANIFESTS)[0]),
-            "error[RMQ001]: this is no comment in YAML",
+            "error[RMQ001]: `//` does not start a comment in YAML",
         ),
         ("No resources found in mq namespace.\n".to_owned(), "error[RMQ028]"),
     ] {

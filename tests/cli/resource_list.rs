@@ -114,10 +114,7 @@ fn passes_follow_the_function_config_and_are_idempotent() {
         "{text}"
     );
     assert!(text.ends_with(FUNCTION_CONFIG) && text.contains("image: mirror.local/apache/rocketmq:"), "{text}");
-    let web = "- message: \"changed by the pass images: \\\"nginx:1.27\\\" -> \\\"mirror.local/nginx:1.27\\\"; its Pods \
-               restart one after another\"\n  severity: info\n  resourceRef:\n    apiVersion: apps/v1\n    \
-               kind: Deployment\n    name: web\n  field:\n    path: \"spec.template.spec.containers[0].image\"\n  \
-               file:\n    path: web.yaml\n    index: 1\n";
+    let web = "- message: \"changed by the pass images: \\\"nginx:1.27\\\" -> \\\"mirror.local/nginx:1.27\\\"; rolling restart\"\n  severity: info\n  resourceRef:\n    apiVersion: apps/v1\n    kind: Deployment\n    name: web\n  field:\n    path: \"spec.template.spec.containers[0].image\"\n  file:\n    path: web.yaml\n    index: 1\n";
     assert!(results.ends_with(web), "{results}");
     let once = rmq(["post-render"]).stdin(resource_list(&[WEB_ITEM, CLUSTER_ITEM, FUNCTION_CONFIG])).run().success();
     assert_eq!(rmq(["post-render"]).stdin(once.as_str()).run().success(), once);
@@ -268,7 +265,7 @@ fn a_list_that_cannot_be_edited_in_place_is_reserialized_and_reported() {
     let (text, results) = post_render(&resource_list(&[&anchored, FUNCTION_CONFIG]));
     assert!(text.contains("image: mirror.local/nginx:1.27") && text.contains("image: nginx:1.27"), "{text}");
     assert!(
-        results.contains("written anew, without the comments inside it: an anchor or alias stands there"),
+        results.contains("written anew, without the comments inside it: the field uses a YAML anchor or alias"),
         "{results}"
     );
 }

@@ -127,7 +127,7 @@ fn no_verdict_contradicts_a_finding_about_message_loss() {
         assert!(code == 1 && text.contains("messages can be lost") && text.contains(cause), "{values}: {text}");
     }
     let synchronous = "{mode: standalone, broker: {config: {flushDiskType: SYNC_FLUSH}}}";
-    assert!(survives_verdict(synchronous, "").1.contains("some messages are unavailable meanwhile"));
+    assert!(survives_verdict(synchronous, "").1.contains("some messages are unavailable until recovery"));
     let accepted = "{mode: dledger, version: 5.5.0, acceptKnownDataLoss: true}";
     assert_eq!(
         survives_verdict(accepted, "rocketmq-namesrv-0"),

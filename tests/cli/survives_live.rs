@@ -65,7 +65,7 @@ fn a_node_failure_takes_down_the_pods_on_that_node() {
         &live(["aaa", "abc", "abc"]),
         "node-b",
         0,
-        &[&format!("{RESUME_VERDICT}\n"), "Counted as nodes: node-b."],
+        &[&format!("{RESUME_VERDICT}\n"), "Treated as nodes: node-b."],
     );
     assert_report(&live(["abc", "abc", "abb"]), "", 1, &["1 of 3 brokers remain", "failure of node-b."]);
     // No node has both a broker and the quorum of the controllers.

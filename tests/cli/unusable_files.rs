@@ -11,7 +11,7 @@ const TWO_COREFILES: &str = "kind: ConfigMap\nmetadata: {name: a}\ndata:\n  Core
 fn corefile_errors_name_the_file_and_line() {
     let comments = "#".repeat(1 << 20) + "\n";
     for (text, expected, location) in [
-        ("{$ZONE}\n.:53 {\n    errors\n}\n", "there is no server block", "1:1"),
+        ("{$ZONE}\n.:53 {\n    errors\n}\n", "the Corefile has no server block", "1:1"),
         ("# nothing yet\n", "found nothing", "2:1"),
         ("", "found nothing", "1:1"),
         (&comments, "larger than the 1 MiB", "1:1"),

@@ -34,7 +34,7 @@ fn findings_suggest_a_fix() {
     for (body, severity, message, help) in [
         ("rewirte name a b", Severity::Warning, "no plugin `rewirte`", "did you mean `rewrite`?"),
         ("proxy . 10.0.0.1", Severity::Warning, "CoreDNS 1.5.0 and later", "write `forward`"),
-        ("kubernetes a {\n upstream\n}", Severity::Warning, "option `upstream` in `kubernetes`", "take the line out"),
+        ("kubernetes a {\n upstream\n}", Severity::Warning, "option `upstream` in `kubernetes`", "remove the line"),
         ("forward . a {\n max_fail 1\n}", Severity::Warning, "option `max_fail` in `forward`", "`max_fails`"),
         // External plugins, which some distributions compile into CoreDNS.
         ("netbox {\n token x\n}", Severity::Info, "built with it", "leave it"),

@@ -165,12 +165,15 @@ fn unreadable_input_is_rejected_with_the_cause() {
     importer.write("empty.json", "");
     for (args, cause) in [
         ("import half.json", "the file is truncated: copy it again"),
-        ("import values.yaml", "`values.yaml` holds neither topics nor consumer groups nor accounts"),
-        ("import empty.json", "there is no object in this file"),
+        ("import values.yaml", "`values.yaml` contains no topics, consumer groups or ACL users"),
+        ("import empty.json", "this file contains no objects"),
         ("import plain_acl.yml --secrets -", "`--secrets` cannot be `-`"),
-        ("import plain_acl.yml --name My_Cluster --secrets s.yaml", "`My_Cluster` cannot start the name of a Secret"),
+        (
+            "import plain_acl.yml --name My_Cluster --secrets s.yaml",
+            "`My_Cluster` is not a valid prefix for Secret names",
+        ),
         ("import missing.json", "missing.json"),
-        ("import metadata.json --secrets metadata.json", "`metadata.json` is already there"),
+        ("import metadata.json --secrets metadata.json", "`metadata.json` already exists"),
     ] {
         let Output { status, stdout, stderr } = importer.run(args);
         let stderr = String::from_utf8(stderr).unwrap();

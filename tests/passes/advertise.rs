@@ -141,7 +141,7 @@ fn the_pass_is_skipped_if_the_dns_name_may_be_unreachable() {
                 name: "another Service",
                 stream: broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS)
                     .replace("serviceName: headless", "serviceName: other"),
-                expected: Expected::Skipped("Service other of its StatefulSet is not in the stream"),
+                expected: Expected::Skipped("the StatefulSet's Service other is not in the input"),
             },
             Case {
                 name: "external clients",
@@ -151,7 +151,7 @@ fn the_pass_is_skipped_if_the_dns_name_may_be_unreachable() {
             Case {
                 name: "host network",
                 stream: with("hostNetwork: true"),
-                expected: Expected::Skipped("its Pods have the addresses of their nodes"),
+                expected: Expected::Skipped("the Pods use the host network"),
             },
             Case {
                 name: "another DNS",
@@ -163,7 +163,7 @@ fn the_pass_is_skipped_if_the_dns_name_may_be_unreachable() {
                 stream: broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS)
                     .replace("kind: StatefulSet", "kind: Deployment")
                     .replace("  serviceName: headless\n", ""),
-                expected: Expected::Skipped("Pods of a Deployment have no names that stay"),
+                expected: Expected::Skipped("Pods of a Deployment have no stable names"),
             },
         ],
     );

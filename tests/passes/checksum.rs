@@ -122,7 +122,7 @@ fn an_existing_checksum_or_reloader_suffices_unless_a_pass_changes_the_file() {
             Case {
                 name: "not in the stream",
                 stream: missing,
-                expected: Expected::Skipped("ConfigMap d is not in the stream"),
+                expected: Expected::Skipped("ConfigMap d is not in the input"),
             },
             Case {
                 name: "nothing mounted",

@@ -104,7 +104,7 @@ fn values_with_side_effects_and_unverifiable_keys_are_unchanged() {
             "a name with a trailing space",
             IMAGE_V4,
             "brokerName=a ",
-            Expected::Skipped("`brokerName` keeps its blanks: the blanks are part of it today"),
+            Expected::Skipped("`brokerName` keeps its blanks: it is currently part of the value"),
         ),
         (
             "a store with a trailing space",
@@ -116,7 +116,7 @@ fn values_with_side_effects_and_unverifiable_keys_are_unchanged() {
             "a port with a trailing space",
             IMAGE_V5,
             "listenPort=30911 ",
-            Expected::Skipped("`listenPort` keeps its blanks: the blanks hide it today"),
+            Expected::Skipped("`listenPort` keeps its blanks: it currently makes RocketMQ ignore the value"),
         ),
         (
             "retention would shrink",
@@ -136,14 +136,14 @@ fn values_with_side_effects_and_unverifiable_keys_are_unchanged() {
             "between two tables",
             "apache/rocketmq:4.9.5",
             "noSuchKey=1",
-            Expected::Skipped("rmq does not know whether 4.9.5 reads `noSuchKey`"),
+            Expected::Skipped("rmq does not know whether RocketMQ 4.9.5 reads `noSuchKey`"),
         ),
         ("too old", "apache/rocketmq:4.5.0", "noSuchKey=1", Expected::Skipped("rmq does not know the keys of 4.5.0")),
         (
             "no version",
             "apache/rocketmq:latest",
             "noSuchKey=1",
-            Expected::Skipped("the tag of `apache/rocketmq:latest` names no version"),
+            Expected::Skipped("the tag of `apache/rocketmq:latest` contains no version"),
         ),
         (
             "another image",
@@ -177,7 +177,7 @@ fn a_config_file_is_unchanged_unless_exactly_one_known_version_reads_it() {
             Case {
                 name: "two versions",
                 stream: other,
-                expected: Expected::Skipped("several programs or versions read it"),
+                expected: Expected::Skipped("several components or RocketMQ versions read the file"),
             },
             Case {
                 name: "a file that is not mounted",
@@ -197,9 +197,7 @@ fn lines_keep_their_order_indentation_and_comments() {
     let expected = "        # 第一\n        brokerName = a\n        # 第二\n\n          deleteWhen=04\n        fileReservedTime = 96\n---";
     let output = run_pass("config-keys", &stream);
     assert!(output.text.contains(expected), "{}\n{}", output.text, output.report);
-    let line = "data[broker.conf]: a text of 7 lines -> a text of 6 lines: line 4: 4.9.7 does not read `isolateLogs`, taken \
-                out, line 7: `fileReservedTime` counts from now on: blanks hid its value \
-                (config-keys; its Pods restart one after another)";
+    let line = "data[broker.conf]: a text of 7 lines -> a text of 6 lines: line 4: 4.9.7 does not read `isolateLogs`, taken out, line 7: `fileReservedTime` now takes effect: whitespace made RocketMQ ignore it (config-keys; rolling restart)";
     assert!(output.report.contains(line), "{}", output.report);
 }
 

@@ -89,19 +89,21 @@ fn no_pdb_is_added_if_one_exists_or_none_can_work() {
             Case {
                 name: "one replica",
                 stream: namesrv_manifest("ns", 1, "", "{app: ns}"),
-                expected: Expected::Skipped("it has one Pod, so a budget would protect nothing or stop every drain"),
+                expected: Expected::Skipped(
+                    "with one Pod, a PodDisruptionBudget would protect nothing or block every node drain",
+                ),
             },
             Case {
                 name: "the name is taken",
                 stream: servers() + &pdb_manifest("ns", "{matchLabels: {app: db}}"),
-                expected: Expected::Skipped("the name of PodDisruptionBudget ns is taken"),
+                expected: Expected::Skipped("PodDisruptionBudget ns already exists"),
             },
             Case {
                 name: "a kind without a size",
                 stream: servers()
                     .replace("apps/v1", "apps.kruise.io/v1beta1")
                     .replace("kind: StatefulSet", "kind: CloneSet"),
-                expected: Expected::Skipped("a budget cannot count the Pods of a CloneSet"),
+                expected: Expected::Skipped("a PodDisruptionBudget cannot count the replicas of a CloneSet"),
             },
         ],
     );

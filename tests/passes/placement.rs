@@ -175,7 +175,7 @@ fn workloads_that_are_not_known_to_be_a_group_are_skipped() {
             Case {
                 name: "one replica",
                 stream: broker_manifests("b", 1, "{app: b}", GROUP_CONF, ""),
-                expected: Expected::Skipped("there is one member, so there is nothing to keep apart"),
+                expected: Expected::Skipped("a single replica needs no anti-affinity"),
             },
             Case {
                 name: "no brokerName",
@@ -186,13 +186,15 @@ fn workloads_that_are_not_known_to_be_a_group_are_skipped() {
                 name: "another file",
                 stream: broker_manifests("b", 2, "{app: b}", GROUP_CONF, "").replace("-c, /etc", "-c, /tmp"),
                 expected: Expected::Skipped(
-                    "the config file with `brokerName` is not known: it is a file of the image",
+                    "the config file that sets `brokerName` is unknown: the file is inside the image",
                 ),
             },
             Case {
                 name: "a selector that counts another group",
                 stream: two(["{app: x}", "{app: x}"], ["g", "h"]).replace("replicas: 1", "replicas: 2"),
-                expected: Expected::Skipped("its selector counts Pods of StatefulSet mq/b too, which are no members"),
+                expected: Expected::Skipped(
+                    "its selector also matches Pods of StatefulSet mq/b, which are outside its group",
+                ),
             },
             Case {
                 name: "a Deployment whose strategy is the user's",

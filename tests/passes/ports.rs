@@ -138,7 +138,7 @@ fn a_node_port_that_cannot_be_set_safely_is_unchanged() {
             Case {
                 name: "another file",
                 stream: unknown,
-                expected: Expected::Skipped("the config file of the broker is not known: it is a file of the image"),
+                expected: Expected::Skipped("the broker's config file is unknown: the file is inside the image"),
             },
         ],
     );
@@ -230,7 +230,7 @@ fn container_ports_without_a_listener_are_removed() {
                     &declared("        - {name: old, containerPort: 20911}\n"),
                     &cluster_ip,
                 ),
-                expected: Expected::Skipped("port 20911 stays, though nothing listens on it: `old` is used"),
+                expected: Expected::Skipped("port 20911 has no listener but is kept: its name `old` is referenced"),
             },
             Case {
                 name: "a probe references it by name",

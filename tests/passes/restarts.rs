@@ -195,7 +195,7 @@ fn the_store_path_depends_on_the_version_and_the_user() {
         let container = "        - {name: disk, mountPath: /data}\n";
         harden(&Broker { image, conf, container, pod, ..Broker::default() }.to_yaml()).report
     };
-    let lost = "a restart can cost its messages";
+    let lost = "a restart can lose its messages";
     let (old, new) = ("apache/rocketmq:4.9.3", "apache/rocketmq:4.9.4");
     assert!(moved(old, "", "").contains("/home/rocketmq/store/commitlog lies in no volume"));
     assert!(moved(old, "", "      securityContext: {runAsUser: 0}\n").contains("root/store/commitlog lies in no"));
@@ -253,7 +253,7 @@ fn a_sub_path_with_the_pod_name_is_not_persistent_in_a_deployment() {
 fn a_config_map_is_skipped_if_editing_it_restarts_an_ephemeral_broker() {
     let conf = format!("{CONTROLLER_MODE_CONF}\nsendMessageThreadPoolNums=16 ");
     let output = run_pass("config-keys", &Broker { conf, ..Broker::default() }.to_yaml());
-    let reason = "left alone ConfigMap mq/b: StatefulSet mq/b mounts it, and a restart can cost its messages";
+    let reason = "left alone ConfigMap mq/b: StatefulSet mq/b mounts it, and a restart can lose its messages";
     assert!(output.report.contains(reason), "{}", output.report);
     let output = run_pass("config-keys", &Broker::default().to_yaml());
     assert!(!output.text.contains("noSuchKey"), "nothing restarts: {}", output.report);

@@ -123,7 +123,7 @@ fn root_privileged_and_unknown_users_are_skipped() {
                 name: "root",
                 stream: broker_manifest(IMAGE, &root, PVC_TEMPLATE),
                 expected: Expected::Skipped(
-                    "it runs as root, and what root wrote another user cannot open: /data/store",
+                    "it runs as root, and another user could not open the files that root wrote: /data/store",
                 ),
             },
             Case {
@@ -139,7 +139,7 @@ fn root_privileged_and_unknown_users_are_skipped() {
             Case {
                 name: "another image",
                 stream: broker_manifest("corp/rocketmq:4.9.7", &unknown, ""),
-                expected: Expected::Skipped("the user of `corp/rocketmq:4.9.7` is not known"),
+                expected: Expected::Skipped("the user of image `corp/rocketmq:4.9.7` is unknown"),
             },
         ],
     );
@@ -155,28 +155,36 @@ fn root_privileged_and_unknown_users_are_skipped() {
 #[test]
 fn the_root_file_system_stays_writable_unless_all_written_paths_are_mounted() {
     for (container, reason) in [
-        ("", "nothing is mounted at /tmp"),
+        ("", "no writable volume is mounted at /tmp"),
         (
             "        volumeMounts: [{name: tmp, mountPath: /tmp}]\n      volumes: [{name: tmp, emptyDir: {}}]\n",
-            "nothing is mounted at /home/rocketmq/logs",
+            "no writable volume is mounted at /home/rocketmq/logs",
         ),
         (
             "        volumeMounts: [{name: all, mountPath: /tmp}, {name: all, mountPath: /home/rocketmq, readOnly: true}]\n      volumes: [{name: all, emptyDir: {}}]\n",
-            "nothing is mounted at /home/rocketmq/logs",
+            "no writable volume is mounted at /home/rocketmq/logs",
         ),
-        ("        env: [{name: JAVA_OPT_EXT, value: -Duser.home=/opt}]\n", "where it writes its logs is not known"),
+        ("        env: [{name: JAVA_OPT_EXT, value: -Duser.home=/opt}]\n", "its log directory is unknown"),
     ] {
         let output = run_pass("security", &broker_manifest(IMAGE, container, ""));
         assert!(output.report.contains(reason) && !output.text.contains("readOnlyRoot"), "{reason}: {}", output.report);
     }
     let elsewhere = broker_manifest(IMAGE, "", "").replace("mqbroker]", "mqbroker, -c, /x.conf]");
-    assert!(run_pass("security", &elsewhere).report.contains("what it writes is not known: it is a file of the image"));
+    assert!(
+        run_pass("security", &elsewhere)
+            .report
+            .contains("its write paths depend on an unknown config file: the file is inside the image")
+    );
 }
 
 #[test]
 fn a_pvc_shared_with_a_sidecar_gets_no_fs_group() {
     let sidecar = "        volumeMounts: [{name: store, mountPath: /home/rocketmq/store}]\n      - name: backup\n        image: backup\n        volumeMounts: [{name: store, mountPath: /store}]\n";
     let output = run_pass("security", &broker_manifest(IMAGE, sidecar, PVC_TEMPLATE));
-    assert!(output.report.contains("fsGroup stays open: another container uses the same claim"), "{}", output.report);
+    assert!(
+        output.report.contains("fsGroup is not set: another container mounts one of the PVCs"),
+        "{}",
+        output.report
+    );
     assert!(!output.text.contains("fsGroup"), "{}", output.text);
 }

@@ -71,7 +71,7 @@ fn a_broker_that_does_not_read_the_mounted_config_is_skipped() {
         let output = harden(&stream);
         assert_eq!(output.text, stream, "{command}: {}", output.report);
         let first = output.report.lines().next().unwrap();
-        let expected = "not restarted: StatefulSet mq/b: a restart can cost its messages: ";
+        let expected = "not restarted: StatefulSet mq/b: a restart can lose messages: ";
         assert!(first.starts_with(expected) && first.contains(reason), "{image} {command}: {first}");
     }
 }

@@ -150,7 +150,7 @@ fn unrelated_objects_are_only_counted() {
         &apply_replacements(CHART_MANIFESTS, &[("nginx:1", "nginx:2"), ("port: 80", "port: 81")]),
     );
     assert_eq!((result.unrelated, result.plan.changed), (2, 2));
-    assert!(plan_text(&result).starts_with("Nothing changes in RocketMQ's objects.\n"), "{}", plan_text(&result));
+    assert!(plan_text(&result).starts_with("No changes in RocketMQ objects.\n"), "{}", plan_text(&result));
 }
 
 #[test]
@@ -158,13 +158,13 @@ fn an_equivalent_spelling_is_not_a_change() {
     check_edit_cases(
         CHART_MANIFESTS,
         &[
-            (&[("memory: 4Gi", "memory: 4096Mi")], None, true, "Nothing changes."),
-            (&[("{port: 9876}", "{port: 9876, targetPort: 9876, protocol: TCP}")], None, true, "Nothing changes."),
+            (&[("memory: 4Gi", "memory: 4096Mi")], None, true, "No changes."),
+            (&[("{port: 9876}", "{port: 9876, targetPort: 9876, protocol: TCP}")], None, true, "No changes."),
             (
                 &[("# slave pod", "dnsPolicy: ClusterFirst\n      hostNetwork: false\n      tolerations: []")],
                 None,
                 true,
-                "Nothing changes.",
+                "No changes.",
             ),
             (&[("brokerRole=SLAVE", "# A comment.\n    brokerRole = SLAVE")], None, true, "known to be harmless"),
         ],
@@ -224,7 +224,7 @@ fn rollout_impact_depends_on_the_update_strategy() {
         CHART_MANIFESTS,
         &[
             (&[("chart: slave-1", "chart: slave-2")], Some(Restart), true, "master keeps accepting"),
-            (&[RESTART], Some(Stop), true, "Sending stops while brokers restart"),
+            (&[RESTART], Some(Stop), true, "Producers cannot send while brokers restart"),
             (
                 &[RESTART, ("# master spec", "updateStrategy: {type: OnDelete}")],
                 Some(Behind),

@@ -46,4 +46,9 @@ fn fail_on_unknown_fails_only_for_changes_that_are_not_assessed() {
     assert_eq!(exit_code(unknown, &["--fail-on-unknown"]), Some(1));
     assert_eq!(exit_code(known, &["--fail-on", "stop", "--fail-on-unknown"]), Some(0));
     assert_eq!(exit_code(known, &["--fail-on", "restart"]), Some(1));
+    for (levels, expected) in [("small minor behind orphaned", 1), ("outage refused rejected unread unreadable", 0)] {
+        for level in levels.split(' ') {
+            assert_eq!(exit_code(known, &["--fail-on", level]), Some(expected), "{level}");
+        }
+    }
 }

@@ -29,7 +29,7 @@ fn broker_manifests(config: &str, command: &str) -> String {
 
 #[test]
 fn pods_that_share_a_config_file_clash_unless_they_get_distinct_identities() {
-    let clash = "error `StatefulSet b` makes 2 brokers with the same name `a` and the same id | brokerName=a";
+    let clash = "error `StatefulSet b` runs 2 brokers with the same name `a` and the same ID | brokerName=a";
     let simple = "[sh, mqbroker, -c, /c/b.conf]";
     for (config, command, expected) in [
         ("brokerName=a brokerId=0", simple, &[clash][..]),
@@ -54,7 +54,7 @@ fn pods_that_share_a_config_file_clash_unless_they_get_distinct_identities() {
 
 #[test]
 fn every_way_to_require_a_dashboard_login_is_recognised() {
-    let open = "error everyone who reaches the console from outside can use it without a login | type: NodePort";
+    let open = "error the RocketMQ Dashboard is exposed externally without a login | type: NodePort";
     for (entry, expected) in [
         ("{name: rocketmq.config.loginRequired, value: 'true'}", &[][..]),
         ("{name: ROCKETMQ_CONFIG_LOGINREQUIRED, value: 'true'}", &[]),
@@ -111,7 +111,7 @@ fn controllers_are_counted_from_replicas_autoscaler_or_operator_resource() {
             "apiVersion: rocketmq.apache.org/v1alpha1\nkind: Controller\nmetadata: {{name: c}}\nspec:\n  size: {count}\n"
         )
     };
-    let two = |field: &str| vec![format!("error two controllers stop when either of them fails | {field}: 2")];
+    let two = |field: &str| vec![format!("error two controllers lose their quorum if either fails | {field}: 2")];
     let one = |field: &str| vec![format!("warning there is only one controller | {field}")];
     for (manifests, expected) in [
         (set.to_owned(), one("metadata: {name: c}")),

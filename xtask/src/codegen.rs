@@ -5,6 +5,7 @@
 //! compares instead of writing.
 
 mod chart;
+mod index;
 mod reference;
 mod rules;
 

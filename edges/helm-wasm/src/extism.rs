@@ -3,7 +3,7 @@
 //! **Invariant:** the exported function returns. After a panic, an exit, or a non-zero code without an error message,
 //! Helm prints a stack trace instead of the error, or crashes.
 
-#![expect(unsafe_code, reason = "imports and an export by name are beyond what the compiler can check")]
+#![expect(unsafe_code, reason = "the compiler cannot check foreign imports or an export by name")]
 
 // SAFETY: the names and types are those of Extism's kernel, which every version 1 host provides. No function receives
 // a pointer into guest memory: offsets refer to host memory, and the host checks them.

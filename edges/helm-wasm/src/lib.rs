@@ -17,11 +17,11 @@ const PLUGIN: &str = "rmq-wasm";
 
 /// The error text for file arguments. Helm preopens no directory for the plugin.
 const NO_FILE_ACCESS: NoFileAccess = NoFileAccess {
-    reason: "Helm shows this plugin no files",
-    read: "give the values to stdin: `helm rmq-wasm render -f - < values.yaml`",
-    write: "leave it out and take the text from stdout: `helm rmq-wasm … > FILE`",
-    note: "Helm shows this plugin no files: give values to it by `-f - < values.yaml`, and take from stdout what it\n\
-           makes. Helm ends with 1 where rmq ends with 2.",
+    reason: "Helm gives this plugin no file access",
+    read: "pass the values on stdin: `helm rmq-wasm render -f - < values.yaml`",
+    write: "omit the output path and redirect stdout: `helm rmq-wasm … > FILE`",
+    note: "Helm gives this plugin no file access: pass values with `-f - < values.yaml`, and read the output from \
+         stdout.\nHelm exits with code 1 where rmq exits with code 2.",
 };
 
 /// The input that Helm passes to the plugin.
@@ -36,11 +36,11 @@ struct Input {
 /// The CLI has already written the details to stderr.
 fn run(input: &[u8]) -> Result<(), String> {
     let input: Input =
-        serde_json::from_slice(input).map_err(|error| format!("cannot read what Helm hands over: {error}"))?;
+        serde_json::from_slice(input).map_err(|error| format!("cannot parse the plugin input from Helm: {error}"))?;
     let args: Vec<OsString> = [PLUGIN.to_owned()].into_iter().chain(input.extra_args).map(OsString::from).collect();
     cli::declare_no_file_access(NO_FILE_ACCESS);
     match cli::run(&args, Caller::helm(PLUGIN)) {
         0 => Ok(()),
-        code => Err(format!("rmq ends with exit code {code}; the reason stands above")),
+        code => Err(format!("rmq exited with code {code}; see the output above")),
     }
 }

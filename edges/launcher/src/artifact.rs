@@ -57,11 +57,12 @@ pub fn load(engine: &Engine, path: &Path) -> Result<Module, LaunchError> {
         _ => load_error(path, &format!("cannot be read: {error}")),
     })?;
     verify_file(&mut file).map_err(|reason| load_error(path, &reason))?;
-    map_module(engine, file)
-        .map_err(|error| load_error(path, &format!("does not fit this program: {}", format_on_one_line(&error))))
+    map_module(engine, file).map_err(|error| {
+        load_error(path, &format!("is incompatible with this launcher: {}", format_on_one_line(&error)))
+    })
 }
 
-#[expect(unsafe_code, reason = "wasmtime cannot prove that machine code is what its compiler made")]
+#[expect(unsafe_code, reason = "Wasmtime cannot verify that the machine code came from its compiler")]
 fn map_module(engine: &Engine, file: File) -> wasmtime::Result<Module> {
     // SAFETY: the checksum shows that these bytes are the output of Wasmtime's compiler in our build. Installers
     // replace the file instead of writing to it, so the mapped bytes do not change.
@@ -81,7 +82,7 @@ fn open(path: &Path) -> std::io::Result<File> {
 }
 
 fn load_error(path: &Path, reason: &str) -> LaunchError {
-    LaunchError::new(format!("{} {reason}; install this program again, or use the native `rmq`", path.display()))
+    LaunchError::new(format!("{} {reason}; reinstall this program, or use the native `rmq`", path.display()))
 }
 
 /// Validates the footer and the checksum. The error is a phrase that follows the file name.
@@ -89,12 +90,16 @@ fn verify_file(file: &mut File) -> Result<(), String> {
     let unreadable = |error: std::io::Error| format!("cannot be read: {error}");
     let mut footer = [0; FOOTER_LENGTH];
     let length = file.seek(SeekFrom::End(0)).map_err(unreadable)?;
-    let start = length.checked_sub(FOOTER_LENGTH as u64).ok_or("is not whole")?;
+    let start = length.checked_sub(FOOTER_LENGTH as u64).ok_or("is truncated")?;
     file.seek(SeekFrom::Start(start)).map_err(unreadable)?;
     file.read_exact(&mut footer).map_err(unreadable)?;
     let expected = check_footer(&footer, length)?;
     file.seek(SeekFrom::Start(0)).map_err(unreadable)?;
-    if checksum(file.take(length - 8)).map_err(unreadable)? == expected { Ok(()) } else { Err("is damaged".to_owned()) }
+    if checksum(file.take(length - 8)).map_err(unreadable)? == expected {
+        Ok(())
+    } else {
+        Err("is corrupt (checksum mismatch)".to_owned())
+    }
 }
 
 /// Validates the footer, and returns the expected checksum.
@@ -104,16 +109,16 @@ fn check_footer(footer: &[u8; FOOTER_LENGTH], length: u64) -> Result<u64, String
     let (platform, rest) = rest.split_at(PLATFORM_LENGTH);
     let (stated_length, stored_checksum) = rest.split_at(8);
     if magic != MAGIC {
-        return Err("is not whole, or no file of this program".to_owned());
+        return Err("is truncated or is not an rmq module".to_owned());
     }
     if version != pad_field::<VERSION_LENGTH>(VERSION) {
-        return Err(format!("is rmq {}, and this program is rmq {VERSION}", field_text(version)));
+        return Err(format!("is from rmq {}, but this launcher is from rmq {VERSION}", field_text(version)));
     }
     if platform != pad_field::<PLATFORM_LENGTH>(&self::platform()) {
-        return Err(format!("is made for {}, and this machine is {}", field_text(platform), self::platform()));
+        return Err(format!("was built for {}, but this machine is {}", field_text(platform), self::platform()));
     }
     if stated_length != length.to_le_bytes() {
-        return Err("is damaged: its length is not the one that it states".to_owned());
+        return Err("is corrupt (length mismatch)".to_owned());
     }
     Ok(stored_checksum.iter().rev().fold(0, |stored_checksum, byte| stored_checksum << 8 | u64::from(*byte)))
 }

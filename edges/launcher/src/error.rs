@@ -18,7 +18,10 @@ impl LaunchError {
 
     /// Creates an error for a Wasmtime failure during startup.
     pub(crate) fn from_engine(error: &wasmtime::Error) -> Self {
-        Self(format!("the sandbox does not start on this machine: {}; use the native `rmq`", format_on_one_line(error)))
+        Self(format!(
+            "cannot start the WebAssembly sandbox on this machine: {}; use the native `rmq`",
+            format_on_one_line(error)
+        ))
     }
 
     /// Prints the error to stderr. A failed write is ignored, because it cannot be reported.

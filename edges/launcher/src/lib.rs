@@ -79,7 +79,8 @@ fn display_name(arg: &OsStr) -> String {
 /// Returns the path of `rmq.cwasm` next to the launcher. Resolves symlinks, because krew runs the launcher through one.
 fn artifact_path() -> Result<PathBuf, LaunchError> {
     let program = std::env::current_exe().and_then(std::fs::canonicalize);
-    let program = program.map_err(|error| LaunchError::new(format!("cannot tell where this program lies: {error}")))?;
+    let program =
+        program.map_err(|error| LaunchError::new(format!("cannot determine the path of this executable: {error}")))?;
     Ok(program.with_file_name(artifact::FILE_NAME))
 }
 

@@ -135,7 +135,8 @@ fn strip_leading_slashes(path: &OsString) -> &[u8] {
 fn ambiguous_paths_error(first: &OsString, second: &OsString) -> LaunchError {
     let (first, second) = (Path::new(first).display(), Path::new(second).display());
     LaunchError::new(format!(
-        "the sandbox cannot tell `{first}` from `{second}`; name both from the root, or use the native `rmq`"
+        "the sandbox cannot distinguish `{first}` from `{second}`; use absolute paths for both, or use the native \
+         `rmq`"
     ))
 }
 

@@ -30,12 +30,12 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
     let (inferred_namespace, domain) = infer_namespace_and_domain(topology);
     let namespace =
         workload.identity.namespace.as_deref().or(namespace).or(inferred_namespace.as_deref()).unwrap_or_else(|| {
-            let message = "assuming the namespace `default`: these manifests do not name one";
+            let message = "assuming the namespace `default`: the manifests do not specify one";
             assumptions.dns.push(assumption_warning(message.into()).help("pass the namespace with `-n`"));
             "default"
         });
     let cluster_domain = domain.unwrap_or_else(|| {
-        let message = "assuming the cluster domain `cluster.local`: these manifests do not show it";
+        let message = "assuming the cluster domain `cluster.local`: the manifests do not specify one";
         assumptions
             .dns
             .push(assumption_warning(message.into()).help("if your cluster uses another domain, edit the addresses"));
@@ -170,8 +170,8 @@ fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) 
     };
     let is_required = servers().any(has_acl);
     if let Some(server) = servers().find(|server| !is_required && !server.has_readable_config()) {
-        let message = msg!("assuming that ACL is off: the config file of {} is unknown", server.workload.identity);
-        let help = "if ACL is on, add credentials to the program";
+        let message = msg!("assuming that ACL is disabled: the config file of {} is unknown", server.workload.identity);
+        let help = "if ACL is enabled, add credentials to the client program";
         assumptions.push(assumption_warning(message).at(server.workload.location).help(help));
     }
     is_required
@@ -197,7 +197,7 @@ fn infer_tls_mode(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls
     if let Some(server) = servers().find(has_unknown_options) {
         let identity = &server.workload.identity;
         let message = msg!("assuming that TLS is optional: the JVM options of {} are unknown", identity);
-        let help = "if `tls.server.mode` is `enforcing`, enable TLS in the program";
+        let help = "if `tls.server.mode` is `enforcing`, enable TLS in the client program";
         assumptions.push(assumption_warning(message).at(server.workload.location).help(help));
     }
     let has_certificate = |server: &Server<'_>| {

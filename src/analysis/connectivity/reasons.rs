@@ -40,7 +40,7 @@ pub(super) const POLICY_BETWEEN_COMPONENTS: ObstacleReason = ObstacleReason {
 
 pub(super) const POLICY_BLOCKS_NAME_SERVERS: ObstacleReason = ObstacleReason {
     text: Localized(
-        "a NetworkPolicy keeps brokers or proxies from reaching the name servers",
+        "a NetworkPolicy blocks brokers or proxies from reaching the name servers",
         "NetworkPolicy 使 Broker 或 Proxy 无法连接 NameServer",
     ),
     remedy: Some(Localized(
@@ -141,7 +141,7 @@ pub(super) const BROKER_IP_MISMATCH: ObstacleReason = ObstacleReason {
 
 pub(super) const SELECTS_OTHER_PODS: ObstacleReason = ObstacleReason {
     text: Localized(
-        "the Service also selects other Pods, so some connections arrive at the wrong server",
+        "the Service also selects other Pods, so some connections reach the wrong server",
         "Service 还选中了其他 Pod，部分连接会到达错误的服务端",
     ),
     remedy: Some(Localized("narrow the selector of the Service", "缩小 Service 选择算符的范围")),
@@ -149,11 +149,11 @@ pub(super) const SELECTS_OTHER_PODS: ObstacleReason = ObstacleReason {
 
 pub(super) const SHARED_ADDRESS: ObstacleReason = ObstacleReason {
     text: Localized(
-        "several brokers advertise the same address, so clients can arrive at the wrong one",
+        "several brokers advertise the same address, so clients may reach the wrong one",
         "多个 Broker 注册了相同的地址，客户端可能连到错误的 Broker",
     ),
     remedy: Some(Localized(
-        "give each broker its own `brokerIP1` or `listenPort`",
+        "set a distinct `brokerIP1` or `listenPort` for each broker",
         "为每个 Broker 设置不同的 `brokerIP1` 或 `listenPort`",
     )),
 };
@@ -227,7 +227,7 @@ pub(super) const NO_NAME_SERVER_LIST: ObstacleReason = ObstacleReason {
 
 pub(super) const NAME_SERVERS_UNREACHABLE: ObstacleReason = ObstacleReason {
     text: Localized(
-        "no address in the name server list of this workload leads to a name server",
+        "no address in this workload's name server list resolves to a name server",
         "该工作负载的 NameServer 列表中，没有地址能到达 NameServer",
     ),
     remedy: Some(Localized(
@@ -248,7 +248,7 @@ pub(super) const NOT_READY: ObstacleReason = ObstacleReason {
 
 pub(super) const NOT_RENDERED: ObstacleReason = ObstacleReason {
     text: Localized(
-        "the values do not render, so their Services and NetworkPolicies were not checked",
+        "the values fail to render, so their Services and NetworkPolicies were not checked",
         "values 无法渲染，因此没有检查其中的 Service 和 NetworkPolicy",
     ),
     remedy: Some(Localized("fix the errors that `rmq render` reports", "修正 `rmq render` 报告的错误")),
@@ -264,7 +264,7 @@ pub(super) const INTERNAL_ADDRESS: ObstacleReason = ObstacleReason {
 
 pub(super) const CONTROLLERS_UNREACHABLE: ObstacleReason = ObstacleReason {
     text: Localized(
-        "no address in `controllerAddr` leads to a controller, so no master can be elected",
+        "no address in `controllerAddr` resolves to a controller, so no master can be elected",
         "`controllerAddr` 中没有地址能到达控制器，因此无法选出主 Broker",
     ),
     remedy: Some(Localized(
@@ -275,7 +275,7 @@ pub(super) const CONTROLLERS_UNREACHABLE: ObstacleReason = ObstacleReason {
 
 pub(super) const USES_NODE_DNS: ObstacleReason = ObstacleReason {
     text: Localized(
-        "Pods on the host network use the DNS of the node, which may not resolve the name servers",
+        "Pods on the host network use the node's DNS, which may not resolve the name servers",
         "使用主机网络的 Pod 通过节点的 DNS 解析域名，可能无法解析 NameServer",
     ),
     remedy: Some(Localized("set `dnsPolicy: ClusterFirstWithHostNet`", "设置 `dnsPolicy: ClusterFirstWithHostNet`")),
@@ -283,7 +283,7 @@ pub(super) const USES_NODE_DNS: ObstacleReason = ObstacleReason {
 
 pub(super) const POLICY_BLOCKS_BROKERS: ObstacleReason = ObstacleReason {
     text: Localized(
-        "a NetworkPolicy keeps the proxies from reaching the brokers",
+        "a NetworkPolicy blocks the proxies from reaching the brokers",
         "NetworkPolicy 使 Proxy 无法连接 Broker",
     ),
     remedy: Some(Localized("allow connections from the proxies to the brokers", "放行 Proxy 到 Broker 的连接")),

@@ -66,7 +66,7 @@ static IMAGE_BROKER_CONF: LazyLock<ConfigText> = LazyLock::new(|| {
     let value = "brokerClusterName = DefaultCluster\nbrokerName = broker-a\nbrokerId = 0\ndeleteWhen = 04\n\
                  fileReservedTime = 48\nbrokerRole = ASYNC_MASTER\nflushDiskType = ASYNC_FLUSH\n";
     let text =
-        Fact { value: value.to_owned(), field: "broker.conf of the image".to_owned(), location: None, section: None };
+        Fact { value: value.to_owned(), field: "the image's broker.conf".to_owned(), location: None, section: None };
     ConfigText::new("broker.conf", text)
 });
 

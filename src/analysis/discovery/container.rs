@@ -74,8 +74,8 @@ pub(super) enum ConfigArg {
     Missing(&'static str),
 }
 
-const IN_IMAGE_REASON: &str = "it is a file of the image";
-const OTHER_VOLUME_REASON: &str = "it lies in a volume that is no ConfigMap, so it is made elsewhere";
+const IN_IMAGE_REASON: &str = "the file is inside the image";
+const OTHER_VOLUME_REASON: &str = "the file is in a volume other than a ConfigMap";
 
 /// The Pod fields that are needed to read one of its containers.
 #[derive(Clone, Copy)]
@@ -213,9 +213,9 @@ impl Container {
     /// Returns the config argument of a container that starts no known program: the file is unknown.
     fn fallback_config_arg(&self) -> ConfigArg {
         ConfigArg::Unknown(if self.start.has_command {
-            "its command starts no program of RocketMQ that `rmq` knows"
+            "the container command starts no recognized RocketMQ program"
         } else {
-            "the entrypoint of the image chooses it"
+            "the image's entrypoint selects the file"
         })
     }
 
@@ -230,14 +230,14 @@ impl Container {
     fn resolve_config_arg(&self, program: &Program, variables: &Variables, volumes: &[Volume]) -> ConfigArg {
         let Some(argument) = program.config_path() else {
             return match program.role {
-                Role::Proxy => ConfigArg::Unknown("the command does not name it, so it is the one in the image"),
+                Role::Proxy => ConfigArg::Unknown("the command names no config file, so the image's default is used"),
                 _ => ConfigArg::None,
             };
         };
         let expanded_path =
             self.start.line.as_ref().map_or(Some(argument.to_owned()), |_| variables.in_shell(argument));
         let Some(path) = expanded_path else {
-            return ConfigArg::Unknown("its path is put together by a shell");
+            return ConfigArg::Unknown("the file path is computed by a shell");
         };
         let may_be_generated =
             self.start.line.as_ref().is_some_and(|line| shell::may_write_config(&line.text, &program.range));
@@ -252,7 +252,7 @@ impl Container {
             return if is_default_file && !can_be_mounted {
                 ConfigArg::ImageDefault
             } else {
-                unknown("its path depends on the working directory", can_be_mounted)
+                unknown("the file path depends on the working directory", can_be_mounted)
             };
         };
         // `rmq` merges Secrets into a copy of the config file. Map the copy's path back to the

@@ -117,7 +117,7 @@ impl<'a> ConfigFileIndex<'a> {
         };
         let is_per_pod = keys.iter().any(|(_, key)| key.contains(POD_NAME_PLACEHOLDER));
         if is_per_pod && !workload.is_stateful() {
-            return Config::Unknown("it is named like the Pod, and these Pods have no names that stay".into());
+            return Config::Unknown("the file name depends on the Pod name, which is not stable".into());
         }
         let pods = if is_per_pod { workload.pods() } else { 1 };
         let file = |ordinal: u32| {
@@ -129,9 +129,9 @@ impl<'a> ConfigFileIndex<'a> {
             let names: Vec<&str> = keys.iter().map(|(map, _)| map.as_str()).collect();
             Config::Unknown(match keys.iter().find(exists) {
                 Some((map, key)) => {
-                    msg!("ConfigMap {} has no `{}`", map, key.replace(POD_NAME_PLACEHOLDER, &workload.pod_name(0)))
+                    msg!("ConfigMap {} has no key `{}`", map, key.replace(POD_NAME_PLACEHOLDER, &workload.pod_name(0)))
                 }
-                None => msg!("ConfigMap {} is not in the stream", names.join(", ")),
+                None => msg!("ConfigMap {} is not in the input", names.join(", ")),
             })
         };
         (0..pods).map(file).collect::<Option<Vec<FileId>>>().map_or_else(missing, Config::Files)

@@ -11,7 +11,7 @@ use super::{Config, DiscoveredComponent, ELECTION_KEYS, FileId, Inventory, Role,
 type GroupKey = (Option<String>, Option<String>);
 
 const SHARED_BROKER_ID_REASON: &str =
-    "its Pods read one file with one `brokerId`, so that none of them stands in for another";
+    "its Pods share one config file and `brokerId`, so they are not replicas of each other";
 
 /// A broker group whose replicas are split across several workloads.
 #[derive(Clone, Debug)]
@@ -53,7 +53,7 @@ impl Inventory {
             },
             Config::Unknown(reason) => match self.infer_broker_name(broker) {
                 Some(name) => Membership::Together(name),
-                None => Membership::Unknown(msg!("the config file with `brokerName` is not known: {}", reason)),
+                None => Membership::Unknown(msg!("the config file that sets `brokerName` is unknown: {}", reason)),
             },
         }
     }
@@ -112,12 +112,12 @@ impl Inventory {
     /// Returns a key for the cluster and the group that all Pods of a broker belong to.
     pub(super) fn broker_group_key(&self, broker: &DiscoveredComponent) -> Result<String, Message> {
         match &broker.config {
-            Config::None => Err("no config file sets `brokerName`, so that each Pod is a group of its own".into()),
-            Config::Unknown(reason) => Err(msg!("the config file with `brokerName` is not known: {}", reason)),
+            Config::None => Err("no config file sets `brokerName`, so each Pod is its own broker group".into()),
+            Config::Unknown(reason) => Err(msg!("the config file that sets `brokerName` is unknown: {}", reason)),
             Config::Files(files) => match self.common_setting(broker, "brokerName") {
                 Some(_) if self.pods_share_broker_id(broker, files) => Err(SHARED_BROKER_ID_REASON.into()),
                 Some(name) => Ok(format!("{:?} {name}", self.common_setting(broker, "brokerClusterName"))),
-                None => Err("its Pods do not share one `brokerName`, so that they are no group".into()),
+                None => Err("its Pods do not share a `brokerName`, so they are not one broker group".into()),
             },
         }
     }

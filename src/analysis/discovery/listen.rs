@@ -47,8 +47,8 @@ impl DiscoveredComponent {
     /// Returns the reason why [`Inventory::listen_ports`] returns `None` for this broker.
     pub(crate) fn why_ports_are_unknown(&self) -> Message {
         match &self.config {
-            Config::Unknown(reason) => msg!("the config file of the broker is not known: {}", reason),
-            _ => "the config file of the broker does not tell its ports".into(),
+            Config::Unknown(reason) => msg!("the broker's config file is unknown: {}", reason),
+            _ => "the broker's ports cannot be determined from its config file".into(),
         }
     }
 }

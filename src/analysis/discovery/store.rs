@@ -25,7 +25,7 @@ pub(crate) const BLOCK_PROVISIONERS: [&str; 8] =
     ["ebs", "pd.csi", "disk", "cbs", "rbd", "cinder", "vsphere", "longhorn"];
 
 /// The prefix of every message in [`Workload::loss`], which explains why a restart can lose data.
-pub const DATA_LOSS_PREFIX: &str = "a restart can cost ";
+pub const DATA_LOSS_PREFIX: &str = "a restart can lose ";
 
 /// Resolves the store directories of a broker or controller, and the volumes that back them.
 #[derive(Clone, Copy)]
@@ -61,9 +61,9 @@ impl Inventory {
         }
         let cause = directories.into_iter().find_map(|directory| store.loss_reason(directory, is_config_known))?;
         Some(if is_controller {
-            msg!("a restart can cost what its controller knows, and then no broker could register again: {}", cause)
+            msg!("a restart can lose the controller's metadata, after which no broker can register: {}", cause)
         } else {
-            msg!("a restart can cost its messages: {}", cause)
+            msg!("a restart can lose messages: {}", cause)
         })
     }
 
@@ -81,8 +81,8 @@ impl Inventory {
         &self,
         component: &DiscoveredComponent,
     ) -> Result<(PersistenceType, Option<&Volume>), Message> {
-        let container = component.container.as_ref().ok_or("the operator makes its Pods")?;
-        let workload = self.workload(component).ok_or("nothing makes its Pods")?;
+        let container = component.container.as_ref().ok_or("the operator creates its Pods")?;
+        let workload = self.workload(component).ok_or("no workload creates its Pods")?;
         let (file, unknown) = match &component.config {
             Config::Files(files) => (files.first(), None),
             Config::None => (None, None),
@@ -107,9 +107,11 @@ impl Inventory {
                 Ok((PersistenceType::EmptyDir, None))
             }
             (_, reason) => store.common_ephemeral_type(workload).ok_or_else(|| match reason {
-                Some(reason) => msg!("the config file with its path is not known: {}", reason),
-                None => "`storePathRootDir` does not say where its messages lie, and the home of its user is not known"
-                    .into(),
+                Some(reason) => msg!("the config file that sets the store path is unknown: {}", reason),
+                None => {
+                    "`storePathRootDir` does not determine the store path, and the user's home directory is unknown"
+                        .into()
+                }
             }),
         }
     }
@@ -202,7 +204,7 @@ fn storage_type<'a>(workload: &'a Workload, mount: &Mount) -> Result<(Persistenc
         Some(VolumeSource::HostPath(_)) if workload.nodes == NodeConstraint::Chosen => PersistenceType::Local,
         Some(VolumeSource::HostPath(_)) => PersistenceType::HostPath,
         Some(VolumeSource::EmptyDir) => PersistenceType::EmptyDir,
-        _ => return Err(msg!("nothing can be written to its volume `{}`", mount.volume)),
+        _ => return Err(msg!("volume `{}` is not writable", mount.volume)),
     };
     Ok((kind, volume))
 }
@@ -274,7 +276,7 @@ impl<'a> StoreResolver<'a> {
             None if is_config_known => {
                 let directory = candidates.first().map(String::as_str).unwrap_or_default();
                 Some(msg!(
-                    "{} lies in no volume, so it goes with the Pod; give the store a persistent volume first",
+                    "{} is not on a volume and is deleted with the Pod; move the store to a persistent volume first",
                     directory
                 ))
             }
@@ -287,16 +289,13 @@ impl<'a> StoreResolver<'a> {
         let mut candidates = self.container.mounts.iter().filter(|mount| self.could_be_store(mount)).peekable();
         let Some(first) = candidates.peek().copied() else {
             return Some(
-                "none of its volumes can hold its store, so it goes with the Pod; give the store a persistent volume first"
+                "no volume can hold the store, so it is deleted with the Pod; move it to a persistent volume first"
                     .into(),
             );
         };
         if candidates.any(|mount| self.mount_loss_reason(mount, "").is_none()) {
             let key = if self.is_controller { "controllerStorePath" } else { "storePathRootDir" };
-            return Some(msg!(
-                "nothing says that its store lies in a volume; name its folder there by `{}` first",
-                key
-            ));
+            return Some(msg!("the store may not be on a volume; first set `{}` to a directory on the volume", key));
         }
         self.mount_loss_reason(first, &first.path)
     }
@@ -317,16 +316,16 @@ impl<'a> StoreResolver<'a> {
             && !self.workload.is_stateful();
         match self.volume_source(mount)? {
             VolumeSource::EmptyDir => Some(msg!(
-                "{} lies in volume `{}`, which goes with the Pod; give the store a persistent volume first",
+                "{} is on volume `{}`, which is deleted with the Pod; move the store to a persistent volume first",
                 directory,
                 name
             )),
             VolumeSource::HostPath(_) if self.workload.nodes == NodeConstraint::Any => Some(msg!(
-                "{} lies on its node, and the next Pod may get another; bind the Pods to their nodes first",
+                "{} is on a hostPath volume, and a new Pod may run on another node; pin the Pods to their nodes first",
                 directory
             )),
             _ if changes_with_pod => Some(msg!(
-                "{} lies in a folder of volume `{}` that is named like the Pod; give it a fixed name first",
+                "{} is in a subPath of volume `{}` that changes with the Pod name; use a fixed subPath first",
                 directory,
                 name
             )),

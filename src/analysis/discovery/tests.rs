@@ -130,20 +130,22 @@ fn config_file_is_resolved_from_the_command() {
     let mount = "volumeMounts: [{name: config, mountPath: /etc/mq}]";
     for (container, want) in [
         (format!("{{command: [sh, mqbroker, -c, /etc/mq/a.conf], {mount}}}"), Ok("30911")),
-        (format!("{{command: [sh, -c, 'cd /x && exec ./mqbroker -c $F'], env: [{{name: F, value: /etc/mq/a.conf}}], {mount}}}"),
+        (format!("{{command: [sh, -c, 'cd /x && exec ./mqbroker -c $F'], env: [{{name: F, value: /etc/mq/a.conf}}], \
+             {mount}}}"),
          Ok("30911")),
         (format!("{{command: [./mqbroker, -c, $(D)/a.conf], env: [{{name: D, value: /etc/mq}}], {mount}}}"), Ok("30911")),
-        ("{command: [./mqbroker, -c, /c/b.conf], volumeMounts: [{name: config, mountPath: /c/b.conf, subPath: a.conf}]}"
+        ("{command: [./mqbroker, -c, /c/b.conf], volumeMounts: [{name: config, mountPath: /c/b.conf, subPath: \
+             a.conf}]}"
             .to_owned(), Ok("30911")),
         ("{image: 'apache/rocketmq:4.9.7', command: [sh, mqbroker, -c, ../conf/broker.conf], volumeMounts: [{name: config, \
           mountPath: /home/rocketmq/rocketmq-4.9.7/conf/broker.conf, subPath: a.conf}]}".to_owned(), Ok("30911")),
         (format!("{{command: [sh, mqbroker], {mount}}}"), Err("none")),
-        (format!("{{command: [sh, mqbroker, -c, /etc/mq/b.conf], {mount}}}"), Err("ConfigMap c has no `b.conf`")),
-        (format!("{{command: [sh, mqbroker, -c, /opt/b.conf], {mount}}}"), Err("it is a file of the image")),
+        (format!("{{command: [sh, mqbroker, -c, /etc/mq/b.conf], {mount}}}"), Err("ConfigMap c has no key `b.conf`")),
+        (format!("{{command: [sh, mqbroker, -c, /opt/b.conf], {mount}}}"), Err("the file is inside the image")),
         (format!("{{command: [sh, -c, 'cp /etc/mq/* /tmp; ./mqbroker -c $(ls /tmp)'], {mount}}}"),
-         Err("its path is put together by a shell")),
+         Err("the file path is computed by a shell")),
         (format!("{{command: [sh, -c, 'cd ../conf; ../bin/mqbroker -c a.conf'], {mount}}}"),
-         Err("its path depends on the working directory")),
+         Err("the file path depends on the working directory")),
     ] {
         let inventory = discover(&(deployment(&container) + BROKER_CONF));
         let component = &inventory.parts[0];

@@ -10,7 +10,7 @@ use crate::k8s::documents::{self, Document};
 
 const IGNORE_COMMENT_MARKER: &str = "rmq:ignore";
 const IGNORE_ANNOTATION: &str = "rmq.dev/ignore";
-const EXAMPLE_HELP: &str = "write code and reason: `# rmq:ignore RMQ510 only for tests`";
+const EXAMPLE_HELP: &str = "specify a code and a reason: `# rmq:ignore RMQ510 only for tests`";
 
 /// An `rmq:ignore` comment or annotation. It suppresses findings with one of `codes` that start within `span`.
 struct IgnoreDirective<'a> {
@@ -46,10 +46,12 @@ pub fn apply_ignores(sources: &Sources, files: &[SourceId], findings: &Diagnosti
         let (message, help) = match ignore {
             _ if is_used || !ignore.unknown_codes.is_empty() => continue,
             IgnoreDirective { ref codes, .. } if codes.is_empty() => {
-                ("this ignores nothing: it names no code", EXAMPLE_HELP)
+                ("this ignore directive has no effect: it has no code", EXAMPLE_HELP)
             }
-            IgnoreDirective { has_reason: false, .. } => ("this ignores nothing: it has no reason", EXAMPLE_HELP),
-            _ => ("nothing is found here any more that this ignores", "take it out"),
+            IgnoreDirective { has_reason: false, .. } => {
+                ("this ignore directive has no effect: it has no reason", EXAMPLE_HELP)
+            }
+            _ => ("unused ignore directive: it matches no finding", "remove it"),
         };
         warnings.push(Diagnostic::warning(code::IGNORE_WITHOUT_EFFECT, message).at(ignore.location).help(help));
     }
@@ -59,7 +61,7 @@ pub fn apply_ignores(sources: &Sources, files: &[SourceId], findings: &Diagnosti
 
 /// Returns the warning for a suppression that names no existing code.
 pub(crate) fn unknown_code_warning(token: &str) -> Diagnostic {
-    let message = msg!("`{}` is neither a code nor a rule name, so it ignores nothing", token);
+    let message = msg!("`{}` is not a code or rule name, so no finding is ignored", token);
     let help = nearest_rule_name(token)
         .map_or_else(|| msg!("use a code or name from a finding, such as `RMQ510`"), Message::suggestion);
     Diagnostic::warning(code::IGNORE_WITHOUT_EFFECT, message).help(help)

@@ -60,27 +60,27 @@ impl SkippedFile {
     pub fn message_and_help(self, file_name: &str) -> (Message, Message) {
         match self {
             Self::Template => (
-                msg!("`{}` is a template of a chart, and no manifest yet", file_name),
-                "lint what it renders: `helm template . | rmq lint -`".into(),
+                msg!("`{}` is a Helm template, not a manifest", file_name),
+                "lint the rendered chart: `helm template . | rmq lint -`".into(),
             ),
             Self::ChartValues => (
-                msg!("`{}` holds neither manifests nor values of `rmq`", file_name),
+                msg!("`{}` contains neither manifests nor `rmq` values", file_name),
                 msg!(
-                    "values of another chart become manifests first: `helm template . -f {} | rmq lint -`",
+                    "if these are another chart's values, render it first: `helm template . -f {} | rmq lint -`",
                     shell_quote(file_name)
                 ),
             ),
             Self::Settings => (
-                msg!("`{}` is no config file of RocketMQ", file_name),
-                "name manifests, values of `rmq`, or a file such as `broker.conf`".into(),
+                msg!("`{}` is not a RocketMQ config file", file_name),
+                "pass manifests, `rmq` values, or a config file such as `broker.conf`".into(),
             ),
             Self::Compose => (
-                msg!("`{}` is a Docker Compose file: `rmq` checks manifests of Kubernetes", file_name),
-                "lint the manifests with which RocketMQ runs on Kubernetes".into(),
+                msg!("`{}` is a Docker Compose file: `rmq` checks Kubernetes manifests", file_name),
+                "lint the Kubernetes manifests that deploy RocketMQ".into(),
             ),
             Self::Kustomization => (
-                msg!("`{}` tells kustomize what to build, and is no manifest yet", file_name),
-                "lint what it builds: `kubectl kustomize . | rmq lint -`".into(),
+                msg!("`{}` is a kustomization, not a manifest", file_name),
+                "lint the build output: `kubectl kustomize . | rmq lint -`".into(),
             ),
         }
     }

@@ -11,7 +11,7 @@ use crate::cluster::naming::{AGENT_DIR, AGENT_JAR, AGENT_VOLUME, CONFIG_MAP_V2_S
 use crate::diagnostic::msg;
 use crate::k8s::digest;
 
-const REPLACES_SCRIPTS_REASON: &str = "the agent does the work of the scripts";
+const REPLACES_SCRIPTS_REASON: &str = "the Java agent replaces these scripts";
 
 /// The shell scripts that earlier `rmq` releases shipped in ConfigMaps, and that the Java agent replaces.
 const LEGACY_SCRIPT_NAMES: [&str; 6] =
@@ -78,7 +78,7 @@ fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> O
             let [_, version] = pair.versions();
             let is_unneeded = version.is_some_and(|version| !version.replicas_miss_consumer_offsets());
             (change.is_addition() || is_unneeded)
-                .then_some(Verdict::Harmless("replicas keep getting the consumer offsets"))
+                .then_some(Verdict::Harmless("replicas still receive consumer offsets"))
         }
         // The agent's JVM option changes together with the coordinator sidecar's `election` flag, which is assessed
         // separately.

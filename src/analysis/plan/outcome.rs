@@ -48,7 +48,7 @@ fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut Ef
         } else {
             Effect::new(
                 Severity::Stop,
-                msg!("Access control is off: every client can send and read messages without credentials"),
+                msg!("Access control is disabled: any client can produce and consume without credentials"),
             )
             .help(msg!("Set `authenticationEnabled=true` and `authorizationEnabled=true`, with their providers"))
         };
@@ -61,7 +61,7 @@ fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut Ef
         for (workload, _) in comparison.new.workloads_with_role(Role::Console) {
             let effect = Effect::new(
                 Severity::Stop,
-                msg!("The dashboard no longer requires a login: anyone who reaches it can delete topics"),
+                msg!("RocketMQ Dashboard no longer requires a login: anyone who can reach it can delete topics"),
             );
             collector.add(Rank::Direct, &label(&workload.identity.kind, &workload.identity.name), effect);
         }
@@ -106,7 +106,7 @@ fn report_new_findings(comparison: &Comparison<'_>, transition: &Transition<'_>,
             msg!("New lint warning {}: {}", finding.code, *finding.message)
         };
         let effect = Effect::new(finding.severity(is_auxiliary), message)
-            .help(msg!("`rmq explain {}` describes the fix", finding.code));
+            .help(msg!("Run `rmq explain {}` for the fix", finding.code));
         collector.add(Rank::Regression, &object.map(Object::label).unwrap_or_default(), effect);
     }
 }
@@ -167,14 +167,11 @@ fn report_blocked_connections(comparison: &Comparison<'_>, collector: &mut Effec
             _ if !blocked.is_certain => unknown(msg!("the policy may deny this connection")),
             Role::Console | Role::Exporter => Effect::new(
                 Severity::Behind,
-                msg!("A NetworkPolicy cuts the dashboard or exporter off from the servers"),
+                msg!("A NetworkPolicy blocks connections from RocketMQ Dashboard or the exporter to the servers"),
             )
             .into(),
-            _ => Effect::new(
-                Severity::Stop,
-                msg!("A NetworkPolicy denies connections that the servers need among themselves"),
-            )
-            .into(),
+            _ => Effect::new(Severity::Stop, msg!("A NetworkPolicy blocks required connections between the servers"))
+                .into(),
         };
         collector.record(&label(&blocked.policy.kind, &blocked.policy.name), describe(blocked), verdict);
     }
@@ -187,7 +184,7 @@ fn report_lost_fault_tolerance(comparison: &Comparison<'_>, collector: &mut Effe
             collector.record(
                 "",
                 String::new(),
-                unknown(msg!("the new manifests do not show what a node failure does")),
+                unknown(msg!("the effect of a node failure cannot be determined from the new manifests")),
             );
         }
         return;
@@ -199,23 +196,23 @@ fn report_lost_fault_tolerance(comparison: &Comparison<'_>, collector: &mut Effe
     };
     let message = match new.messages {
         Messages::Lost if old.messages < new.messages => {
-            msg!("Fault tolerance is lost: afterwards, the failure of one node can lose acknowledged messages")
+            msg!("Fault tolerance is reduced: one node failure can then lose acknowledged messages")
         }
         _ if old.sending == Sending::GoesOn && new.sending == Sending::Stops => {
-            msg!("Fault tolerance is lost: afterwards, the failure of one node stops sending")
+            msg!("Fault tolerance is reduced: one node failure then blocks producers")
         }
         _ if old.messages < new.messages => msg!(
-            "Fault tolerance is lost: afterwards, the failure of one node makes some messages unreadable until it returns"
+            "Fault tolerance is reduced: one node failure then makes some messages unavailable until the node recovers"
         ),
         _ if new.cut_off.iter().any(is_newly_cut_off) => {
-            msg!("Fault tolerance is lost: afterwards, the failure of one node cuts off some clients")
+            msg!("Fault tolerance is reduced: one node failure then disconnects some clients")
         }
         _ => return,
     };
     record_on_all_brokers(
         comparison,
         Rank::Regression,
-        &Effect::new(Severity::Restart, message).help(msg!("`rmq survives` gives the reason")),
+        &Effect::new(Severity::Restart, message).help(msg!("Run `rmq survives` for details")),
         collector,
     );
 }

@@ -76,28 +76,43 @@ pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>])
     let is_size = |change: &Change<'_>| change.path().ends_with(&["requests", "storage"]);
     let touches = |field: &str| rejected.iter().any(|change| change.path().get(1) == Some(&field));
     match pair.new.kind() {
-        "StatefulSet" | "PersistentVolumeClaim" if rejected.iter().all(|change| is_size(change) && !change.is_increased()) => {
+        "StatefulSet" | "PersistentVolumeClaim"
+            if rejected.iter().all(|change| is_size(change) && !change.is_increased()) =>
+        {
             rejection(msg!("Kubernetes will reject this: a PVC cannot shrink")).help(msg!("Keep the current size"))
         }
         "StatefulSet" if rejected.iter().all(is_size) => {
-            rejection(msg!("Kubernetes will reject this: a StatefulSet does not resize its PVCs")).with_guide("grow-volume.md")
+            rejection(msg!("Kubernetes will reject this: a StatefulSet does not resize its PVCs"))
+                .with_guide("grow-volume.md")
         }
         "StatefulSet" | "Deployment" | "DaemonSet" if touches("selector") => {
             rejection(msg!("Kubernetes will reject this: the selector of a workload is immutable")).help(msg!(
-                "Keep the selector. A workload recreated after `--cascade=orphan` does not adopt Pods with the old labels, so it never updates or replaces them"
+                "Keep the selector. A workload recreated after `--cascade=orphan` does not adopt Pods with the old \
+                 labels, so it never updates or replaces them"
             ))
         }
         "StatefulSet" if touches("volumeClaimTemplates") => {
-            rejection(msg!("Kubernetes will reject this: the PVC templates of a StatefulSet are immutable"))
-                .help(msg!("Existing PVCs keep their storage, and no message moves. To change the storage, migrate to a new cluster"))
+            rejection(msg!("Kubernetes will reject this: the `volumeClaimTemplates` of a StatefulSet are immutable"))
+                .help(msg!(
+                    "Existing PVCs keep their storage, and messages are not migrated. To change the storage, \
+                     migrate to a new cluster"
+                ))
                 .with_guide("move.md")
         }
         "PersistentVolumeClaim" => rejection(msg!("Kubernetes will reject this: the spec of a PVC is immutable"))
             .help(msg!("Keep the PVC: deleting it deletes its data")),
-        "PersistentVolume" if touches("nodeAffinity") && !touches("local") => rejection(msg!("Kubernetes will reject this: the node of a PersistentVolume is immutable"))
-            .help(msg!("No message moves with a volume. Replace at most one node at a time, and only while its groups have other in-sync replicas"))
-            .with_guide("replace-node.md"),
-        "PersistentVolume" => rejection(msg!("Kubernetes will reject this: the source of a PersistentVolume is immutable")).help(msg!("Keep the current path: the data is stored there")),
+        "PersistentVolume" if touches("nodeAffinity") && !touches("local") => {
+            rejection(msg!("Kubernetes will reject this: the node affinity of a PersistentVolume is immutable"))
+                .help(msg!(
+                    "Messages are not migrated to the new node. Replace one node at a time, and only while its \
+                 broker groups have other in-sync replicas"
+                ))
+                .with_guide("replace-node.md")
+        }
+        "PersistentVolume" => {
+            rejection(msg!("Kubernetes will reject this: the source of a PersistentVolume is immutable"))
+                .help(msg!("Keep the current path: the data is stored there"))
+        }
         _ => rejection(msg!("Kubernetes will reject this: these fields are immutable")),
     }
 }
@@ -135,7 +150,7 @@ impl NodePorts {
         {
             let effect = Effect::new(
                 Severity::Refused,
-                msg!("Kubernetes will reject this: another Service still holds the node port"),
+                msg!("Kubernetes will reject this: the node port is still allocated to another Service"),
             );
             return Some(effect.with_changes(vec![format!("nodePort {port}: Service {}", owner.name)]));
         }

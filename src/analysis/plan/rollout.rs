@@ -88,7 +88,8 @@ impl<'a> Rollout<'a> {
             .any(|change| change.path().contains(&"requests") && (change.is_increased() || change.is_addition()));
         let stall_warnings = [
             has_new_image.then(|| msg!("The rollout stalls at the first Pod if the image cannot be pulled")),
-            is_larger.then(|| msg!("The rollout stalls at the first Pod if no node has room for the new requests")),
+            is_larger
+                .then(|| msg!("The rollout stalls at the first Pod if no node can satisfy the new resource requests")),
         ];
         Self {
             old,
@@ -213,11 +214,11 @@ impl<'a> RolloutOutage<'a> {
             .collect();
         let Some(groups) = groups else {
             return if self.total_and_running_pods(Role::Broker).1 == 0 {
-                (Severity::Stop, msg!("Sending stops while brokers restart"))
+                (Severity::Stop, msg!("Producers cannot send while brokers restart"))
             } else {
                 (
                     Severity::Restart,
-                    msg!("Brokers restart; the manifests do not show whether others accept messages meanwhile"),
+                    msg!("Brokers restart; the manifests do not show whether other brokers accept messages meanwhile"),
                 )
             };
         };
@@ -226,13 +227,17 @@ impl<'a> RolloutOutage<'a> {
         match (is_stopped, self.writable_namespaces.contains(&new.identity.namespace.as_ref())) {
             (true, false) if unready > 0 => (
                 Severity::Stop,
-                msg!("Sending stops while brokers restart, because some are not ready now. Wait until all are ready"),
+                msg!(
+                    "Producers cannot send while brokers restart, because some are already unready. Wait until all \
+                     are ready"
+                ),
             ),
-            (true, false) => (Severity::Stop, msg!("Sending stops while brokers restart")),
+            (true, false) => (Severity::Stop, msg!("Producers cannot send while brokers restart")),
             (true, true) => (
                 Severity::Restart,
                 msg!(
-                    "These broker groups accept no messages while their brokers restart; producers use other groups that have the topic"
+                    "These broker groups accept no messages while their brokers restart; producers use other groups \
+                     that have the topic"
                 ),
             ),
             (false, _) if !has_failover => {
@@ -242,14 +247,16 @@ impl<'a> RolloutOutage<'a> {
                 (
                     Severity::Restart,
                     msg!(
-                        "Brokers restart one at a time. Sending pauses when the master restarts: about 2 s, at times up to 14 s, with the recommended client settings"
+                        "Brokers restart one at a time. Producers pause when the master restarts: about 2 s, \
+                         sometimes up to 14 s, with the recommended client settings"
                     ),
                 )
             }
             (false, _) => (
                 Severity::Restart,
                 msg!(
-                    "Brokers restart in a rolling update. Sending pauses when the master restarts; the pause was not measured for this configuration"
+                    "Brokers restart in a rolling update. Producers pause when the master restarts; the pause was not \
+                     measured for this configuration"
                 ),
             ),
         }
@@ -260,7 +267,8 @@ impl<'a> RolloutOutage<'a> {
             (Role::NameServer, (_, 0)) => (
                 Severity::Restart,
                 msg!(
-                    "No name server is up during the restart: running clients use their cached routes, and new clients wait"
+                    "No name server is available during the restart: running clients use their cached routes, and new \
+                     clients must wait"
                 ),
             ),
             (Role::NameServer, _) => {
@@ -273,7 +281,9 @@ impl<'a> RolloutOutage<'a> {
             (Role::Controller, _) => {
                 (Severity::Restart, msg!("Controllers restart in a rolling update; brokers keep running"))
             }
-            (_, (_, 0)) => (Severity::Stop, msg!("No proxy is up during the restart, so clients of the proxies wait")),
+            (_, (_, 0)) => {
+                (Severity::Stop, msg!("No proxy is available during the restart, so proxy clients must wait"))
+            }
             _ => (Severity::Restart, msg!("Proxies restart in a rolling update; their clients reconnect")),
         }
     }
@@ -289,7 +299,8 @@ fn assess_broker_surge(comparison: &Comparison<'_>, workload: &Workload) -> (Sev
         return (
             Severity::Stop,
             msg!(
-                "The rollout stalls: the new broker starts before the old one stops, and cannot get the volume or the lock of the store"
+                "The rollout stalls: the new broker starts before the old one stops, and cannot mount the volume or \
+                 lock the message store"
             ),
         );
     }

@@ -67,7 +67,8 @@ impl ServiceRoute<'_> {
             .and_then(|object| comparison.new.inventory.service_at(&object.place))
         else {
             let message = msg!(
-                "Clients lose the running brokers if these Services are pruned: the brokers advertise their addresses until they restart"
+                "Clients cannot reach the brokers if these Services are pruned: the brokers advertise them until they \
+                 restart"
             );
             return is_advertised.then(|| Effect::new(Severity::Stop, message));
         };
@@ -88,18 +89,19 @@ impl ServiceRoute<'_> {
         let effect = match self.workloads.map(selects) {
             [false, _] if self.is_rejected => {
                 let message = msg!(
-                    "These Services select no Pod: they require labels that the running Pods never get, because Kubernetes rejects their workload"
+                    "These Services select no Pods: Kubernetes rejects the workload update, so the running Pods never \
+                     get the new labels"
                 );
                 Effect::new(Severity::Unread, message)
-                    .help(msg!("Keep the selectors, and add new labels beside the old ones"))
+                    .help(msg!("Keep the selectors, and keep the old labels when you add new ones"))
             }
             [_, false] if !self.is_rejected => Effect::new(
                 Severity::Stop,
-                msg!("These Services no longer select the servers behind them, so connections through them fail"),
+                msg!("These Services no longer select their server Pods, so connections through them fail"),
             ),
             [false, true] => Effect::new(
                 Severity::Stop,
-                msg!("These Services switch to new labels at once, and select no Pod until it has restarted"),
+                msg!("The selectors of these Services change immediately, and match a Pod only after it restarts"),
             ),
             _ => return None,
         };
@@ -131,7 +133,8 @@ impl ServiceRoute<'_> {
             Effect::new(
                 Severity::Stop,
                 msg!(
-                    "These Services switch ports at once: new connections to a server fail until it has restarted with its new port"
+                    "The ports of these Services change immediately: new connections to a server fail until it \
+                     restarts with the new port"
                 ),
             )
         };
@@ -262,7 +265,7 @@ fn report_lost_addresses(
                 ),
                 (false, _) => Effect::new(
                     Severity::Clients,
-                    msg!("These addresses stop working, so clients that use them must change"),
+                    msg!("These addresses stop working, so clients that use them must be reconfigured"),
                 ),
             };
             for address in lost {
@@ -270,7 +273,7 @@ fn report_lost_addresses(
                 collector.add(
                     Rank::Direct,
                     &address.text,
-                    effect.clone().help(msg!("`rmq addresses` lists the new ones")),
+                    effect.clone().help(msg!("Run `rmq addresses` to list the new addresses")),
                 );
             }
         }

@@ -89,7 +89,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
         }
     }
     for name in old.keys().filter(|name| !new.contains_key(*name)) {
-        let message = msg!("These topics and consumer groups stay on the brokers: the topics Job never deletes any");
+        let message = msg!("These topics and consumer groups remain on the brokers: the topics Job never deletes them");
         collector.record(name, String::new(), harmful(Severity::Behind, message));
     }
 }
@@ -114,14 +114,16 @@ fn display_value(field: &str, value: &str) -> String {
 }
 
 fn restricted_permission_message() -> Message {
-    msg!("The topic's permission rejects either its producers or its consumers")
+    msg!("The topic permission blocks either producers or consumers")
 }
 
 fn assess_setting(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict {
     let ignored = || {
         Effect::new(
             Severity::Behind,
-            msg!("This does not take effect: the topics Job does not make this change to an existing topic or group"),
+            msg!(
+                "This has no effect: the topics Job does not apply this change to an existing topic or consumer group"
+            ),
         )
         .into()
     };
@@ -131,24 +133,26 @@ fn assess_setting(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict 
             (Ok(_), Ok(_)) if is_fifo => harmful(
                 Severity::Clients,
                 msg!(
-                    "Queues are added to a FIFO topic: message groups move to other queues, which breaks their order once"
+                    "Queues are added to a FIFO topic: message groups move to other queues, which temporarily breaks \
+                     their order"
                 ),
             ),
             (Ok(_), Ok(_)) => harmful(
                 Severity::Small,
-                msg!("Queues are added; producers that select a queue by key select a different one afterwards"),
+                msg!("Queues are added; producers that select a queue by key then select different queues"),
             ),
             _ => NOT_ASSESSED,
         },
         // RocketMQ 4 has no topic types.
         ("type", "" | "-", _) | ("type", _, "" | "-") | ("allow", "6", "") | ("allow", _, "6") => {
-            Verdict::Harmless("it removes no permission")
+            Verdict::Harmless("no permission is removed")
         }
         ("allow", _, "2" | "4") => harmful(Severity::Stop, restricted_permission_message()),
         ("ordered", "", _) => harmful(
             Severity::Clients,
             msg!(
-                "The consumer group becomes ordered: its gRPC consumers receive one message of a message group at a time"
+                "The consumer group becomes ordered: its gRPC consumers receive one message at a time per message \
+                 group"
             ),
         ),
         ("type" | "allow" | "ordered", ..) => ignored(),

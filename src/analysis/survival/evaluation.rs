@@ -125,7 +125,7 @@ fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
     }
     let outcome = Outcome {
         // Producers can use any group that accepts messages.
-        sending: groups.iter().map(|group| group.sending).min().ok_or("no brokers are described")?,
+        sending: groups.iter().map(|group| group.sending).min().ok_or("the input contains no brokers")?,
         pause: groups
             .iter()
             .filter(|group| group.sending == Sending::GoesOn)

@@ -194,7 +194,7 @@ impl Setup {
         let severity_key = |assessment: &Assessment| {
             (!assessment.outcome.is_survived(), assessment.outcome.severity_key(), assessment.assumptions.len())
         };
-        all.into_iter().rev().max_by_key(severity_key).ok_or_else(|| "no brokers are described".into())
+        all.into_iter().rev().max_by_key(severity_key).ok_or_else(|| "the input contains no brokers".into())
     }
 
     /// Assesses a failure in a single cluster. Zones in the failure must already be expanded to their nodes.

@@ -14,13 +14,13 @@ use crate::pipeline;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "addresses",
-    about: "List all addresses and ports, or those that a client needs",
+    about: "List the cluster's addresses and ports, or only those that a client needs",
     examples: "\
 Examples:
   {program} addresses -f values.yaml -n mq
-  {program} addresses -f values.yaml -n mq -o firewalld           commands to run on each node
-  {program} addresses -f values.yaml -n mq -o svg > map.svg       a picture of the cluster and its clients
-  {program} addresses -f values.yaml -n mq --from outside         what clients outside of the cluster need",
+  {program} addresses -f values.yaml -n mq -o firewalld           firewall commands to run on each node
+  {program} addresses -f values.yaml -n mq -o svg > map.svg       a diagram of the cluster and its clients
+  {program} addresses -f values.yaml -n mq --from outside         the addresses that external clients need",
     define,
     validate,
     run,
@@ -30,14 +30,14 @@ Examples:
 fn define(command: Command) -> Command {
     let formats = ["table", "csv", "json", "firewalld", "svg"];
     let output = flags::output_format("FORMAT", &formats, "Output format");
-    let from = "Print only what a client in this place needs, or why it cannot connect";
+    let from = "Print only the addresses that a client at this location needs, or why it cannot connect";
     let from = flags::choice("from", "POSITION", Position::NAMES, from);
     inputs::define(command).args([output.hide_default_value(true), from])
 }
 
 fn validate(matches: &ArgMatches) -> Option<Message> {
     let format = string_arg(matches, "output").filter(|format| ["csv", "firewalld", "svg"].contains(format))?;
-    matches.contains_id("from").then(|| msg!("`--from` is printed as table or json, not as {}", format))
+    matches.contains_id("from").then(|| msg!("`--from` supports only table and json output, not {}", format))
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {

@@ -14,15 +14,15 @@ use crate::output::files::ManifestFile;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "client",
-    about: "Print a small program that sends and receives messages, with your addresses filled in",
+    about: "Generate a sample producer and consumer, configured with your cluster's addresses",
     examples: "\
 Examples:
   {program} client -f values.yaml -n mq --lang java --from outside --output-dir client
   {program} client -f values.yaml -n mq --lang go --from other-namespace --file main.go
   {program} client -f values.yaml -n mq --lang python --from same-namespace --output-dir client
 
-The program sends messages and waits until it has received them all: a test of your connection, and code to start from.
-java-grpc, go-grpc, python and node use gRPC, which needs proxy.enabled: true.",
+The program sends messages and waits until it has consumed them all. Use it as a connection test or as starter code.
+java-grpc, go-grpc, python and node use gRPC, which requires proxy.enabled: true.",
     define,
     run,
     ..Subcommand::EMPTY
@@ -31,8 +31,8 @@ java-grpc, go-grpc, python and node use gRPC, which needs proxy.enabled: true.",
 fn define(command: Command) -> Command {
     let languages: Vec<&str> = code::ALL.iter().map(|language| language.word).collect();
     let language = "Programming language; spring is Java with Spring Boot";
-    let from = "Where the program runs";
-    let directory = "Write the files into this folder instead of stdout";
+    let from = "Where the client runs, relative to the cluster";
+    let directory = "Write the files to this directory instead of stdout";
     inputs::define(command).args([
         flags::choice("lang", "LANGUAGE", &languages, language).required(true),
         flags::choice("from", "POSITION", Position::NAMES, from).required(true),
@@ -68,6 +68,6 @@ fn print_file(files: &[File], name: &str) -> Result<(), Diagnostics> {
         return io::write_stdout(&file.text);
     }
     let names: Vec<&str> = files.iter().map(|file| file.name).collect();
-    let message = msg!("the program has no file `{}`", name.escape_debug());
-    Err(Diagnostic::error(codes::NOTHING_SELECTED, message).help(msg!("its files are {}", names.join(", "))).into())
+    let message = msg!("the sample client has no file named `{}`", name.escape_debug());
+    Err(Diagnostic::error(codes::NOTHING_SELECTED, message).help(msg!("available files: {}", names.join(", "))).into())
 }

@@ -13,13 +13,13 @@ pub(super) const COMMAND: Subcommand = Subcommand {
     about: "Print the completion script for your shell, or for kubectl rmq",
     examples: "\
 Examples:
-  source <(rmq completion bash)                                    this shell only
+  source <(rmq completion bash)                                    current shell only
   rmq completion bash > ~/.local/share/bash-completion/completions/rmq
   rmq completion zsh > \"${fpath[1]}/_rmq\"
   rmq completion fish > ~/.config/fish/completions/rmq.fish
   rmq completion powershell | Out-String | Invoke-Expression
 
-To complete `kubectl rmq`, kubectl 1.26 and later runs the file kubectl_complete-rmq from your PATH:
+To enable completion for `kubectl rmq` (kubectl 1.26 or later), install kubectl_complete-rmq on your PATH:
   kubectl rmq completion kubectl > ~/.local/bin/kubectl_complete-rmq
   chmod +x ~/.local/bin/kubectl_complete-rmq",
     define,

@@ -1,10 +1,10 @@
-//! `rmq explain`: documents a diagnostic code or a RocketMQ config key.
+//! `rmq explain`: documents a diagnostic code, a RocketMQ config key or a client error.
 
 use clap::{Arg, ArgMatches, Command};
 
 use super::{Subcommand, flags, string_arg, string_args};
 use crate::cli::emit::Session;
-use crate::cli::{io, pages};
+use crate::cli::{client_errors, io, pages};
 
 use crate::analysis::lint;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
@@ -14,7 +14,7 @@ use crate::rocketmq::keys::{self, ConfigFile, DefaultValue, Key, KeyType, Table}
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "explain",
-    about: "Tell what is behind a code, or what a config key of RocketMQ does",
+    about: "Explain an error code or a RocketMQ config key",
     examples: "\
 Examples:
   {program} explain RMQ601
@@ -33,8 +33,8 @@ const CONFIG_FILES: [(&str, ConfigFile); 4] = [
 ];
 
 fn define(command: Command) -> Command {
-    let arguments = Arg::new("word").value_name("CODE|KEY").num_args(1..=2).required(true);
-    let version = "Version of RocketMQ; default: the newest that is known";
+    let arguments = Arg::new("word").value_name("CODE|KEY|ERROR").num_args(1..).required(true);
+    let version = "RocketMQ version; default: the latest supported version";
     command.args([
         arguments.help("A code such as RMQ601, a rule name, or a config key, optionally preceded by its file name"),
         flags::option("version", "VERSION", version),
@@ -44,27 +44,40 @@ fn define(command: Command) -> Command {
 fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
     let (arguments, language) = (string_args(matches, "word"), io::language());
     let text = match arguments.as_slice() {
-        [file, key] => explain_key(&[parse_config_file_name(file)?], key, parse_version_flag(matches)?, language)?,
+        [file, key] if file.contains('.') && !file.ends_with(':') => parse_config_file_name(file)
+            .and_then(|file| explain_key(&[file], key, parse_version_flag(matches)?, language)),
         [name] => match pages::documentation(name, language) {
-            Some(page) => page,
-            None => explain_key(&CONFIG_FILES, name, parse_version_flag(matches)?, language)?,
+            Some(page) => Ok(page),
+            None => explain_key(&CONFIG_FILES, name, parse_version_flag(matches)?, language),
         },
-        _ => String::new(),
+        _ => Err(Diagnostic::error(code::INVALID_VALUE, msg!("the arguments are not a known client error"))
+            .help(usage_help())
+            .into()),
     };
-    io::write_stdout(&text)
+    let client_error = || client_errors::section(&arguments.join(" "), language);
+    io::write_stdout(&text.or_else(|error| client_error().ok_or(error))?)
+}
+
+fn usage_help() -> Message {
+    msg!(
+        "pass a code (`RMQ510`), a rule name (`loopback-address`), a config key (`brokerIP1`) or a client error \
+         (`CODE: 14`)"
+    )
 }
 
 fn parse_version_flag(matches: &ArgMatches) -> Result<Option<Version>, Diagnostics> {
     let Some(text) = string_arg(matches, "version") else { return Ok(None) };
-    let invalid = || Diagnostic::error(code::INVALID_VALUE, msg!("`{}` is no version of RocketMQ", text));
-    Version::parse(text).map(Some).ok_or_else(|| invalid().help("write three numbers, such as `5.5.0`").into())
+    let invalid = || Diagnostic::error(code::INVALID_VALUE, msg!("`{}` is not a valid RocketMQ version", text));
+    Version::parse(text)
+        .map(Some)
+        .ok_or_else(|| invalid().help("use the format MAJOR.MINOR.PATCH, such as `5.5.0`").into())
 }
 
 fn parse_config_file_name(name: &str) -> Result<(&'static str, ConfigFile), Diagnostics> {
     CONFIG_FILES.into_iter().find(|(known, _)| *known == name).ok_or_else(|| {
         let names = CONFIG_FILES.map(|(known, _)| format!("`{known}`")).join(", ");
-        let message = msg!("`{}` is no config file of RocketMQ", name);
-        Diagnostic::error(code::INVALID_VALUE, message).help(msg!("name one of {}", names)).into()
+        let message = msg!("`{}` is not a RocketMQ config file", name);
+        Diagnostic::error(code::INVALID_VALUE, message).help(msg!("specify one of: {}", names)).into()
     })
 }
 
@@ -96,10 +109,9 @@ fn explain_key(
     let all =
         table.into_iter().flat_map(|table| files.iter().flat_map(move |(_, config_file)| table.keys(*config_file)));
     let error =
-        Diagnostic::error(code::INVALID_VALUE, msg!("`{}` is neither a code nor a config key of RocketMQ", name));
+        Diagnostic::error(code::INVALID_VALUE, msg!("`{}` is not a known error code or RocketMQ config key", name));
     let suggestion = nearest(name, all.map(|key| key.name)).or_else(|| lint::nearest_rule_name(name));
-    let examples = || msg!("give a code (`RMQ510`), a rule name (`loopback-address`) or a config key (`brokerIP1`)");
-    Err(error.help(suggestion.map_or_else(examples, Message::suggestion)).into())
+    Err(error.help(suggestion.map_or_else(usage_help, Message::suggestion)).into())
 }
 
 fn describe_key(
@@ -115,7 +127,7 @@ fn describe_key(
     }
     let value_type = match key.kind {
         KeyType::Bool => Localized("true or false", "true 或 false").text(language).to_owned(),
-        KeyType::Int | KeyType::Long => Localized("a whole number", "整数").text(language).to_owned(),
+        KeyType::Int | KeyType::Long => Localized("an integer", "整数").text(language).to_owned(),
         KeyType::Double => Localized("a number", "数字").text(language).to_owned(),
         KeyType::Enum(choices) => choices.names().collect::<Vec<_>>().join(", "),
         KeyType::String => Localized("text", "文本").text(language).to_owned(),
@@ -123,16 +135,16 @@ fn describe_key(
     let default = match key.default {
         DefaultValue::Value("") | DefaultValue::Null => Localized("none", "无").text(language),
         DefaultValue::Value(text) => text,
-        DefaultValue::Computed => Localized("from the machine", "取自机器").text(language),
+        DefaultValue::Computed => Localized("depends on the host", "取决于主机").text(language),
     };
     let end = |version: Option<Version>| version.map(|version| version.to_string()).unwrap_or_default();
     let versions =
         keys::versions_with(config_file, key.name).into_iter().map(|range| match (range.first, range.last) {
-            (None, None) => Localized("all that are known", "所有已知版本").text(language).to_owned(),
+            (None, None) => Localized("all supported versions", "所有支持的版本").text(language).to_owned(),
             (first, last) => format!("{} – {}", end(first), end(last)),
         });
     let versions: Vec<String> = versions.collect();
-    lines.push(Localized("value: {}", "值: {}").format(language, &[&value_type]));
+    lines.push(Localized("type: {}", "类型: {}").format(language, &[&value_type]));
     if let Some(table) = table {
         let line = Localized("default in {}: {}", "默认值，版本 {}: {}");
         lines.push(line.format(language, &[&table.version().to_string(), default]));

@@ -12,13 +12,13 @@ use crate::diagnostic::{Diagnostics, Message, msg};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "hosts",
-    about: "Print the broker names for hosts files",
+    about: "Print hosts file entries for the broker hostnames",
     examples: "\
 Examples:
-  {program} hosts -f values.yaml -n mq                 lines for a Linux machine
+  {program} hosts -f values.yaml -n mq                 entries for a Linux machine
   {program} hosts -f values.yaml -n mq --os windows
 
-Run this on each machine, and again whenever the nodes change:
+Run this on each client machine, and again whenever the nodes change:
   {program} hosts -f values.yaml -n mq --apply /etc/hosts > hosts.new && sudo cp hosts.new /etc/hosts",
     define,
     validate,
@@ -27,10 +27,10 @@ Run this on each machine, and again whenever the nodes change:
 };
 
 fn define(command: Command) -> Command {
-    let os = flags::choice("os", "OS", Os::NAMES, "Operating system of the machine with the hosts file");
-    let block = "Put marker lines around the names, so that --apply can replace them later";
-    let apply = "Read this hosts file, or - for stdin, and print it with the names added or brought up to date";
-    let remove = "With --apply: print the hosts file without the names";
+    let os = flags::choice("os", "OS", Os::NAMES, "Operating system of the client machine");
+    let block = "Wrap the entries in marker comments, so that --apply can replace them later";
+    let apply = "Read this hosts file, or - for stdin, and print it with the broker entries added or updated";
+    let remove = "With --apply: print the hosts file with the broker entries removed";
     inputs::define(command).args([
         os.default_value(Os::Linux.as_str()).conflicts_with("apply"),
         flags::switch("block", block).conflicts_with("apply"),

@@ -12,12 +12,12 @@ use crate::cli::{io, language};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "images",
-    about: "List all images, or print the commands that copy them to your registry",
+    about: "List the container images, or print commands that mirror them to your registry",
     examples: "\
 Examples:
   {program} images -f values.yaml
-  {program} images -f values.yaml --script skopeo                to image.registry of the values
-  {program} images --script nerdctl --to registry.example:5000   to another registry
+  {program} images -f values.yaml --script skopeo                copy to image.registry from the values
+  {program} images --script nerdctl --to registry.example:5000   copy to another registry
   {program} images --script ctr --to registry.example:5000 | sh",
     define,
     run,
@@ -55,6 +55,6 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
 }
 
 fn no_registry_error() -> Diagnostics {
-    let message = "the images have no other place to go to: the values name no registry";
-    Diagnostic::error(code::INVALID_VALUE, message).path("image.registry").help("give one with `--to`").into()
+    let message = "no destination registry is set for the images";
+    Diagnostic::error(code::INVALID_VALUE, message).path("image.registry").help("specify a registry with `--to`").into()
 }

@@ -12,10 +12,10 @@ use crate::pipeline::import::{Imported, import};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "import",
-    about: "Print the topics, consumer groups and accounts of another RocketMQ as values",
+    about: "Convert the topics, consumer groups and ACL users of an existing RocketMQ cluster to values",
     examples: "\
-FILE is what RocketMQ has written: metadata.json of `mqadmin exportMetadata`, topics.json and subscriptionGroup.json from the
-store of a broker, or plain_acl.yml. A topic in two files gets the queues of both, so give the files of masters only.
+FILE is metadata.json from `mqadmin exportMetadata`, topics.json or subscriptionGroup.json from a broker's store,
+or plain_acl.yml. A topic's queue counts are summed across files, so pass only the files from masters.
 
 Examples:
   {program} import metadata.json > topics.yaml
@@ -31,9 +31,9 @@ fn define(command: Command) -> Command {
         .action(ArgAction::Append)
         .num_args(1..)
         .required(true)
-        .help("Files of the other cluster, or - for stdin");
-    let secrets = "Write the passwords into this new file, as manifests of Secrets; they are printed nowhere";
-    let name = flags::option("name", "NAME", "Name of the new cluster, with which the names of its Secrets begin");
+        .help("Files from the existing cluster, or - for stdin");
+    let secrets = "Write the passwords to this new file as Secret manifests; they are never printed";
+    let name = flags::option("name", "NAME", "Name of the new cluster, used as the prefix of its Secret names");
     command.args([
         files,
         paths::mark_output_file(flags::option("secrets", "FILE", secrets)),
@@ -49,7 +49,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
                 Diagnostic::error(code::INVALID_VALUE, msg!("`--secrets` cannot be `-`: passwords are never printed"));
             return Err(error.help(msg!("pass the name of a new file, such as `secrets.yaml`")).into());
         }
-        io::ensure_absent(path, "give another name, or remove this file")?;
+        io::ensure_absent(path, "choose another file name, or delete the existing file")?;
     }
     let mut files = Vec::new();
     for path in matches.get_many::<PathBuf>("file").into_iter().flatten() {
@@ -61,20 +61,21 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         Some(path) if !secrets.is_empty() => io::write_secret_file(path, &secrets)?,
         None if !secrets.is_empty() => {
             // Use a plain string: `Message` would mask the word `FILE` as a secret, because it follows `--secrets`.
-            let hint = "The passwords are not kept: give `--secrets FILE`, or make the Secrets yourself.\n";
+            let hint = "The passwords were not saved. Use `--secrets FILE`, or create the Secrets yourself.\n";
             session.print_hint(&language::translate_lines(hint));
         }
         _ => {}
     }
     if !secrets.is_empty() {
         session.print_hint_message(&msg!(
-            "RocketMQ 5.5.0 lets every account change broker settings and consumer groups. \
-             ACL 1.0 required `admin: true` for both."
+            "RocketMQ 5.5.0 lets every ACL user change broker settings and consumer groups. ACL 1.0 required `admin: \
+             true` for both."
         ));
     }
     if values.is_empty() {
-        session
-            .print_hint_message(&msg!("These files have no topics, consumer groups or accounts that can be imported."));
+        session.print_hint_message(&msg!(
+            "These files contain no topics, consumer groups or ACL users that can be imported."
+        ));
     }
     io::write_stdout(&values)
 }

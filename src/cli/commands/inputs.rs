@@ -24,8 +24,9 @@ pub(super) use crate::cli::io::is_stdin;
 const SET_FLAGS: [&str; 4] = ["set-json", "set", "set-string", "set-file"];
 
 pub(super) fn define(command: Command) -> Command {
-    let name = "Name of the cluster; the names of all objects begin with it. Default: metadata.name in the values, or rocketmq";
-    let values = "Values file, or - for stdin; repeat it to merge several, the last one wins";
+    let name = "Name of the cluster, used as the prefix of all object names. Default: metadata.name in the values, or \
+         rocketmq";
+    let values = "Values file, or - for stdin; can be repeated, and later files take precedence";
     let json = "Set a value as JSON, e.g. 'broker.config={\"fileReservedTime\":48}'";
     let file = "Set a value to the content of a file, e.g. broker.jvm.options[0]=option.txt";
     command.arg(Arg::new("name").value_name("NAME").help(name)).args([
@@ -34,7 +35,7 @@ pub(super) fn define(command: Command) -> Command {
         repeatable_option(
             "set-string",
             "PATH=TEXT",
-            "Set a value as text, even if it looks like a number, e.g. clusterName=1",
+            "Set a value as a string, even if it looks like a number, e.g. clusterName=1",
         ),
         repeatable_option("set-json", "PATH=JSON", json),
         paths::mark_file_expression(repeatable_option("set-file", "PATH=FILE", file)),
@@ -97,8 +98,11 @@ pub(super) fn warn_if_all_empty(session: &Session, inputs: &[Input]) {
         let Input::File(file) = input else { return None };
         let source = session.sources.get(*file)?;
         let is_empty = documents::is_empty(source.text.as_bytes()) || matches!(source.text.trim(), "null" | "~");
-        let message = msg!("`{}` is empty, so the default cluster of `rmq` is described", source.name);
-        let help = msg!("check the command that wrote the file; to ask for the defaults, write `{}` into it", "{}");
+        let message = msg!("`{}` is empty, so the output describes the default `rmq` cluster", source.name);
+        let help = msg!(
+            "check the command that generated the file; to use the defaults on purpose, put `{}` in the file",
+            "{}"
+        );
         is_empty.then(|| Diagnostic::warning(code::EMPTY_STREAM, message).help(help))
     };
     if let Some(warnings) = inputs.iter().map(empty).collect::<Option<Diagnostics>>().filter(|all| !all.is_empty()) {
@@ -110,8 +114,11 @@ fn load_with_limits(matches: &ArgMatches, session: &mut Session, limits: &io::In
     let (mut read, mut diagnostics) = (Vec::new(), Diagnostics::new());
     let paths: Vec<&PathBuf> = matches.get_many("values").into_iter().flatten().collect();
     if paths.iter().filter(|path| is_stdin(path)).count() > 1 {
-        let error = Diagnostic::error(code::CONTRADICTION, "`-f -` is given twice, but stdin can be read only once");
-        diagnostics.push(error.help("leave one of them out"));
+        let error = Diagnostic::error(
+            code::CONTRADICTION,
+            "`-f -` is specified more than once, but stdin can be read only once",
+        );
+        diagnostics.push(error.help("remove one of them"));
     } else {
         read.extend(paths.iter().map(|path| {
             read_text(session, path, limits).and_then(|read| emit_notices(session, read)).map(Input::File)
@@ -147,8 +154,10 @@ fn read_text(session: &mut Session, path: &Path, limits: &io::InputLimits) -> Re
     let (name, bytes) = io::read(path, limits)?;
     let text = lint::decode_file(&name, bytes)?;
     if is_stdin(path) && text.is_empty() {
-        let error = Diagnostic::error(code::EMPTY_STREAM, "nothing came from stdin");
-        return Err(error.help("run the command before the pipe alone: it has probably failed").into());
+        let error = Diagnostic::error(code::EMPTY_STREAM, "no input received on stdin");
+        return Err(error
+            .help("the previous command in the pipeline probably failed; run it on its own to check")
+            .into());
     }
     let (source, mut notices) = documents::add_pasted(&mut session.sources, name, text);
     let is_pasted = notices.iter().any(|notice| notice.code == code::PASTED_TEXT);
@@ -192,9 +201,9 @@ pub(super) fn with_pasted_text_hint<T>(session: &Session, input: SourceId, repor
 }
 
 fn no_objects_error(location: Location) -> Diagnostics {
-    let error = Diagnostic::error(code::EMPTY_STREAM, "there is no object in this file").at(location);
-    let error = error.note("what should have written it failed, or has nothing to say");
-    error.help("write the file again; if it is to set nothing, write `{}` into it").into()
+    let error = Diagnostic::error(code::EMPTY_STREAM, "this file contains no objects").at(location);
+    let error = error.note("the command that generated this input failed or produced no output");
+    error.help("regenerate the file; if it is meant to set no values, put `{}` in it").into()
 }
 
 /// Reads a file that the command edits and prints again. Returns its name, its text and its encoding.

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Arg, ArgMatches, Command};
 
 use super::{Subcommand, flags, inputs, paths, string_arg};
@@ -15,16 +16,16 @@ use crate::values::Input;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "plan",
-    about: "Tell what a change does to your running cluster: what restarts, stops, is refused or lost",
+    about: "Preview the effect of a change on a running cluster: restarts, downtime, rejected updates and data loss",
     examples: "\
 Examples:
   git show HEAD:values.yaml | {program} plan - values.yaml
   kubectl get all,configmap,pvc,pdb,networkpolicy -n mq -o yaml | {program} plan - values.yaml
   {program} plan old.yaml new.yaml --fail-on stop --fail-on-unknown      for CI
 
-Both files can be values, or manifests of any chart. The first line gives the worst effect, and says if changes are not assessed.
+Each file can be values, or manifests from any chart. The first output line shows the worst effect and whether any change was not assessed.
 
-Exit codes: 0 the plan is printed, 1 `--fail-on` or `--fail-on-unknown` applies, 2 the files cannot be compared.",
+Exit codes: 0 the plan was printed; 1 `--fail-on` or `--fail-on-unknown` was triggered; 2 the files cannot be compared.",
     define,
     validate,
     run,
@@ -35,22 +36,39 @@ fn define(command: Command) -> Command {
     let input_arg = |name: &'static str, value_name: &'static str, help: &'static str| {
         paths::mark_input_file(Arg::new(name).value_name(value_name).required(true).help(help))
     };
-    let fail = "Exit with 1 if anything of this severity or above would happen";
+    let fail = "Exit with code 1 if any effect has this severity or higher";
+    let levels = Severity::ALL.iter().map(|level| PossibleValue::new(flag_value(*level)).alias(level.as_str()));
     command.args([
-        input_arg("old", "OLD", "The cluster as it is: values or manifests, or - for stdin"),
-        input_arg("new", "NEW", "The cluster as it will be"),
-        flags::option("name", "NAME", "Name of the cluster, if the values do not say it"),
+        input_arg("old", "OLD", "Current state of the cluster: values or manifests, or - for stdin"),
+        input_arg("new", "NEW", "Desired state of the cluster"),
+        flags::option("name", "NAME", "Name of the cluster, if it is not set in the values"),
         flags::option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
         flags::output_format("FORMAT", &["text", "markdown", "json"], "Output format"),
-        flags::choice("fail-on", "SEVERITY", Severity::NAMES, fail),
-        flags::switch("fail-on-unknown", "Exit with 1 if any change is not assessed"),
+        flags::option("fail-on", "SEVERITY", fail).value_parser(PossibleValuesParser::new(levels)),
+        flags::switch("fail-on-unknown", "Exit with code 1 if any change could not be assessed"),
     ])
+}
+
+/// Returns the value of `--fail-on` for a severity. Its name in the JSON output is accepted too.
+fn flag_value(severity: Severity) -> &'static str {
+    match severity {
+        Severity::Small => "minor",
+        Severity::Behind => "orphaned",
+        Severity::Stop => "outage",
+        Severity::Refused => "rejected",
+        Severity::Unread => "unreadable",
+        Severity::Clients | Severity::Restart | Severity::Loss => severity.as_str(),
+    }
+}
+
+fn parse_severity(name: &str) -> Option<Severity> {
+    Severity::ALL.iter().copied().find(|level| flag_value(*level) == name).or_else(|| Severity::parse(name))
 }
 
 fn validate(matches: &ArgMatches) -> Option<Message> {
     let files = ["old", "new"].map(|name| matches.get_one::<PathBuf>(name));
     let are_both = files.iter().all(|path| path.is_some_and(|path| inputs::is_stdin(path)));
-    are_both.then(|| "stdin can be only one of the two files".into())
+    are_both.then(|| "only one of OLD and NEW can be read from stdin".into())
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
@@ -65,7 +83,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
     let release = inputs::requested_release(matches, session);
     let assessment = session.report_to_result(pipeline::assess(&session.sources, &old, &new, &release))?;
-    let (plan, limit) = (&assessment.plan, string_arg(matches, "fail-on").and_then(Severity::parse));
+    let (plan, limit) = (&assessment.plan, string_arg(matches, "fail-on").and_then(parse_severity));
     session.has_failing_findings = limit
         .is_some_and(|limit| plan.effects.iter().any(|effect| effect.severity >= limit))
         || (matches.get_flag("fail-on-unknown") && !plan.unknown.is_empty());

@@ -17,14 +17,14 @@ use crate::cli::{io, language};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "post-render",
-    about: "Expand RocketMQCluster documents in a stream of manifests, and harden RocketMQ workloads",
+    about: "Expand RocketMQCluster objects in manifests, and optionally harden RocketMQ workloads",
     examples: "\
 Examples:
-  helm template mq ./chart | {program} post-render              expand the cluster that the chart describes
-  {program} post-render manifests.yaml --harden                 harden RocketMQ manifests of any origin
-  {program} post-render manifests.yaml --config post-render.yaml --report -    images from a mirror, with a report
-  helm install mq ./chart --post-renderer {file} --post-renderer-args post-render  in Helm 3
-  helm install mq ./chart --post-renderer rmq-post-renderer     in Helm 4, with the plugin of this name",
+  helm template mq ./chart | {program} post-render              expand the chart's RocketMQCluster
+  {program} post-render manifests.yaml --harden                 harden RocketMQ manifests from any source
+  {program} post-render manifests.yaml --config post-render.yaml --report -    use a registry mirror, and print a report
+  helm install mq ./chart --post-renderer {file} --post-renderer-args post-render  with Helm 3
+  helm install mq ./chart --post-renderer rmq-post-renderer     with Helm 4 and the rmq-post-renderer plugin",
     define,
     run,
     ..Subcommand::EMPTY
@@ -34,9 +34,9 @@ type PostRenderReport = Report<PostRendered>;
 
 fn define(command: Command) -> Command {
     let file = Arg::new("file").value_name("FILE").help("Manifests to read; default: stdin");
-    let config = "File that says which passes run, with their settings";
-    let harden = "Harden all RocketMQ workloads in the stream, from any chart";
-    let allow_empty = "Accept a stream without any object, which is an error otherwise";
+    let config = "Config file that selects the post-render passes and their settings";
+    let harden = "Harden all RocketMQ workloads in the input, from any chart";
+    let allow_empty = "Accept input that contains no objects, instead of failing";
     let namespace = "Namespace for a RocketMQCluster that has no metadata.namespace";
     let report = "Write a report of all changes and findings to this file, or - for stderr; default: $RMQ_REPORT";
     let format = "Format of the report";

@@ -26,7 +26,7 @@ Examples:
   {program} render -f values.yaml --only broker           only the brokers
   {program} render -f values.yaml --only smoke-test | kubectl replace --force -f -
   {program} render -f values.yaml --output-dir manifests  one file per object
-  {program} render -f values.yaml --show-values           what is set, and where",
+  {program} render -f values.yaml --show-values           show each value and its source",
     define,
     validate,
     run,
@@ -35,11 +35,11 @@ Examples:
 
 fn define(command: Command) -> Command {
     let output = "Output format: YAML documents, a JSON List, or only the names of the objects";
-    let directory = "Write one file per object, KIND-NAME.yaml, into this folder instead of stdout";
+    let directory = "Write one file per object, KIND-NAME.yaml, to this directory instead of stdout";
     let components: Vec<&str> = Component::names().collect();
     let only = "Print only these objects, such as broker-g1 for one broker group. Components";
     let only = format!("{only}: {}", components.join(", "));
-    let show = "Print the merged values and where each comes from, instead of manifests";
+    let show = "Print the merged values and the source of each, instead of manifests";
     inputs::define(command).args([
         flags::output_format("FORM", &["yaml", "json", "name"], output),
         paths::mark_output_directory(flags::option("output-dir", "DIR", directory)),
@@ -107,13 +107,16 @@ fn print_manifests(manifests: &Manifests, format: Option<&str>) -> Result<(), Di
 fn write_manifests(directory: &Path, manifests: &Manifests, session: &Session) -> Result<Vec<String>, Diagnostics> {
     let files = files::files(&manifests.objects);
     let stale = io::write_directory(directory, &files)?;
-    session.print_hint_message_if_terminal(&msg!("{} files are written to {}", files.len(), directory.display()));
+    session.print_hint_message_if_terminal(&msg!("Wrote {} files to {}", files.len(), directory.display()));
     Ok(stale)
 }
 
 fn stale_files_warning(directory: &Path, stale: &[String]) -> Diagnostics {
     let names = stale.join(", ");
-    let message = msg!("`{}` still holds manifests that are not part of the cluster: {}", directory.display(), names);
+    let message =
+        msg!("`{}` contains stale manifests that are not part of this cluster: {}", directory.display(), names);
     let warning = Diagnostic::warning(code::STALE_FILE, message);
-    warning.help("remove them if they are not wanted: `kubectl apply -f` on the folder takes them as well").into()
+    warning
+        .help("delete them if you no longer need them: `kubectl apply -f` on the directory would apply them too")
+        .into()
 }

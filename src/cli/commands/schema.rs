@@ -10,7 +10,7 @@ pub(super) const COMMAND: Subcommand = Subcommand {
     examples: "\
 Examples:
   {program} schema > rmq.schema.json
-  {program} init values.yaml --schema rmq.schema.json    with a line that tells editors to use it",
+  {program} init values.yaml --schema rmq.schema.json    add a comment that points editors to the schema",
     run: |_, _| io::write_stdout(&values::schema(io::language())),
     ..Subcommand::EMPTY
 };

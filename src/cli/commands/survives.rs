@@ -15,21 +15,21 @@ use crate::values::Input;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "survives",
-    about: "Tell what happens when a node dies: whether sending goes on, and whether messages are lost",
+    about: "Predict the effect of a node failure: whether producers can still send, and whether messages are lost",
     examples: "\
 Examples:
   {program} survives -f values.yaml
   {program} survives -f values.yaml --without node2
-  helm template mq ./chart | {program} survives -f -       manifests of any chart
+  helm template mq ./chart | {program} survives -f -       manifests from any chart
 
-Exit codes: 0 sending goes on and no message is lost, 1 sending stops or messages are lost, 2 the files cannot be read or do not say enough.",
+Exit codes: 0 producers can still send and no acknowledged message is lost; 1 producers cannot send or messages are lost; 2 the input is unreadable or insufficient.",
     define,
     run,
     ..Subcommand::EMPTY
 };
 
 fn define(command: Command) -> Command {
-    let without = "Nodes or Pods that die, separated by commas; default: any one node";
+    let without = "Comma-separated nodes or Pods that are assumed to fail; default: any one node";
     let output = flags::output_format("FORMAT", &["text", "json"], "Output format");
     inputs::define(command).args([flags::repeatable_option("without", "NAME", without).value_delimiter(','), output])
 }

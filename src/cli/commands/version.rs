@@ -12,7 +12,7 @@ use crate::cli::io;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "version",
-    about: "Print the version and runtime of rmq, and the RocketMQ versions that it knows",
+    about: "Print the rmq version and runtime, and the supported RocketMQ versions",
     examples: "Examples:\n  {program} version\n  {program} version -o json",
     define,
     run,

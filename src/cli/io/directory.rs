@@ -18,7 +18,7 @@ use super::{describe_io_error, file_write_error, io_error, read_file};
 /// A file that `rmq` did not write is never replaced.
 pub(crate) fn write_directory(directory: &Path, files: &[ManifestFile]) -> Result<Vec<String>, Diagnostics> {
     check_and_write_files(directory, files, |file| {
-        ensure_replaceable(&directory.join(&file.name), is_rendered_manifest, "`rmq` did not write it")
+        ensure_replaceable(&directory.join(&file.name), is_rendered_manifest, "was not written by `rmq`")
     })?;
     Ok(stale_manifests(directory, files))
 }
@@ -29,7 +29,7 @@ pub(crate) fn write_directory(directory: &Path, files: &[ManifestFile]) -> Resul
 pub(crate) fn write_new_files(directory: &Path, files: &[ManifestFile]) -> Result<(), Diagnostics> {
     check_and_write_files(directory, files, |file| {
         let is_same = |path: &Path| read_file(path).is_ok_and(|existing| existing == file.text);
-        ensure_replaceable(&directory.join(&file.name), is_same, "differs")
+        ensure_replaceable(&directory.join(&file.name), is_same, "has different content")
     })
 }
 
@@ -60,7 +60,7 @@ fn persist_all(directory: &Path, temp_files: Vec<(&ManifestFile, TempFile)>) -> 
         return Ok(());
     }
     let help = msg!(
-        "the old file is untouched, and {} of {} files are new; once it can be replaced, run `rmq` again",
+        "this file is unchanged, and {} of {} files were written; make it replaceable, then run `rmq` again",
         total - failed.len(),
         total
     );
@@ -81,13 +81,13 @@ fn ensure_replaceable(
 ) -> Result<(), Diagnostics> {
     let reason = match fs::symlink_metadata(path) {
         Err(_) => return Ok(()),
-        Ok(existing) if existing.is_symlink() => "is a link",
+        Ok(existing) if existing.is_symlink() => "is a symbolic link",
         Ok(existing) if !existing.is_file() => "is not a regular file",
         Ok(_) if is_replaceable(path) => return Ok(()),
         Ok(_) => reason,
     };
-    let message = msg!("`{}` is already there, and {}", path.display(), reason);
-    Err(io_error(message, "move it away, or give another folder"))
+    let message = msg!("`{}` already exists and {}", path.display(), reason);
+    Err(io_error(message, "move the existing file, or choose another directory"))
 }
 
 fn is_rendered_manifest(path: &Path) -> bool {

@@ -19,13 +19,13 @@ pub(crate) fn ensure_absent(path: &Path, help: &'static str) -> Result<(), Diagn
 }
 
 fn already_exists_error(path: &Path, help: &str) -> Diagnostics {
-    io_error(msg!("`{}` is already there", path.display()), help)
+    io_error(msg!("`{}` already exists", path.display()), help)
 }
 
 /// Creates a file that must not exist yet. If two processes race, exactly one succeeds.
 fn create_new(path: &Path, options: &mut OpenOptions) -> Result<File, Diagnostics> {
     options.write(true).create_new(true).open(path).map_err(|error| match error.kind() {
-        ErrorKind::AlreadyExists => already_exists_error(path, "give another name"),
+        ErrorKind::AlreadyExists => already_exists_error(path, "choose another file name"),
         _ => file_write_error(path, &error),
     })
 }

@@ -21,10 +21,10 @@ pub(crate) struct InputLimits {
 /// The limits for values, a Corefile or a hosts file. Real files are far smaller; the limit only bounds memory use.
 pub(crate) const TEXT_LIMITS: InputLimits = InputLimits {
     max_bytes: crate::values::MAX_INPUT_BYTES as u64,
-    too_large_help: "check that it is the file that you mean",
+    too_large_help: "check that you passed the correct file",
     terminal_error: (
-        "`-` reads stdin, and stdin is a terminal",
-        "pipe the values in, or leave `-f -` out to take every default",
+        "`-` reads from stdin, but stdin is a terminal",
+        "pipe the values to stdin, or omit `-f -` to use the defaults",
     ),
 };
 
@@ -32,10 +32,10 @@ pub(crate) const TEXT_LIMITS: InputLimits = InputLimits {
 /// input size.
 pub(crate) const MANIFEST_LIMITS: InputLimits = InputLimits {
     max_bytes: 64 << 20,
-    too_large_help: "give fewer documents at a time",
+    too_large_help: "split the input into smaller files, and pass them separately",
     terminal_error: (
-        "stdin is a terminal, but a stream of manifests is expected",
-        "pipe manifests in, such as `helm template mq ./chart | rmq post-render`, or name a file",
+        "expected manifests on stdin, but stdin is a terminal",
+        "specify a file, or pipe manifests to stdin: `helm template mq ./chart | rmq post-render`",
     ),
 };
 
@@ -58,7 +58,7 @@ pub(crate) fn read(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>
     }
     // A closed stdin must not be mistaken for empty input.
     if is_closed(Stream::Stdin) {
-        return Err(io_error("cannot read `<stdin>`: it is closed", "pipe the text in, or name a file"));
+        return Err(io_error("cannot read `<stdin>`: it is closed", "pipe the input to stdin, or specify a file"));
     }
     if io::stdin().is_terminal() {
         return Err(io_error(limits.terminal_error.0, limits.terminal_error.1));
@@ -92,7 +92,7 @@ fn read_path(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>), Dia
     let file = File::open(path).map_err(|error| file_read_error(&name, &error))?;
     let metadata = file.metadata().ok();
     if metadata.as_ref().is_some_and(Metadata::is_dir) {
-        return Err(io_error(msg!("cannot read `{}`: it is a folder", name), "name a file in it"));
+        return Err(io_error(msg!("cannot read `{}`: it is a directory", name), "specify a file in that directory"));
     }
     read_limited(name, file, metadata.map_or(0, |metadata| metadata.len()), limits)
 }

@@ -74,7 +74,7 @@ pub(crate) const ENV_VARS: [&str; 8] = [
 
 /// Returns an environment variable, unless it is unset or empty.
 pub(crate) fn env_var(name: &str) -> Option<OsString> {
-    debug_assert!(ENV_VARS.contains(&name), "{name} is not among the variables that are read");
+    debug_assert!(ENV_VARS.contains(&name), "{name} is missing from ENV_VARS");
     std::env::var_os(name).filter(|value| !value.is_empty())
 }
 
@@ -127,7 +127,7 @@ pub(crate) fn write_stdout_bytes(bytes: &[u8]) -> Result<(), Diagnostics> {
 
 fn write_all<'a>(chunks: impl IntoIterator<Item = Cow<'a, [u8]>>) -> Result<(), Diagnostics> {
     if is_closed(Stream::Stdout) {
-        let help = "remove `>&-`; to discard the output, write `> /dev/null`";
+        let help = "remove `>&-`; to discard the output, use `> /dev/null`";
         return Err(io_error("cannot write `<stdout>`: it is closed".to_owned(), help));
     }
     let mut stdout = BufWriter::with_capacity(STDOUT_BUFFER_BYTES, io::stdout().lock());
@@ -149,7 +149,7 @@ fn file_write_error(path: &Path, error: &io::Error) -> Diagnostics {
         return io_error(msg!("cannot write `{}`: {}", name, messages.reason), messages.write);
     }
     if error.kind() == ErrorKind::NotFound {
-        return io_error(msg!("cannot write `{}`: there is no such folder", name), "make the folder first");
+        return io_error(msg!("cannot write `{}`: no such directory", name), "create the directory first");
     }
     io_error(msg!("cannot write `{}`: {}", name, describe_io_error(error)), &io_error_help(name, error))
 }
@@ -174,19 +174,19 @@ const ELOOP: i32 = match () {
 fn describe_io_error(error: &io::Error) -> String {
     match error.kind() {
         #[cfg(target_os = "wasi")]
-        _ if sandbox::is_outside_sandbox(error) => "it is not visible to the sandbox".to_owned(),
-        ErrorKind::NotFound => "there is no such file".to_owned(),
+        _ if sandbox::is_outside_sandbox(error) => "the path is outside the sandbox".to_owned(),
+        ErrorKind::NotFound => "no such file or directory".to_owned(),
         ErrorKind::PermissionDenied => "permission denied".to_owned(),
-        ErrorKind::IsADirectory => "it is a folder".to_owned(),
-        ErrorKind::NotADirectory => "a part of the path is a file, not a folder".to_owned(),
-        ErrorKind::AlreadyExists => "a file is in its place".to_owned(),
-        ErrorKind::StorageFull => "the disk is full".to_owned(),
-        ErrorKind::QuotaExceeded => "the disk quota is used up".to_owned(),
-        ErrorKind::FileTooLarge => "the system allows no file of this size".to_owned(),
-        ErrorKind::ReadOnlyFilesystem => "nothing can be written there: the file system is read-only".to_owned(),
-        ErrorKind::ResourceBusy => "it is in use, or something is mounted there".to_owned(),
-        ErrorKind::InvalidFilename => "the name is too long".to_owned(),
-        _ if error.raw_os_error() == Some(ELOOP) => "it is one of links that lead in a circle".to_owned(),
+        ErrorKind::IsADirectory => "it is a directory".to_owned(),
+        ErrorKind::NotADirectory => "a component of the path is not a directory".to_owned(),
+        ErrorKind::AlreadyExists => "a file already exists at this path".to_owned(),
+        ErrorKind::StorageFull => "no space left on device".to_owned(),
+        ErrorKind::QuotaExceeded => "disk quota exceeded".to_owned(),
+        ErrorKind::FileTooLarge => "file too large".to_owned(),
+        ErrorKind::ReadOnlyFilesystem => "read-only file system".to_owned(),
+        ErrorKind::ResourceBusy => "the file is busy or is a mount point".to_owned(),
+        ErrorKind::InvalidFilename => "file name too long".to_owned(),
+        _ if error.raw_os_error() == Some(ELOOP) => "too many levels of symbolic links".to_owned(),
         _ => error.to_string(),
     }
 }
@@ -198,10 +198,10 @@ fn io_error_help(name: &str, error: &io::Error) -> String {
     }
     let help = match error.kind() {
         _ if name.starts_with("https://") || name.starts_with("http://") => {
-            "`rmq` does not fetch: pipe it in, `curl -fsS URL | rmq render -f -`"
+            "`rmq` does not fetch URLs; run `curl -fsS URL | rmq render -f -`"
         }
-        ErrorKind::PermissionDenied => "check the permissions of the file and of the folders above it",
-        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => "free some space",
+        ErrorKind::PermissionDenied => "check the permissions of the file and its parent directories",
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => "free up disk space",
         ErrorKind::FileTooLarge => "check `ulimit -f`",
         _ => "check the path",
     };

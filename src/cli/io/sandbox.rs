@@ -17,12 +17,12 @@ pub(super) fn is_outside_sandbox(error: &Error) -> bool {
 /// Returns help that lists the preopened directories and explains how to get access to a file.
 pub(super) fn access_help() -> String {
     let visible: Vec<String> = (FIRST_PREOPEN..).map_while(preopen_path).map(|name| format!("`{name}`")).collect();
-    let visible = if visible.is_empty() { "no file".to_owned() } else { format!("only {}", visible.join(", ")) };
-    format!("the sandbox sees {visible}; name the file on the command line, or use the native `rmq`")
+    let visible = if visible.is_empty() { "no files".to_owned() } else { format!("only {}", visible.join(", ")) };
+    format!("the sandbox can access {visible}; pass the file on the command line, or use the native `rmq`")
 }
 
 /// Returns the path of the preopened directory with this descriptor, if there is one.
-#[expect(unsafe_code, reason = "the calls of WASI take pointers")]
+#[expect(unsafe_code, reason = "WASI calls take raw pointers")]
 fn preopen_path(descriptor: wasi::Fd) -> Option<String> {
     // SAFETY: the call takes no pointer from us, and accepts any number as a descriptor.
     let opened = unsafe { wasi::fd_prestat_get(descriptor) }.ok()?;

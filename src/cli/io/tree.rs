@@ -48,8 +48,8 @@ pub(crate) fn search_directory(root: &Path) -> Result<DirectoryListing, Diagnost
             directories.extend(listing.add(path, file_type, false, &mut directory_links));
         }
         if listing.files.len() + listing.linked_files.len() > MAX_FILES {
-            let message = msg!("there are more than {} files below `{}`", MAX_FILES, root.display());
-            return Err(io_error(message, "name a folder with fewer of them"));
+            let message = msg!("found more than {} files under `{}`", MAX_FILES, root.display());
+            return Err(io_error(message, "specify a directory with fewer files"));
         }
     }
     let mut remaining_entries = MAX_LINKED_ENTRIES;
@@ -81,7 +81,7 @@ fn search_linked_directory(link: &Path, remaining_entries: &mut usize) -> Result
         (DirectoryListing::default(), vec![link.to_owned()], Vec::new());
     while let Some(directory) = directories.pop() {
         let entries = read_sorted_entries(&directory).map_err(|error| describe_io_error(&error))?;
-        let too_many = || msg!("linked directories hold more than {} entries", MAX_LINKED_ENTRIES).to_string();
+        let too_many = || msg!("linked directories contain more than {} entries", MAX_LINKED_ENTRIES).to_string();
         *remaining_entries = remaining_entries.checked_sub(entries.len()).ok_or_else(too_many)?;
         for (path, file_type) in entries {
             directories.extend(listing.add(path, file_type, true, &mut directory_links));

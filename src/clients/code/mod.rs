@@ -84,13 +84,13 @@ enum CertificateTrust {
 impl CertificateTrust {
     fn description(self) -> Option<&'static str> {
         match self {
-            Self::CaFile => {
-                Some("RMQ_CA is the file with the certificate of your authority, unless Java knows that one.")
+            Self::CaFile => Some("Set RMQ_CA to your CA certificate file, unless the JVM already trusts the CA."),
+            Self::GrpcRoots => {
+                Some("Set GRPC_DEFAULT_SSL_ROOTS_FILE_PATH to your CA certificate file, unless the CA is public.")
             }
-            Self::GrpcRoots => Some(
-                "GRPC_DEFAULT_SSL_ROOTS_FILE_PATH is the file with the certificate of your authority, unless it is a public one.",
-            ),
-            Self::AnyCertificate => Some("What it sends is encrypted, but its library takes any certificate."),
+            Self::AnyCertificate => {
+                Some("Traffic is encrypted, but this client library does not verify the server certificate.")
+            }
             Self::NoTls => None,
         }
     }
@@ -149,19 +149,18 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
     let reach = if is_blocked { language.protocol.reach_from(access, position) } else { answer.reach };
     if is_blocked || reach.is_unsure {
         let message = if is_blocked {
-            msg!("the program cannot connect from {} until the manifests change", position.as_str())
+            msg!("the sample client cannot connect from {} until you change the manifests", position.as_str())
         } else {
-            msg!("the program may be unable to connect from {}", position.as_str())
+            msg!("the sample client may be unable to connect from {}", position.as_str())
         };
         let warning = Diagnostic::warning(code::OUTCOME_UNKNOWN, message);
-        let warning =
-            answer.objects.iter().fold(warning, |warning, object| warning.note(msg!("the cause is in {}", object)));
+        let warning = answer.objects.iter().fold(warning, |warning, object| warning.note(msg!("caused by {}", object)));
         warnings.push(warning.help(msg!("`rmq addresses --from {}` gives the reason", position.as_str())));
     }
     let mut hosts = reach.name_servers.iter().filter_map(|server| server.split(':').next());
     if let Some(host) = hosts.find(|host| [ExternalEndpoint::NODE, ExternalEndpoint::LOAD_BALANCER].contains(host)) {
-        let message = msg!("the program has the placeholder `{}`: the input does not contain that address", host);
-        let help = msg!("set `{}` to the real addresses when you run it", language.protocol.env_variable());
+        let message = msg!("the sample client contains the placeholder `{}`: the address is not in the input", host);
+        let help = msg!("set `{}` to the real addresses when you run the client", language.protocol.env_variable());
         warnings.push(Diagnostic::warning(code::OUTCOME_UNKNOWN, message).help(help));
     }
     generate_files(access, language, &reach).map_or_else(Report::failed, |files| Report::ok(files).prepend(warnings))
@@ -201,15 +200,18 @@ pub fn topic_command(access: &Access, topic: &str) -> Option<String> {
 
 fn unreachable_error(access: &Access, language: &Language, reach: &Reach) -> Diagnostics {
     let position = reach.position;
-    let message = msg!("a program in `{}` cannot connect from {}: {}", language.word, position.as_str(), reach.reason);
+    let message = msg!("a `{}` client cannot connect from {}: {}", language.word, position.as_str(), reach.reason);
     let error = match language.protocol {
         Protocol::Grpc => Diagnostic::error(code::OUT_OF_REACH, message),
         Protocol::Remoting | Protocol::LegacyRemoting => access.external.advertise.error(code::OUT_OF_REACH, message),
     };
     let can_connect = |other: &&&Language| other.protocol.reach_from(access, position).verdict != Verdict::Fails;
     let alternatives: Vec<&str> = ALL.iter().filter(can_connect).map(|other| other.word).collect();
-    let error =
-        if alternatives.is_empty() { error } else { error.note(msg!("these can: {}", alternatives.join(", "))) };
+    let error = if alternatives.is_empty() {
+        error
+    } else {
+        error.note(msg!("clients that can connect: {}", alternatives.join(", ")))
+    };
     reach.remedy.into_iter().fold(error, Diagnostic::help).into()
 }
 
@@ -218,8 +220,10 @@ fn uses_tls(access: &Access, language: &Language) -> bool {
 }
 
 fn tls_unsupported_error(access: &Access, language: &Language) -> Diagnostics {
-    let message =
-        msg!("no client in `{}` gets through: its library speaks no TLS, and `tls.mode` is `required`", language.word);
+    let message = msg!(
+        "a `{}` client cannot connect: its library does not support TLS, and `tls.mode` is `required`",
+        language.word
+    );
     let help = msg!("use `--lang {}-grpc`, which needs `proxy.enabled: true`", language.word);
     access.external.advertise.error(code::OUT_OF_REACH, message).help(help).into()
 }
@@ -227,33 +231,33 @@ fn tls_unsupported_error(access: &Access, language: &Language) -> Diagnostics {
 fn header_comment(access: &Access, language: &Language, reach: &Reach) -> Vec<String> {
     let release = &access.release;
     let location = match reach.position {
-        Position::SameNamespace => "in its namespace",
-        Position::OtherNamespace => "in other namespaces of its Kubernetes cluster",
-        Position::OtherCluster => "in other Kubernetes clusters",
-        Position::Outside => "outside its Kubernetes cluster",
+        Position::SameNamespace => "in the same namespace",
+        Position::OtherNamespace => "in another namespace",
+        Position::OtherCluster => "in another Kubernetes cluster",
+        Position::Outside => "outside the Kubernetes cluster",
     };
     let mut lines = vec![
         format!(
-            "For the RocketMQ cluster {}/{}, for clients {location}. Run it: {}",
+            "Sample client for RocketMQ cluster {}/{}, to run {location}. Run: {}",
             release.namespace, release.name, language.run_command
         ),
         format!(
-            "RMQ_TOPIC, RMQ_GROUP, RMQ_COUNT, RMQ_LIMIT (seconds) and {} change what it does.",
+            "Environment variables: RMQ_TOPIC, RMQ_GROUP, RMQ_COUNT, RMQ_LIMIT (seconds) and {}.",
             language.protocol.env_variable()
         ),
     ];
     if access.has_accounts {
-        let credentials = "RMQ_ACCESS_KEY and RMQ_SECRET_KEY are the name and the password of its account";
+        let credentials = "Set RMQ_ACCESS_KEY and RMQ_SECRET_KEY to an ACL user's name and password";
         lines.push(format!("{credentials}; see `acl.users` in the values."));
     }
     if uses_tls(access, language) {
         lines.extend(language.certificate_trust.description().map(str::to_owned));
     }
     if access.topic.is_none() {
-        lines.extend(topic_command(access, DEFAULT_TOPIC).map(|command| format!("The topic must be there: {command}")));
+        lines.extend(topic_command(access, DEFAULT_TOPIC).map(|command| format!("Create the topic first: {command}")));
     }
     if reach.verdict == Verdict::WorksWithNames {
-        lines.push("The names of the brokers must resolve where it runs:".to_owned());
+        lines.push("These broker names must resolve on the client's host:".to_owned());
         lines.extend(broker_names(reach).map(|name| format!("  {} {}", name.leads_to, name.name)));
         lines.extend(reach.remedy.map(|remedy| format!("  {remedy}")));
     }
@@ -261,7 +265,7 @@ fn header_comment(access: &Access, language: &Language, reach: &Reach) -> Vec<St
 }
 
 fn troubleshooting_hints(access: &Access, reach: &Reach) -> Vec<String> {
-    let mut lines = vec!["Check, from where this runs:".to_owned()];
+    let mut lines = vec!["Check that these ports are reachable from this host:".to_owned()];
     lines.extend(
         reach
             .connections
@@ -269,14 +273,14 @@ fn troubleshooting_hints(access: &Access, reach: &Reach) -> Vec<String> {
             .map(|target| format!("  nc -vz -w 3 {} {}   # {}", target.host, target.port, target.pod)),
     );
     if reach.verdict == Verdict::WorksWithNames {
-        lines.push("and that these names resolve:".to_owned());
+        lines.push("Check that these names resolve:".to_owned());
         lines.extend(broker_names(reach).map(|name| format!("  {} to {}", name.name, name.leads_to)));
     }
     if access.has_accounts {
-        lines.push("that the rules of the account name the topic and the group,".to_owned());
+        lines.push("Check that the ACL user's rules allow the topic and the consumer group.".to_owned());
     }
     if let Some(command) = topic_command(access, "TOPIC") {
-        lines.extend(["and that the topic is there:".to_owned(), format!("  {command}")]);
+        lines.extend(["Check that the topic exists. To create it:".to_owned(), format!("  {command}")]);
     }
     lines
 }

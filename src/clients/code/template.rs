@@ -40,11 +40,12 @@ pub(super) fn render(name: &str, text: &str, context: &Context) -> Result<String
 
 /// Writes a value as a JSON string, which for printable text is also a Java, Go, Python, JavaScript and YAML literal.
 fn write_string_literal(output: &mut Output<'_>, _: &mut State<'_, '_>, value: &Value) -> Result<(), Error> {
-    let text = value.as_str().ok_or_else(|| Error::new(ErrorKind::BadEscape, "not a text"))?;
+    let text = value.as_str().ok_or_else(|| Error::new(ErrorKind::BadEscape, "not a string"))?;
     if value.is_safe() {
         return output.write_str(text).map_err(Error::from);
     }
-    let quoted = serde_json::to_string(text).map_err(|_| Error::new(ErrorKind::BadEscape, "no literal"))?;
+    let quoted =
+        serde_json::to_string(text).map_err(|_| Error::new(ErrorKind::BadEscape, "cannot write a string literal"))?;
     output.write_str(&quoted).map_err(Error::from)
 }
 
@@ -57,8 +58,8 @@ fn sanitize_comment(text: &str) -> Value {
 
 fn render_error(name: &str, error: &Error) -> Diagnostics {
     let line = error.line().unwrap_or(0);
-    Diagnostic::error(code::TEMPLATE_FAILURE, msg!("{}:{} cannot be made: {}", name, line, error.kind()))
-        .help("this is a defect of rmq: please report it together with the values, without secrets")
+    Diagnostic::error(code::TEMPLATE_FAILURE, msg!("cannot generate {}:{}: {}", name, line, error.kind()))
+        .help("this is a bug in rmq: please report it and attach your values, without secrets")
         .into()
 }
 

@@ -35,14 +35,14 @@ pub const OPTIONS: [&str; 10] = [
 
 /// Removed plugins and options, each with the version that removed it and the help text.
 const REMOVED_FEATURES: [(&str, &str, &str); 8] = [
-    ("proxy", "1.5.0", "write `forward` in its place"),
-    ("federation", "1.7.0", "take it out"),
-    ("reverse", "1.2.0", "take it out, or use `template`"),
-    ("startup", "1.1.0", "write `on startup` in its place"),
-    ("shutdown", "1.1.0", "write `on shutdown` in its place"),
-    ("kubernetes upstream", "1.7.0", "take the line out"),
-    ("kubernetes resyncperiod", "1.7.0", "take the line out"),
-    ("kubernetes transfer", "1.8.0", "use the plugin `transfer`"),
+    ("proxy", "1.5.0", "use `forward` instead"),
+    ("federation", "1.7.0", "remove it"),
+    ("reverse", "1.2.0", "remove it, or use `template`"),
+    ("startup", "1.1.0", "use `on startup` instead"),
+    ("shutdown", "1.1.0", "use `on shutdown` instead"),
+    ("kubernetes upstream", "1.7.0", "remove the line"),
+    ("kubernetes resyncperiod", "1.7.0", "remove the line"),
+    ("kubernetes transfer", "1.8.0", "use the `transfer` plugin"),
 ];
 
 /// Returns true for a built-in plugin.
@@ -67,15 +67,16 @@ fn check_name(name: &str, qualified_name: &str, subject: &Message, known_names: 
         return None;
     }
     if let Some((_, since, help)) = REMOVED_FEATURES.iter().find(|(removed, ..)| *removed == qualified_name) {
-        let message = msg!("CoreDNS {} and later do not load this Corefile: the {} is gone", since, subject);
+        let message = msg!("CoreDNS {} and later cannot load this Corefile: the {} was removed", since, subject);
         return Some(Diagnostic::warning(code::COREFILE_SYNTAX, message).help(*help));
     }
     let Some(suggestion) = nearest(name, known_names()) else {
-        let message = msg!("CoreDNS itself has no {}: only one that was built with it loads this Corefile", subject);
-        let help = "leave it if the cluster DNS runs with it, else take it out";
+        let message =
+            msg!("CoreDNS has no built-in {}: only a custom build that includes it can load this Corefile", subject);
+        let help = "keep it if your CoreDNS build includes it; otherwise remove it";
         return Some(Diagnostic::info(code::COREFILE_SYNTAX, message).help(help));
     };
-    let message = msg!("CoreDNS has no {}, so it does not load this Corefile", subject);
-    let help = msg!("did you mean `{}`? Leave it only if your CoreDNS was built with `{}`", suggestion, name);
+    let message = msg!("CoreDNS has no {}, so it cannot load this Corefile", subject);
+    let help = msg!("did you mean `{}`? Ignore this if your CoreDNS build includes `{}`", suggestion, name);
     Some(Diagnostic::warning(code::COREFILE_SYNTAX, message).help(help))
 }

@@ -60,9 +60,12 @@ pub fn records_with_addresses(access: &Access) -> Result<Vec<(Ipv4Addr, Record)>
 }
 
 fn host_name_error(node: &ClusterNode) -> Diagnostic {
-    let message =
-        msg!("a hosts line needs an address, but node `{}` is given by the name `{}`", *node.name, *node.address);
-    let help = "write its IPv4 address, or let CoreDNS lead the names to Services: `rmq coredns rewrite`";
+    let message = msg!(
+        "hosts entries need an IP address, but the address of node `{}` is the host name `{}`",
+        *node.name,
+        *node.address
+    );
+    let help = "set the node's IPv4 address, or resolve the names to Services with `rmq coredns rewrite`";
     node.address.error(code::NODE_WITHOUT_ADDRESS, message).help(help)
 }
 
@@ -82,7 +85,8 @@ fn endpoint_record(access: &Access, endpoint: &Endpoint) -> Option<Record> {
 
 fn no_names_error(access: &Access) -> Diagnostics {
     let advertise = &access.external.advertise;
-    let message = msg!("there is no name to resolve: brokers are advertised by `{}`", advertise.as_str());
-    let help = "clients need no change of DNS or hosts files; for names set `external.type: nodePort` and `external.advertise: name`";
+    let message = msg!("there are no DNS names to resolve: `external.advertise` is `{}`", advertise.as_str());
+    let help = "clients need no DNS or hosts file changes; to advertise names, set `external.type: nodePort` and \
+         `external.advertise: name`";
     advertise.error(code::NOTHING_TO_RESOLVE, message).help(help).into()
 }

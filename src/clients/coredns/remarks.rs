@@ -28,10 +28,10 @@ pub fn with_node_local(access: &Access, strategy: Strategy) -> Diagnostics {
 
 /// General notes for a user who is about to change the cluster DNS.
 pub const POST_CHANGE_NOTES: &str = "\
-Afterwards:
-  CoreDNS with the plugin reload reads it within two minutes; no restart is needed.
-  A name that was asked for before stays unknown for up to 30 s in CoreDNS, and for 10 s in a Java program.
-  Pods with hostNetwork: true ask CoreDNS only with dnsPolicy: ClusterFirstWithHostNet.
+After you apply the change:
+  With the reload plugin, CoreDNS picks it up within two minutes; no restart is needed.
+  A failed lookup stays cached for up to 30 s in CoreDNS, and for 10 s in the JVM.
+  Pods with hostNetwork: true use CoreDNS only with dnsPolicy: ClusterFirstWithHostNet.
 ";
 
 /// Returns a reminder that `NodeLocal DNSCache` must also resolve the advertised names.
@@ -39,46 +39,46 @@ Afterwards:
 /// `subcommand` is the `rmq coredns` subcommand to suggest in the help text.
 pub fn node_local(access: &Access, subcommand: &str) -> Diagnostic {
     let message = msg!(
-        "NodeLocal DNSCache would not ask CoreDNS for these names, as they lie outside of `{}`",
+        "NodeLocal DNSCache would not forward the RocketMQ names to CoreDNS, because they are outside `{}`",
         access.cluster_domain
     );
-    let help = msg!(
-        "if the nodes run it, add the names to its configuration too: `rmq coredns {} --nodelocaldns`",
-        subcommand
-    );
+    let help = msg!("if you use NodeLocal DNSCache, configure it too: `rmq coredns {} --nodelocaldns`", subcommand);
     Diagnostic::info(code::NODE_LOCAL_BYPASS, message).help(help)
 }
 
 fn check_domain(access: &Access, strategy: Strategy) -> Option<Diagnostic> {
     let (domain, cluster_domain) = (&access.external.domain, access.cluster_domain.as_str());
     if is_within_domain(domain, cluster_domain) {
-        let message =
-            msg!("the domain `{}` lies in `{}`, where CoreDNS knows the names of Services", **domain, cluster_domain);
-        let help = "choose a domain outside of it; Services have their names without anybody's help";
+        let message = msg!(
+            "domain `{}` is inside the cluster domain `{}`, which CoreDNS uses for Services",
+            **domain,
+            cluster_domain
+        );
+        let help = "use a domain outside the cluster domain; Service names already resolve without configuration";
         return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
     }
     if strategy == Strategy::Zone && is_within_domain(cluster_domain, domain) {
-        let message =
-            msg!("a zone for `{}` would take the names of Services, which end in `{}`", **domain, cluster_domain);
-        let help = "choose a longer domain, or another strategy";
+        let message = msg!("a zone for `{}` would shadow the Service names in `{}`", **domain, cluster_domain);
+        let help = "use a more specific domain, or another strategy";
         return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
     }
     let last = domain.rsplit('.').next().unwrap_or_default();
     if last.eq_ignore_ascii_case("local") {
         let message = msg!(
-            "`{}` ends in `.local`, which many machines ask of their neighbours (mDNS) and of no DNS server",
+            "`{}` ends in `.local`, which many hosts resolve with multicast DNS (mDNS) instead of a DNS server",
             **domain
         );
-        let help =
-            "Pods of Alpine and of most images do not, macOS and desktops do; `.internal` is free for private names";
+        let help = "use `.internal`, which is reserved for private use; mDNS affects macOS and desktops, but not \
+             Alpine or most container images";
         return Some(domain.warning(code::FOREIGN_DOMAIN, message).help(help));
     }
     if PUBLIC_SUFFIXES.iter().any(|public| domain.eq_ignore_ascii_case(public)) {
         let message = msg!(
-            "the domain `{}` is everybody's: whoever registers the name of a broker there gets it outside",
+            "`{}` is a public suffix: anyone who registers a broker's name there can receive external clients' \
+             connections",
             **domain
         );
-        let help = "choose a domain of your own, as `mq.example.com`";
+        let help = "use a domain that you own, such as `mq.example.com`";
         return Some(domain.warning(code::FOREIGN_DOMAIN, message).help(help));
     }
     None
@@ -91,8 +91,8 @@ fn is_within_domain(domain: &str, parent: &str) -> bool {
 }
 
 fn no_domain_info(access: &Access) -> Diagnostic {
-    let message =
-        "names of one label are looked for in the namespace of the client first: a Service of the same name there wins";
-    let help = "set `external.domain` if other namespaces have Services with such names";
+    let message = "single-label names resolve in the client's namespace first: a Service with the same name there \
+         takes precedence";
+    let help = "set `external.domain` if other namespaces have Services with the same names";
     access.external.advertise.info(code::SINGLE_LABEL, message).help(help)
 }

@@ -7,18 +7,18 @@ use crate::i18n::{Language, Localized};
 
 // Instructions on where to paste the lines of each strategy.
 const HOSTS_INSTRUCTIONS: Localized = Localized(
-    "This goes into the server block that answers all other names, `.:53 {`. A server block takes one hosts\n\
-     block: if there is one already, its lines go in there (`rmq coredns merge` does that).",
+    "Add this to the default server block, `.:53 {`. A server block can have only one hosts block:\nif it already has \
+     one, add the entries there (`rmq coredns merge` does this).",
     "放入应答其余所有域名的 server block，即 `.:53 {`。每个 server block 只能有一个 hosts 块；\n\
      已有时请把这些行加进去（`rmq coredns merge` 会自动处理）。",
 );
 const ZONE_INSTRUCTIONS: Localized = Localized(
-    "This goes beside the other server blocks, at the end of the Corefile; it is asked for these names alone.",
+    "Add this server block at the end of the Corefile. It serves only the zones that it lists.",
     "放在 Corefile 末尾，与其他 server block 并列；只用于解析下列名称。",
 );
 const REWRITE_INSTRUCTIONS: Localized = Localized(
-    "This goes into the server block that has the plugin `kubernetes`, `.:53 {`. Names lead to Services, so no\n\
-     address is to be maintained; name servers then have port {}, not their node ports.",
+    "Add this to the server block with the `kubernetes` plugin, `.:53 {`. The names resolve to Services, so there \
+     are\nno addresses to maintain. Clients then reach name servers on port {}, not on their node ports.",
     "放入带有 `kubernetes` 插件的 server block，即 `.:53 {`。名称指向 Service，无需维护地址；\n\
      此时 NameServer 的端口是 {}，不是节点端口。",
 );

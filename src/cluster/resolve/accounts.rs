@@ -13,17 +13,16 @@ pub(super) fn check_acl_users(input: &ResolveInput<'_>, namespace: &str, diagnos
     }
     if acl.admin_secret.is_empty() {
         let create = secret_command(namespace, "rocketmq-admin", true);
-        let error =
-            input.invalid_value("acl.enabled", "`acl.adminSecret` is empty, and there is no account without one");
-        let error = error.note("brokers, proxies and tools sign in with it");
-        diagnostics.push(error.help(msg!("set it to the name of a Secret, and make that: {}", create)));
+        let error = input.invalid_value("acl.enabled", "`acl.adminSecret` is required when ACL is enabled");
+        let error = error.note("brokers, proxies and tools authenticate with the credentials in this Secret");
+        diagnostics.push(error.help(msg!("set it to a Secret name, and create that Secret: {}", create)));
     }
     let mut names = BTreeSet::new();
     for (index, user) in acl.users.iter().enumerate() {
         if !names.insert(&user.name) {
-            let error = input
-                .invalid_value(&format!("acl.users[{index}].name"), msg!("there are two accounts `{}`", user.name));
-            diagnostics.push(error.help("write all rules of an account under its name"));
+            let error =
+                input.invalid_value(&format!("acl.users[{index}].name"), msg!("duplicate ACL user `{}`", user.name));
+            diagnostics.push(error.help("merge all rules of this user into one entry"));
         }
         check_acl_rules(input, index, user, diagnostics);
     }
@@ -33,8 +32,8 @@ fn check_acl_rules(input: &ResolveInput<'_>, user_index: usize, user: &User, dia
     let is_ambiguous = |rule: &AccessRule| rule.topic.is_empty() == rule.group.is_empty();
     for (rule_index, _) in user.rules.iter().enumerate().filter(|(_, rule)| is_ambiguous(rule)) {
         let field = format!("acl.users[{user_index}].rules[{rule_index}]");
-        let message = msg!("`{}` names not one of `topic` and `group`", field);
-        let help = "write a rule for a topic, and another one for a group of consumers";
+        let message = msg!("`{}` must set exactly one of `topic` and `group`", field);
+        let help = "use separate rules for topics and consumer groups";
         diagnostics.push(input.multiline_fact(&field, ()).error(code::INVALID_VALUE, message).help(help));
     }
 }

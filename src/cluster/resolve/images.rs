@@ -13,15 +13,15 @@ pub(super) fn check_tag_version(input: &ResolveInput<'_>, version: &Fact<Version
     if tag_version == version.value || !image.home.is_empty() {
         return None;
     }
-    let message = msg!("`image.tag` holds RocketMQ {}, but `version` is {}", tag_version, version.value);
-    let error =
-        input.field_fact("image.tag", ()).error(code::CONTRADICTION, message).label(version.location, "the version");
-    Some(
-        error.help(msg!(
-            "set `version: {}`; for an image with RocketMQ in another folder, set `image.home`",
-            tag_version
-        )),
-    )
+    let message = msg!("`image.tag` specifies RocketMQ {}, but `version` is {}", tag_version, version.value);
+    let error = input
+        .field_fact("image.tag", ())
+        .error(code::CONTRADICTION, message)
+        .label(version.location, "`version` is set here");
+    Some(error.help(msg!(
+        "set `version: {}`, or set `image.home` if the image has RocketMQ in another directory",
+        tag_version
+    )))
 }
 
 pub(super) fn image(input: &ResolveInput<'_>, version: &Fact<Version>) -> Image {

@@ -183,9 +183,9 @@ fn check_node_addresses(cluster: &Cluster) -> impl Iterator<Item = Diagnostic> {
         cluster.nodes.iter().filter(|node| cluster.external.exposure.uses_node_addresses() && node.address.is_empty());
     nodes.map(|node| {
         node.address
-            .error(code::INVALID_VALUE, msg!("node `{}` has no address at which clients outside come in", *node.name))
+            .error(code::INVALID_VALUE, msg!("node `{}` has no address for external clients", *node.name))
             .at(node.address.location.or(node.name.location))
-            .help("write `address` beside its `name`")
+            .help("add `address` to this entry of `nodes`")
     })
 }
 

@@ -55,14 +55,14 @@ impl RequestedRelease {
 
 impl<'a> RequestedName<'a> {
     fn from_command_line(field: &str, text: &'a str) -> Self {
-        let conflict_help = msg!("leave one of them out, or write the same {} in both", field);
+        let conflict_help = msg!("remove one of them, or use the same {} in both places", field);
         Self { text, origin: "on the command line", conflict_help }
     }
 
     fn from_helm(text: &'a str) -> Self {
-        let conflict_help = "give the namespace of the document to Helm with `-n`, or leave it out of the document; \
-                    without `-n` Helm takes HELM_NAMESPACE or the namespace of the kube context";
-        Self { text, origin: "for Helm", conflict_help: conflict_help.into() }
+        let conflict_help = "pass the document's namespace to Helm with `-n`, or remove it from the document; without \
+             `-n`, Helm uses HELM_NAMESPACE or the kube context's namespace";
+        Self { text, origin: "in Helm", conflict_help: conflict_help.into() }
     }
 }
 
@@ -128,16 +128,16 @@ fn check_dns_label(
     let first_char_help = if must_start_with_letter { "a letter" } else { "a letter or digit" };
     let excerpt: String = value.chars().take(naming::LABEL_LIMIT).flat_map(char::escape_debug).collect();
     let message = match field {
-        "name" => msg!("the name `{}` is not a DNS label", excerpt),
-        _ => msg!("the namespace `{}` is not a DNS label", excerpt),
+        "name" => msg!("cluster name `{}` is not a valid DNS label", excerpt),
+        _ => msg!("namespace `{}` is not a valid DNS label", excerpt),
     };
     let is_file =
         Path::new(value).extension().is_some_and(|end| ["json", "yaml", "yml"].iter().any(|known| end == *known));
     let help = if is_file {
-        "values are read with `-f FILE`; what stands alone is the name of the cluster".into()
+        "pass a values file with `-f FILE`; the positional argument is the cluster name".into()
     } else {
         msg!(
-            "use at most 63 lower-case letters, digits and `-`, beginning with {}, not ending with `-`",
+            "use at most 63 lower-case letters, digits and `-`; start with {} and do not end with `-`",
             first_char_help
         )
     };
@@ -154,11 +154,11 @@ fn check_name_lengths(input: &ResolveInput<'_>, release: &Release) -> Option<Dia
     ];
     let (kind, name, limit) = names.iter().max_by_key(|(_, name, limit)| name.len().saturating_sub(*limit))?;
     let excess = name.len().checked_sub(*limit).filter(|over| *over > 0)?;
-    let message = msg!("the name `{}` makes the {} name `{}` too long", release.name, kind, name);
+    let message = msg!("cluster name `{}` makes the {} name `{}` too long", release.name, kind, name);
     Some(
         Diagnostic::error(code::INVALID_NAME, message)
             .at(input.loaded.name.as_ref().and_then(|declared| declared.location))
-            .note(msg!("a {} name may have {} characters here, this one has {}", kind, limit, name.len()))
-            .help(msg!("use a name that is at least {} shorter", excess)),
+            .note(msg!("this {} name is limited to {} characters, but has {}", kind, limit, name.len()))
+            .help(msg!("shorten the cluster name by {} or more characters", excess)),
     )
 }

@@ -178,11 +178,15 @@ fn check_names(
                 continue;
             }
             let path = format!("{section}.{list}[{index}].{item_key}");
-            let owner = if reserved.contains(&name) { "what `rmq` itself uses" } else { "that of an earlier item" };
+            let owner = if reserved.contains(&name) {
+                "which is reserved by `rmq`"
+            } else {
+                "which duplicates an earlier item"
+            };
             let message = msg!("`{}` is `{}`, {}", path, name.escape_debug(), owner);
             let error = Diagnostic::error(code::INVALID_VALUE, message).at(node.location).path(path);
-            let error = error.note("Kubernetes takes each of them once in a Pod");
-            diagnostics.push(error.help("give another one, or take the item out"));
+            let error = error.note("Kubernetes requires this value to be unique within a Pod");
+            diagnostics.push(error.help("use a different value, or remove the item"));
         }
     }
 }
@@ -195,8 +199,8 @@ fn check_store_paths(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &
         let path = group.store_path.trim_end_matches('/');
         if path.is_empty() || reserved_mounts.contains(&path) {
             let field = format!("broker.groupOverrides.{}.storePath", group.index);
-            let message = msg!("`{}` is `{}`, which the Pod needs itself", field, group.store_path);
-            let help = "write the path of a folder that holds the store alone, such as `/home/rocketmq/store`";
+            let message = msg!("`{}` is `{}`, a path that the Pod already uses", field, group.store_path);
+            let help = "use a dedicated directory for the message store, such as `/home/rocketmq/store`";
             diagnostics.push(input.invalid_value(&field, message).help(help));
         }
     }

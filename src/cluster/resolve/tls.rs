@@ -16,9 +16,12 @@ pub(super) fn tls(input: &ResolveInput<'_>, release: &Release, diagnostics: &mut
         if tls.issuer.is_empty() {
             let command = certificate_command(&release.namespace, &tls.secret);
             diagnostics.push(
-                fact.error(code::INVALID_VALUE, "`tls` has neither a `secret` nor an `issuer`, and so no certificate")
-                    .note("without one, RocketMQ signs its own, and no client can verify it")
-                    .help(msg!("name an issuer of cert-manager in `tls.issuer`, or a Secret in `tls.secret`, which this makes: {}", command)),
+                fact.error(code::INVALID_VALUE, "TLS has no certificate: neither `tls.secret` nor `tls.issuer` is set")
+                    .note("RocketMQ would use a self-signed certificate, which clients cannot verify")
+                    .help(msg!(
+                        "set `tls.issuer` to a cert-manager issuer, or set `tls.secret` and create the Secret: {}",
+                        command
+                    )),
             );
         }
     }

@@ -29,20 +29,20 @@ pub(super) fn check_topics_and_groups(input: &ResolveInput<'_>, cluster: &Cluste
     for (index, Topic { name, .. }) in declared.topics.iter().enumerate() {
         let field = format!("topics[{index}].name");
         if !names.insert(name) {
-            let error = input.invalid_value(&field, msg!("the topic `{}` stands twice in `topics`", name));
-            diagnostics.push(error.help("take one of them out"));
+            let error = input.invalid_value(&field, msg!("duplicate topic `{}` in `topics`", name));
+            diagnostics.push(error.help("remove one of them"));
         }
         if let Some(reserved_by) = reserved_topic_owner(cluster, name) {
-            let error = input.invalid_value(&field, msg!("RocketMQ uses the topic `{}` itself", name));
-            let note = msg!("it makes a topic with the name of each {}", reserved_by);
-            diagnostics.push(error.note(note).help("take another name"));
+            let error = input.invalid_value(&field, msg!("topic name `{}` is reserved by RocketMQ", name));
+            let note = msg!("RocketMQ creates a system topic named after each {}", reserved_by);
+            diagnostics.push(error.note(note).help("use a different topic name"));
         }
     }
     check_acl_topics(input, cluster, &declared.topics, diagnostics);
     names.clear();
     for (index, group) in declared.groups.iter().enumerate().filter(|(_, group)| !names.insert(&group.name)) {
-        let message = msg!("the consumer group `{}` stands twice in `groups`", group.name);
-        diagnostics.push(input.invalid_value(&format!("groups[{index}].name"), message).help("take one of them out"));
+        let message = msg!("duplicate consumer group `{}` in `groups`", group.name);
+        diagnostics.push(input.invalid_value(&format!("groups[{index}].name"), message).help("remove one of them"));
     }
 }
 
@@ -55,10 +55,10 @@ fn check_acl_topics(input: &ResolveInput<'_>, cluster: &Cluster, topics: &[Topic
         let suggestion = nearest(&rule.topic, topics.iter().map(|topic| topic.name.as_str()));
         let help = match suggestion {
             Some(suggestion) => msg!("did you mean `{}`?", suggestion),
-            None => "add it to `topics`; if somebody else makes it, leave the rule as it is".into(),
+            None => "add the topic to `topics`, or ignore this warning if it is created elsewhere".into(),
         };
         let field = input.field_fact(&format!("acl.users[{user}].rules[{rule_index}].topic"), ());
-        let message = msg!("a rule is for the topic `{}`, which is not in `topics`", rule.topic);
+        let message = msg!("an ACL rule refers to topic `{}`, which is not in `topics`", rule.topic);
         diagnostics.push(field.warning(code::CONTRADICTION, message).help(help));
     }
 }

@@ -31,7 +31,7 @@ impl UnusedKeyChecker<'_> {
         for field in fields.iter().filter(|field| loaded.is_set(field)) {
             let info = Diagnostic::info(code::IGNORED_KEY, msg!("`{}` has no effect", field));
             let info = info.at(loaded.key_location(field).or(loaded.location(field))).path(*field).note(reason);
-            self.diagnostics.push(info.help("take it out, or change what makes it ineffective"));
+            self.diagnostics.push(info.help("remove the key, or change the setting that disables it"));
         }
     }
 
@@ -53,37 +53,41 @@ impl UnusedKeyChecker<'_> {
             external.r#type != Exposure::LoadBalancer && !has_service_type(ServiceType::LoadBalancer);
         let has_no_node_ports = !external.r#type.uses_node_addresses() && !has_service_type(ServiceType::NodePort);
         if !external.r#type.is_exposed() {
-            self.report(&["broker.groupPortStride"], "with `external.type: none` every broker listens on one port");
+            self.report(&["broker.groupPortStride"], "with `external.type: none`, all brokers listen on the same port");
         }
         if !external.r#type.has_port_per_replica() {
             self.report(
                 &["broker.portStep"],
-                "the members of a group listen on one port, each at an address of its own",
+                "the replicas of a broker group have separate addresses and listen on the same port",
             );
         }
         if self.cluster.name_servers.first_node_port.is_none() {
-            self.report(&["namesrv.nodePort"], "no name server has a node port");
+            self.report(&["namesrv.nodePort"], "the name servers use no node ports");
         }
         if has_no_node_ports {
-            self.report(&["external.nodePortRange"], "no Service has a node port");
+            self.report(&["external.nodePortRange"], "no Service is exposed through a node port");
         }
         if has_no_load_balancer {
-            self.report(&["external.loadBalancer"], "no Service has a load balancer");
+            self.report(&["external.loadBalancer"], "no Service is of type `LoadBalancer`");
         }
         if *self.cluster.external.advertise != Advertised::Name {
             if has_no_load_balancer {
-                let reason = "only `external.advertise: name` puts a domain behind Pod names, and only load balancers have names in it";
+                let reason = "the domain is only used with `external.advertise: name` or with load balancers";
                 self.report(&["external.domain"], reason);
             }
-            self.report(&["dns.strategy"], "only the names of `external.advertise: name` are told to the cluster DNS");
+            self.report(&["dns.strategy"], "the cluster DNS only needs extra records with `external.advertise: name`");
         }
         let is_local = broker.persistence.r#type == PersistenceType::Local;
         if has_no_node_ports && (is_local || broker.anti_affinity == AntiAffinity::Required) {
             for index in 0..nodes.len() {
-                self.report(&[&format!("nodes[{index}].address")], "without node ports no client comes in at a node");
+                self.report(
+                    &[&format!("nodes[{index}].address")],
+                    "node addresses are only used with node ports or the host network",
+                );
             }
         } else if has_no_node_ports {
-            let reason = "without node ports, local volumes and required anti-affinity no broker belongs to a node";
+            let reason =
+                "`nodes` is only used with node ports, the host network, local volumes or required anti-affinity";
             self.report(&["nodes"], reason);
         }
     }
@@ -93,8 +97,12 @@ impl UnusedKeyChecker<'_> {
         if !proxy.enabled {
             self.report_section("proxy", &[], "`proxy.enabled` is false");
         } else if proxy.service != ServiceType::NodePort {
-            self.report(&["proxy.nodePort", "proxy.remotingNodePort"], "only `proxy.service: NodePort` has node ports");
-            let reason = "only `proxy.service: NodePort` reads it; that of a load balancer stands in `external.loadBalancer.addresses`";
+            self.report(
+                &["proxy.nodePort", "proxy.remotingNodePort"],
+                "these node ports are only used with `proxy.service: NodePort`",
+            );
+            let reason = "it is only used with `proxy.service: NodePort`; set a load balancer's address in \
+                 `external.loadBalancer.addresses`";
             self.report(&["proxy.address"], reason);
         }
         if !acl.enabled {
@@ -106,13 +114,13 @@ impl UnusedKeyChecker<'_> {
         if !tls.enabled {
             self.report_section("tls", &[], "`tls.enabled` is false");
         } else if tls.issuer.is_empty() {
-            self.report(&["tls.issuerKind"], "without `tls.issuer` you make the certificate");
+            self.report(&["tls.issuerKind"], "`tls.issuer` is not set, so cert-manager is not used");
         }
         if self.cluster.topics.is_none() {
-            self.report(&["topicsJob"], "there are no `topics` and no `groups` for it to make");
+            self.report(&["topicsJob"], "the Job is not rendered, because `topics` and `groups` are empty");
         }
         if !self.cluster.version.is_v5() {
-            let reason = "RocketMQ 4 has no types of topics: each takes every message, and clients see to the order";
+            let reason = "RocketMQ 4 has no topic types: every topic accepts all messages, and clients handle ordering";
             (0..topics.len()).for_each(|index| self.report(&[&format!("topics[{index}].type")], reason));
             (0..groups.len()).for_each(|index| self.report(&[&format!("groups[{index}].ordered")], reason));
         }
@@ -124,19 +132,25 @@ impl UnusedKeyChecker<'_> {
             return self.report_section("console", &[], "`console.enabled` is false");
         }
         if console.service != ServiceType::NodePort {
-            self.report(&["console.nodePort"], "only `console.service: NodePort` has a node port");
+            self.report(&["console.nodePort"], "this node port is only used with `console.service: NodePort`");
         }
         if console.ingress.host.is_empty() {
             let fields = ["console.ingress.className", "console.ingress.tlsSecret", "console.ingress.annotations"];
-            self.report(&fields, "without `console.ingress.host` there is no Ingress");
+            self.report(&fields, "no Ingress is rendered without `console.ingress.host`");
         }
         if self.values.acl.enabled {
-            let reason = "with `acl.enabled` people sign in with their accounts of RocketMQ";
+            let reason = "with `acl.enabled`, RocketMQ Dashboard users log in as ACL users";
             self.report(&["console.auth.existingSecret"], reason);
         } else if !console.auth.existing_secret.is_empty() {
-            self.report(&["console.auth.open"], "with `console.auth.existingSecret` the console asks for a login");
+            self.report(
+                &["console.auth.open"],
+                "with `console.auth.existingSecret`, RocketMQ Dashboard always requires a login",
+            );
         } else if console.service == ServiceType::ClusterIp && console.ingress.host.is_empty() {
-            self.report(&["console.auth.open"], "the console asks for no login, and nobody outside reaches it");
+            self.report(
+                &["console.auth.open"],
+                "RocketMQ Dashboard already requires no login, and is not exposed externally",
+            );
         }
     }
 
@@ -148,11 +162,10 @@ impl UnusedKeyChecker<'_> {
         } else if matches!(self.cluster.metrics, Metrics::Brokers(_)) {
             self.report(
                 &["metrics.exporter"],
-                "brokers of this version have metrics of their own, and no exporter runs",
+                "this RocketMQ version has built-in metrics, so no exporter is deployed",
             );
         } else if matches!(self.cluster.metrics, Metrics::None) {
-            let reason =
-                "brokers of this version have no metrics of their own: without `metrics.exporter.image` there are none";
+            let reason = "this RocketMQ version has no built-in metrics, and `metrics.exporter.image` is not set";
             self.report(&["metrics.enabled", "metrics.port", "metrics.exporter"], reason);
         }
         if !metrics.pod_monitor.enabled {
@@ -170,20 +183,20 @@ impl UnusedKeyChecker<'_> {
         let mode = self.values.mode;
         if mode == Mode::Standalone {
             let fields = ["broker.antiAffinity", "broker.portStep", "broker.acknowledge"];
-            self.report(&fields, "a broker without copies has no other members");
+            self.report(&fields, "in `standalone` mode, each broker group has a single broker");
         } else if mode == Mode::Dledger {
-            self.report(&["broker.acknowledge"], "a majority of the Raft group has each message");
+            self.report(&["broker.acknowledge"], "in `dledger` mode, a Raft quorum always acknowledges each message");
         }
         if mode != Mode::Controller {
-            self.report(&["controller"], "only `mode: controller` has controllers");
+            self.report(&["controller"], "controllers are only deployed with `mode: controller`");
         } else if self.cluster.has_embedded_controllers() {
-            let reason = "the controllers run inside the name servers, and share their Pods and Java machines";
+            let reason = "the controllers are embedded in the name servers, and share their Pods and JVMs";
             self.report_section("controller", &["placement", "size"], reason);
         }
         if !self.cluster.needs_coordinator() {
-            self.report(&["broker.coordinator"], "only `mode: controller` needs a container beside its brokers");
+            self.report(&["broker.coordinator"], "this mode and RocketMQ version do not use the coordinator sidecar");
         } else if mode == Mode::Replicated {
-            let reason = "without controllers, this container copies the positions of consumers only";
+            let reason = "in `replicated` mode, the coordinator sidecar only replicates consumer offsets";
             for task in ["election", "copying", "masters", "epochs"] {
                 self.report(&[&format!("broker.coordinator.{task}")], reason);
             }
@@ -194,14 +207,14 @@ impl UnusedKeyChecker<'_> {
         for index in self.values.broker.group_overrides.keys() {
             let group = format!("broker.groupOverrides.{index}");
             if self.values.mode != Mode::Dledger {
-                self.report(&[&format!("{group}.peers")], "only Raft groups have a list of peers");
+                self.report(&[&format!("{group}.peers")], "Raft peers are only used with `mode: dledger`");
             }
             if !self.values.pod_security.fixed_ids {
-                let reason = "with `podSecurity.fixedIds: false` the platform gives Pods their user";
+                let reason = "with `podSecurity.fixedIds: false`, the platform assigns the UID";
                 self.report(&[&format!("{group}.uid")], reason);
             }
             if *index >= self.values.broker.groups {
-                self.report(&[&group], "there is no group with this index");
+                self.report(&[&group], "no broker group has this index");
             }
         }
     }
@@ -209,14 +222,14 @@ impl UnusedKeyChecker<'_> {
     fn check_storage(&mut self) {
         let kind = self.values.broker.persistence.r#type;
         if !matches!(kind, PersistenceType::Claim | PersistenceType::Local) {
-            self.report(&["broker.persistence.size"], "only a claim or a local volume has a size");
+            self.report(&["broker.persistence.size"], "only PVCs and local volumes have a size");
         }
         if kind != PersistenceType::Claim {
-            let reason = "only `broker.persistence.type: claim` has a storage class";
+            let reason = "a StorageClass is only used with `broker.persistence.type: claim`";
             self.report(&["broker.persistence.storageClass"], reason);
         }
         if matches!(kind, PersistenceType::Claim | PersistenceType::EmptyDir) {
-            self.report(&["broker.persistence.path"], "only a local volume or a host path lies at a path of the node");
+            self.report(&["broker.persistence.path"], "only `local` and `hostPath` volumes use a path on the node");
         }
     }
 }

@@ -10,26 +10,26 @@ pub(super) fn version(input: &ResolveInput<'_>) -> Report<(Fact<Version>, KnownK
     let requested = input.field_fact("version", input.values.version.as_str());
     let Some(version) = Version::parse(&requested) else {
         let error = requested.error(code::UNKNOWN_VERSION, msg!("`{}` is not a RocketMQ version", requested.value));
-        let help = "write it with three numbers, such as `4.9.7`; a suffix belongs into `image.tag`";
+        let help = "use `MAJOR.MINOR.PATCH`, such as `4.9.7`; put any suffix in `image.tag`";
         return Report::failed(error.help(help));
     };
     let (table, diagnostic) = match keys::for_version(version) {
         TableMatch::Exact(table) => (table, None),
         TableMatch::Older { table, .. } => {
-            let message = msg!("the keys of RocketMQ {} are not known one by one", version);
-            let note = msg!("those of {} are used, and a key that it does not know is only a warning", table.version());
-            let help = "check new keys against the release notes of that version";
+            let message = msg!("`rmq` has no config key list for RocketMQ {}", version);
+            let note = msg!("keys are checked against {}, and unknown keys are only warnings", table.version());
+            let help = "check new keys against the release notes of your RocketMQ version";
             (table, Some(requested.info(code::VERSION_BETWEEN_TABLES, message).note(note).help(help)))
         }
         TableMatch::Newest(table) => {
             let message = msg!("RocketMQ {} is newer than this version of `rmq`", version);
             let note = msg!("it is treated as {}, the newest known version", table.version());
-            let help = "look for a newer `rmq`, and check `broker.config` against the release notes";
+            let help = "upgrade `rmq`, and check `broker.config` against the RocketMQ release notes";
             (table, Some(requested.warning(code::VERSION_BETWEEN_TABLES, message).note(note).help(help)))
         }
         TableMatch::TooOld { nearest } | TableMatch::TooNew { nearest } => {
-            let error = requested.error(code::UNKNOWN_VERSION, msg!("RocketMQ {} is not known", version));
-            return Report::failed(error.help(msg!("set `version: {}`, the nearest known one", nearest)));
+            let error = requested.error(code::UNKNOWN_VERSION, msg!("RocketMQ {} is not supported", version));
+            return Report::failed(error.help(msg!("set `version: {}`, the nearest supported version", nearest)));
         }
     };
     let keys = KnownKeys { table, exact: diagnostic.is_none() };

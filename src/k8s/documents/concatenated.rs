@@ -27,7 +27,7 @@ fn detect_concatenated_objects(document: &Document<'_>) -> Option<Diagnostic> {
     let (first, second) = first_two_occurrences("apiVersion:")
         .filter(|_| first_two_occurrences("metadata:").or(first_two_occurrences("items:")).is_some())?;
     let severity = if can_pass_through(content) { Severity::Warning } else { Severity::Error };
-    let message = msg!("two objects have no `---` between them: Kubernetes and `rmq` would read only the last");
+    let message = msg!("missing `---` between two objects: Kubernetes and `rmq` would read only the last");
     let diagnostic = Diagnostic::new(severity, code::DUPLICATE_KEY, message).at(second);
     Some(
         diagnostic

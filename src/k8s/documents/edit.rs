@@ -43,8 +43,8 @@ pub enum CannotWrite {
 impl fmt::Display for CannotWrite {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::NotReadBack => "the changed document would not be read as planned",
-            Self::Tab => "a tab stands in place of blanks, so Kubernetes may refuse the document",
+            Self::NotReadBack => "the edited document would not parse to the intended result",
+            Self::Tab => "a tab is used instead of spaces, so Kubernetes may reject the document",
         })
     }
 }

@@ -147,7 +147,7 @@ pub fn utf8(name: &str, bytes: Vec<u8>) -> Result<String, Diagnostics> {
 
 /// The help for a file that is partly UTF-16, as after `>>` in `PowerShell`.
 const MIXED_ENCODING_HELP: &str =
-    "a part is written in UTF-16, as PowerShell appends it: write all of it again, as UTF-8";
+    "part of the file is UTF-16, as written by `>>` in PowerShell: recreate the file as UTF-8";
 
 /// Returns the offset of an embedded UTF-16 section, which has a NUL after each ASCII character.
 fn find_embedded_utf16(text: &str) -> Option<usize> {
@@ -200,7 +200,7 @@ fn from_utf16(name: &str, bytes: &[u8], unit_from_bytes: impl Fn([u8; 2]) -> u16
     if is_valid {
         return Ok(text);
     }
-    let help = "it was cut off, or changed as if it were ASCII: write it again, as UTF-8";
+    let help = "the file is truncated or was edited as ASCII: recreate it as UTF-8";
     Err(decode_error(name, &text, "UTF-16", help))
 }
 
@@ -212,9 +212,9 @@ fn to_utf16(text: &str, unit_to_bytes: impl Fn(u16) -> [u8; 2]) -> Vec<u8> {
 
 fn encoding_help(bytes: &[u8]) -> &'static str {
     match bytes {
-        [0xff, 0xfe, ..] | [0, 0, 0xfe, 0xff, ..] => "it looks like UTF-32: save it as UTF-8",
-        [0x1f, 0x8b, ..] => "it looks like gzip: unpack it",
-        _ => "save it as UTF-8",
+        [0xff, 0xfe, ..] | [0, 0, 0xfe, 0xff, ..] => "the file appears to be UTF-32: save it as UTF-8",
+        [0x1f, 0x8b, ..] => "the file appears to be gzip-compressed: decompress it",
+        _ => "save the file as UTF-8",
     }
 }
 
@@ -222,7 +222,7 @@ fn encoding_help(bytes: &[u8]) -> &'static str {
 fn decode_error(name: &str, valid_prefix: &str, encoding: &str, help: &str) -> Diagnostics {
     let line = valid_prefix.matches('\n').count() + 1;
     let column = valid_prefix.rsplit('\n').next().unwrap_or_default().chars().count() + 1;
-    let message = msg!("the bytes at {} are not {}", format!("{name}:{line}:{column}"), encoding);
+    let message = msg!("the bytes at {} are not valid {}", format!("{name}:{line}:{column}"), encoding);
     Diagnostic::error(code::NOT_UTF8, message).help(help).into()
 }
 

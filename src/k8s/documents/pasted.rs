@@ -176,39 +176,40 @@ impl PasteProblem {
                 msg!("remove the lines that were copied from the terminal"),
             ],
             Self::TerminalLine(TerminalLineKind::LogMessage) => [
-                msg!("this line is a warning or log message of a tool, not part of the file"),
+                msg!("this line is a tool's warning or log output, not part of the file"),
                 msg!("remove the line, or capture the output without `2>&1`"),
             ],
             Self::TerminalLine(TerminalLineKind::ErrorMessage) => [
-                msg!("this line is an error message of kubectl or Helm, so the input may be incomplete"),
+                msg!("this line is a kubectl or Helm error message, so the input may be incomplete"),
                 msg!("fix the command that wrote the input, and run it again"),
             ],
             Self::TerminalLine(TerminalLineKind::HelmSection) => [
-                msg!("this is Helm's report about a release: its headings, status and notes are not YAML"),
+                msg!("this is Helm release output: its headings, status and notes are not YAML"),
                 msg!("`helm template`, `helm get manifest` and `helm get values -o yaml` print plain YAML"),
             ],
             Self::UnusableOutput(UnusableOutput::KubectlText) => [
-                msg!("this is a table or description from kubectl, not manifests"),
+                msg!("this is kubectl table or `describe` output, not manifests"),
                 msg!("run `kubectl get` with `-o yaml`"),
             ],
-            Self::UnusableOutput(UnusableOutput::JsonString) => {
-                [msg!("this is a whole file in one JSON string"), msg!("print it without quotes, as `jq -r` does")]
-            }
+            Self::UnusableOutput(UnusableOutput::JsonString) => [
+                msg!("the input is a whole file encoded as one JSON string"),
+                msg!("output the raw string, for example with `jq -r`"),
+            ],
             Self::UnusableOutput(UnusableOutput::YamlList) => [
                 msg!("this is a YAML list of objects, which kubectl does not accept"),
-                msg!("put a line with `items:` above it, or pass the whole output of `kubectl get -o yaml`"),
+                msg!("add an `items:` line above it, or pass the full output of `kubectl get -o yaml`"),
             ],
             Self::JsonArray => [
                 msg!("this is a JSON array of objects, which kubectl does not accept"),
-                msg!("write one object after another, as `jq '.items[]'` does"),
+                msg!("output the objects individually, for example with `jq '.items[]'`"),
             ],
             Self::CrLineEndings => [
-                msg!("the lines end in CR only: kubectl ignores this `---` and every document after it"),
-                msg!("save the file with LF or CRLF line ends"),
+                msg!("the file has CR-only line endings: kubectl ignores this `---` and all later documents"),
+                msg!("save the file with LF or CRLF line endings"),
             ],
             Self::AnsiColours => [
                 msg!("the text contains terminal colour codes"),
-                msg!("write it again without colours, for example with `jq -M` or `yq -M`"),
+                msg!("regenerate it without colours, for example with `jq -M` or `yq -M`"),
             ],
         }
     }

@@ -13,27 +13,31 @@ const GUARDED_FIELDS: [(&[&str], &str, &str); 9] = [
     (
         &["StatefulSet", "Deployment", "Service", "PodDisruptionBudget"],
         "spec.selector",
-        "leave it: Services and budgets find their Pods by it, and a workload cannot change it",
+        "do not patch it: Services and PodDisruptionBudgets select Pods by it, and it is immutable on workloads",
     ),
-    (&["StatefulSet"], "spec.serviceName", "leave it: it is in every DNS name"),
+    (&["StatefulSet"], "spec.serviceName", "do not patch it: every Pod DNS name contains it"),
     (&["StatefulSet"], "spec.replicas", "set `broker.replicas`, `broker.groups` or `namesrv.replicas`"),
     (
         &["StatefulSet"],
         "spec.volumeClaimTemplates",
-        "set `broker.persistence`; the API server refuses the change on a cluster that is there",
+        "set `broker.persistence`; the API server rejects this change on an existing cluster",
     ),
-    (&["StatefulSet", "Deployment", "Job"], "spec.template.metadata.labels", "set `labels` of the component"),
-    (&["Service"], "spec.ports", "set the port of the component"),
-    (&["Service"], "spec.publishNotReadyAddresses", "leave it: brokers must find each other before they are ready"),
-    (&["ConfigMap"], "data", "set `broker.config`, where values are checked"),
-    (&["PersistentVolume"], "spec.claimRef", "leave it: the volume belongs to one Pod"),
+    (&["StatefulSet", "Deployment", "Job"], "spec.template.metadata.labels", "set the component's `labels`"),
+    (&["Service"], "spec.ports", "set the component's port"),
+    (
+        &["Service"],
+        "spec.publishNotReadyAddresses",
+        "do not patch it: brokers must resolve each other before they are ready",
+    ),
+    (&["ConfigMap"], "data", "set `broker.config`, whose values are validated"),
+    (&["PersistentVolume"], "spec.claimRef", "do not patch it: the volume is reserved for one Pod"),
 ];
 
 /// The fields of `rmq`'s own containers that cause a warning when patched, as (field, help).
 const GUARDED_CONTAINER_FIELDS: &[(&str, &str)] = &[
-    ("ports", "set the port of the component"),
-    ("command", "leave it: java must be the first process"),
-    ("image", "set `image`, so that `rmq images` knows it"),
+    ("ports", "set the component's port"),
+    ("command", "do not patch it: the JVM must be PID 1"),
+    ("image", "set `image`, so that `rmq images` lists it"),
 ];
 
 pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, object_name: &str) -> Diagnostics {
@@ -45,14 +49,16 @@ pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, o
             let error = Diagnostic::error(code::PATCHED_FACT, message).path(patch.path.clone());
             let location = after.at(&field_path).and_then(|node| node.location).or(patch.location);
             diagnostics.push(
-                error.at(location).help("give the cluster another name or namespace; a patch cannot rename objects"),
+                error
+                    .at(location)
+                    .help("change the cluster's name or namespace instead; a patch cannot rename objects"),
             );
         }
     }
     let mut warn = |field_path: &FieldPath, old: Option<&Node>, new: Option<&Node>, help: &str| {
         if differs(old, new) {
             let message =
-                msg!("`{}` changes `{}` of {}, on which other parts rely", patch.path, field_path, object_name);
+                msg!("`{}` changes `{}` of {}, which other components depend on", patch.path, field_path, object_name);
             let location = new.and_then(|node| node.location).or(patch.location);
             diagnostics
                 .push(Diagnostic::warning(code::PATCHED_FACT, message).at(location).path(&patch.path).help(help));

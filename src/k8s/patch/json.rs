@@ -46,14 +46,14 @@ pub(super) fn read_operation(path: &str, node: &Node, diagnostics: &mut Diagnost
         let field = format!("{path}.{name}");
         match entry {
             None if requires_field(name) => {
-                let message = msg!("`{}` has no `{}`, which `{}` needs", path, name, text("op"));
+                let message = msg!("`{}` is missing `{}`, which `{}` requires", path, name, text("op"));
                 let error = Diagnostic::error(code::INVALID_VALUE, message).at(node.location);
                 diagnostics.push(error.path(field).help(msg!("add `{}`", name)));
             }
             Some(entry) if !requires_field(name) => {
-                let message = msg!("`{}` is not used: `{}` has no `{}`", field, text("op"), name);
+                let message = msg!("`{}` is ignored: `{}` does not use `{}`", field, text("op"), name);
                 let info = Diagnostic::info(code::IGNORED_KEY, message).at(entry.key_location.or(node.location));
-                diagnostics.push(info.path(field).help("leave it out"));
+                diagnostics.push(info.path(field).help("remove the field"));
             }
             _ => {}
         }
@@ -80,7 +80,7 @@ impl Operation {
             OperationKind::Remove => self.remove(object, &self.path).map(drop),
             OperationKind::Replace => self.resolve_pointer(object, &self.path).map(|old| old.clone_from(&self.value)),
             OperationKind::Move if self.path.starts_with(&self.from) && self.path != self.from => {
-                Err(self.error("a value cannot be moved into itself".to_owned(), "move something else"))
+                Err(self.error("a value cannot be moved into itself".to_owned(), "use a `path` outside `from`"))
             }
             OperationKind::Move => {
                 let value = self.remove(object, &self.from)?;
@@ -92,8 +92,8 @@ impl Operation {
             }
             OperationKind::Test if self.resolve_pointer(object, &self.path)?.is_same(&self.value) => Ok(()),
             OperationKind::Test => Err(self.error(
-                msg!("`{}` holds another value than `test` wants", format_pointer(&self.path)),
-                "look at what `rmq render` prints without the patch",
+                msg!("`test` failed: `{}` has a different value", format_pointer(&self.path)),
+                "check the output of `rmq render` without the patch",
             )),
         }
     }
@@ -132,7 +132,9 @@ impl Operation {
 
     fn remove(&self, object: &mut Node, path: &[String]) -> Result<Node, PatchError> {
         let Some((last, parent)) = path.split_last() else {
-            return Err(self.error("the whole object cannot be taken away".to_owned(), "name a field below it"));
+            return Err(
+                self.error("a patch cannot remove the whole object".to_owned(), "specify a field of the object")
+            );
         };
         let removed = match &mut self.resolve_pointer(object, parent)?.value {
             Value::Mapping(mapping) => mapping.remove(last).map(|entry| entry.value),
@@ -146,8 +148,8 @@ impl Operation {
 
     fn missing_path_error(&self, path: &[String]) -> PatchError {
         self.error(
-            msg!("there is no `{}`", format_pointer(path)),
-            "look at what `rmq render` prints without the patch; `add` makes the last step of a path, not those above it",
+            msg!("path `{}` does not exist", format_pointer(path)),
+            "check the output of `rmq render` without the patch; `add` does not create parent fields",
         )
     }
 

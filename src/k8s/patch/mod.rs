@@ -75,11 +75,11 @@ fn read_patch(index: usize, item: &Node, diagnostics: &mut Diagnostics) -> Patch
     };
     if patch.target == Target::default() {
         let help = "add `target` with at least one of `kind`, `name` and `component`";
-        diagnostics.push(patch.error(msg!("`{}` says nothing about its target", patch.path)).help(help));
+        diagnostics.push(patch.error(msg!("`{}` has no target", patch.path)).help(help));
     }
     if patch.strategic.is_none() && patch.merge.is_none() && patch.json.is_empty() {
         diagnostics
-            .push(patch.error(msg!("`{}` changes nothing", patch.path)).help("add `strategic`, `merge` or `json`"));
+            .push(patch.error(msg!("`{}` contains no changes", patch.path)).help("add `strategic`, `merge` or `json`"));
     }
     patch
 }

@@ -45,8 +45,8 @@ pub(super) fn merge(object: &Node, patch: &Node) -> Result<Node, PatchError> {
     if parse_directive(patch)? == Some(Directive::Delete) {
         return Err(PatchError {
             location: patch.location,
-            reason: "it would take the whole object away".into(),
-            help: "switch the part off that the object belongs to",
+            reason: "it would delete the whole object".into(),
+            help: "disable the component that the object belongs to",
         });
     }
     Ok(merger.merge_value(Some(object), patch, "", "")?.unwrap_or_else(|| object.clone()))
@@ -121,8 +121,8 @@ impl Merger<'_> {
         let (mut patched, mut patched_indexes) = (Vec::new(), BTreeSet::new());
         for item in changes {
             let Some(key_value) = item.get(key) else {
-                let reason = msg!("an item of `{}` has no `{}`, by which the list is merged", field, key);
-                return Err(PatchError { location: item.location, reason, help: "name the item that is meant" });
+                let reason = msg!("an item of `{}` is missing the merge key `{}`", field, key);
+                return Err(PatchError { location: item.location, reason, help: "add the merge key to the item" });
             };
             let position = existing
                 .iter()
@@ -185,12 +185,12 @@ fn parse_directive(patch: &Node) -> Result<Option<Directive>, PatchError> {
             (DIRECTIVE_KEY, Some("replace")) => return Ok(Some(Directive::Replace)),
             (DIRECTIVE_KEY, Some("merge")) => return Ok(None),
             (DIRECTIVE_KEY, _) => {
-                return reject("`$patch` is none of its words".into(), "write `delete`, `replace` or `merge`");
+                return reject("`$patch` has an invalid value".into(), "use `delete`, `replace` or `merge`");
             }
             (key, _) if key.starts_with('$') => {
                 let name = key.split('/').next().unwrap_or_default();
                 let reason = msg!("`{}` is not supported", name);
-                return reject(reason, "use `$patch: delete` or `$patch: replace`, or `json` in place of `strategic`");
+                return reject(reason, "use `$patch: delete` or `$patch: replace`, or `json` instead of `strategic`");
             }
             _ => {}
         }
@@ -203,8 +203,8 @@ fn replace_list(patch: &Node, items: &[Node], field: &str) -> Result<Node, Patch
     match items.iter().find(|item| item.get(DIRECTIVE_KEY).is_some()) {
         Some(item) => Err(PatchError {
             location: item.location,
-            reason: msg!("`{}` is a list that is replaced as a whole, so `$patch` in it means nothing", field),
-            help: "write the whole list, or use `json`",
+            reason: msg!("the list `{}` has no merge key, so its items cannot use `$patch`", field),
+            help: "specify the whole list, or use `json`",
         }),
         None => Ok(patch.clone()),
     }

@@ -60,12 +60,22 @@ fn strategic_merge_and_json_patches_are_applied() {
             "{name: A, value: \"1\"}, ",
             "",
         ),
-        (format!("strategic: {{{pod} {{containers: [{{name: other, $patch: delete}}]}}}}}}}}"), "      - name: other\n", ""),
-        (format!("strategic: {{{pod} {{containers: [{{name: new}}]}}}}}}}}"), "      - name: broker\n", "      - name: new\n      - name: broker\n"),
+        (
+            format!("strategic: {{{pod} {{containers: [{{name: other, $patch: delete}}]}}}}}}}}"),
+            "      - name: other\n",
+            "",
+        ),
+        (
+            format!("strategic: {{{pod} {{containers: [{{name: new}}]}}}}}}}}"),
+            "      - name: broker\n",
+            "      - name: new\n      - name: broker\n",
+        ),
         (format!("strategic: {{{pod} {{tolerations: [{{key: b}}]}}}}}}}}"), "[{key: a}]", "[{key: b}]"),
         (format!("strategic: {{{pod} {{tolerations: null}}}}}}}}"), "      tolerations: [{key: a}]\n", ""),
         (
-            format!("strategic: {{{pod} {{volumes: [{{name: v, emptyDir: {{$patch: replace, medium: Memory}}}}]}}}}}}}}"),
+            format!(
+                "strategic: {{{pod} {{volumes: [{{name: v, emptyDir: {{$patch: replace, medium: Memory}}}}]}}}}}}}}"
+            ),
             "sizeLimit: 1Gi",
             "medium: Memory",
         ),
@@ -75,26 +85,45 @@ fn strategic_merge_and_json_patches_are_applied() {
             "{name: w}",
         ),
         ("strategic: {metadata: {labels: {$patch: merge, b: \"2\"}}}".to_owned(), "{a: \"1\"}", "{a: \"1\", b: \"2\"}"),
-        (format!("merge: {{{pod} {{volumes: [{{name: w}}]}}}}}}}}"), "{name: v, emptyDir: {sizeLimit: 1Gi}}", "{name: w}"),
+        (
+            format!("merge: {{{pod} {{volumes: [{{name: w}}]}}}}}}}}"),
+            "{name: v, emptyDir: {sizeLimit: 1Gi}}",
+            "{name: w}",
+        ),
         ("merge: {metadata: {labels: {a: null, b: {c: null}}}}".to_owned(), "{a: \"1\"}", "{b: {}}"),
-        ("json: [{op: add, path: /metadata/labels/b~1c, value: \"2\"}]".to_owned(), "{a: \"1\"}", "{a: \"1\", b/c: \"2\"}"),
+        (
+            "json: [{op: add, path: /metadata/labels/b~1c, value: \"2\"}]".to_owned(),
+            "{a: \"1\"}",
+            "{a: \"1\", b/c: \"2\"}",
+        ),
         (
             "json: [{op: add, path: /spec/template/spec/containers/0/args/-, value: z}]".to_owned(),
             "[x, y]",
             "[x, y, z]",
         ),
-        ("json: [{op: add, path: /spec/template/spec/containers/0/args/0, value: z}]".to_owned(), "[x, y]", "[z, x, y]"),
+        (
+            "json: [{op: add, path: /spec/template/spec/containers/0/args/0, value: z}]".to_owned(),
+            "[x, y]",
+            "[z, x, y]",
+        ),
         ("json: [{op: remove, path: /spec/template/spec/containers/0/args/1}]".to_owned(), "[x, y]", "[x]"),
         ("json: [{op: replace, path: /metadata/labels, value: {}}]".to_owned(), "{a: \"1\"}", "{}"),
-        ("json: [{op: move, from: /metadata/labels/a, path: /metadata/labels/b}]".to_owned(), "{a: \"1\"}", "{b: \"1\"}"),
         (
-            "json: [{op: test, path: /metadata/labels/a, value: \"1\"}, {op: copy, from: /metadata/labels/a, path: /metadata/labels/b}]".to_owned(),
+            "json: [{op: move, from: /metadata/labels/a, path: /metadata/labels/b}]".to_owned(),
+            "{a: \"1\"}",
+            "{b: \"1\"}",
+        ),
+        (
+            "json: [{op: test, path: /metadata/labels/a, value: \"1\"}, {op: copy, from: /metadata/labels/a, path: \
+             /metadata/labels/b}]"
+                .to_owned(),
             "{a: \"1\"}",
             "{a: \"1\", b: \"1\"}",
         ),
         (
             "strategic: {metadata: {labels: {b: \"1\"}}}\n  merge: {metadata: {labels: {b: \"2\"}}}\n  \
-             json: [{op: test, path: /metadata/labels/b, value: \"2\"}, {op: remove, path: /metadata/labels/b}]".to_owned(),
+             json: [{op: test, path: /metadata/labels/b, value: \"2\"}, {op: remove, path: /metadata/labels/b}]"
+                .to_owned(),
             "",
             "",
         ),
@@ -123,23 +152,26 @@ fn an_inapplicable_patch_is_rejected() {
         ),
         (
             "strategic: {spec: {$setElementOrder/containers: []}}",
-            "error RMQ026 `patches[0].strategic` cannot be applied to StatefulSet/a: `$setElementOrder` is not supported",
+            "error RMQ026 `patches[0].strategic` cannot be applied to StatefulSet/a: `$setElementOrder` is not \
+             supported",
         ),
         (
             "strategic: {spec: {$patch: drop}}",
-            "error RMQ026 `patches[0].strategic` cannot be applied to StatefulSet/a: `$patch` is none of its words",
+            "error RMQ026 `patches[0].strategic` cannot be applied to StatefulSet/a: `$patch` has an invalid value",
         ),
         (
             "strategic: {$patch: delete}",
-            "error RMQ026 `patches[0].strategic` cannot be applied to StatefulSet/a: it would take the whole object away",
+            "error RMQ026 `patches[0].strategic` cannot be applied to StatefulSet/a: it would delete the whole object",
         ),
         (
             "strategic: {spec: {template: {spec: {containers: [{image: x}]}}}}",
-            "error RMQ026 `patches[0].strategic` cannot be applied to StatefulSet/a: an item of `containers` has no `name`, by which the list is merged",
+            "error RMQ026 `patches[0].strategic` cannot be applied to StatefulSet/a: an item of `containers` is \
+             missing the merge key `name`",
         ),
         (
             "strategic: {spec: {template: {spec: {tolerations: [{$patch: delete}]}}}}",
-            "error RMQ026 `patches[0].strategic` cannot be applied to StatefulSet/a: `tolerations` is a list that is replaced as a whole, so `$patch` in it means nothing",
+            "error RMQ026 the list `patches[0].strategic` cannot be applied to StatefulSet/a: `tolerations` has no \
+             merge key, so its items cannot use `$patch`",
         ),
         (
             "json: [{op: replace, path: /spec/x, value: 1}]",
@@ -151,22 +183,31 @@ fn an_inapplicable_patch_is_rejected() {
         ),
         (
             "json: [{op: remove, path: /spec/template/spec/containers/2}]",
-            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: there is no `/spec/template/spec/containers/2`",
+            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: there is no \
+             `/spec/template/spec/containers/2`",
         ),
         (
             "json: [{op: add, path: /spec/template/spec/containers/01, value: 1}]",
-            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: there is no `/spec/template/spec/containers/01`",
+            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: there is no \
+             `/spec/template/spec/containers/01`",
         ),
         (
             "json: [{op: test, path: /spec/replicas, value: 4}]",
-            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: `/spec/replicas` holds another value than `test` wants",
+            "error RMQ026 `test` failed: `patches[0].json[0]` cannot be applied to StatefulSet/a: `/spec/replicas` \
+             has a different value",
         ),
         (
             "json: [{op: move, from: /spec, path: /spec/a}]",
             "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: a value cannot be moved into itself",
         ),
-        ("json: [{op: add, path: /spec/a}]", "error RMQ013 `patches[0].json[0]` has no `value`, which `add` needs"),
-        ("json: [{op: copy, path: /spec/a}]", "error RMQ013 `patches[0].json[0]` has no `from`, which `copy` needs"),
+        (
+            "json: [{op: add, path: /spec/a}]",
+            "error RMQ013 `patches[0].json[0]` is missing `value`, which `add` requires",
+        ),
+        (
+            "json: [{op: copy, path: /spec/a}]",
+            "error RMQ013 `patches[0].json[0]` is missing `from`, which `copy` requires",
+        ),
         ("merge: {}", "error RMQ013 `patches[0]` changes nothing"),
         ("merge: {metadata: {name: b}}", "error RMQ027 `patches[0]` changes `metadata.name` of StatefulSet/a"),
         ("merge: {kind: Deployment}", "error RMQ027 `patches[0]` changes `kind` of StatefulSet/a"),
@@ -195,7 +236,9 @@ fn changing_a_guarded_field_is_reported() {
         assert!(value.is_some(), "{patch_yaml}");
         assert_eq!(
             lines,
-            [format!("warning RMQ027 `patches[0]` changes `{field}` of StatefulSet/a, on which other parts rely")]
+            [format!(
+                "warning RMQ027 `patches[0]` changes `{field}` of StatefulSet/a, which other components depend on"
+            )]
         );
     }
 }

@@ -78,38 +78,38 @@ fn scalar_type_errors_name_both_types() {
         (
             pod_with_container("image: y"),
             "`spec.containers[0].image` is a boolean, but a string is expected",
-            Some("put the value in quotes"),
+            Some("quote the value"),
         ),
         (
             pod_with_container("env: [{name: a, value: 12}]"),
             "`spec.containers[0].env[0].value` is an integer, but a string is expected",
-            Some("put the value in quotes"),
+            Some("quote the value"),
         ),
         (
             pod_with_container("ports: [{containerPort: \"80\"}]"),
-            "`spec.containers[0].ports[0].containerPort` is a string, but an integer of 32 bits is expected",
-            Some("write the number without quotes"),
+            "`spec.containers[0].ports[0].containerPort` is a string, but a 32-bit integer is expected",
+            Some("remove the quotes around the number"),
         ),
         (
             pod_with_container("tty: 'true'"),
             "`spec.containers[0].tty` is a string, but a boolean is expected",
-            Some("write it without quotes"),
+            Some("remove the quotes"),
         ),
-        (pod("priority: 3000000000"), "`spec.priority` is not an integer of 32 bits", None),
+        (pod("priority: 3000000000"), "`spec.priority` is not a 32-bit integer", None),
         (
             pod("activeDeadlineSeconds: 0.5"),
-            "`spec.activeDeadlineSeconds` is a number, but an integer of 64 bits is expected",
+            "`spec.activeDeadlineSeconds` is a number, but a 64-bit integer is expected",
             None,
         ),
         (
             parse_yaml("{apiVersion: v1, kind: Namespace, metadata: {labels: {app.kubernetes.io/version: 1.10}}}"),
             "`metadata.labels[app.kubernetes.io/version]` is a number, but a string is expected",
-            Some("put the value in quotes"),
+            Some("quote the value"),
         ),
         (
             object("apps/v1", "StatefulSet", "spec: {volumeClaimTemplates: [{apiVersion: 1}]}"),
             "`spec.volumeClaimTemplates[0].apiVersion` is an integer, but a string is expected",
-            Some("put the value in quotes"),
+            Some("quote the value"),
         ),
     ]);
 }
@@ -120,7 +120,7 @@ fn collection_and_format_errors_are_reported() {
         (
             pod("volumes: {name: v}"),
             "`spec.volumes` is a mapping, but a list is expected",
-            Some("begin each item with `- `"),
+            Some("start each item with `- `"),
         ),
         (pod("securityContext: []"), "`spec.securityContext` is a list, but a mapping is expected", None),
         (
@@ -130,19 +130,19 @@ fn collection_and_format_errors_are_reported() {
         ),
         (
             pod_with_container("livenessProbe: {tcpSocket: {port: 0.5}}"),
-            "`spec.containers[0].livenessProbe.tcpSocket.port` is a number, but an integer of 32 bits or a string is \
+            "`spec.containers[0].livenessProbe.tcpSocket.port` is a number, but a 32-bit integer or a string is \
              expected",
             None,
         ),
         (
             parse_yaml("{apiVersion: v1, kind: Namespace, metadata: {creationTimestamp: today}}"),
-            "`metadata.creationTimestamp` is not a time as RFC 3339 writes it",
+            "`metadata.creationTimestamp` is not an RFC 3339 timestamp",
             None,
         ),
         (
             object("v1", "Secret", "data: {password: plain text}"),
             "`data.password` is not base64 text",
-            Some("encode the value as base64, or write it under `stringData`"),
+            Some("encode the value as base64, or move it to `stringData`"),
         ),
     ]);
 }
@@ -195,7 +195,7 @@ fn all_errors_are_reported_in_order() {
             "`spec.hostNetwork` is a string, but a boolean is expected",
             "`spec.containers[0].image` is an integer, but a string is expected",
             "unknown field `port` in Pod `x`",
-            "`spec.containers[0].ports[0].containerPort` is a string, but an integer of 32 bits is expected",
+            "`spec.containers[0].ports[0].containerPort` is a string, but a 32-bit integer is expected",
             "`spec.containers[0].ports[1]` is a boolean, but a mapping is expected",
             "`spec.containers[0].args[0]` is a boolean, but a string is expected",
             "`spec.containers[0].args[2]` is an integer, but a string is expected",
@@ -219,7 +219,7 @@ fn fragments_are_reported_at_their_values_path() {
         (
             Fragment::Probe,
             "{periodSeconds: '5'}",
-            Some("`broker.x.periodSeconds` is a string, but an integer of 32 bits is expected"),
+            Some("`broker.x.periodSeconds` is a string, but a 32-bit integer is expected"),
         ),
     ] {
         let findings = check_fragment(&parse_yaml(text), fragment, "broker.x");

@@ -57,7 +57,7 @@ impl<'a> Validator<'a> {
             self.item_count += 1;
             if self.item_count == MAX_ITEMS + 1 {
                 let message =
-                    msg!("{} has more than {} list items: the others are not checked", self.object_name, MAX_ITEMS);
+                    msg!("{} has more than {} list items: the rest are not checked", self.object_name, MAX_ITEMS);
                 self.report(Diagnostic::warning(code::UNCHECKED_OBJECT, message).at(node.location), None);
             }
             if self.item_count > MAX_ITEMS {
@@ -119,13 +119,13 @@ impl<'a> Validator<'a> {
 fn describe_type(type_name: &str) -> &'static str {
     match type_name {
         "boolean" => "a boolean",
-        "bytes" => "base64 text",
-        "int32" => "an integer of 32 bits",
-        "int64" => "an integer of 64 bits",
-        "int-or-string" => "an integer of 32 bits or a string",
+        "bytes" => "valid base64",
+        "int32" => "a 32-bit integer",
+        "int64" => "a 64-bit integer",
+        "int-or-string" => "a 32-bit integer or a string",
         "quantity" => "a quantity",
         "string" => "a string",
-        "time" => "a time as RFC 3339 writes it",
+        "time" => "an RFC 3339 timestamp",
         "[]" => "a list",
         _ => "a mapping",
     }
@@ -133,13 +133,13 @@ fn describe_type(type_name: &str) -> &'static str {
 
 fn type_error_help(value: &Value, type_name: &str) -> Option<&'static str> {
     Some(match (value, type_name) {
-        (Value::Bool(_) | Value::Int(_) | Value::Uint(_) | Value::Float(_), "string" | "time") => {
-            "put the value in quotes"
+        (Value::Bool(_) | Value::Int(_) | Value::Uint(_) | Value::Float(_), "string" | "time") => "quote the value",
+        (Value::String(text), "int32" | "int64") if text.parse::<i64>().is_ok() => {
+            "remove the quotes around the number"
         }
-        (Value::String(text), "int32" | "int64") if text.parse::<i64>().is_ok() => "write the number without quotes",
-        (Value::String(text), "boolean") if text == "true" || text == "false" => "write it without quotes",
-        (Value::Mapping(_), "[]") => "begin each item with `- `",
-        (Value::String(_), "bytes") => "encode the value as base64, or write it under `stringData`",
+        (Value::String(text), "boolean") if text == "true" || text == "false" => "remove the quotes",
+        (Value::Mapping(_), "[]") => "start each item with `- `",
+        (Value::String(_), "bytes") => "encode the value as base64, or move it to `stringData`",
         _ => return None,
     })
 }

@@ -29,7 +29,7 @@ pub(super) fn push_components(out: &mut ReportWriter, sources: &Sources, invento
         let label = label_with_template(&unclassified.identity, unclassified.template.as_deref());
         let (container, why) =
             (one_line(&unclassified.container), evidence_text(out.translator, &positions, &unclassified.evidence));
-        out.push("unsure: {}, container {}: {}, but nothing tells which part it runs", &[&label, &container, &why]);
+        out.push("unclassified: {}, container {}: {}, but its RocketMQ role is unknown", &[&label, &container, &why]);
     }
 }
 

@@ -40,12 +40,12 @@ pub fn text_in(sources: &Sources, output: &Report<PostRendered>, translator: Tra
     output.value.iter().for_each(|output| out.push_skipped_restarts(output));
     out.push_findings(sources, &output.diagnostics);
     match &output.value {
-        None => out.push("failed: nothing was printed", &[]),
+        None => out.push("failed: no manifests were written", &[]),
         Some(output) => {
             components::push_components(&mut out, sources, &output.found);
             out.push_findings(sources, &output.lint(sources));
             if output.expanded.is_empty() && output.objects.is_empty() {
-                out.push("nothing was changed", &[]);
+                out.push("no changes were made", &[]);
             }
             output.expanded.iter().for_each(|expansion| out.push_expansion(expansion));
             output.objects.iter().for_each(|object| out.push_object(object));
@@ -108,7 +108,7 @@ impl ReportWriter {
     fn push_rewrite_note(&mut self, subject: &str, reason: Option<CannotEdit>) {
         if let Some(reason) = reason {
             self.push(
-                "written anew {}: {}; comments inside it are lost",
+                "reformatted {}: {}; its comments are lost",
                 &[subject, &self.translator.translate_text(reason.as_str())],
             );
         }
@@ -129,11 +129,11 @@ impl ReportWriter {
         for added in &object.added {
             let (new, effect) =
                 (one_line(&added.identity.to_string()), translator.translate_text(describe_effect(added.effect)));
-            self.push("added {} beside {} ({}; {})", &[&new, &label, added.pass, &effect]);
+            self.push("added {} for {} ({}; {})", &[&new, &label, added.pass, &effect]);
         }
         self.push_rewrite_note(&label, object.anew);
         for (why, passes) in skip_reasons(object) {
-            self.push("left alone {}: {} ({})", &[&label, &self.translator.message(why), &passes]);
+            self.push("skipped {}: {} ({})", &[&label, &self.translator.message(why), &passes]);
         }
     }
 }
@@ -164,16 +164,16 @@ fn label_with_template(identity: &Identity, template: Option<&str>) -> String {
 /// Describes the effect of a change on running Pods.
 pub(super) fn describe_effect(effect: Effect) -> &'static str {
     match effect {
-        Effect::None => "nothing restarts",
-        Effect::RollingRestart => "its Pods restart one after another",
+        Effect::None => "no restart",
+        Effect::RollingRestart => "rolling restart",
         Effect::FullRestart => "Pods restart at the same time",
-        Effect::Immutable => "refused on an object that is there already",
+        Effect::Immutable => "immutable: rejected if the object already exists",
     }
 }
 
 /// Returns a sentence suffix that explains why a document lost its comments.
 pub(super) fn rewrite_note(reason: CannotEdit) -> String {
-    format!("; the document is written anew, without the comments inside it: {reason}")
+    format!("; the document is reformatted and its comments are lost: {reason}")
 }
 
 pub(super) fn display_value(value: Option<&str>) -> String {

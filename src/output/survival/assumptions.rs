@@ -27,7 +27,9 @@ pub(super) fn condition_clause(assumption: &Assumption, language: Language) -> O
             Localized("the RocketMQ version has no known defect", "该 RocketMQ 版本没有已知缺陷")
         }
         AssumptionKind::LintErrors => Localized("the lint errors ({}) have no effect", "lint 错误（{}）不影响结果"),
-        AssumptionKind::UnreadValues => Localized("your settings ({}) do not change it", "你的设置（{}）不影响结果"),
+        AssumptionKind::UnreadValues => {
+            Localized("your settings ({}) do not affect the result", "你的设置（{}）不影响结果")
+        }
         _ => return None,
     };
     Some(clause.format(language, &[&join_names(&assumption.subjects, language)]))
@@ -37,18 +39,20 @@ pub(super) fn condition_clause(assumption: &Assumption, language: Language) -> O
 fn premise_template(premise: AssumptionKind) -> Localized {
     match premise {
         AssumptionKind::Pod => {
-            Localized("Counted as Pods: {}. Their nodes keep running.", "按 Pod 处理：{}。其所在节点继续运行。")
+            Localized("Treated as Pods: {}. Their nodes keep running.", "按 Pod 处理：{}。其所在节点继续运行。")
         }
-        AssumptionKind::Node => Localized("Counted as nodes: {}.", "按节点处理：{}。"),
+        AssumptionKind::Node => Localized("Treated as nodes: {}.", "按节点处理：{}。"),
         AssumptionKind::Zone => {
-            Localized("Counted as a zone or region with these nodes: {}.", "按可用区或地域处理，包含节点：{}。")
+            Localized("Treated as a zone or region with these nodes: {}.", "按可用区或地域处理，包含节点：{}。")
         }
         AssumptionKind::UnknownName => Localized(
-            "Not a known node or Pod, so counted as one node: {}. To assess a zone, add the Node objects to the manifests.",
+            "Not a known node or Pod, so treated as one node: {}. To assess a zone, add the Node objects to the \
+             manifests.",
             "不是已知的节点或 Pod，按单个节点处理：{}。要评估可用区故障，请在清单中加入 Node 对象。",
         ),
         AssumptionKind::InSync => Localized(
-            "Before the failure, all replicas are ready and in sync, unless listed here. Persistent volumes stay intact.",
+            "Before the failure, all replicas are ready and in sync, unless listed here. Persistent volumes stay \
+             intact.",
             "除此处列出的以外，故障前所有副本均已就绪且处于同步状态。持久卷不会损坏。",
         ),
         AssumptionKind::AsyncFlush => Localized(
@@ -64,7 +68,7 @@ fn premise_template(premise: AssumptionKind) -> Localized {
             "DLedger 始终异步刷盘：多数派同时断电时可能丢失消息。",
         ),
         AssumptionKind::UnknownFlush => Localized(
-            "`flushDiskType` could not be determined, so it is counted as `ASYNC_FLUSH`.",
+            "`flushDiskType` could not be determined, so `ASYNC_FLUSH` is assumed.",
             "无法确定 `flushDiskType`，按 `ASYNC_FLUSH` 处理。",
         ),
         AssumptionKind::NameServersSpread => Localized(
@@ -72,7 +76,8 @@ fn premise_template(premise: AssumptionKind) -> Localized {
             "{} 的反亲和性只是软性要求。如果所有 NameServer 都在故障节点上，客户端将无法查询路由。",
         ),
         AssumptionKind::ProxiesSpread => Localized(
-            "Anti-affinity is only preferred for {}. If all proxies share a failed node, their clients are disconnected.",
+            "Anti-affinity is only preferred for {}. If all proxies share a failed node, their clients are \
+             disconnected.",
             "{} 的反亲和性只是软性要求。如果所有 Proxy 都在故障节点上，其客户端将断开。",
         ),
         AssumptionKind::NameServersElsewhere => Localized(
@@ -84,12 +89,12 @@ fn premise_template(premise: AssumptionKind) -> Localized {
             "输入中没有控制器，未评估其故障。",
         ),
         AssumptionKind::ProxyAddress => Localized(
-            "A node port exposes {}. The input does not show which node external clients connect to.",
+            "{} is exposed through a node port. The input does not show which node external clients connect to.",
             "{} 通过 NodePort 暴露。从输入中看不出集群外的客户端连接哪个节点。",
         ),
         AssumptionKind::UnknownVersion => Localized(
             "The RocketMQ version of {} is unknown. Some versions lose data after a failover (RMQ301, RMQ405).",
-            "无法确定 {} 的 RocketMQ 版本。部分版本在主备切换后会丢失数据（RMQ301、RMQ405）。",
+            "无法确定 {} 的 RocketMQ 版本。部分版本在故障切换后会丢失数据（RMQ301、RMQ405）。",
         ),
         AssumptionKind::LintErrors => Localized(
             "The manifests have lint errors whose effect is not assessed: {}. Run `rmq lint`.",
@@ -100,24 +105,24 @@ fn premise_template(premise: AssumptionKind) -> Localized {
             "此处未评估：{}。请运行 `rmq survives`，它会评估渲染后的清单。",
         ),
         AssumptionKind::WorstCluster => Localized(
-            "The input has several independent clusters. This is the worst result, that of the cluster with {}.",
+            "The input has several independent clusters. The worst result is shown, for the cluster that contains {}.",
             "输入中有多个相互独立的集群。这里给出的是最坏的结果，来自 {} 所在的集群。",
         ),
         AssumptionKind::LivePlacement => Localized(
-            "Pods run on the nodes that the input reports. Rescheduling can change the result.",
+            "Pod placement is taken from the input. Rescheduling can change the result.",
             "Pod 所在节点以输入为准。重新调度后结论可能改变。",
         ),
-        AssumptionKind::Unready => Localized("Not ready, so counted as down: {}.", "未就绪，按已停机处理：{}。"),
+        AssumptionKind::Unready => Localized("Not ready, so treated as down: {}.", "未就绪，按已停机处理：{}。"),
         AssumptionKind::UnreadyUnnamed => Localized(
-            "The status of {} counts unready Pods. The input does not name them, so the worst case is used.",
+            "The status of {} reports unready Pods. The input does not identify them, so the worst case is assumed.",
             "{} 的状态显示有 Pod 未就绪。输入中看不出是哪些，按最坏情况处理。",
         ),
         AssumptionKind::Unschedulable => Localized(
-            "Counted as down, because required anti-affinity leaves no node for them: {}.",
+            "Unschedulable because of required anti-affinity, so treated as down: {}.",
             "硬性反亲和性导致没有节点可供调度，按已停机处理：{}。",
         ),
         AssumptionKind::Cordoned => Localized(
-            "Cordoned, so no failed Pod can be rescheduled there: {}.",
+            "Cordoned nodes, to which failed Pods cannot be rescheduled: {}.",
             "已封锁（cordon），故障 Pod 无法重新调度到这些节点：{}。",
         ),
     }

@@ -129,8 +129,8 @@ fn has_key(document: &Item, key: &str) -> bool {
 
 fn unrecognized_file_error(sources: &Sources, file: SourceId) -> Diagnostic {
     let name = sources.get(file).map_or("", |source| source.name.as_str());
-    Diagnostic::error(code::WRONG_KIND, msg!("`{}` holds neither topics nor consumer groups nor accounts", name))
-        .help("give metadata.json as `mqadmin exportMetadata` writes it, topics.json, subscriptionGroup.json or plain_acl.yml")
+    Diagnostic::error(code::WRONG_KIND, msg!("`{}` contains no topics, consumer groups or ACL users", name))
+        .help("pass metadata.json from `mqadmin exportMetadata`, topics.json, subscriptionGroup.json or plain_acl.yml")
 }
 
 /// Returns the `name` of each imported topic or consumer group.

@@ -51,7 +51,7 @@ fn build_warning(reason: Reason, entries: &BTreeSet<String>) -> Diagnostic {
     }
     let list = msg!("{} and {} more", first(MAX_EXAMPLES), entries.len() - MAX_EXAMPLES);
     warning(MessageArg::Sentence(list))
-        .note(msg!("a comment after the values has the complete list"))
+        .note(msg!("the full list is in a comment at the end of the generated values"))
         .help(reason.help())
 }
 

@@ -136,11 +136,11 @@ fn cannot_write_error(document: &Document<'_>, error: CannotWrite) -> Diagnostic
     let (code, help) = match error {
         CannotWrite::NotReadBack => (
             code::NOT_READ_BACK,
-            "report this as a defect of `rmq`, with the document; leave the passes off until then",
+            "report this as a bug in `rmq` and attach the document; disable the passes until it is fixed",
         ),
         CannotWrite::Tab => (
             code::INVALID_YAML,
-            "write blanks in place of tabs, or take anchors and merges out of the place that changes",
+            "replace tabs with spaces, or remove YAML anchors and merge keys from the section that is edited",
         ),
     };
     Diagnostic::error(code, error.to_string()).at(document.location()).secret().help(help).into()

@@ -65,23 +65,29 @@ fn duplicate_name_error(current: &ClusterDocument, other: &ClusterDocument, obje
     cluster_conflict_error(
         current,
         other,
-        msg!("`{}` makes the {} `{}` that another cluster of the stream makes", current.identity, kind, name),
+        msg!("`{}` renders {} `{}`, which another cluster in the input also renders", current.identity, kind, name),
     )
-    .help("give the cluster another `metadata.name`, or take one of the two documents out")
+    .help("change `metadata.name` of one cluster, or remove one of the two documents")
 }
 
 fn duplicate_node_port_error(current: &ClusterDocument, other: &ClusterDocument, port: u16, field: &str) -> Diagnostic {
     cluster_conflict_error(
         current,
         other,
-        msg!("`{}` takes the node port {} of another cluster of the stream", current.identity, port),
+        msg!("`{}` uses node port {}, which another cluster in the input also uses", current.identity, port),
     )
-    .note("a node port belongs to one Service in all of Kubernetes: the API server refuses the second")
-    .help(msg!("change `{}` of one of them so that their rows of ports do not meet", field))
+    .note(
+        "a node port can belong to only one Service in a Kubernetes cluster: the API server rejects the second Service",
+    )
+    .help(msg!("change `{}` in one of the clusters so that their port ranges do not overlap", field))
 }
 
 fn cluster_conflict_error(current: &ClusterDocument, other: &ClusterDocument, message: Message) -> Diagnostic {
     let error = Diagnostic::error(code::CONTRADICTION, message).at(current.location);
     let error = error.label(other.location, "the other cluster");
-    with_template_note(with_template_note(error, "the document", &current.origin), "the other one", &other.origin)
+    with_template_note(
+        with_template_note(error, "the document", &current.origin),
+        "the conflicting value",
+        &other.origin,
+    )
 }

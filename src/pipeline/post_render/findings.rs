@@ -2,6 +2,8 @@
 
 use crate::diagnostic::{Diagnostic, Severity, code, msg};
 use crate::k8s::documents::{self, Document, Object, Origin};
+use crate::values;
+use crate::yaml::{Node, Value};
 
 /// Adds a note that names the Helm template, if known. Users never see a post-renderer's input, so a line number alone
 /// does not help them.
@@ -19,26 +21,37 @@ pub(super) fn with_template_note(diagnostic: Diagnostic, subject: &str, origin: 
 pub(super) fn downgrade_if_unrelated(document: &Document<'_>, diagnostic: &Diagnostic, may_change: bool) -> Diagnostic {
     let diagnostic = diagnostic.clone().secret();
     if may_change {
-        return diagnostic
-            .note("the document may hold images, which `images` of the configuration would have to change");
+        return diagnostic.note("the document may contain image references that the `images` setting needs to rewrite");
     }
     if !documents::can_pass_through(document.full_text()) {
         return diagnostic;
     }
     let warning = Diagnostic { severity: Severity::Warning, ..diagnostic };
-    warning.note("nothing in the document looks like RocketMQ, so it passes as it is")
+    warning.note("the document appears unrelated to RocketMQ, so it is passed through unchanged")
 }
 
 /// Returns the error for empty input, which usually means that the previous command failed. Without this error, Helm
 /// would silently install nothing.
 pub(super) fn empty_input_error() -> Diagnostic {
-    Diagnostic::error(code::EMPTY_STREAM, "there is no object in the stream")
-        .note("what should have written it failed, or has nothing to say")
-        .help("look at the command before `rmq`; `--allow-empty` takes an empty stream")
+    Diagnostic::error(code::EMPTY_STREAM, "the input contains no Kubernetes objects")
+        .note("the command that generated this input failed or produced no output")
+        .help("check the command that pipes into `rmq`, or use `--allow-empty` to accept empty input")
 }
 
 pub(super) fn nested_in_list_error(object: &Object<'_>) -> Diagnostic {
-    let message = msg!("`{}` stands in a list, where it cannot be expanded", object.identity);
+    let message = msg!("`{}` cannot be expanded because it is inside a List", object.identity);
     let error = Diagnostic::error(code::WRONG_KIND, message).at(object.node.location).path(object.path.to_string());
-    error.help("make it a document of its own, between lines of `---`")
+    error.help("move it to its own YAML document, separated by `---`")
+}
+
+/// Reports a document that is not a YAML mapping. A `RocketMQCluster` with non-ASCII spaces after its colons parses
+/// as a string. That case is an error, because the cluster would be missing from the output.
+pub(super) fn not_a_mapping_finding(document: &Document<'_>, node: &Node, value: &Value) -> Diagnostic {
+    let message = msg!("the document is {}, not an object", value.type_name());
+    let diagnostic = Diagnostic::warning(code::NOT_A_MAPPING, message).at(node.location).secret();
+    if document.content().contains(values::KIND) {
+        let diagnostic = Diagnostic { severity: Severity::Error, ..diagnostic };
+        return diagnostic.help("use an ASCII space after each colon: some Unicode characters only look like spaces");
+    }
+    diagnostic.help("remove the document from the input: Kubernetes rejects it")
 }

@@ -88,7 +88,8 @@ fn no_object_error(source: SourceId, text: &str) -> Diagnostic {
     let is_blank = |line: &&str| documents::is_empty(line.as_bytes());
     let start = text.split_inclusive('\n').take_while(is_blank).map(str::len).sum();
     let line = text.get(start..).and_then(|rest| rest.lines().next()).unwrap_or_default();
-    let help = "look at the command before `rmq`; values are for `rmq render -f FILE`; `--allow-empty` takes any text";
+    let help = "check the command that pipes into `rmq`; for values, run `rmq render -f FILE`; to accept any text, \
+         use `--allow-empty`";
     let error = empty_input_error().at(Location { source, span: Span::new(start, start + line.len()) }).help(help);
     if ERROR_MARKERS.iter().any(|word| line.contains(word)) { error } else { error.secret() }
 }

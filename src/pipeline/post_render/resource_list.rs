@@ -34,10 +34,10 @@ pub fn post_render_config(sources: &Sources, input: SourceId, file: Option<Sourc
     if let (Some((file, Some(from_file))), Some(Some(from_list))) = (&from_file, &listed)
         && from_file != from_list
     {
-        let message = "the functionConfig says something else than the file of `--config`";
+        let message = "the functionConfig conflicts with the `--config` file";
         let at_file = Location { source: *file, span: Span::new(0, 0) };
         let error = Diagnostic::error(code::CONTRADICTION, message).at(location).label(at_file, "the file");
-        diagnostics.push(error.help("give one of them, or the same in both"));
+        diagnostics.push(error.help("use only one of them, or make them identical"));
     }
     let config = listed.or(from_file.map(|(_, config)| config)).flatten().unwrap_or_default();
     Report::ok(config).prepend(diagnostics).fail_on_errors()
@@ -69,10 +69,10 @@ fn is_empty(data: Option<&Node>) -> bool {
 }
 
 fn wrong_config_kind_error(node: &Node, identity: &Identity) -> Diagnostic {
-    let message = msg!("the functionConfig is not for `rmq`: {}", identity);
+    let message = msg!("`rmq` does not support this functionConfig: {}", identity);
     let location = node.get("kind").and_then(|kind| kind.location).or(node.location);
     Diagnostic::error(code::WRONG_KIND, message).at(location).path("functionConfig").help(msg!(
-        "give a `{}` or a `{}` of `{}`",
+        "use kind `{}` or `{}` with apiVersion `{}`",
         config::KIND,
         values::KIND,
         values::API_VERSION

@@ -57,18 +57,23 @@ fn simultaneous_restart_warning(group: &SplitGroup<'_>) -> Diagnostic {
     let names: Vec<String> = group.workloads.iter().map(|workload| workload.identity.to_string()).collect();
     let names = join_names(&names);
     let message = if group.is_sure {
-        msg!("{} restart at the same time, and hold members of one broker group", names)
+        msg!("{} restart at the same time, and run replicas of the same broker group", names)
     } else {
-        msg!("{} restart at the same time, and may hold members of one broker group", names)
+        msg!("{} restart at the same time, and may run replicas of the same broker group", names)
     };
     let location = group.workloads.first().and_then(|workload| workload.location);
     let help = match group.workloads.last().and_then(|workload| pause_command(&workload.identity)) {
         Some((pause, resume)) => {
-            msg!("before you apply, hold all but one back: `{}`; when that one is ready, go on with {}", pause, resume)
+            msg!(
+                "before you apply, pause the rollout of all but one workload: `{}`; when that workload is ready, \
+                 resume the next with {}",
+                pause,
+                resume
+            )
         }
-        None => "apply one of them at a time, and wait until its brokers are back".into(),
+        None => "apply one workload at a time, and wait until its brokers are ready".into(),
     };
-    let note = "Kubernetes waits between the Pods of one workload, and not between workloads";
+    let note = "Kubernetes sequences Pod restarts within a workload, but updates separate workloads in parallel";
     Diagnostic::warning(code::RESTARTED_AT_ONCE, message).at(location).note(note).help(help)
 }
 
@@ -114,11 +119,16 @@ fn node_count_warning(inventory: &Inventory, gains_anti_affinity: impl Fn(&Workl
     let group_workloads = inventory.replica_workloads(workload).unwrap_or_default();
     let names: Vec<String> = group_workloads.iter().map(|member| member.identity.to_string()).collect();
     let names = if let [name] = names.as_slice() { name.into() } else { join_names(&names) };
-    let message =
-        msg!("`{}` needs {} nodes: each Pod of {} gets one of its own", post_render::PLACEMENT, needed, names);
-    let help = "with fewer nodes leave this pass out: name the others under `passes` of the configuration";
+    let message = msg!(
+        "the `{}` pass requires {} nodes: each Pod of {} must run on a different node",
+        post_render::PLACEMENT,
+        needed,
+        names
+    );
+    let help =
+        "if you have fewer nodes, disable this pass: list only the other passes under `passes` in the config file";
     Some(Diagnostic::warning(code::NODE_FOR_EACH_MEMBER, message).at(workload.location).help(help).note(
-        "a Pod without a node stays Pending, holds the rollout up, and uses up the disruption budget: no node can be \
-         drained then",
+        "an unschedulable Pod stays Pending, blocks the rollout and exhausts the PodDisruptionBudget, which blocks \
+         node drains",
     ))
 }

@@ -4,17 +4,16 @@ use std::collections::BTreeSet;
 
 use super::change::{self, DocumentResult};
 use super::claims::UsedNamesAndPorts;
-use super::findings::{downgrade_if_unrelated, nested_in_list_error, with_template_note};
+use super::findings::{downgrade_if_unrelated, nested_in_list_error, not_a_mapping_finding, with_template_note};
 use super::outcome::{Expansion, OutputSegment, PostRendered};
 use super::restarts;
 use crate::analysis::discovery::Finder;
 use crate::cluster::RequestedRelease;
 use crate::diagnostic::source::{SourceId, Sources, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, Severity, code, msg};
+use crate::diagnostic::{Diagnostics, Report};
 use crate::k8s::documents::{self, Document, EditedDocument, Identity, Object, Origin};
 use crate::pipeline::expand::{self, RmqResource};
 use crate::post_render::{self, Checksums, Config, ObjectPlan, Pass};
-use crate::values;
 use crate::yaml::{Node, Value};
 
 /// How much of the input is parsed, and how much of the work is recorded.
@@ -74,18 +73,6 @@ pub(super) struct PostRenderer<'a> {
     checksums: Checksums,
     pub(super) result: PostRendered,
     pub(super) diagnostics: Diagnostics,
-}
-
-/// Reports a document that is not a YAML mapping. A `RocketMQCluster` with non-ASCII spaces after its colons parses
-/// as a string. That case is an error, because the cluster would be missing from the output.
-fn not_a_mapping_finding(document: &Document<'_>, node: &Node, value: &Value) -> Diagnostic {
-    let message = msg!("the document is {}, not an object", value.type_name());
-    let diagnostic = Diagnostic::warning(code::NOT_A_MAPPING, message).at(node.location).secret();
-    if document.content().contains(values::KIND) {
-        let diagnostic = Diagnostic { severity: Severity::Error, ..diagnostic };
-        return diagnostic.help("put an ordinary space behind each colon: other characters can look like one");
-    }
-    diagnostic.help("Kubernetes refuses it; take it out of the stream")
 }
 
 /// What to do with a document.

@@ -176,7 +176,7 @@ fn brokers_named_by_a_script_are_grouped_by_broker_id() {
     assert_eq!(outcome_of(&both("2"), &named_failure(&["m-0"])), Ok((GoesOn, Wait, vec![(1, 2), (2, 2)])));
     let without_env = script_named_brokers_yaml("m", "2", "");
     let why = outcome_of(&without_env, &Failure::OneNode).unwrap_err();
-    assert!(why.contains("the config file with `brokerName` is not known: its command starts no program"), "{why}");
+    assert!(why.contains("the config file that sets `brokerName` is unknown: its command starts no program"), "{why}");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use crate::i18n::Localized;
 use crate::render::{deadline, shell_quote};
 use crate::values::{Exposure, ServiceType};
 
-pub(super) const SMOKE_TEST_TITLE: Localized = Localized("Send a message and read it back", "发送并消费一条消息");
+pub(super) const SMOKE_TEST_TITLE: Localized = Localized("Send and consume a test message", "发送并消费一条消息");
 
 /// Returns the steps that are the same for every installation tool: creating topics and opening the Dashboard.
 pub(super) fn first_use_steps(cluster: &Cluster) -> impl Iterator<Item = Step> + use<> {
@@ -67,9 +67,9 @@ pub(super) fn load_balancer_address_step(cluster: &Cluster) -> Option<Step> {
         return None;
     }
     let description = Localized(
-        "Let clients outside in: run this when `kubectl -n {} get services` shows an address for each load balancer. \
-         Then apply once more: on the command line with `-f addresses.yaml` behind `-f values.yaml`, on the page with \
-         these addresses in the form under external",
+        "Enable external clients: run this once `kubectl -n {} get services` shows an address for every load \
+         balancer. Then apply again: add `-f addresses.yaml` after `-f values.yaml`, or in the web UI enter the \
+         addresses under external",
         "让集群外的客户端能够连接：`kubectl -n {} get services` 显示每个负载均衡器都有地址后运行此命令。\
          然后再部署一次：在命令行中，在 `-f values.yaml` 之后加上 `-f addresses.yaml`；在网页中，把这些地址填入表单的 external",
     );
@@ -87,7 +87,7 @@ pub(super) fn load_balancer_address_step(cluster: &Cluster) -> Option<Step> {
 fn wait_for_topics_step(cluster: &Cluster) -> Option<Step> {
     cluster.topics.as_ref()?;
     let description = Localized(
-        "Wait until every broker knows the topics, and see what was created",
+        "Wait until the topics exist on every broker, then list what was created",
         "等待主题在所有 Broker 上生效，并查看创建了哪些主题",
     );
     let namespace = &cluster.release.namespace;
@@ -100,8 +100,10 @@ fn wait_for_topics_step(cluster: &Cluster) -> Option<Step> {
 }
 
 fn create_topic_step(access: &Access) -> Option<Step> {
-    let description =
-        Localized("Make topics; sending to a topic that is not there fails", "创建主题；向不存在的主题发送会失败");
+    let description = Localized(
+        "Create your topics; sending to a topic that does not exist fails",
+        "创建主题；向不存在的主题发送会失败",
+    );
     Some(step(Phase::Try, description, &[], topic_command(access, "my-topic")?))
 }
 
@@ -112,10 +114,8 @@ fn open_console_step(cluster: &Cluster, access: &Access) -> Option<Step> {
         && let Some(acl) = cluster.acl.as_ref()
     {
         let (english, secret) = (&console_step.about, &acl.admin_secret);
-        console_step.about =
-            format!("{english}. Sign in with an account of RocketMQ, such as the one in the Secret {secret}");
-        console_step.about_zh =
-            format!("{}。以 RocketMQ 账号登录，例如 Secret {secret} 中的账号", console_step.about_zh);
+        console_step.about = format!("{english}. Log in as an ACL user, such as the one in Secret {secret}");
+        console_step.about_zh = format!("{}。以 ACL 用户登录，例如 Secret {secret} 中的用户", console_step.about_zh);
     }
     Some(console_step)
 }
@@ -127,7 +127,7 @@ fn console_address_step(cluster: &Cluster, console: &Console, access: &Access) -
     let make_step = |description, address: &str, text: String| step(Phase::Try, description, &[address], text);
     if let Some(ingress) = &console.ingress {
         let description = Localized(
-            "Open the console at {}, when your DNS leads this name to the address that this shows",
+            "Open RocketMQ Dashboard at {} once its host name resolves to the address that this command shows",
             "在 {} 打开控制台；你的 DNS 须将此名称指向以下命令显示的地址",
         );
         let scheme = if ingress.tls_secret.is_empty() { "http" } else { "https" };
@@ -137,15 +137,16 @@ fn console_address_step(cluster: &Cluster, console: &Console, access: &Access) -
     match (*console.service, outside) {
         (_, Some(outside)) => {
             let address = format!("http://{}:{}", outside.address, outside.port);
-            make_step(Localized("Open the console: {}", "打开控制台：{}"), &address, String::new())
+            make_step(Localized("Open RocketMQ Dashboard: {}", "打开控制台：{}"), &address, String::new())
         }
         (ServiceType::NodePort | ServiceType::LoadBalancer, None) => {
-            let description = Localized("Find the address or node port of the console", "查看控制台的地址或节点端口");
+            let description =
+                Localized("Find the address or node port of RocketMQ Dashboard", "查看控制台的地址或节点端口");
             make_step(description, "", format!("kubectl -n {namespace} get service {name}"))
         }
         (ServiceType::ClusterIp, None) => {
             let description = Localized(
-                "Open the console at {}, while this runs",
+                "Open RocketMQ Dashboard at {} while this command runs",
                 "保持下面的命令运行，然后在浏览器中打开控制台：{}",
             );
             let text = format!("kubectl -n {namespace} port-forward service/{name} {}", console.port);

@@ -30,7 +30,7 @@ fn prerequisite_step(description: Localized, format_args: &[&str], commands: imp
 
 fn node_port_range_step(cluster: &Cluster) -> Option<Step> {
     let description = Localized(
-        "Run kube-apiserver with this flag, on every control plane node",
+        "Set this kube-apiserver flag on every control plane node",
         "在每个控制平面节点上以此参数运行 kube-apiserver",
     );
     let range = &cluster.external.node_port_range;
@@ -41,19 +41,18 @@ fn node_port_range_step(cluster: &Cluster) -> Option<Step> {
 /// Returns the step that creates the namespace, which must exist before the Secrets are created in it.
 fn namespace_step(cluster: &Cluster) -> Option<Step> {
     let namespace = &cluster.release.namespace;
-    let description = Localized("Make the namespace, if it is not there", "创建命名空间（若尚不存在）");
+    let description = Localized("Create the namespace if it does not exist", "创建命名空间（若尚不存在）");
     let text = || format!("kubectl create namespace {}", shell_quote(namespace));
     (namespace != "default").then(|| prerequisite_step(description, &[], text()))
 }
 
 fn pull_secrets_step(cluster: &Cluster) -> Option<Step> {
-    let description = Localized(
-        "Make the Secret that images are pulled with, if it is not there",
-        "创建拉取镜像所用的 Secret（若尚不存在）",
-    );
+    let description =
+        Localized("Create the image pull Secret if it does not exist", "创建拉取镜像所用的 Secret（若尚不存在）");
     let line = |name: &String| {
         format!(
-            "kubectl -n {} create secret docker-registry {name} --docker-server=… --docker-username=… --docker-password=…",
+            "kubectl -n {} create secret docker-registry {name} --docker-server=… --docker-username=… \
+             --docker-password=…",
             cluster.release.namespace
         )
     };
@@ -64,7 +63,7 @@ fn pull_secrets_step(cluster: &Cluster) -> Option<Step> {
 /// Returns the step that checks for a default storage class, if the PVCs need one. A new kubeadm cluster has none.
 fn storage_class_step(cluster: &Cluster) -> Option<Step> {
     let description = Localized(
-        "See that one storage class is marked (default); without it the brokers stay Pending",
+        "Check that a StorageClass is marked (default); otherwise the broker Pods stay Pending",
         "确认有一个存储类标为 (default)；否则 Broker 会一直处于 Pending",
     );
     let persistence = &cluster.brokers.persistence;
@@ -101,15 +100,15 @@ fn store_directories_step(cluster: &Cluster) -> Option<Step> {
         }
     }
     let description =
-        Localized("Make the folder of each store on its node, as root there", "在各节点上以 root 身份创建存储目录");
+        Localized("Create each store directory on its node, as root", "在各节点上以 root 身份创建存储目录");
     Some(Step { machines, ..prerequisite_step(description, &[], text.trim_end()) })
 }
 
 fn acl_secrets_step(cluster: &Cluster) -> Option<Step> {
     let acl = cluster.acl.as_ref()?;
     let description = Localized(
-        "Make the Secrets of the accounts, if they are not there; Pods wait for them",
-        "创建各账号的 Secret（若尚不存在）；Pod 会等待它们",
+        "Create the Secrets of the ACL users if they do not exist; Pods cannot start without them",
+        "创建各 ACL 用户的 Secret（若尚不存在）；缺少它们时 Pod 无法启动",
     );
     let command = |name: &str, is_admin| secret_command(&cluster.release.namespace, name, is_admin);
     let users = acl.users.iter().map(|user| command(&user.secret, false));
@@ -122,16 +121,16 @@ fn certificate_step(cluster: &Cluster) -> Option<Step> {
     let namespace = &cluster.release.namespace;
     if !tls.issuer.is_empty() {
         let description = Localized(
-            "Check that the issuer of cert-manager is ready; Pods wait for the certificate",
-            "确认 cert-manager 的签发者已就绪；Pod 会等待证书",
+            "Check that the cert-manager issuer is ready; Pods cannot start without the certificate",
+            "确认 cert-manager 的签发者已就绪；缺少证书时 Pod 无法启动",
         );
         let (kind, issuer) = (tls.issuer_kind.as_str().to_lowercase(), &tls.issuer);
         return Some(prerequisite_step(description, &[], format!("kubectl -n {namespace} get {kind} {issuer}")));
     }
     let description = Localized(
-        "Make the Secret of the certificate, if it is not there; Pods wait for it. The key must begin with \
-         `BEGIN PRIVATE KEY`; `openssl pkcs8 -topk8 -nocrypt` converts others",
-        "创建证书的 Secret（若尚不存在）；Pod 会等待它。密钥须以 `BEGIN PRIVATE KEY` 开头；其他格式可用 `openssl pkcs8 -topk8 -nocrypt` 转换",
+        "Create the TLS Secret if it does not exist; Pods cannot start without it. The key must be PKCS#8 (`BEGIN \
+         PRIVATE KEY`); convert other formats with `openssl pkcs8 -topk8 -nocrypt`",
+        "创建 TLS Secret（若尚不存在）；缺少它时 Pod 无法启动。私钥须为 PKCS#8 格式（`BEGIN PRIVATE KEY`）；其他格式可用 `openssl pkcs8 -topk8 -nocrypt` 转换",
     );
     Some(prerequisite_step(description, &[], certificate_command(namespace, &tls.secret)))
 }
@@ -139,8 +138,8 @@ fn certificate_step(cluster: &Cluster) -> Option<Step> {
 fn console_users_step(cluster: &Cluster) -> Option<Step> {
     let Login::Users(secret) = &cluster.console.as_ref()?.login else { return None };
     let description = Localized(
-        "Make the Secret with the users of the console, a line `name=password` for each, which ends in `,1` for administrators. \
-         The second command shows the password; after a change restart the console",
+        "Create the Secret with the RocketMQ Dashboard users: one `name=password` line each, with `,1` appended for \
+         administrators. The second command prints the password. Restart the Dashboard after a change",
         "创建控制台用户的 Secret，每个用户一行 `name=password`，管理员以 `,1` 结尾。第二条命令显示密码；修改后须重启控制台",
     );
     let namespace = &cluster.release.namespace;
@@ -154,10 +153,8 @@ fn console_users_step(cluster: &Cluster) -> Option<Step> {
 
 fn console_certificate_step(cluster: &Cluster) -> Option<Step> {
     let ingress = cluster.console.as_ref()?.ingress.as_ref()?;
-    let description = Localized(
-        "Make the Secret with the certificate for {}, if it is not there",
-        "创建 {} 的证书 Secret（若尚不存在）",
-    );
+    let description =
+        Localized("Create the TLS Secret for {} if it does not exist", "创建 {} 的证书 Secret（若尚不存在）");
     let is_issued = ingress.annotations.keys().any(|name| name.starts_with("cert-manager.io/"));
     let (namespace, secret) = (&cluster.release.namespace, &ingress.tls_secret);
     let make = || prerequisite_step(description, &[&ingress.host], certificate_command(namespace, secret));

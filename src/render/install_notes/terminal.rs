@@ -28,7 +28,8 @@ pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Langu
     let access = Access::from(cluster);
     // Before Kubernetes 1.37, a rolling update stops a broker even if another broker is already down.
     let apply = Localized(
-        "Apply, and wait for the brokers. In a running cluster, wait for them first as well",
+        "Apply the manifests and wait for the brokers. To update a running cluster, first wait until all brokers are \
+         ready",
         "部署，并等待 Broker 就绪。更新运行中的集群时，部署之前也要先等它们就绪",
     );
     let commands = format!("{}\n{}", invocation.apply, after::rollout_status_commands(cluster));
@@ -58,10 +59,10 @@ fn cluster_summary(cluster: &Cluster, language: Language) -> String {
     let brokers = cluster.groups.iter().map(|group| group.members.len()).sum::<usize>().to_string();
     let description = match *cluster.mode {
         Mode::Controller | Mode::Replicated => {
-            Localized("{} brokers in {} group(s) with copies", "{} 个 Broker（{} 组，有副本）")
+            Localized("{} brokers in {} replicated group(s)", "{} 个 Broker（{} 组，有副本）")
         }
         Mode::Dledger => Localized("{} brokers in {} Raft group(s)", "{} 个 Broker（{} 个 Raft 组）"),
-        Mode::Standalone => Localized("{} broker(s) without copies", "{} 个 Broker（无副本）"),
+        Mode::Standalone => Localized("{} broker(s) without replication", "{} 个 Broker（无副本）"),
     };
     let brokers = description.format(language, &[&brokers, &cluster.groups.len().to_string()]);
     let servers = cluster.name_servers.replicas.to_string();
@@ -77,13 +78,13 @@ fn grpc_address_line(access: &Access, language: Language) -> Option<String> {
     let [inside, outside] = [Position::SameNamespace, Position::Outside].map(|from| access.reach_by_grpc(from));
     let inside = inside.name_servers.first()?;
     let outside = outside.name_servers.first();
-    let outside = outside.map(|server| Localized(", outside: {}", "，集群外：{}").format(language, &[server]));
-    let line = Localized("Clients that speak gRPC: {}{}\n", "gRPC 客户端：{}{}\n");
+    let outside = outside.map(|server| Localized(", external: {}", "，集群外：{}").format(language, &[server]));
+    let line = Localized("gRPC clients: {}{}\n", "gRPC 客户端：{}{}\n");
     Some(line.format(language, &[inside, &outside.unwrap_or_default()]))
 }
 
 fn client_address_lines(cluster: &Cluster, access: &Access, language: Language) -> String {
-    let inside = Localized("\nClients in the Kubernetes cluster: {}\n", "\n集群内的客户端：{}\n");
+    let inside = Localized("\nIn-cluster clients: {}\n", "\n集群内的客户端：{}\n");
     let mut text = inside.format(language, &[&cluster.name_servers.address_list]);
     text.extend(grpc_address_line(access, language));
     let outside = |role| {
@@ -99,10 +100,10 @@ fn client_address_lines(cluster: &Cluster, access: &Access, language: Language) 
     if servers.is_empty() {
         return text;
     }
-    text += &Localized("Clients outside: {}\n", "集群外的客户端：{}\n").format(language, &[&servers.join(";")]);
+    text += &Localized("External clients: {}\n", "集群外的客户端：{}\n").format(language, &[&servers.join(";")]);
     if *cluster.external.advertise == Advertised::Name {
         let heading = Localized(
-            "Clients outside, and those in other namespaces, must resolve these names:\n",
+            "External clients and clients in other namespaces must be able to resolve these names:\n",
             "集群外和其他命名空间的客户端须能解析以下名称：\n",
         );
         text.push_str(heading.text(language));
@@ -112,7 +113,8 @@ fn client_address_lines(cluster: &Cluster, access: &Access, language: Language) 
             strategy => Localized(" (dns.strategy: {})", "（dns.strategy: {}）").format(language, &[strategy]),
         };
         let hint = Localized(
-            "For machines outside see `rmq hosts`; for the cluster DNS see `rmq coredns custom` and `rmq coredns merge`{}.\n",
+            "For external machines, use `rmq hosts`; for the cluster DNS, use `rmq coredns custom` or `rmq coredns \
+             merge`{}.\n",
             "集群外的机器请用 `rmq hosts` 生成 hosts 文件的内容；集群 DNS 请用 `rmq coredns custom` 或 `rmq coredns merge` 配置{}。\n",
         );
         text += &hint.format(language, &[&strategy]);

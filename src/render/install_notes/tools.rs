@@ -15,10 +15,10 @@ const HELM4_PLUGINS_DIR: &str = "~/.local/share/rmq/helm4";
 pub(super) fn kubectl_steps(cluster: &Cluster) -> Vec<Step> {
     let apply = |description, text: &str| step(Phase::Apply, description, &[], text);
     vec![
-        apply(Localized("See what would change", "查看将有哪些改动"), "kubectl diff --server-side -f manifests.yaml"),
+        apply(Localized("Preview the changes", "查看将有哪些改动"), "kubectl diff --server-side -f manifests.yaml"),
         apply(
             Localized(
-                "Apply it; to a running cluster, only while all its brokers are ready",
+                "Apply the manifests; update a running cluster only while all brokers are ready",
                 "部署；更新运行中的集群时，须等所有 Broker 就绪",
             ),
             "kubectl apply --server-side -f manifests.yaml",
@@ -42,9 +42,9 @@ pub(super) fn helm3_steps(release: &Release) -> Vec<Step> {
 /// Returns the steps for Helm 4, whose post-renderer is an installed plugin.
 pub(super) fn helm4_steps(release: &Release) -> Vec<Step> {
     let description = Localized(
-        "Install the chart, or upgrade the release while all its brokers are ready. \
-         `cargo xtask install` puts the post-renderer into this `HELM_PLUGINS` directory. \
-         Helm 4 hides its errors, so read them in `report.txt`",
+        "Install the chart, or upgrade the release while all its brokers are ready. `cargo xtask install` installs \
+         the post-renderer in this `HELM_PLUGINS` directory. Helm 4 hides post-renderer errors, so read them in \
+         `report.txt`",
         "安装 chart，或在所有 Broker 就绪时升级 release。\
          `cargo xtask install` 把 post-renderer 安装在此 `HELM_PLUGINS` 目录中。\
          Helm 4 不显示它的错误信息，请查看 `report.txt`",
@@ -57,12 +57,13 @@ pub(super) fn helm4_steps(release: &Release) -> Vec<Step> {
 /// Returns the steps for Argo CD, which runs no post-renderer and so needs the rendered manifests.
 pub(super) fn argocd_steps(release: &Release) -> Vec<Step> {
     let repository = Localized(
-        "Put values and manifests into the repository, again after every change of the values, and commit them while all brokers are ready",
+        "Add the values and manifests to your Git repository, and commit while all brokers are ready. Repeat whenever \
+         the values change",
         "将 values 和清单放入代码仓库，并在所有 Broker 就绪时提交；每次修改 values 后重做",
     );
     let register = Localized(
-        "Tell Argo CD of them: save this as application.yaml, with the address of the repository, and apply it",
-        "告知 Argo CD：填入仓库地址，存为 application.yaml 并部署",
+        "Create the Argo CD Application: set your repository URL, save this as application.yaml, and apply it",
+        "创建 Argo CD Application：填入仓库地址，存为 application.yaml 并部署",
     );
     let write = "mkdir -p manifests\ncp manifests.yaml manifests/\ngit add values.yaml manifests";
     vec![step(Phase::Apply, repository, &[], write), step(Phase::Apply, register, &[], argocd_application(release))]
@@ -82,7 +83,8 @@ fn argocd_application(release: &Release) -> String {
 /// Returns the `helm upgrade --install` command.
 fn helm_upgrade_command(release: &Release, post_renderer: &str) -> String {
     format!(
-        "helm upgrade --install {name} ./{CHART_FILE_NAME} -n {namespace} --create-namespace -f values.yaml {post_renderer}",
+        "helm upgrade --install {name} ./{CHART_FILE_NAME} -n {namespace} --create-namespace -f values.yaml \
+         {post_renderer}",
         name = shell_quote(&release.name),
         namespace = shell_quote(&release.namespace)
     )

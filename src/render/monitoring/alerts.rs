@@ -47,7 +47,7 @@ fn not_scraped_alert(cluster: &Cluster, queries: &QueryBuilder) -> Alert {
         severity: "critical",
         query: format!("absent({} == 1)", queries.select("up", "")),
         duration: "5m".to_owned(),
-        summary: "Prometheus gets no metrics of this cluster: it is down, or nobody watches it.".to_owned(),
+        summary: "Prometheus has no metrics from this RocketMQ cluster: it is down or is not being scraped.".to_owned(),
         summary_zh: "Prometheus 取不到该集群的任何指标：集群已停止，或处于无监控状态。".to_owned(),
         group: None,
         command: pods_command(cluster),
@@ -62,8 +62,8 @@ fn no_master_alert(cluster: &Cluster, queries: &QueryBuilder, group: &BrokerGrou
         severity: "critical",
         query: format!("absent({masters})\nand on () group({})", queries.select("up", "")),
         duration: "1m".to_owned(),
-        summary: format!("Broker group {name} has no master: nobody can send messages to it."),
-        summary_zh: format!("Broker 组 {name} 没有主节点：无法向它发送消息。"),
+        summary: format!("Broker group {name} has no master: producers cannot send to it."),
+        summary_zh: format!("Broker 组 {name} 没有主 Broker：生产者无法向它发送消息。"),
         group: Some(name.to_owned()),
         command: pods_command(cluster),
     }
@@ -85,12 +85,19 @@ fn replicas_missing_alerts(cluster: &Cluster, queries: &QueryBuilder, group: &Br
         command: pods_command(cluster),
     };
     let critical = || {
-        let summary = format!("At most one broker of group {name} has all messages: if it fails, they are lost.");
-        alert("critical", 2, "2m", summary, format!("Broker 组 {name} 最多只剩一份完整副本：再坏一个就会丢失消息。"))
+        let summary =
+            format!("Broker group {name} has at most one in-sync replica: messages are lost if that replica fails.");
+        alert(
+            "critical",
+            2,
+            "2m",
+            summary,
+            format!("Broker 组 {name} 最多只剩一个同步副本：该副本再故障就会丢失消息。"),
+        )
     };
     let warning = || {
-        let summary = format!("Only {{{{ $value }}}} of {replicas} brokers of group {name} have all messages.");
-        let summary_zh = format!("Broker 组 {name} 的 {replicas} 个副本中只有 {{{{ $value }}}} 个完整。");
+        let summary = format!("Only {{{{ $value }}}} of {replicas} replicas in broker group {name} are in sync.");
+        let summary_zh = format!("Broker 组 {name} 的 {replicas} 个副本中只有 {{{{ $value }}}} 个处于同步状态。");
         alert("warning", replicas, "10m", summary, summary_zh)
     };
     match replicas {
@@ -112,9 +119,11 @@ fn sends_rejected_alert(cluster: &Cluster, queries: &QueryBuilder) -> Alert {
         severity: "critical",
         query: format!("sum by (node_id) ({rejected})\n/ sum by (node_id) ({sent})\n> 0.05"),
         duration: "2m".to_owned(),
-        summary: "Broker group {{ $labels.node_id }} refuses or does not confirm {{ $value | humanizePercentage }} of all messages."
+        summary: "Broker group {{ $labels.node_id }} rejects or fails to acknowledge {{ $value | humanizePercentage \
+             }} of send requests."
             .to_owned(),
-        summary_zh: "Broker 组 {{ $labels.node_id }} 拒绝或未能确认 {{ $value | humanizePercentage }} 的消息。".to_owned(),
+        summary_zh: "Broker 组 {{ $labels.node_id }} 拒绝或未能确认 {{ $value | humanizePercentage }} 的发送请求。"
+            .to_owned(),
         group: None,
         command: logs_command(cluster),
     }
@@ -155,7 +164,8 @@ fn disk_almost_full_alert(cluster: &Cluster) -> Option<Alert> {
         query: format!("{usage}\n> 0.{:02}", full_percent.saturating_sub(ALERT_MARGIN_PERCENT)),
         duration: "5m".to_owned(),
         summary: format!(
-            "{{{{ $value | humanizePercentage }}}} of {{{{ $labels.persistentvolumeclaim }}}} is used: at {full_percent}% the broker takes no more messages."
+            "PVC {{{{ $labels.persistentvolumeclaim }}}} is {{{{ $value | humanizePercentage }}}} full: the broker \
+             rejects messages at {full_percent}%."
         ),
         summary_zh: format!(
             "{{{{ $labels.persistentvolumeclaim }}}} 已用 {{{{ $value | humanizePercentage }}}}：达到 {full_percent}% 时 Broker 不再接收消息。"
@@ -178,8 +188,9 @@ fn consumer_lag_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert
             queries.masters_query("")
         ),
         duration: "5m".to_owned(),
-        summary: "Messages of {{ $labels.topic }} wait for consumer group {{ $labels.consumer_group }}, the oldest for {{ $value | humanizeDuration }}.".to_owned(),
-        summary_zh: "主题 {{ $labels.topic }} 的消息在等待消费组 {{ $labels.consumer_group }}，最久的已等待 {{ $value | humanizeDuration }}。".to_owned(),
+        summary: "Consumer group {{ $labels.consumer_group }} is lagging on topic {{ $labels.topic }}: the oldest \
+             unconsumed message is {{ $value | humanizeDuration }} old.".to_owned(),
+        summary_zh: "消费组 {{ $labels.consumer_group }} 在主题 {{ $labels.topic }} 上有消息堆积，最早的未消费消息已等待 {{ $value | humanizeDuration }}。".to_owned(),
         group: None,
         command: mqadmin_command(cluster, "consumerProgress"),
     })
@@ -197,12 +208,15 @@ fn no_consumers_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert
         name: "RocketMQConsumersGone",
         severity: "critical",
         query: format!(
-            "max by (consumer_group, topic) (count_over_time({lag}[{lookback_seconds}s])) > {scrapes}\nunless on (consumer_group, topic) {lag}"
+            "max by (consumer_group, topic) (count_over_time({lag}[{lookback_seconds}s])) > {scrapes}\nunless on \
+             (consumer_group, topic) {lag}"
         ),
         duration: delay.clone(),
-        summary: "Consumer group {{ $labels.consumer_group }} has no consumer left: nobody reads {{ $labels.topic }}."
+        summary: "Consumer group {{ $labels.consumer_group }} has no connected consumers: it is not consuming topic \
+             {{ $labels.topic }}."
             .to_owned(),
-        summary_zh: "消费组 {{ $labels.consumer_group }} 已没有消费者：主题 {{ $labels.topic }} 无人消费。".to_owned(),
+        summary_zh: "消费组 {{ $labels.consumer_group }} 没有在线的消费者：已停止消费主题 {{ $labels.topic }}。"
+            .to_owned(),
         group: None,
         command: mqadmin_command(cluster, "consumerProgress"),
     })
@@ -218,7 +232,7 @@ fn proxies_failing_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Al
         query: format!("{ready} < {replicas}\nand on () group({})", queries.select("up", "")),
         duration: "5m".to_owned(),
         summary: format!(
-            "{{{{ $value }}}} of {replicas} proxies serve clients; the others are down or find no broker."
+            "Only {{{{ $value }}}} of {replicas} proxies are ready; the others are down or cannot find a broker."
         ),
         summary_zh: format!("{replicas} 个 Proxy 中只有 {{{{ $value }}}} 个可用，其余已停止或找不到 Broker。"),
         group: None,
@@ -235,9 +249,9 @@ fn controllers_missing_alert(cluster: &Cluster, queries: &QueryBuilder) -> Optio
         query: format!("{running} < {replicas}\nand on () group({})", queries.select("up", "")),
         duration: "10m".to_owned(),
         summary: format!(
-            "{{{{ $value }}}} of {replicas} controllers answer: without a majority no new master is elected."
+            "Only {{{{ $value }}}} of {replicas} controllers are up: without a quorum, no new master can be elected."
         ),
-        summary_zh: format!("{replicas} 个控制器中只有 {{{{ $value }}}} 个应答：失去多数派后无法选出新的主节点。"),
+        summary_zh: format!("{replicas} 个控制器中只有 {{{{ $value }}}} 个在线：失去多数派后无法选出新的主 Broker。"),
         group: None,
         command: pods_command(cluster),
     })

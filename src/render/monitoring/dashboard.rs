@@ -74,7 +74,7 @@ fn panels(cluster: &Cluster) -> Vec<Panel> {
     panels.extend(server_panels(&queries));
     let disk = alerts::disk_usage_query(cluster);
     panels.extend(
-        disk.map(|query| graph_panel("Disk used", "磁盘使用率", "percentunit", query, "{{persistentvolumeclaim}}")),
+        disk.map(|query| graph_panel("Disk usage", "磁盘使用率", "percentunit", query, "{{persistentvolumeclaim}}")),
     );
     panels
 }
@@ -99,10 +99,10 @@ fn stat_panels(queries: &QueryBuilder) -> Vec<Panel> {
     let [produced, consumed] = message_rate_queries(queries);
     let in_sync = queries.count_up("container=\"broker\", ready=\"true\"");
     vec![
-        stat("Masters", "主节点", "none", format!("count({})", queries.masters_query(""))),
-        stat("Brokers with all messages", "数据完整的 Broker", "none", in_sync),
-        stat("Messages taken", "写入消息", "cps", format!("sum({produced})")),
-        stat("Messages handed out", "投递消息", "cps", format!("sum({consumed})")),
+        stat("Masters", "主 Broker", "none", format!("count({})", queries.masters_query(""))),
+        stat("In-sync brokers", "已同步的 Broker", "none", in_sync),
+        stat("Messages produced", "生产消息", "cps", format!("sum({produced})")),
+        stat("Messages consumed", "消费消息", "cps", format!("sum({consumed})")),
     ]
 }
 
@@ -117,10 +117,16 @@ fn message_panels(queries: &QueryBuilder) -> Vec<Panel> {
     let (oldest, count) = (lag("rocketmq_consumer_lag_latency_milliseconds"), lag("rocketmq_consumer_lag_messages"));
     let legend = "{{consumer_group}} {{topic}}";
     vec![
-        graph_panel("Taken, by topic", "写入，按主题", "cps", produced, "{{topic}}"),
-        graph_panel("Handed out, by consumer group", "投递，按消费组", "cps", consumed, "{{consumer_group}}"),
-        graph_panel("How long the oldest message waits", "最早未消费消息的等待时间", "ms", oldest, legend),
-        graph_panel("Messages that wait", "未消费的消息数", "short", count, legend),
+        graph_panel("Messages produced, by topic", "生产消息，按主题", "cps", produced, "{{topic}}"),
+        graph_panel(
+            "Messages consumed, by consumer group",
+            "消费消息，按消费组",
+            "cps",
+            consumed,
+            "{{consumer_group}}",
+        ),
+        graph_panel("Consumer lag (time)", "消费延迟", "ms", oldest, legend),
+        graph_panel("Consumer lag (messages)", "消息堆积量", "short", count, legend),
     ]
 }
 
@@ -135,9 +141,9 @@ fn server_panels(queries: &QueryBuilder) -> Vec<Panel> {
         ["producer", "consumer"].map(|kind| queries.select(&format!("rocketmq_{kind}_connections"), ""));
     let clients = format!("sum by (language) ({producers} or {consumers})");
     vec![
-        graph_panel("Answers to producers", "对生产者的应答", "cps", results, "{{response_code}}"),
-        graph_panel("Time to take a message, 99 of 100", "写入耗时，第 99 百分位", "ms", time, "{{node_id}}"),
-        graph_panel("Requests in queues", "排队的请求", "short", queued, "{{processor}}"),
+        graph_panel("Send responses, by code", "发送响应，按响应码", "cps", results, "{{response_code}}"),
+        graph_panel("Send latency, p99", "发送耗时，P99", "ms", time, "{{node_id}}"),
+        graph_panel("Queued requests", "排队的请求", "short", queued, "{{processor}}"),
         graph_panel("Connected clients", "已连接的客户端", "short", clients, "{{language}}"),
     ]
 }

@@ -114,10 +114,13 @@ const MAX_CONFIG_MAP_BYTES: usize = 1 << 20;
 pub(super) fn config_map(meta: Metadata, files: Vec<ConfigMapFile>) -> Result<Object, Diagnostics> {
     let size: usize = files.iter().map(|file| file.name.len() + file.text.len()).sum();
     if size > MAX_CONFIG_MAP_BYTES {
-        let message = msg!("the ConfigMap `{}` would hold {} bytes", meta.name, size);
+        let message = msg!("ConfigMap `{}` is too large: {} bytes", meta.name, size);
         return Err(Diagnostic::error(code::CONFIG_TOO_LARGE, message)
-            .note(msg!("Kubernetes takes at most {}, and every member has a file of its own", MAX_CONFIG_MAP_BYTES))
-            .help("set fewer or shorter keys of broker.conf")
+            .note(msg!(
+                "the Kubernetes limit is {} bytes, and each replica has its own config file",
+                MAX_CONFIG_MAP_BYTES
+            ))
+            .help("remove or shorten broker.conf settings")
             .into());
     }
     let files: Vec<Value> = files.into_iter().map(|ConfigMapFile { name, text }| context! { name, text }).collect();

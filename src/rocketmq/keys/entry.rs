@@ -156,8 +156,8 @@ impl VersionRange {
 impl fmt::Display for VersionRange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match (self.first, self.last) {
-            (None, None) => write!(f, "in every version"),
-            (Some(first), None) => write!(f, "from {first} on"),
+            (None, None) => write!(f, "in all versions"),
+            (Some(first), None) => write!(f, "since {first}"),
             (None, Some(last)) => write!(f, "up to {last}"),
             (Some(first), Some(last)) => write!(f, "from {first} to {last}"),
         }

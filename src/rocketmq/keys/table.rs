@@ -127,8 +127,8 @@ pub enum Absence {
 impl fmt::Display for Absence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Until(version) => write!(f, "exists from {version} on"),
-            Self::Since(version) => write!(f, "is gone since {version}"),
+            Self::Until(version) => write!(f, "was added in {version}"),
+            Self::Since(version) => write!(f, "was removed in {version}"),
         }
     }
 }

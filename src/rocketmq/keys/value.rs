@@ -32,19 +32,19 @@ pub enum ValueProblem {
 impl fmt::Display for ValueProblem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::OuterBlanks => write!(f, "expected no blank at either end"),
+            Self::OuterBlanks => write!(f, "expected no leading or trailing whitespace"),
             Self::ControlCharacter(ch) => write!(f, "expected one line of text, found the character {ch:?}"),
             Self::NotBool => write!(f, "expected `true` or `false`"),
             Self::BoolCase(value) => write!(f, "expected `{value}` in lower case"),
-            Self::NotInt => write!(f, "expected a whole number from {} to {}", i32::MIN, i32::MAX),
-            Self::NotLong => write!(f, "expected a whole number from {} to {}", i64::MIN, i64::MAX),
+            Self::NotInt => write!(f, "expected an integer from {} to {}", i32::MIN, i32::MAX),
+            Self::NotLong => write!(f, "expected an integer from {} to {}", i64::MIN, i64::MAX),
             Self::NotDouble => write!(f, "expected a decimal number"),
             Self::NotOneOf(choices) => {
                 let names: Vec<String> = choices.names().map(|name| format!("`{name}`")).collect();
                 write!(f, "expected one of {}", names.join(", "))
             }
-            Self::NotHours => write!(f, "expected hours from 0 to 23, with `;` between them"),
-            Self::KeepsNothing => write!(f, "expected a whole number from 1"),
+            Self::NotHours => write!(f, "expected hours from 0 to 23, separated by `;`"),
+            Self::KeepsNothing => write!(f, "expected a positive integer"),
         }
     }
 }

@@ -28,7 +28,7 @@ pub(super) fn type_name(key: &Key) -> &'static str {
         KeyType::Int | KeyType::Long => "integer",
         KeyType::Double => "number",
         KeyType::String => "string",
-        KeyType::Enum(_) => "one of a few words",
+        KeyType::Enum(_) => "enum",
     }
 }
 

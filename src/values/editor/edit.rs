@@ -59,6 +59,6 @@ fn not_editable_error(text: &str, path: &FieldPath, reason: CannotEdit, error_of
     let line =
         error_offset.and_then(|error_offset| text.get(..error_offset)).map(|before| before.matches('\n').count() + 1);
     let suffix = line.map_or_else(Message::default, |line| msg!(" (line {})", line));
-    let message = msg!("`{}` cannot be changed in place: {}{}", path, reason, suffix);
-    Diagnostic::error(code::NOT_EDITABLE, message).path(path.to_string()).help("change it in the text").into()
+    let message = msg!("cannot edit `{}` in place: {}{}", path, reason, suffix);
+    Diagnostic::error(code::NOT_EDITABLE, message).path(path.to_string()).help("edit the YAML directly").into()
 }

@@ -65,7 +65,7 @@ fn config_key_hover(text: &str, name: &str, range: Range<usize>) -> Option<Hover
         range,
         path: format!("broker.config.{name}"),
         title: name.to_owned(),
-        doc: format!("A key of broker.conf; RocketMQ knows it {}.", versions.join(" and ")),
+        doc: format!("A broker.conf key that RocketMQ supports {}.", versions.join(" and ")),
         doc_zh: format!("broker.conf 的键；RocketMQ 支持的版本：{}。", versions_zh.join("、")),
         r#type: broker_key::type_name(&key),
         default: broker_key::default_value(&key).map(str::to_owned),

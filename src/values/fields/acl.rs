@@ -7,42 +7,42 @@ section! {
     /// The ACL settings.
     Acl;
     "enabled" enabled: bool = Kind::Switch(false),
-        "Whether clients need an account. Without it, everyone who reaches a broker may do everything. Needs \
-         RocketMQ 5.3.0.",
-        "客户端是否需要账号。未启用时，能连上 Broker 的人可以做任何事。需要 RocketMQ 5.3.0。";
+        "Whether clients must authenticate (ACL 2.0). If disabled, anyone who can reach a broker has full access. \
+         Requires RocketMQ 5.3.0 or later.",
+        "客户端是否必须认证（ACL 2.0）。未启用时，能连上 Broker 的人拥有全部权限。需要 RocketMQ 5.3.0 及以上版本。";
     "adminSecret" admin_secret: String = Kind::optional_text(&format::SECRET_NAME),
-        "The Secret with `username` and `password` of the administrator. The components use this account among \
-         themselves.",
+        "The Secret with the ACL administrator's `username` and `password`. The cluster's components also \
+         authenticate to each other as this user.",
         "保存管理员 `username` 和 `password` 的 Secret。集群各组件之间也使用此账号。";
     "users" users: Vec<User> = Kind::Rows(&[User::FIELDS]),
-        "The accounts of clients. Brokers create missing ones when they start, and never change existing ones.",
-        "客户端的账号。Broker 启动时创建缺少的账号，从不修改已有的账号。";
+        "ACL users for clients. Brokers create missing users at startup, but never update existing ones.",
+        "客户端使用的 ACL 用户。Broker 启动时创建缺少的用户，但不会修改已有的用户。";
 }
 
 section! {
     /// An ACL user for a client application.
     User;
     "name" name: String = Kind::required_text(&format::USER_NAME),
-        "The name of the account: the access key of a client.",
-        "账号名称，即客户端的 access key。";
+        "The ACL user name, which clients use as their access key.",
+        "ACL 用户名，即客户端的 access key。";
     "secret" secret: String = Kind::required_text(&format::SECRET_NAME),
-        "The Secret with its `password`: the secret key of a client.",
-        "保存其 `password` 的 Secret，即客户端的 secret key。";
+        "The Secret with the ACL user's `password`, which clients use as their secret key.",
+        "保存该 ACL 用户 `password` 的 Secret；该密码即客户端的 secret key。";
     "rules" rules: Vec<AccessRule> = Kind::Rows(&[AccessRule::FIELDS]),
-        "All that the account may do. A consumer needs a rule for its topic and one for its group.",
-        "该账号可以做的全部事情。消费者需要一条针对主题的规则和一条针对消费组的规则。";
+        "The ACL user's permissions. A consumer needs one rule for its topic and one for its consumer group.",
+        "该 ACL 用户的全部权限。消费者需要一条针对主题的规则和一条针对消费组的规则。";
 }
 
 section! {
     /// A permission of an ACL user. Either `topic` or `group` is empty.
     AccessRule;
     "topic" topic: String = Kind::optional_text(&format::RESOURCE),
-        "A topic, or `*` for all.",
+        "The topic that the rule applies to, or `*` for all topics.",
         "主题名；`*` 表示所有主题。";
     "group" group: String = Kind::optional_text(&format::RESOURCE),
-        "A consumer group, or `*` for all. A rule has a topic or a group, not both.",
+        "The consumer group that the rule applies to, or `*` for all. Set either `topic` or `group`, not both.",
         "消费组名；`*` 表示全部。每条规则只写主题或消费组之一。";
     "allow" allow: Permission = Kind::Choice { default: "pubSub", words: Permission::NAMES },
-        "Send (`pub`), receive (`sub`), or both (`pubSub`).",
-        "发送（`pub`）、接收（`sub`），或两者皆可（`pubSub`）。";
+        "The permission to grant: produce (`pub`), consume (`sub`) or both (`pubSub`).",
+        "授予的权限：生产（`pub`）、消费（`sub`），或两者皆可（`pubSub`）。";
 }

@@ -13,76 +13,76 @@ section! {
     /// The broker groups.
     Broker { #[serde(flatten)] workload: Workload };
     "groups" groups: u32 = Kind::count(1, 1, 10_000),
-        "How many broker groups there are. More groups have more capacity: docs/guides/groups.md.",
+        "The number of broker groups. Add groups to increase capacity. See docs/guides/groups.md.",
         "Broker 组的数量。增加组可以扩容：见 docs/zh/guides/groups.md。";
     "replicas" replicas: u32 = Kind::count(3, 1, 9),
-        "How many brokers a group has, each with every message. With three, one may fail. More make it safer, not \
-         faster. With `mode: standalone` it is 1.",
-        "每组的 Broker 数，每个都保存全部消息。3 个可以容忍 1 个故障；更多只会更安全，不会更快。standalone 模式为 1。";
+        "The number of brokers per group; each stores all of the group's messages. Three tolerate one failure. More \
+         replicas add redundancy, not throughput. Must be 1 with `mode: standalone`.",
+        "每组的 Broker 数，每个都保存该组的全部消息。3 个可以容忍 1 个故障；增加副本只提高冗余度，不提高吞吐量。`mode: standalone` 时必须为 1。";
     "acknowledge" acknowledge: Acknowledge = Kind::Choice { default: "twoCopies", words: Acknowledge::NAMES },
-        "When a message counts as sent. `twoCopies`: when two brokers have it; with only one left, sending pauses. \
-         `oneCopy`: the last broker goes on alone, and what it takes is lost if it is lost too.",
+        "When a message is acknowledged. `twoCopies`: after two brokers have stored it; a group with one broker left \
+         rejects sends. `oneCopy`: the last broker keeps accepting messages; they are lost if its disk fails too.",
         "消息何时算发送成功。`twoCopies`：两个 Broker 都已保存；只剩一个时暂停写入。`oneCopy`：只剩一个时仍继续写入；\
          如果它也损坏，这期间的消息会丢失。";
     "port" port: u16 = Kind::optional_port(0),
-        "The port of the first broker. 0 takes 30011 with `external.type: nodePort`, else 10911.",
+        "The listen port of the first broker. 0 selects 30011 with `external.type: nodePort`, and 10911 otherwise.",
         "第一个 Broker 的端口。0 表示自动选择：`external.type: nodePort` 时为 30011，否则为 10911。";
     "portStep" port_step: u16 = Kind::count(4, 1, 1000),
-        "The distance between the ports of two brokers of a group: at least 3, because each also uses the port two \
-         below its own.",
+        "The port offset between brokers in a group. Must be at least 3, because each broker also uses its port minus \
+         2.",
         "同组相邻 Broker 的端口间隔：至少为 3，因为每个 Broker 还使用比自身端口小 2 的端口。";
     "groupPortStride" group_port_stride: u16 = Kind::count(20, 1, 10_000),
-        "The distance between the ports of two groups. Leave room for brokers that you may add to a group, because \
-         ports never change.",
+        "The port offset between broker groups. Leave room for replicas that you may add later, because ports cannot \
+         change.",
         "相邻两组的端口间隔。请为以后组内增加的 Broker 留出空间，因为端口不会再变。";
     "groupOverrides" group_overrides: BTreeMap<u32, GroupOverride> =
         Kind::Table { key: &format::GROUP_INDEX, fields: &[GroupOverride::FIELDS] },
-        "Settings of single groups, by number, to take over existing data.",
+        "Overrides for individual broker groups, keyed by group index. Use them to adopt existing data.",
         "按组号覆盖个别组的设置，用于接管已有数据。";
     "config" config: StringMap = Kind::Settings(&format::CONFIG_KEY),
-        "Keys of broker.conf, checked for your `version`. Keys that `rmq` sets itself are refused.",
+        "Settings for broker.conf, validated against `version`. Keys that `rmq` manages are rejected.",
         "broker.conf 中的键，按 `version` 检查。由 `rmq` 自动生成的键不能在这里设置。";
     "configUnchecked" config_unchecked: StringMap = Kind::Settings(&format::CONFIG_KEY),
-        "Keys of broker.conf that only your custom image knows, written as they are.",
+        "Settings for broker.conf that are not validated, for keys that only a custom image supports.",
         "只有自制镜像支持的 broker.conf 键，原样写入。";
     "configSecret" config_secret: String = Kind::optional_text(&format::SECRET_NAME),
-        "A Secret whose key `broker.conf` has more lines for that file, such as passwords. They override the lines \
-         before them. Brokers read them when they start.",
+        "A Secret whose `broker.conf` key holds extra broker.conf lines, such as passwords. Brokers read them at \
+         startup, and they override other settings.",
         "Secret 的名称，其 `broker.conf` 键中的行会加到该文件末尾，例如密码，并覆盖前面的同名配置。Broker 启动时读取。";
     "jvm" jvm: BrokerJvm = Kind::Section(&[&[heap_field("1Gi"), DIRECT_MEMORY_FIELD, JVM_OPTIONS_FIELD]]),
-        "JVM settings of the brokers.",
+        "JVM settings for the brokers.",
         "Broker 的 JVM 设置。";
     + resources_field(&[&[requests_field(&[("cpu", "500m"), ("memory", "2Gi")]), limits_field(&[("memory", "3Gi")])]]);
     "persistence" persistence: Persistence = Kind::Section(&[Persistence::FIELDS]),
-        "Where a broker keeps its messages.",
+        "Storage for each broker's messages.",
         "Broker 的消息保存在哪里。";
     "antiAffinity" anti_affinity: AntiAffinity = Kind::Choice { default: "required", words: AntiAffinity::NAMES },
-        "Whether brokers of one group may share a node. `required`: never; a Pod without a node of its own waits. \
-         `preferred`: only if there is no other node. `none`: always.",
-        "同组的 Broker 能否共用节点。`required`：不能，没有空闲节点时 Pod 一直等待。`preferred`：没有其他节点时可以。\
-         `none`：可以。";
+        "Pod anti-affinity between the brokers of a group. `required`: they never share a node, and a Pod stays \
+         Pending until a node is available. `preferred`: they share a node only if necessary. `none`: no \
+         anti-affinity.",
+        "同组 Broker 之间的 Pod 反亲和性。`required`：不共用节点，没有可用节点时 Pod 保持 Pending。`preferred`：没有其他节点时才共用。`none`：不设置反亲和性。";
     "rollout" rollout: Rollout = Kind::Section(&[Rollout::FIELDS]),
-        "What changes do to running brokers.",
+        "How config changes are rolled out to running brokers.",
         "变更如何作用于运行中的 Broker。";
     "coordinator" coordinator: Coordinator = Kind::Section(&[Coordinator::FIELDS]),
-        "The container beside each broker that makes failover faster and repairs faults: docs/coordinator.md.",
-        "每个 Broker 旁边的容器，用于加快主备切换并修复故障：见 docs/zh/coordinator.md。";
+        "A sidecar in each broker Pod that speeds up failover and repairs replication. See docs/coordinator.md.",
+        "每个 Broker Pod 中的边车容器，用于加快故障切换并修复复制故障：见 docs/zh/coordinator.md。";
 }
 
 section! {
     /// Overrides for one broker group. An empty string or list means no override.
     GroupOverride;
     "brokerName" broker_name: String = Kind::optional_text(&format::BROKER_NAME),
-        "The `brokerName` in the existing data. Empty takes the name of the StatefulSet.",
+        "The `brokerName` that the existing data was written with. Defaults to the StatefulSet name.",
         "已有数据中的 `brokerName`。留空则取 StatefulSet 的名称。";
     "peers" peers: Vec<String> = Kind::Texts(&format::PEER),
-        "The entries of `dLegerPeers` in the order of the members, as `ID-HOST:PORT`. Empty derives them.",
+        "The `dLegerPeers` entries as `ID-HOST:PORT`, ordered by Pod ordinal. Generated if empty.",
         "`dLegerPeers` 的各项，按成员顺序，写作 `ID-HOST:PORT`。留空则自动生成。";
     "storePath" store_path: String = Kind::optional_text(&format::ABSOLUTE_PATH),
-        "`storePathRootDir`: where the existing volume is mounted. Empty takes the usual path.",
+        "The mount path of the existing volume (`storePathRootDir`). If empty, the default store path is used.",
         "`storePathRootDir`，即已有卷的挂载位置。留空则用默认路径。";
     "uid" uid: Option<i64> = Kind::Number { default: None, min: 1, max: 2_147_483_647 },
-        "The user who owns the existing files, not root. Unset takes 3000.",
+        "The UID that owns the existing files. Must not be root. Defaults to 3000.",
         "已有文件所属的用户 ID，不能是 root。不设则为 3000。";
 }
 
@@ -100,28 +100,29 @@ pub struct BrokerJvm {
 const DIRECT_MEMORY_FIELD: Field = Field::new(
     "direct",
     Kind::Amount { default: "768Mi", format: &format::SIZE },
-    "The direct memory of the JVM. Each thread that stores messages takes 4 MiB of it, so raise it before a \
-     `…ThreadPoolNums`.",
-    "JVM 直接内存。每个写入消息的线程占用其中 4 MiB，因此调大 `…ThreadPoolNums` 之前请先调大此值。",
+    "The JVM's direct memory limit. Each send thread uses 4 MiB of it. Raise this before you raise a \
+     `*ThreadPoolNums` key.",
+    "JVM 直接内存上限。每个发送线程占用其中 4 MiB，因此调大 `*ThreadPoolNums` 之前请先调大此值。",
 );
 
 section! {
     /// The storage for a broker's message store.
-    #[expect(rustdoc::broken_intra_doc_links, reason = "`nodes[i]` in a description is no link")]
+    #[expect(rustdoc::broken_intra_doc_links, reason = "`nodes[i]` in a description is not a link")]
     Persistence;
     "type" r#type: PersistenceType = Kind::Choice { default: "claim", words: PersistenceType::NAMES },
-        "`claim`: a volume of a storage class. `local`: a folder on nodes[i], and the Pod stays there. `hostPath`: a \
-         folder on whichever node the Pod runs. `emptyDir`: everything is lost with the Pod.",
-        "`claim`：向存储类申请卷。`local`：使用 nodes[i] 上的目录，Pod 固定在该节点。`hostPath`：\
-         使用 Pod 所在节点的目录。`emptyDir`：数据随 Pod 丢失。";
+        "The volume type. `claim`: a PVC from a StorageClass. `local`: a directory on nodes[i] for replica i, which \
+         pins the Pod to that node. `hostPath`: a directory on whichever node runs the Pod. `emptyDir`: all data is \
+         lost when the Pod is deleted.",
+        "卷类型。`claim`：通过存储类创建 PVC。`local`：第 i 个副本使用 nodes[i] 上的目录，Pod 固定在该节点。`hostPath`：使用 Pod 所在节点的目录。`emptyDir`：Pod 删除后数据全部丢失。";
     "size" size: Quantity = Kind::Amount { default: "20Gi", format: &format::SIZE },
-        "The size of each volume. Take 1.5 times what arrives in `fileReservedTime` hours (72 by default).",
-        "每个卷的大小，取 `fileReservedTime`（默认 72 小时）内写入量的 1.5 倍。";
+        "The size of each broker's volume. Allow 1.5 times the data that its group receives during the retention \
+         period (`fileReservedTime`, 72 hours by default).",
+        "每个 Broker 的卷大小。建议取该组在保留期（`fileReservedTime`，默认 72 小时）内写入量的 1.5 倍。";
     "storageClass" storage_class: String = Kind::optional_text(&format::NAME),
-        "The storage class of the volumes. Empty takes the default one.",
+        "The StorageClass of the PVCs. If empty, the default StorageClass is used.",
         "卷使用的存储类。留空则用默认存储类。";
     "path" path: String = Kind::text("/var/lib/rocketmq", &format::ABSOLUTE_PATH),
-        "The folder on the node for `local` and `hostPath`. Each Pod has its own folder below it.",
+        "The base directory on the node for `local` and `hostPath` volumes. Each Pod gets its own subdirectory.",
         "`local` 和 `hostPath` 在节点上的目录；每个 Pod 在其下有独立的子目录。";
 }
 
@@ -130,8 +131,8 @@ section! {
     Rollout;
     "onConfigChange" on_config_change: OnConfigChange =
         Kind::Choice { default: "restart", words: OnConfigChange::NAMES },
-        "`restart`: brokers restart one after another when their config changes. `manual`: you restart them. Apply \
-         changes only while all brokers are ready.",
+        "What happens when the broker config changes. `restart`: a rolling restart. `manual`: you restart the brokers \
+         yourself. Apply changes only while all brokers are ready.",
         "配置变化时，`restart` 逐个重启 Broker，`manual` 由你自行重启。请在所有 Broker 就绪时部署改动。";
 }
 
@@ -140,18 +141,20 @@ section! {
     #[derive(Copy)]
     Coordinator;
     "enabled" enabled: bool = Kind::Switch(true),
-        "Whether there is one. Without it, sending pauses for longer, and some faults need you.",
+        "Whether to run the coordinator sidecar. Without it, failover takes longer and some faults need manual repair.",
         "是否启用。不启用时，写入中断的时间更长，有些故障需要人工处理。";
     "election" election: bool = Kind::Switch(true),
-        "Elects a new master 5 s after the node of the old one fails. Otherwise the controllers do so after 10 s.",
+        "Whether the coordinator elects a new master about 5 s after the master's node fails. Otherwise, the \
+         controllers elect one after 10 s.",
         "主 Broker 所在节点故障 5 秒后选出新的主 Broker。否则由控制器在 10 秒后选出。";
     "copying" copying: bool = Kind::Switch(true),
-        "Tells replicas whom to copy from, if they do not know it.",
-        "副本不知道应从哪里复制时告诉它。";
+        "Whether the coordinator restarts a replica that keeps a former master's address and so does not replicate.",
+        "副本仍使用原主 Broker 的地址而无法复制时，是否由 coordinator 重启它。";
     "masters" masters: bool = Kind::Switch(true),
-        "Tells a master that it was replaced, if the controllers do not reach it.",
-        "控制器联系不上已被替换的主 Broker 时，由它通知该 Broker。";
+        "Whether the coordinator fences a stale master that missed its demotion, so that it rejects sends.",
+        "已被替换的主 Broker 没有收到降级通知时，是否由 coordinator 隔离它，使其拒绝写入。";
     "epochs" epochs: bool = Kind::Switch(true),
-        "Repairs a group after everything has stopped at once.",
-        "全部组件同时停止之后，修复 Broker 组。";
+        "Whether the coordinator restarts brokers with inconsistent epochs. These occur after all brokers and \
+         controllers stop at once, or the controllers lose their data.",
+        "是否由 coordinator 重启 epoch 不一致的 Broker。所有 Broker 和控制器同时停止，或控制器丢失数据后，会出现这种情况。";
 }

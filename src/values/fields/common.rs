@@ -25,47 +25,49 @@ section! {
         probes: Option<Probes>
     };
     "labels" labels: StringMap = LABELS_KIND,
-        "Labels for all objects and Pods.",
+        "Extra labels for the component's objects and Pods.",
         "所有对象和 Pod 的标签。";
     "annotations" annotations: StringMap = ANNOTATIONS_KIND,
-        "Annotations for all objects, but not for Pods.",
+        "Extra annotations for the component's objects, except Pods.",
         "所有对象（不含 Pod）的注解。";
     "podAnnotations" pod_annotations: StringMap = ANNOTATIONS_KIND,
-        "Annotations for the Pods. A change restarts them.",
+        "Extra Pod annotations. Changing them restarts the Pods.",
         "Pod 的注解，修改会重启 Pod。";
     "nodeSelector" node_selector: StringMap = Kind::TextMap { key: &format::LABEL_KEY, value: &format::LABEL_VALUE },
-        "Labels that a node must have to run these Pods.",
+        "Node labels required to schedule the Pods (`spec.nodeSelector`).",
         "节点必须具备这些标签才能运行这些 Pod。";
     "tolerations" tolerations: Vec<Node> = Kind::Objects(Fragment::Tolerations),
-        "Taints that the Pods tolerate, as in `spec.tolerations` of a Pod.",
+        "Tolerations for the Pods (`spec.tolerations`).",
         "Pod 容忍的污点，写法同 Pod 的 `spec.tolerations`。";
     "affinity" affinity: Node = Kind::Object(Fragment::Affinity),
-        "More affinity, as in `spec.affinity` of a Pod. That of `rmq` stays.",
+        "Affinity rules for the Pods (`spec.affinity`), added to those that `rmq` generates.",
         "额外的亲和性，写法同 Pod 的 `spec.affinity`。`rmq` 生成的规则会保留。";
     "topologySpread" topology_spread: Vec<Node> = Kind::Objects(Fragment::TopologySpreadConstraints),
-        "How Pods spread, for example over zones, as in `spec.topologySpreadConstraints` of a Pod.",
-        "拓扑分布约束，例如按可用区分布，写法同 Pod 的 `spec.topologySpreadConstraints`。";
+        "Topology spread constraints for the Pods (`spec.topologySpreadConstraints`), for example across zones. A \
+         constraint has no effect without a `labelSelector`: match the labels `app.kubernetes.io/instance` and \
+         `app.kubernetes.io/component`, and for brokers add `matchLabelKeys: [rmq.dev/group]`.",
+        "Pod 的拓扑分布约束（`spec.topologySpreadConstraints`），例如按可用区分布。没有 `labelSelector` 的约束不起作用：请匹配标签 `app.kubernetes.io/instance` 和 `app.kubernetes.io/component`，Broker 还需加上 `matchLabelKeys: [rmq.dev/group]`。";
     "priorityClassName" priority_class_name: String = Kind::optional_text(&format::NAME),
-        "Which Pods stay when a node runs full. Empty takes the default class.",
-        "节点资源不足时决定哪些 Pod 留下。留空则使用默认类。";
+        "The PriorityClass of the Pods. If empty, the default priority applies.",
+        "Pod 的 PriorityClass。留空则使用默认优先级。";
     "extraEnv" extra_env: Vec<Node> = Kind::Objects(Fragment::EnvVars),
-        "Environment variables, as in `env` of a container. `rmq` never shows their values.",
-        "环境变量，写法同容器的 `env`。`rmq` 不会显示其值。",
+        "Extra environment variables for the main container (`env`). `rmq` masks their values in diagnostics.",
+        "主容器的额外环境变量（`env`）。`rmq` 会在诊断信息中隐藏其值。",
         hidden;
     "extraVolumes" extra_volumes: Vec<Node> = Kind::Objects(Fragment::Volumes),
-        "Volumes, as in `spec.volumes` of a Pod. Mount them with `extraVolumeMounts`.",
+        "Extra volumes for the Pods (`spec.volumes`). Mount them with `extraVolumeMounts`.",
         "额外的卷，写法同 Pod 的 `spec.volumes`。用 `extraVolumeMounts` 挂载。";
     "extraVolumeMounts" extra_volume_mounts: Vec<Node> = Kind::Objects(Fragment::VolumeMounts),
-        "Volume mounts, as in `volumeMounts` of a container.",
+        "Extra volume mounts for the main container (`volumeMounts`).",
         "额外的挂载，写法同容器的 `volumeMounts`。";
     "initContainers" init_containers: Vec<Node> = Kind::Objects(Fragment::Containers),
-        "Containers that run before the main one starts.",
+        "Extra init containers for the Pods.",
         "在主容器启动之前运行的容器。";
     "sidecars" sidecars: Vec<Node> = Kind::Objects(Fragment::Containers),
-        "Containers that run beside the main one.",
+        "Extra sidecar containers for the Pods.",
         "与主容器一同运行的容器。";
     "serviceAccount" service_account: String = Kind::optional_text(&format::NAME),
-        "An existing service account. Empty takes the one that `rmq` creates, which has no permissions.",
+        "An existing ServiceAccount for the Pods. If empty, `rmq` creates one without permissions.",
         "已有的服务账号。留空则用 `rmq` 创建的服务账号，它没有任何权限。";
 }
 
@@ -73,7 +75,8 @@ section! {
 pub(super) const PROBES_FIELD: &[Field] = &[Field::new(
     "probes",
     Kind::Section(&[Probes::FIELDS]),
-    "Changes to the probes of `rmq`, which are slow on purpose: a stalled disk must not restart a broker.",
+    "Overrides for the generated probes. The defaults are deliberately lenient, so that a stalled disk does not \
+     restart a broker.",
     "对 `rmq` 内置探针的修改。内置探针有意放慢，避免磁盘卡顿导致 Broker 重启。",
 )];
 
@@ -81,13 +84,13 @@ section! {
     /// User overrides for the generated probes. Each is a mapping, which is empty if unset.
     Probes;
     "startup" startup: Node = Kind::Object(Fragment::Probe),
-        "Fields of the `startupProbe`, as in a container.",
+        "Fields to override in the container's `startupProbe`.",
         "`startupProbe` 的字段，写法同容器。";
     "liveness" liveness: Node = Kind::Object(Fragment::Probe),
-        "Fields of the `livenessProbe`, as in a container.",
+        "Fields to override in the container's `livenessProbe`.",
         "`livenessProbe` 的字段，写法同容器。";
     "readiness" readiness: Node = Kind::Object(Fragment::Probe),
-        "Fields of the `readinessProbe`, as in a container.",
+        "Fields to override in the container's `readinessProbe`.",
         "`readinessProbe` 的字段，写法同容器。";
 }
 
@@ -118,7 +121,7 @@ pub(super) const fn resources_field(fields: &'static [&'static [Field]]) -> Fiel
     Field::new(
         "resources",
         Kind::Section(fields),
-        "Requests and limits of the main container.",
+        "Resource requests and limits for the main container.",
         "主容器的资源请求和限制。",
     )
 }
@@ -128,7 +131,7 @@ pub(super) const fn requests_field(default: &'static [(&'static str, &'static st
     Field::new(
         "requests",
         Kind::Amounts { key: &format::RESOURCE_NAME, value: &format::QUANTITY, default },
-        "What Kubernetes sets aside; `null` takes an amount out.",
+        "Resource requests. Set an entry to `null` to remove it.",
         "Kubernetes 为容器预留的资源；写 `null` 可去掉某一项。",
     )
 }
@@ -138,9 +141,9 @@ pub(super) const fn limits_field(default: &'static [(&'static str, &'static str)
     Field::new(
         "limits",
         Kind::Amounts { key: &format::RESOURCE_NAME, value: &format::QUANTITY, default },
-        "What the container may use at most; `null` takes an amount out. A memory limit must hold heap, direct \
-         memory and a fifth more.",
-        "容器最多可以使用的资源；写 `null` 可去掉某一项。内存限制须容纳堆、直接内存，再加五分之一。",
+        "Resource limits. Set an entry to `null` to remove it. The memory limit must cover the JVM heap and direct \
+         memory, plus 20%.",
+        "资源限制；写 `null` 可去掉某一项。内存限制须容纳 JVM 堆和直接内存，再加 20%。",
     )
 }
 
@@ -158,7 +161,7 @@ pub(super) const fn heap_field(default: &'static str) -> Field {
     Field::new(
         "heap",
         Kind::Amount { default, format: &format::SIZE },
-        "The heap of the JVM (`-Xmx`).",
+        "The JVM heap size (`-Xmx`).",
         "JVM 堆大小，例如 `1Gi`。",
     )
 }
@@ -167,6 +170,6 @@ pub(super) const fn heap_field(default: &'static str) -> Field {
 pub(super) const JVM_OPTIONS_FIELD: Field = Field::new(
     "options",
     Kind::Texts(&format::JVM_OPTION),
-    "More options of the JVM, one per item. `$(NAME)` becomes the environment variable of this name.",
+    "Extra JVM options, one per list item. `$(NAME)` expands to the environment variable `NAME`.",
     "更多 JVM 选项，每项一个。`$(NAME)` 会替换为同名环境变量的值。",
 );

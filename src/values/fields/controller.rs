@@ -9,18 +9,18 @@ section! {
     /// The controllers.
     Controller { #[serde(flatten)] workload: Workload };
     "placement" placement: Placement = Kind::Choice { default: "own", words: Placement::NAMES },
-        "`own`: in Pods of their own. `namesrv`: one inside each name server, which saves Pods, but both restart \
-         together. It cannot change later.",
+        "Where the controllers run. `own`: in dedicated Pods. `namesrv`: embedded in each name server, which saves \
+         Pods, but both restart together. Cannot be changed later.",
         "`own`：在独立的 Pod 中运行。`namesrv`：每个 NameServer 内含一个，Pod 较少，但两者一同重启。之后不能更改。";
     "replicas" replicas: u32 = Kind::count(3, 1, 9),
-        "How many there are. More than half must run to elect a master. With `placement: namesrv`, \
-         `namesrv.replicas` counts.",
+        "The number of controllers. A majority must be running to elect a master. With `placement: namesrv`, \
+         `namesrv.replicas` is used instead.",
         "控制器的数量，过半在运行才能选出主 Broker。`placement: namesrv` 时以 `namesrv.replicas` 为准。";
     "size" size: Quantity = Kind::Amount { default: "1Gi", format: &format::SIZE },
-        "The size of the volume of each. Never delete more than one of these volumes: controllers know their brokers \
-         from them.",
-        "每个控制器的卷大小。控制器靠这些卷记住各 Broker，绝不要删除两个或更多。";
+        "The size of each controller's volume, which stores broker metadata. Never delete more than one of these \
+         volumes.",
+        "每个控制器的卷大小。这些卷保存 Broker 的元数据，绝不要删除两个或更多。";
     "jvm" jvm: Jvm = Kind::Section(&[&[heap_field("256Mi"), JVM_OPTIONS_FIELD]]),
-        "JVM settings of the controllers.",
+        "JVM settings for the controllers.",
         "控制器的 JVM 设置。";
 }

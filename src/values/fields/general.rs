@@ -28,121 +28,122 @@ section! {
     /// The root of a values file.
     Values;
     "mode" mode: Mode = Kind::Choice { default: "controller", words: Mode::NAMES },
-        "What happens to your messages when a broker fails. `controller`: another broker takes over within seconds. \
-         `replicated`: they can be read, but sending waits for the master. `standalone`: they wait until the broker \
-         is back. `dledger`: as `controller`, for RocketMQ 4.9; the default if `version` is 4.x. It cannot change \
-         later: docs/modes.md.",
-        "Broker 故障时消息会怎样。`controller`：几秒内由另一个 Broker 接替。`replicated`：可以读取，\
-         但主 Broker 恢复前不能写入。`standalone`：Broker 恢复前无法读写。`dledger`：与 `controller` 类似，\
-         用于 RocketMQ 4.9，`version` 为 4.x 时默认使用。之后不能更改：见 docs/zh/modes.md。";
+        "The replication mode, which determines what happens when a master fails. `controller`: automatic failover \
+         within seconds. `replicated`: the group is read-only until its master returns. `standalone`: no replicas; \
+         messages are unavailable until the broker returns. `dledger`: Raft-based failover for RocketMQ 4.9; the \
+         default if `version` is 4.x. Cannot be changed later. See docs/modes.md.",
+        "复制模式，决定主 Broker 故障时的行为。`controller`：几秒内自动故障切换。`replicated`：主 Broker 恢复前，该组只读。`standalone`：没有副本，Broker 恢复前无法读写。`dledger`：基于 Raft 的故障切换，用于 RocketMQ 4.9，`version` 为 4.x 时默认使用。之后不能更改：见 docs/zh/modes.md。";
     "version" version: String = Kind::text("5.5.0", &format::VERSION),
-        "The RocketMQ version. Images and the known keys of `broker.config` follow it. With `mode: dledger` the \
-         default is 4.9.7. Pin it: a change restarts all Pods.",
+        "The RocketMQ version, which determines the images and the valid `broker.config` keys. Defaults to 4.9.7 with \
+         `mode: dledger`. Pin it: changing it restarts all Pods.",
         "RocketMQ 版本，镜像和 `broker.config` 中可用的键由它决定。`mode: dledger` 时默认为 4.9.7。请固定此值：\
          修改会重启所有 Pod。";
     "acceptKnownDataLoss" accept_known_data_loss: bool = Kind::Switch(false),
-        "Allows settings that can lose acknowledged messages, such as an `emptyDir` store. Leave it off in production.",
+        "Whether to allow settings that can lose acknowledged messages, such as `emptyDir` storage. Do not enable in \
+         production.",
         "允许可能丢失已确认消息的设置，例如 `emptyDir` 存储。生产环境请保持关闭。";
     "clusterName" cluster_name: String = Kind::text("DefaultCluster", &format::BROKER_NAME),
-        "The name in `mqadmin -c` and in the console (`brokerClusterName`); Kubernetes objects have another. With \
-         `mode: controller` it is fixed once the cluster runs: after a change, the first broker that restarts does \
-         not rejoin, and the rollout stops there.",
+        "The RocketMQ cluster name (`brokerClusterName`), used by `mqadmin -c` and RocketMQ Dashboard. It does not \
+         affect Kubernetes object names. With `mode: controller`, do not change it on a running cluster: the first \
+         restarted broker cannot rejoin, and the rollout stalls.",
         "`mqadmin -c` 和控制台中的集群名（`brokerClusterName`），与 Kubernetes 对象的名称无关。\
          `mode: controller` 的集群运行后不能更改：更改后，第一个重启的 Broker 无法重新加入，滚动更新会停在那里。";
     "image" image: Image = Kind::Section(&[Image::FIELDS]),
-        "Where images are pulled from.",
-        "镜像从哪里拉取。";
+        "Container image settings.",
+        "容器镜像的设置。";
     "timezone" timezone: String = Kind::text("UTC", &format::TIMEZONE),
-        "The time zone of all containers, as in the tz database. `deleteWhen` follows it: with `UTC`, its default 04 \
-         is noon in Beijing.",
+        "The time zone of all containers, as a tz database name. It affects `deleteWhen`, the hour when expired \
+         messages are deleted: the default, 04, is noon in Beijing with `UTC`.",
         "所有容器的时区（tz 数据库名称）。`deleteWhen` 按此时区执行：时区为 `UTC` 时，默认值 `04` 是北京时间 12 点。";
     "podSecurity" pod_security: PodSecurity = Kind::Section(&[PodSecurity::FIELDS]),
-        "The user that the Pods run as.",
+        "The user and group that the Pods run as.",
         "Pod 以什么用户运行。";
     "nodes" nodes: Vec<ClusterNode> = Kind::Rows(&[ClusterNode::FIELDS]),
-        "Your Kubernetes nodes, in order: member i of every broker group belongs to node i. Needed for clients \
-         outside and for local volumes.",
-        "按顺序列出 Kubernetes 节点：每个 Broker 组的第 i 个成员对应第 i 个节点。集群外的客户端和本地卷需要。";
+        "An ordered list of Kubernetes nodes: replica i of each broker group is assigned to node i. Required for \
+         local volumes, and for external clients that connect through nodes.",
+        "按顺序列出 Kubernetes 节点：每个 Broker 组的第 i 个副本对应第 i 个节点。使用本地卷，或集群外的客户端经由节点连接时，必须设置。";
     "namesrv" namesrv: Namesrv = Kind::Section(&[Namesrv::FIELDS, SMALL_RESOURCES, PROBES_FIELD, COMMON]),
-        "The name servers tell clients where the brokers are.",
+        "The name servers, which clients query to find brokers.",
         "NameServer（路由注册中心）：客户端从这里得知 Broker 的地址。";
     "controller" controller: Controller = Kind::Section(&[Controller::FIELDS, SMALL_RESOURCES, PROBES_FIELD, COMMON]),
-        "The controllers of `mode: controller` elect a master when one fails. Messages do not pass through them.",
+        "The controllers, which elect a new master when one fails. Only used with `mode: controller`. They carry no \
+         message traffic.",
         "`mode: controller` 的控制器：主 Broker 故障时选出新的。消息不经过它们。";
     "broker" broker: Broker = Kind::Section(&[Broker::FIELDS, PROBES_FIELD, COMMON]),
-        "The brokers store the messages. The brokers of a group all hold the same ones.",
+        "The brokers, which store messages. All brokers in a group are replicas of each other.",
         "Broker：存储消息，按组部署，同组的 Broker 保存相同的消息。";
     "proxy" proxy: Proxy = Kind::Section(&[Proxy::FIELDS, PROBES_FIELD, COMMON]),
-        "The proxies of RocketMQ 5. Clients that speak gRPC connect through them, and others can.",
+        "The RocketMQ 5 proxies. gRPC clients must connect through them; remoting clients may.",
         "RocketMQ 5 的 Proxy：使用 gRPC 的客户端经由它连接，其他客户端也可以。";
     "acl" acl: Acl = Kind::Section(&[Acl::FIELDS]),
-        "Who may send and receive what: docs/accounts.md.",
-        "谁可以发送和接收什么：见 docs/zh/accounts.md。";
+        "Authentication and authorization for clients. See docs/accounts.md.",
+        "客户端的认证与授权：见 docs/zh/accounts.md。";
     "tls" tls: Tls = Kind::Section(&[Tls::FIELDS]),
-        "TLS for clients, and between the parts of the cluster: docs/tls.md.",
+        "TLS for client connections and between components. See docs/tls.md.",
         "客户端连接以及集群内部连接的 TLS：见 docs/zh/tls.md。";
     "console" console: Console = Kind::Section(&[Console::FIELDS, SMALL_RESOURCES, PROBES_FIELD, COMMON]),
-        "The RocketMQ dashboard, a web page for topics, consumers and messages.",
+        "RocketMQ Dashboard, a web console for topics, consumers and messages.",
         "RocketMQ Dashboard 网页控制台，可查看主题、消费者和消息。";
     "metrics" metrics: Metrics = Kind::Section(&[Metrics::FIELDS]),
-        "Prometheus metrics. RocketMQ has them from 5.1; 4.9 needs an exporter.",
+        "Prometheus metrics. They are built into RocketMQ 5.1 and later; 4.9 needs an exporter.",
         "Prometheus 指标。RocketMQ 从 5.1 起内置；4.9 需要 exporter。";
     "logs" logs: Logs = Kind::Section(&[Logs::FIELDS]),
-        "Logs of name servers and brokers.",
+        "Logging for name servers and brokers.",
         "NameServer 和 Broker 的日志。";
     "toolbox" toolbox: Toolbox = Kind::Section(&[Toolbox::FIELDS, MQADMIN_RESOURCES, COMMON]),
-        "A Pod in which you run `mqadmin`. In a broker, it would take the memory of the broker.",
+        "A Pod for running `mqadmin`, so that it does not use a broker's memory.",
         "用来运行 `mqadmin` 的 Pod。在 Broker 中运行会占用 Broker 的内存。";
     "smokeTest" smoke_test: SmokeTest = Kind::Section(&[SmokeTest::FIELDS, MQADMIN_RESOURCES, COMMON]),
-        "A Job that sends a message and reads it back. Only `--only smoke-test` prints it.",
+        "A Job that produces and consumes a test message. Rendered only with `--only smoke-test`.",
         "发送并消费一条消息的 Job。仅由 `--only smoke-test` 输出。";
     "topics" topics: Vec<Topic> = Kind::Rows(&[Topic::FIELDS]),
-        "Topics that your applications need. A Job creates missing ones in every broker group, and never deletes \
-         any: docs/topics.md.",
+        "Topics to create. A Job creates missing topics in every broker group, and never deletes any. See \
+         docs/topics.md.",
         "应用需要的主题。由一个 Job 在每个 Broker 组中创建缺少的主题，从不删除：见 docs/zh/topics.md。";
     "groups" groups: Vec<ConsumerGroup> = Kind::Rows(&[ConsumerGroup::FIELDS]),
-        "Consumer groups that must exist before the first consumer connects. RocketMQ creates others by itself, \
-         unless `autoCreateSubscriptionGroup` is off.",
+        "Consumer groups to create in advance. RocketMQ creates others on first use, unless \
+         `autoCreateSubscriptionGroup` is false.",
         "在第一个消费者连接之前就必须存在的消费组。其余由 RocketMQ 自动创建，\
          除非关闭了 `autoCreateSubscriptionGroup`。";
     "topicsJob" topics_job: TopicsJob = Kind::Section(&[TopicsJob::FIELDS, AGENT_RESOURCES, COMMON]),
-        "The Job that creates both.",
-        "创建以上两者的 Job。";
+        "The Job that creates the topics in `topics` and the consumer groups in `groups`.",
+        "创建 `topics` 中的主题和 `groups` 中的消费组的 Job。";
     "external" external: External = Kind::Section(&[External::FIELDS]),
-        "How clients outside the Kubernetes cluster connect: docs/addresses.md.",
+        "Access for clients outside the Kubernetes cluster. See docs/addresses.md.",
         "Kubernetes 集群外的客户端如何连接：见 docs/zh/addresses.md。";
     "networkPolicy" network_policy: NetworkPolicy = Kind::Section(&[NetworkPolicy::FIELDS]),
-        "Which connections the Pods take.",
-        "Pod 接受哪些连接。";
+        "NetworkPolicies that restrict incoming connections to the Pods.",
+        "用 NetworkPolicy 限制 Pod 的入站连接。";
     "dns" dns: Dns = Kind::Section(&[Dns::FIELDS]),
-        "Names inside the Kubernetes cluster.",
-        "Kubernetes 集群内的域名。";
+        "Cluster DNS settings.",
+        "集群 DNS 的设置。";
     "patches" patches: Vec<Node> = Kind::Rows(&[PATCH_FIELDS]),
-        "Changes to single objects, for what no other value does. They are applied in order, and each must fit an \
-         object.",
-        "对单个对象的改动，用于其他值做不到的事。按顺序应用；找不到对象时报错。";
+        "Patches for rendered objects, for changes that no other field supports. They are applied in order, and each \
+         must match an object.",
+        "对渲染出的对象打补丁，用于其他字段不支持的改动。按顺序应用；没有匹配的对象时报错。";
 }
 
 section! {
     /// The container image settings.
     Image;
     "registry" registry: String = Kind::optional_text(&format::REGISTRY),
-        "A registry of your own for all images, such as a mirror. Empty takes the public ones.",
+        "A private registry or mirror for all images. If empty, images are pulled from their public registries.",
         "所有镜像使用的私有仓库。留空则从公共仓库拉取。";
     "repository" repository: String = Kind::text("apache/rocketmq", &format::REPOSITORY),
-        "The RocketMQ image, without registry and tag. One of your own needs `bash` and `awk`.",
+        "The RocketMQ image repository, without registry or tag. A custom image must include `bash` and `awk`.",
         "RocketMQ 镜像，不含仓库地址和标签。自制镜像须包含 `bash` 和 `awk`。";
     "tag" tag: String = Kind::optional_text(&format::TAG),
-        "Its tag or `sha256:` digest, or both as `TAG@sha256:DIGEST`. Empty takes `version`.",
+        "The RocketMQ image tag, a `sha256:` digest, or both as `TAG@sha256:DIGEST`. Defaults to `version`.",
         "该镜像的标签或 `sha256:` 摘要，也可写作 `TAG@sha256:DIGEST`。留空则取 `version`。";
     "home" home: String = Kind::optional_text(&format::ABSOLUTE_PATH),
-        "The folder with `lib` and `conf` in the image. Empty takes `/home/rocketmq/rocketmq-VERSION`.",
+        "The RocketMQ installation directory in the image, which contains `lib` and `conf`. Defaults to \
+         `/home/rocketmq/rocketmq-VERSION`.",
         "镜像中包含 `lib` 和 `conf` 的目录。留空则取 `/home/rocketmq/rocketmq-VERSION`。";
     "pullPolicy" pull_policy: PullPolicy = Kind::Choice { default: "IfNotPresent", words: PullPolicy::NAMES },
-        "When Kubernetes pulls images.",
-        "何时拉取镜像。";
+        "The image pull policy.",
+        "镜像拉取策略。";
     "pullSecrets" pull_secrets: Vec<String> = Kind::Texts(&format::SECRET_NAME),
-        "Secrets of type `kubernetes.io/dockerconfigjson`, for a registry that needs a login.",
+        "Image pull Secrets (`kubernetes.io/dockerconfigjson`) for a private registry.",
         "`kubernetes.io/dockerconfigjson` 类型的 Secret，用于需要登录的镜像仓库。";
 }
 
@@ -150,7 +151,7 @@ section! {
     /// The user and group IDs that Pods run as.
     PodSecurity;
     "fixedIds" fixed_ids: bool = Kind::Switch(true),
-        "Whether Pods ask for user and group 3000. Set it to `false` on OpenShift, which chooses both itself.",
+        "Whether Pods run with UID and GID 3000. Set to `false` on OpenShift, which assigns its own IDs.",
         "Pod 是否指定用户和组 3000。在 OpenShift 上请设为 `false`，由它分配。";
 }
 
@@ -158,9 +159,9 @@ section! {
     /// A Kubernetes node and the address at which external clients reach it.
     ClusterNode;
     "name" name: String = Kind::required_text(&format::NAME),
-        "The label `kubernetes.io/hostname` of the node, usually its name.",
+        "The node's `kubernetes.io/hostname` label, usually the node name.",
         "节点标签 `kubernetes.io/hostname` 的值，通常就是节点名。";
     "address" address: String = Kind::optional_text(&format::ADDRESS),
-        "The IPv4 address or DNS name at which clients outside reach the node.",
+        "The IPv4 address or DNS name that external clients use to reach the node.",
         "集群外的客户端访问该节点所用的 IPv4 地址或域名。";
 }

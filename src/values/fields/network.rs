@@ -9,26 +9,27 @@ section! {
     /// How the cluster is exposed to clients outside Kubernetes.
     External;
     "type" r#type: Exposure = Kind::Choice { default: "none", words: Exposure::NAMES },
-        "`none`: only clients inside connect. `nodePort`: at a port of the nodes for each broker and name server. \
-         `loadBalancer`: at a load balancer for each broker, and one for the name servers. `hostNetwork`: directly \
-         at the nodes.",
+        "How the cluster is exposed to external clients. `none`: not exposed. `nodePort`: a node port for each broker \
+         and name server. `loadBalancer`: a load balancer for each broker, and one for all name servers. \
+         `hostNetwork`: directly on the nodes' host network.",
         "`none`：仅限集群内的客户端。`nodePort`：每个 Broker 和 NameServer 占用一个节点端口。`loadBalancer`：\
          每个 Broker 一个负载均衡器，所有 NameServer 共用一个。`hostNetwork`：直接连接节点。";
     "advertise" advertise: Advertise = Kind::Choice { default: "", words: Advertise::NAMES },
-        "What brokers tell clients to connect to (`brokerIP1`). `service`: a name that resolves in the Kubernetes \
-         cluster. `address`: the address of the node or load balancer. `name`: the name of the Pod, which you make \
-         resolve. Empty takes `service` with `type: none`, else `address`.",
+        "The address that brokers advertise to clients (`brokerIP1`). `service`: a cluster-internal DNS name. \
+         `address`: the node or load balancer address. `name`: the Pod name, for which you must configure DNS. \
+         Defaults to `service` with `type: none`, and to `address` otherwise.",
         "Broker 告诉客户端的连接地址（`brokerIP1`）。`service`：在 Kubernetes 集群内可解析的名称。`address`：\
          节点或负载均衡器的地址。`name`：Pod 名，须由你保证可以解析。留空时，`type: none` 取 `service`，\
          其他取 `address`。";
     "domain" domain: String = Kind::optional_text(&format::DOMAIN),
-        "The domain behind the names of `advertise: name`. With `loadBalancer`, ExternalDNS creates the names in it.",
+        "The domain appended to Pod names with `advertise: name`. With `loadBalancer`, ExternalDNS creates records in \
+         this domain.",
         "`advertise: name` 时加在名称之后的域。使用 `loadBalancer` 时，由 ExternalDNS 在其中创建名称。";
     "nodePortRange" node_port_range: PortRange = Kind::text("30000-32767", &format::PORT_RANGE),
-        "The range of node ports in your kube-apiserver (`--service-node-port-range`).",
+        "The node port range of your kube-apiserver (`--service-node-port-range`).",
         "kube-apiserver 的节点端口范围（`--service-node-port-range`）。";
     "loadBalancer" load_balancer: LoadBalancer = Kind::Section(&[LoadBalancer::FIELDS]),
-        "Settings of all load balancers, also those of proxies and console.",
+        "Settings for all LoadBalancer Services, including those of the proxies and RocketMQ Dashboard.",
         "所有负载均衡器的设置，包括 Proxy 和控制台的。";
 }
 
@@ -36,21 +37,21 @@ section! {
     /// The settings of every `LoadBalancer` Service.
     LoadBalancer;
     "addresses" addresses: StringMap = Kind::TextMap { key: &format::NAME, value: &format::ADDRESS },
-        "The address of each, by the name of its Service. Until it is there, only clients inside connect; `rmq \
-         render` prints how to read it.",
+        "The address of each load balancer, keyed by Service name. Until it is set, only in-cluster clients can \
+         connect. `rmq render` prints how to look it up.",
         "每个负载均衡器的地址，以其 Service 名为键。填写之前只有集群内的客户端能连接；`rmq render` 会说明如何读取。";
     "class" class: String = Kind::optional_text(&format::LABEL_KEY),
-        "The `loadBalancerClass`. It cannot change later.",
+        "The Services' `loadBalancerClass`. Cannot be changed later.",
         "即 `loadBalancerClass`，之后不能更改。";
     "sourceRanges" source_ranges: Vec<String> = Kind::Texts(&format::CIDR),
-        "Where clients may come from, such as `203.0.113.0/24`; empty allows everyone. Include the range of your \
-         Pods: brokers connect to each other there.",
+        "The client CIDRs to allow, such as `203.0.113.0/24`. If empty, all are allowed. Include your Pod CIDR: \
+         brokers also connect to each other through the load balancers.",
         "允许客户端来自的地址段，如 `203.0.113.0/24`；留空则不限制。请包含 Pod 的地址段：Broker 之间也经此互访。";
     "trafficPolicy" traffic_policy: TrafficPolicy = Kind::Choice { default: "Cluster", words: TrafficPolicy::NAMES },
-        "The `externalTrafficPolicy`. With `Local`, brokers see the addresses of their clients.",
+        "The Services' `externalTrafficPolicy`. `Local` preserves client source IPs.",
         "即 `externalTrafficPolicy`。取 `Local` 时 Broker 能看到客户端的真实地址。";
     "annotations" annotations: StringMap = ANNOTATIONS_KIND,
-        "Annotations for your cloud, such as one for an internal load balancer.",
+        "Service annotations for your cloud provider, for example to request an internal load balancer.",
         "给云平台的注解，例如创建内网负载均衡器。";
 }
 
@@ -58,8 +59,8 @@ section! {
     /// The `NetworkPolicy` settings.
     NetworkPolicy;
     "enabled" enabled: bool = Kind::Switch(false),
-        "Whether NetworkPolicies let in only what `rmq addresses` lists. Your network plugin must support them. \
-         With `hostNetwork`, the ports of brokers and controllers stay open.",
+        "Whether to create NetworkPolicies that allow only the connections listed by `rmq addresses`. Requires a \
+         network plugin that enforces them. With `hostNetwork`, broker and controller ports remain open.",
         "是否用 NetworkPolicy 只放行 `rmq addresses` 所列的连接。网络插件须支持。使用 `hostNetwork` 时，Broker 和控制器的端口仍然开放。";
 }
 
@@ -67,11 +68,11 @@ section! {
     /// The cluster DNS settings.
     Dns;
     "clusterDomain" cluster_domain: String = Kind::text("cluster.local", &format::CLUSTER_DOMAIN),
-        "The domain of your Kubernetes cluster.",
+        "The DNS domain of the Kubernetes cluster.",
         "Kubernetes 集群的域。";
     "strategy" strategy: DnsStrategy = Kind::Choice { default: "", words: DnsStrategy::NAMES },
-        "How `rmq coredns` makes the names of `advertise: name` resolve: with `hosts` lines, a `zone`, or a \
-         `rewrite` to Services. Empty takes what suits: docs/coredns.md.",
+        "How `rmq coredns` configures CoreDNS for `advertise: name`: `hosts` entries, a dedicated `zone`, or \
+         `rewrite` rules that point to Services. Chosen automatically if empty. See docs/coredns.md.",
         "`rmq coredns` 如何让 `advertise: name` 的名称可以解析：`hosts` 行、`zone`，或指向 Service 的 `rewrite`。\
          留空则自动选择：见 docs/zh/coredns.md。";
 }

@@ -9,22 +9,22 @@ section! {
     /// Prometheus metrics.
     Metrics;
     "enabled" enabled: bool = Kind::Switch(true),
-        "Whether metrics are served. On 4.9 this needs `exporter.image`.",
+        "Whether to expose Prometheus metrics. RocketMQ 4.9 also requires `exporter.image`.",
         "是否提供指标。4.9 还须设置 `exporter.image`。";
     "port" port: u16 = Kind::port(5557),
-        "The port of the metrics in each Pod.",
+        "The metrics port of each Pod.",
         "每个 Pod 提供指标的端口。";
     "exporter" exporter: Exporter = Kind::Section(&[Exporter::FIELDS, SMALL_RESOURCES, PROBES_FIELD, COMMON]),
-        "The exporter for 4.9, one for the whole cluster.",
+        "The metrics exporter for RocketMQ 4.9. One instance serves the whole cluster.",
         "用于 4.9 的 exporter，整个集群一个。";
     "podMonitor" pod_monitor: PodMonitor = Kind::Section(&[PodMonitor::FIELDS]),
-        "A PodMonitor, with which the Prometheus Operator finds the Pods.",
+        "A PodMonitor for the Prometheus Operator.",
         "PodMonitor：Prometheus Operator 据此抓取各 Pod 的指标。";
     "alerts" alerts: Alerts = Kind::Section(&[Alerts::FIELDS]),
-        "A PrometheusRule with alerts; docs/metrics.md says what to do about each.",
+        "A PrometheusRule with alerting rules. See docs/metrics.md for the runbooks.",
         "包含告警的 PrometheusRule；每条告警的处理办法见 docs/zh/metrics.md。";
     "dashboard" dashboard: Dashboard = Kind::Section(&[Dashboard::FIELDS]),
-        "A ConfigMap with a dashboard for Grafana.",
+        "A ConfigMap with a Grafana dashboard.",
         "包含 Grafana 仪表盘的 ConfigMap。";
 }
 
@@ -32,13 +32,13 @@ section! {
     /// How Prometheus discovers the servers.
     PodMonitor;
     "enabled" enabled: bool = Kind::Switch(false),
-        "Whether it is rendered.",
-        "是否生成。";
+        "Whether to create the PodMonitor.",
+        "是否生成 PodMonitor。";
     "interval" interval: String = Kind::text("30s", &format::INTERVAL),
-        "How often Prometheus asks each Pod.",
+        "The Prometheus scrape interval.",
         "Prometheus 抓取每个 Pod 的间隔。";
     "labels" labels: StringMap = LABELS_KIND,
-        "Labels by which your Prometheus finds it, such as `release: kube-prometheus-stack`.",
+        "Labels that your Prometheus uses to select the PodMonitor, such as `release: kube-prometheus-stack`.",
         "供 Prometheus 选中它的标签，例如 `release: kube-prometheus-stack`。";
 }
 
@@ -46,13 +46,13 @@ section! {
     /// The Prometheus alerting rules.
     Alerts;
     "enabled" enabled: bool = Kind::Switch(false),
-        "Whether it is rendered. It needs `podMonitor`.",
-        "是否生成。需要启用 `podMonitor`。";
+        "Whether to create this object. Requires `metrics.podMonitor.enabled`.",
+        "是否生成该对象。需要启用 `metrics.podMonitor.enabled`。";
     "consumerDelay" consumer_delay: String = Kind::text("10m", &format::DURATION),
-        "How long a message may wait for its consumer before an alert fires.",
+        "How long a message may remain unconsumed before the consumer lag alert fires.",
         "消息等待消费超过多久才告警。";
     "labels" labels: StringMap = LABELS_KIND,
-        "Labels by which your Prometheus finds it.",
+        "Labels that your Prometheus uses to select the PrometheusRule.",
         "供 Prometheus 选中它的标签。";
 }
 
@@ -60,10 +60,10 @@ section! {
     /// The Grafana dashboard.
     Dashboard;
     "enabled" enabled: bool = Kind::Switch(false),
-        "Whether it is rendered. It needs `podMonitor`.",
-        "是否生成。需要启用 `podMonitor`。";
+        "Whether to create this object. Requires `metrics.podMonitor.enabled`.",
+        "是否生成该对象。需要启用 `metrics.podMonitor.enabled`。";
     "labels" labels: StringMap = LABELS_KIND,
-        "Labels by which Grafana finds it. `grafana_dashboard: \"1\"` is always there.",
+        "Labels that Grafana uses to discover the dashboard ConfigMap. `grafana_dashboard: \"1\"` is always set.",
         "供 Grafana 选中它的标签。`grafana_dashboard: \"1\"` 始终存在。";
 }
 
@@ -71,7 +71,7 @@ section! {
     /// The separate exporter that 4.9.x needs.
     Exporter { #[serde(flatten)] workload: Workload };
     "image" image: String = Kind::optional_text(&format::IMAGE),
-        "The image of the exporter. There is no default, because RocketMQ publishes none.",
+        "The exporter image. There is no default, because RocketMQ does not publish one.",
         "exporter 的镜像。没有默认值，因为官方未发布镜像。";
 }
 
@@ -79,11 +79,11 @@ section! {
     /// Logs of name servers and brokers.
     Logs;
     "stdout" stdout: bool = Kind::Switch(true),
-        "Whether logs also go to `kubectl logs` and log collectors.",
+        "Whether to also log to stdout, for `kubectl logs` and log collectors.",
         "是否同时输出到 `kubectl logs` 和日志采集器。";
     "sizeLimit" size_limit: Quantity = Kind::Amount { default: "2Gi", format: &format::SIZE },
-        "The size of the volume for log files. They take half of it at most, because Kubernetes evicts a Pod whose \
-         volume is full.",
+        "The size limit of the log volume. Log files use at most half of it, because Kubernetes evicts a Pod that \
+         exceeds the limit.",
         "日志卷的大小。日志最多占用一半，因为卷写满时 Kubernetes 会驱逐 Pod。";
 }
 
@@ -91,7 +91,7 @@ section! {
     /// The Deployment in which `mqadmin` is run.
     Toolbox { #[serde(flatten)] workload: Workload };
     "enabled" enabled: bool = Kind::Switch(true),
-        "Whether the toolbox is rendered.",
+        "Whether to deploy the toolbox Pod for `mqadmin`.",
         "是否部署工具箱。";
 }
 
@@ -99,6 +99,6 @@ section! {
     /// The Job that sends and receives a message.
     SmokeTest { #[serde(flatten)] workload: Workload };
     "timeout" timeout: u32 = Kind::count(120, 10, 3600),
-        "After how many seconds it fails. Pulling the image counts.",
+        "The smoke test timeout in seconds, including the image pull.",
         "超过多少秒即失败，包括拉取镜像的时间。";
 }

@@ -8,28 +8,28 @@ section! {
     /// The proxies.
     Proxy { #[serde(flatten)] workload: Workload };
     "enabled" enabled: bool = Kind::Switch(false),
-        "Whether there are proxies. Clients that speak gRPC need them, such as all in Python and Node.js.",
+        "Whether to deploy proxies. gRPC clients, including all Python and Node.js clients, require them.",
         "是否部署 Proxy。使用 gRPC 的客户端需要它，例如所有 Python 和 Node.js 客户端。";
     "replicas" replicas: u32 = Kind::count(2, 1, 64),
-        "How many there are. Any of them serves any client.",
+        "The number of proxies. Any proxy can serve any client.",
         "Proxy 的数量，任何一个都可以服务任何客户端。";
     "service" service: ServiceType = Kind::Choice { default: "ClusterIP", words: ServiceType::NAMES },
-        "Who reaches them: `ClusterIP` clients inside the Kubernetes cluster, `NodePort` and `LoadBalancer` also \
-         those outside.",
+        "The Service type for the proxies. `ClusterIP` serves in-cluster clients only; `NodePort` and `LoadBalancer` \
+         also serve external clients.",
         "谁能访问：`ClusterIP` 仅限 Kubernetes 集群内的客户端，`NodePort` 和 `LoadBalancer` 还包括集群外的客户端。";
     "nodePort" node_port: u16 = Kind::port(30_081),
-        "The node port for gRPC with `service: NodePort`.",
+        "The node port for gRPC clients with `service: NodePort`.",
         "`service: NodePort` 时 gRPC 使用的节点端口。";
     "remotingNodePort" remoting_node_port: u16 = Kind::port(30_080),
-        "The port for remoting clients with `service: NodePort`, inside and outside.",
+        "The port for remoting clients with `service: NodePort`. In-cluster and external clients both use it.",
         "`service: NodePort` 时 remoting 客户端使用的端口，集群内外相同。";
     "address" address: String = Kind::optional_text(&format::ADDRESS),
-        "Where clients outside connect with `service: NodePort`: an address or name of the nodes that also works \
-         inside. Empty takes the first of `nodes`.",
+        "The node address or hostname that external clients connect to with `service: NodePort`. It must also be \
+         reachable inside the cluster. Defaults to the first address in `nodes`.",
         "`service: NodePort` 时集群外客户端连接的地址或域名，指向各节点，在集群内也须可用。\
          留空则取 `nodes` 中的第一个。";
     "jvm" jvm: Jvm = Kind::Section(&[&[heap_field("512Mi"), JVM_OPTIONS_FIELD]]),
-        "JVM settings of the proxies.",
+        "JVM settings for the proxies.",
         "Proxy 的 JVM 设置。";
     // A proxy must query a name server within three seconds of starting. With TLS and less CPU, it can time out.
     + resources_field(&[&[requests_field(&[("cpu", "500m"), ("memory", "1Gi")]), limits_field(&[])]]);

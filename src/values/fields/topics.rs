@@ -11,16 +11,17 @@ section! {
         "The name of the topic.",
         "主题名。";
     "queues" queues: u32 = Kind::count(8, 1, 1024),
-        "How many queues it has in each broker group. As many consumers of one group can share the work.",
-        "每个 Broker 组中的队列数，即同一消费组最多有多少消费者分担消息。";
+        "The number of queues per broker group. The total number of queues limits how many consumers in a consumer \
+         group can share the load.",
+        "每个 Broker 组中的队列数。队列总数决定同一消费组最多有多少消费者分担消息。";
     "type" r#type: MessageType = Kind::Choice { default: "normal", words: MessageType::NAMES },
-        "What gRPC clients may send to it: `normal` messages, `fifo` (in order), `delay` (later) or `transaction`. \
-         Other clients are not limited.",
+        "The message type that gRPC clients may send to the topic: `normal`, `fifo` (ordered), `delay` (scheduled) or \
+         `transaction`. Other clients are not restricted.",
         "gRPC 客户端可以发送哪种消息：\
          `normal`（普通）、`fifo`（顺序）、`delay`（定时/延时）或 `transaction`（事务）。其他客户端不受限制。";
     "allow" allow: TopicAccess = Kind::Choice { default: "", words: TopicAccess::NAMES },
-        "Whether clients may send (`pub`), receive (`sub`) or both (`pubSub`). Empty allows both for a new topic, \
-         and leaves an existing one as it is.",
+        "The topic permission: produce (`pub`), consume (`sub`) or both (`pubSub`). If empty, a new topic allows \
+         both, and an existing topic keeps its permission.",
         "客户端可以发送（`pub`）、接收（`sub`）或两者皆可（`pubSub`）。留空时，新主题两者皆可，已有主题保持原样。";
 }
 
@@ -28,10 +29,10 @@ section! {
     /// A consumer group that an application needs.
     ConsumerGroup;
     "name" name: String = Kind::required_text(&format::CONSUMER_GROUP),
-        "The name of the group.",
+        "The name of the consumer group.",
         "消费组名。";
     "ordered" ordered: bool = Kind::Switch(false),
-        "Whether gRPC consumers get the messages of `fifo` topics in order.",
+        "Whether gRPC consumers in this group receive messages from `fifo` topics in order.",
         "gRPC 消费者是否按顺序收到 `fifo` 主题的消息。";
 }
 

@@ -29,10 +29,10 @@ pub(crate) fn empty_key_warnings(base: &Mapping, overlay: &Mapping, path: &str) 
             }
             (Value::Mapping(base), _) if base.is_empty() => {}
             (base, _) if *base != Value::Null && entry.value.is_omitted() => {
-                let message = msg!("`{}` is empty and takes out what was given before", path);
+                let message = msg!("`{}` is empty, which unsets the values from earlier files", path);
                 let warning = Diagnostic::warning(code::CONTRADICTION, message).at(entry.key_location).path(path);
-                let help = "remove the line to keep that, or write `null` behind the colon to take it out";
-                diagnostics.push(warning.label(existing.key_location, "this no longer counts").help(help));
+                let help = "remove this line to keep those values, or set the key to `null` to unset them explicitly";
+                diagnostics.push(warning.label(existing.key_location, "these values are discarded").help(help));
             }
             _ => {}
         }

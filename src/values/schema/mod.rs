@@ -45,8 +45,8 @@ pub fn read<T: DeserializeOwned>(fields: Fields, tree: &Node, sources: &Sources)
 /// Deserializes a tree that has been validated and filled in with defaults.
 pub(crate) fn decode<T: DeserializeOwned>(tree: &Node) -> Result<T, Diagnostics> {
     T::deserialize(tree).map_err(|error| {
-        Diagnostic::error(code::TEMPLATE_FAILURE, msg!("checked values do not fit their types: {}", error))
-            .help("report this as a defect of `rmq`, with the values")
+        Diagnostic::error(code::TEMPLATE_FAILURE, msg!("internal error: cannot decode the validated values: {}", error))
+            .help("report this as a bug in `rmq`, and include your values")
             .into()
     })
 }

@@ -47,7 +47,7 @@ fn quoted_numbers_and_booleans_are_accepted() {
     assert_findings(&[
         (
             "namesrv: {port: \"70000\"}",
-            "RMQ012 1:17 `namesrv.port` is 70000, but it must lie between 1 and 65535 | write a whole number from 1 to 65535",
+            "RMQ012 1:17 `namesrv.port` is 70000, but must be between 1 and 65535 | use an integer from 1 to 65535",
         ),
         ("--set broker.groups=010", "RMQ011 1:15 `broker.groups` is a string, but an integer is expected | write `10`"),
     ]);
@@ -74,11 +74,13 @@ fn octal_numbers_are_reported() {
     assert_findings(&[
         (
             "broker: {groups: 010}",
-            "RMQ013 1:18 `broker.groups` is `010`, which YAML reads as `8` | write `8`, or `10` if that is meant",
+            "RMQ013 1:18 `broker.groups` is `010`, which YAML reads as `8` | use `8`, or `10` if you meant the \
+             decimal number",
         ),
         (
             "broker: {jvm: {heap: 0}, groups: 0x2}",
-            "RMQ013 1:22 `broker.jvm.heap` is `0`, but a size of 1Mi or more is expected | add a suffix, such as `Mi` or `Gi`: a bare number means bytes",
+            "RMQ013 1:22 `broker.jvm.heap` is `0`, but a size of at least 1Mi is expected | add a suffix, such as \
+             `Mi` or `Gi`: a bare number means bytes",
         ),
         ("broker: {groups: 07}", ""),
     ]);
@@ -90,16 +92,18 @@ fn quoting_is_not_suggested_for_an_invalid_string() {
         ("version: 5.5", "RMQ011 1:10 `version` is a number, but a string is expected | write `5.5.0`"),
         (
             "version: \"5.5\"",
-            "RMQ013 1:10 `version` is `5.5`, but a version of three numbers is expected | write `5.5.0`",
+            "RMQ013 1:10 `version` is `5.5`, but a `MAJOR.MINOR.PATCH` version is expected | write `5.5.0`",
         ),
         ("--set version=5", "RMQ011 1:9 `version` is an integer, but a string is expected | write `5.5.0`"),
         (
             "timezone: 8",
-            "RMQ011 1:11 `timezone` is an integer, but a string is expected | write a name of the tz database, such as `UTC` or `Asia/Shanghai`",
+            "RMQ011 1:11 `timezone` is an integer, but a string is expected | use a tz database name, such as `UTC` \
+             or `Asia/Shanghai`",
         ),
         (
             "image: {pullPolicy: on}",
-            "RMQ011 1:21 `image.pullPolicy` is a boolean, but a string is expected | write `Always`, `IfNotPresent` or `Never`",
+            "RMQ011 1:21 `image.pullPolicy` is a boolean, but a string is expected | write `Always`, `IfNotPresent` \
+             or `Never`",
         ),
     ]);
 }
@@ -109,21 +113,21 @@ fn two_jvm_options_in_one_item_are_reported() {
     assert_findings(&[
         (
             "broker: {jvm: {options: ['-Xss1m -XX:+UseG1GC']}}",
-            "RMQ013 1:26 `broker.jvm.options[0]` is `-Xss1m -XX:+UseG1GC`, but one option of the Java machine is expected | \
-             write each option as an item of its own that begins with `-`, such as `-XX:+UseG1GC`",
+            "RMQ013 1:26 `broker.jvm.options[0]` is `-Xss1m -XX:+UseG1GC`, but a single JVM option is expected | use \
+             one list item per option, starting with `-`, such as `-XX:+UseG1GC`",
         ),
         (
             "broker: {jvm: {options: ['-Da=b -Dc=d']}}",
-            "RMQ013 1:26 `broker.jvm.options[0]` holds a second option, which Java takes for a part of the first | \
-             write each option as an item of its own",
+            "RMQ013 1:26 `broker.jvm.options[0]` contains two options, but the JVM reads them as one | use a separate \
+             list item for each option",
         ),
         ("broker: {jvm: {options: ['-Dtitle=our brokers', '-XX:OnError=gdb -p %p']}}", ""),
     ]);
 }
 
 const INVISIBLE_SPACE_MESSAGE: &str =
-    "stands in the place of a space | type an ordinary space instead; at the end of a line, remove it";
-const ENGLISH_KEYBOARD_HELP: &str = "type it again with the keyboard switched to English";
+    "stands in the place of a space | replace it with an ASCII space; at the end of a line, remove it";
+const ENGLISH_KEYBOARD_HELP: &str = "retype the character with an English keyboard layout";
 
 #[test]
 fn lookalike_characters_are_reported_with_their_location() {
@@ -143,33 +147,27 @@ fn lookalike_characters_are_reported_with_their_location() {
         ),
         ("timezone:\u{3000}UTC", format!("RMQ004 1:10 an invisible character, U+3000, {INVISIBLE_SPACE_MESSAGE}")),
         ("broker:\n\u{3000}groups: 2", format!("RMQ010 2:1 an invisible character, U+3000, {INVISIBLE_SPACE_MESSAGE}")),
-        ("timezone: UTC\u{200b}", "RMQ013 1:14 an invisible character, U+200B, stands here | remove it".to_owned()),
-        ("mode: \u{feff}controller", "RMQ013 1:7 an invisible character, U+FEFF, stands here | remove it".to_owned()),
-        (
-            "broker:\n  \u{200b}groups: 2",
-            "RMQ010 2:3 an invisible character, U+200B, stands here | remove it".to_owned(),
-        ),
+        ("timezone: UTC\u{200b}", "RMQ013 1:14 unexpected invisible character U+200B | remove it".to_owned()),
+        ("mode: \u{feff}controller", "RMQ013 1:7 unexpected invisible character U+FEFF | remove it".to_owned()),
+        ("broker:\n  \u{200b}groups: 2", "RMQ010 2:3 unexpected invisible character U+200B | remove it".to_owned()),
         (
             "broker：\n  groups: 2",
-            "RMQ001 1:7 `：` is not the colon of YAML | type `: `, a colon and a space".to_owned(),
+            "RMQ001 1:7 `：` is not an ASCII colon | replace it with `: ` (a colon and a space)".to_owned(),
         ),
         (
             "broker:\n  groups：2",
-            "RMQ011 2:9 `：` is not the colon of YAML | type `: `, a colon and a space".to_owned(),
+            "RMQ011 2:9 `：` is not an ASCII colon | replace it with `: ` (a colon and a space)".to_owned(),
         ),
         ("timezone: “UTC”", format!("RMQ013 1:11 `“` (U+201C) stands in the place of `\"` | {ENGLISH_KEYBOARD_HELP}")),
         (
             "nodes:\n- {name: a，address: b}",
-            format!("RMQ001 2:11 `，` (U+FF0C) stands in the place of `,` | {ENGLISH_KEYBOARD_HELP}"),
+            format!("RMQ001 2:11 found `，` (U+FF0C) instead of `,` | {ENGLISH_KEYBOARD_HELP}"),
         ),
         (
             "image: {pullSecrets: [a，b]}",
-            format!("RMQ013 1:24 `，` (U+FF0C) stands in the place of `,` | {ENGLISH_KEYBOARD_HELP}"),
+            format!("RMQ013 1:24 found `，` (U+FF0C) instead of `,` | {ENGLISH_KEYBOARD_HELP}"),
         ),
-        (
-            "broker: {groups: ２}",
-            format!("RMQ011 1:18 `２` (U+FF12) stands in the place of `2` | {ENGLISH_KEYBOARD_HELP}"),
-        ),
+        ("broker: {groups: ２}", format!("RMQ011 1:18 found `２` (U+FF12) instead of `2` | {ENGLISH_KEYBOARD_HELP}")),
         (
             "timezone: \"UTC”\nmode: controller",
             format!("RMQ001 1:15 `”` (U+201D) stands in the place of `\"` | {ENGLISH_KEYBOARD_HELP}"),
@@ -178,10 +176,10 @@ fn lookalike_characters_are_reported_with_their_location() {
             "broker:\n  groups: 2\u{a0}# two",
             format!("RMQ011 2:12 an invisible character, U+00A0, {INVISIBLE_SPACE_MESSAGE}"),
         ),
-        ("nodes:\n– name: a", format!("RMQ010 2:1 `–` (U+2013) stands in the place of `-` | {ENGLISH_KEYBOARD_HELP}")),
+        ("nodes:\n– name: a", format!("RMQ010 2:1 found `–` (U+2013) instead of `-` | {ENGLISH_KEYBOARD_HELP}")),
         (
             "nodes:\n– name: a\n– name: b",
-            format!("RMQ002 3:1 `–` (U+2013) stands in the place of `-` | {ENGLISH_KEYBOARD_HELP}"),
+            format!("RMQ002 3:1 found `–` (U+2013) instead of `-` | {ENGLISH_KEYBOARD_HELP}"),
         ),
     ] {
         assert_findings(&[(text, &want)]);
@@ -190,16 +188,16 @@ fn lookalike_characters_are_reported_with_their_location() {
 
 #[test]
 fn missing_space_after_dash_or_colon_is_reported() {
-    const DASH: &str = "begin each item with `- `, a dash and a space";
+    const DASH: &str = "start each item with `- ` (a dash and a space)";
     for (text, want) in [
-        ("image:\n  pullSecrets:\n  -a\n  -b", format!("RMQ001 3:3 no space stands behind this dash | {DASH}")),
-        ("nodes:\n  -name: a\n   address: b", format!("RMQ001 2:3 no space stands behind this dash | {DASH}")),
+        ("image:\n  pullSecrets:\n  -a\n  -b", format!("RMQ001 3:3 missing space after this dash | {DASH}")),
+        ("nodes:\n  -name: a\n   address: b", format!("RMQ001 2:3 missing space after this dash | {DASH}")),
         ("nodes:\n-name: a", format!("RMQ010 2:1 unknown key `-name` | {DASH}")),
         (
             "broker:\n  groups:2\n  replicas: 3",
-            "RMQ001 2:9 no space stands behind this colon | put a space behind the colon: `key: value`".to_owned(),
+            "RMQ001 2:9 missing space after this colon | add a space after the colon: `key: value`".to_owned(),
         ),
-        ("broker\n  groups: 2", "RMQ001 1:6 no colon stands behind this key | put `: ` behind it".to_owned()),
+        ("broker\n  groups: 2", "RMQ001 1:6 missing colon after this key | add `: ` after the key".to_owned()),
     ] {
         assert_findings(&[(text, &want)]);
     }
@@ -228,15 +226,15 @@ fn an_empty_key_that_unsets_earlier_values_is_reported() {
     let inputs = files.map(|text| crate::values::Input::File(sources.add("values.yaml", text)));
     let report = crate::values::load(&sources, &inputs);
     let messages: Vec<&str> = report.diagnostics.iter().map(|diagnostic| diagnostic.message.as_str()).collect();
-    assert_eq!(messages, ["`broker` is empty and takes out what was given before"]);
+    assert_eq!(messages, ["`broker` is empty, which unsets the values from earlier files"]);
     assert_eq!(report.value.expect("values").values.broker.groups, 1);
 }
 
 #[test]
 fn non_yaml_lines_are_reported() {
-    const CONFLICT: &str = "Git left a conflict here | keep one of the two versions, and remove the lines with `<<<<<<<`, \
-                            `=======` and `>>>>>>>`";
-    const FENCE: &str = "this line is no YAML: it marks the ends of an example in a chat or on a page | remove the lines with three backticks";
+    const CONFLICT: &str = "unresolved Git merge conflict | remove one of the two versions, and remove the lines with \
+         `<<<<<<<`, `=======` and `>>>>>>>`";
+    const FENCE: &str = "this line is a Markdown code fence, not YAML | remove the lines with three backticks";
     for (text, want) in [
         ("```yaml\nbroker:\n  groups: 2\n```\n", format!("RMQ001 1:1 {FENCE}")),
         ("broker:\n  groups: 2\n```\n", format!("RMQ001 3:1 {FENCE}")),
@@ -244,7 +242,7 @@ fn non_yaml_lines_are_reported() {
         ("broker:\n  groups: 2\n=======\n  groups: 3\n>>>>>>> b\n", format!("RMQ001 3:1 {CONFLICT}")),
         (
             "// ours\nbroker:\n  groups: 2\n",
-            "RMQ001 1:1 this is no comment in YAML | begin comments with `#`".to_owned(),
+            "RMQ001 1:1 `//` does not start a comment in YAML | start comments with `#`".to_owned(),
         ),
     ] {
         assert_findings(&[(text, &want)]);
@@ -254,8 +252,11 @@ fn non_yaml_lines_are_reported() {
 #[test]
 fn help_suggests_a_typo_fix() {
     for (text, want) in [
-        ("broker.groups: 2", "write `broker:`, and `groups:` indented below it"),
-        ("broker: {config.fileReservedTime: 48}", "write `config:`, and `fileReservedTime:` indented below it"),
+        ("broker.groups: 2", "nest the keys: use `broker:` with `groups:` indented below it"),
+        (
+            "broker: {config.fileReservedTime: 48}",
+            "nest the keys: use `config:` with `fileReservedTime:` indented below it",
+        ),
         ("broker: {groups: 2#two}", "write `2`"),
         ("broker: {groups: '2,'}", "write `2`"),
         ("mode: REPLICATED", "did you mean `replicated`?"),

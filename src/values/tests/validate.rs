@@ -53,7 +53,7 @@ fn empty_input_yields_the_defaults() {
 
 #[test]
 fn numbers_altered_by_yaml_parsing_are_rejected() {
-    const HELP: &str = "put it in quotes, or write the number that is meant in plain digits";
+    const HELP: &str = "quote the value, or use a plain decimal number";
     for (number, read) in [("1.10", "1.1"), ("010", "8"), ("1_000", "1000"), ("0x1F", "31"), ("1e3", "1000")] {
         let want =
             format!("RMQ013 1:31 `broker.configUnchecked.a` is `{number}`, which YAML reads as `{read}` | {HELP}");
@@ -80,7 +80,7 @@ fn unknown_keys_get_suggestions() {
         ),
         (
             "podSecurity: {level: baseline}",
-            "RMQ010 1:15 unknown key `level` in `podSecurity` | use one of the keys that are known here, such as `fixedIds`",
+            "RMQ010 1:15 unknown key `level` in `podSecurity` | use a supported key, such as `fixedIds`",
         ),
         (
             "metrics: {podMonitors: {}}",
@@ -88,8 +88,7 @@ fn unknown_keys_get_suggestions() {
         ),
         (
             "logs: {xyzzy: 1}",
-            "RMQ010 1:8 unknown key `xyzzy` in `logs` | \
-             use one of the keys that are known here, such as `stdout` or `sizeLimit`",
+            "RMQ010 1:8 unknown key `xyzzy` in `logs` | use a supported key, such as `stdout` or `sizeLimit`",
         ),
         ("--set broker.replica=1", "RMQ010 1:8 unknown key `replica` in `broker` | did you mean `replicas`?"),
         ("nodes: [{name: a, addres: b}]", "RMQ010 1:19 unknown key `addres` in `nodes[0]` | did you mean `address`?"),
@@ -105,7 +104,7 @@ fn wrong_types_are_reported_with_help() {
         ),
         (
             "broker: {replicas: 3.5}",
-            "RMQ011 1:20 `broker.replicas` is a number, but an integer is expected | write a whole number",
+            "RMQ011 1:20 `broker.replicas` is a number, but an integer is expected | use an integer",
         ),
         (
             "image: {tag: 4.90}",
@@ -118,26 +117,25 @@ fn wrong_types_are_reported_with_help() {
         ),
         (
             "--set-string broker.replicas=three",
-            "RMQ011 1:17 `broker.replicas` is a string, but an integer is expected | write a whole number",
+            "RMQ011 1:17 `broker.replicas` is a string, but an integer is expected | use an integer",
         ),
         (
             "console: {enabled: \"1\"}",
-            "RMQ011 1:20 `console.enabled` is a string, but a boolean is expected | write `true` or `false`",
+            "RMQ011 1:20 `console.enabled` is a string, but a boolean is expected | use `true` or `false`",
         ),
         (
             "broker: 3",
-            "RMQ011 1:9 `broker` is an integer, but a mapping is expected | \
-             write a mapping: one `key: value` per line, indented below the key",
+            "RMQ011 1:9 `broker` is an integer, but a mapping is expected | use a mapping: one `key: value` per line, \
+             indented below the parent key",
         ),
         (
             "nodes: {a: b}",
-            "RMQ011 1:8 `nodes` is a mapping, but a list is expected | \
-             write a list: one item per line, each after `- `, a dash and a space",
+            "RMQ011 1:8 `nodes` is a mapping, but a list is expected | use a list: one item per line, each starting \
+             with `- `",
         ),
         (
             "--set nodes[2].name=a",
-            "RMQ011 1:15 `nodes[0]` is null, but a mapping is expected | \
-             give every item of the list a value, from `[0]` on",
+            "RMQ011 1:15 `nodes[0]` is null, but a mapping is expected | set every list item, starting at index `[0]`",
         ),
         (
             "broker: {labels: {a: 1}}",
@@ -149,8 +147,8 @@ fn wrong_types_are_reported_with_help() {
         ),
         (
             "broker: {sidecars: [a]}",
-            "RMQ011 1:21 `broker.sidecars[0]` is a string, but a mapping is expected | \
-             write a mapping: one `key: value` per line, indented below the key",
+            "RMQ011 1:21 `broker.sidecars[0]` is a string, but a mapping is expected | use a mapping: one `key: \
+             value` per line, indented below the parent key",
         ),
     ]);
 }
@@ -160,22 +158,21 @@ fn invalid_ranges_choices_and_formats_are_reported() {
     assert_findings(&[
         (
             "namesrv: {port: 70000}",
-            "RMQ012 1:17 `namesrv.port` is 70000, but it must lie between 1 and 65535 | \
-             write a whole number from 1 to 65535",
+            "RMQ012 1:17 `namesrv.port` is 70000, but must be between 1 and 65535 | use an integer from 1 to 65535",
         ),
         (
             "broker: {groups: 0}",
-            "RMQ012 1:18 `broker.groups` is 0, but it must lie between 1 and 10000 | \
-             write a whole number from 1 to 10000",
+            "RMQ012 1:18 `broker.groups` is 0, but must be between 1 and 10000 | use an integer from 1 to 10000",
         ),
         (
             "broker: {groups: 18446744073709551615}",
-            "RMQ012 1:18 `broker.groups` is 18446744073709551615, but it must lie between 1 and 10000 | \
-             write a whole number from 1 to 10000",
+            "RMQ012 1:18 `broker.groups` is 18446744073709551615, but must be between 1 and 10000 | use an integer \
+             from 1 to 10000",
         ),
         (
             "mode: Dledger",
-            "RMQ013 1:7 `mode` is `Dledger`, but `controller`, `replicated`, `standalone` or `dledger` is expected | did you mean `dledger`?",
+            "RMQ013 1:7 `mode` is `Dledger`, but `controller`, `replicated`, `standalone` or `dledger` is expected | \
+             did you mean `dledger`?",
         ),
         (
             "external: {type: proxy}",
@@ -189,39 +186,37 @@ fn invalid_ranges_choices_and_formats_are_reported() {
         ),
         (
             "nodes: [{name: a, address: 999.1.1.1}]",
-            "RMQ013 1:28 `nodes[0].address` is `999.1.1.1`, but an IPv4 address or a DNS name is expected | \
-             write four numbers from 0 to 255 with dots between them, such as `192.168.1.176`, or a lower-case DNS name",
+            "RMQ013 1:28 `nodes[0].address` is `999.1.1.1`, but an IPv4 address or a DNS name is expected | use an \
+             IPv4 address such as `192.168.1.176`, or a lower-case DNS name",
         ),
         ("nodes: [{address: 10.0.0.1}]", "RMQ013 1:9 `nodes[0]` has no `name` | add `name` to this item"),
         (
             "broker: {persistence: {size: 20GB}}",
-            "RMQ013 1:30 `broker.persistence.size` is `20GB`, but a size of 1Mi or more is expected | \
-             leave the `B` out: Kubernetes writes `Gi` for 1024^3 bytes and `G` for 1000^3 bytes",
+            "RMQ013 1:30 `broker.persistence.size` is `20GB`, but a size of at least 1Mi is expected | remove the \
+             `B`: Kubernetes uses `Gi` for 1024^3 bytes and `G` for 1000^3 bytes",
         ),
         (
             "clusterName: \"\"",
-            "RMQ013 1:14 `clusterName` is empty, but a name as RocketMQ takes it is expected | \
-             write at most 127 letters, digits, `-` and `_`, not beginning with `-`: RocketMQ makes a topic of this name",
+            "RMQ013 1:14 `clusterName` is empty, but a valid RocketMQ name is expected | use at most 127 letters, \
+             digits, `-` and `_`, and do not start with `-`: RocketMQ creates a topic with this name",
         ),
         (
             "broker: {labels: {app.kubernetes.io/name: x}}",
-            "RMQ013 1:19 `broker.labels` has the key `app.kubernetes.io/name`, but a label key is expected | \
-             leave it out: `rmq` sets the labels under `app.kubernetes.io/` and `rmq.dev/` itself, and selectors use them",
+            "RMQ013 1:19 `broker.labels` has the key `app.kubernetes.io/name`, but a label key is expected | remove \
+             the label: `rmq` reserves the prefixes `app.kubernetes.io/` and `rmq.dev/` for its own labels and \
+             selectors",
         ),
         (
             "broker: {config: {accessKey: \"hunter2 \"}}",
-            "RMQ013 1:30 `broker.config.accessKey` is not a config value on one line | \
-             write the value on one line, without blanks around it",
+            "RMQ013 1:30 `broker.config.accessKey` is not a single-line config value | put the value on one line, \
+             without leading or trailing whitespace",
         ),
     ]);
 }
 
 #[test]
 fn invalid_documents_are_rejected() {
-    assert_findings(&[(
-        "- a",
-        "RMQ004 1:1 the values are a list, but a mapping is expected | write `key: value` lines",
-    )]);
+    assert_findings(&[("- a", "RMQ004 1:1 the values are a list, but a mapping is expected | use `key: value` lines")]);
     let two = formatted_findings("mode: dledger\n---\nmode: dledger\n");
     assert!(two[0].starts_with("RMQ003 3:1"), "{two:?}");
     let kind = formatted_findings("apiVersion: v1\nkind: ConfigMap\n");
@@ -323,8 +318,8 @@ fn kubernetes_fragments_are_validated_against_their_schema() {
         ),
         (
             "broker: {probes: {startup: {periodSeconds: x}}}",
-            "RMQ102 1:44 `broker.probes.startup.periodSeconds` is a string, but an integer of 32 bits is expected | \
-             write it as the Kubernetes API describes this field",
+            "RMQ102 1:44 `broker.probes.startup.periodSeconds` is a string, but a 32-bit integer is expected | see \
+             the Kubernetes API reference for this field",
         ),
         ("broker: {extraEnv: [{name: A, value: \"marker\"}], tolerations: [{operator: Exists}]}", ""),
     ]);

@@ -41,21 +41,21 @@ string_enum! {
     /// The reason why a document cannot be edited in place. The caller reserializes the document instead.
     CannotEdit {
         /// The document cannot be parsed.
-        Unreadable = "the document cannot be read",
+        Unreadable = "the document cannot be parsed",
         /// The path passes through a scalar, or a list index is out of range.
-        NoSuchPlace = "the path leads nowhere",
+        NoSuchPlace = "the path does not exist",
         /// The target or one of its ancestors has an anchor or is an alias.
-        Aliased = "an anchor or alias stands there",
+        Aliased = "the field uses a YAML anchor or alias",
         /// A mapping on the path contains a merge key.
-        Merged = "a merge key stands there",
+        Merged = "the field's path has a merge key",
         /// The target or one of its ancestors has a tag.
-        Tagged = "a tag stands there",
+        Tagged = "the field's path has a YAML tag",
         /// The key is duplicated.
-        Duplicated = "the key stands there twice",
+        Duplicated = "the key is duplicated",
         /// The entry has an explicit `?` key, or another layout than `key: value` or `- item`.
-        UnusualLayout = "the layout there is unusual",
+        UnusualLayout = "the field uses unusual YAML syntax",
         /// Reparsing the edited text would not yield the expected value.
-        NotReadBack = "the edited text would mean something else",
+        NotReadBack = "an in-place edit would change the meaning",
     }
 }
 

@@ -11,11 +11,11 @@ const ALLOWED_ERRORS: &[&str] = &[
     // A comment directly after a block scalar indicator, as in `|#`.
     "comments must be separated from other tokens by whitespace",
     // A block scalar indicator (`|` or `>`) on its own line, at the indentation of its key.
-    "this line is no `key: value` pair",
+    "expected a `key: value` pair",
     // `.inf` or `.nan` under a duplicated key: Kubernetes accepts it, because it uses only the last value.
-    "Kubernetes has no value for infinity or `.nan`",
+    "Kubernetes does not support `.inf` or `.nan`",
     // A line indented less than all before it: Kubernetes stops there and silently drops the rest.
-    "text follows the closing quote",
+    "unexpected text after the closing quote",
 ];
 
 /// Checks that rmq parses a stream to the same values as Kubernetes' parser, whose result is `oracle_output`.

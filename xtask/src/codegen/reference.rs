@@ -133,7 +133,7 @@ impl ReferencePage {
             let Some(default) = formatted_default(field).filter(|default| default.len() > "`{}`".len()) else {
                 continue;
             };
-            let doc = if field.name == "direct" { self.language.doc(field) } else { "" };
+            let doc = self.language.doc(field);
             let _ = writeln!(self.out, "| `{path}.{}` | {default} | {doc} |", field.name);
         }
     }

@@ -14,7 +14,7 @@ use rmq::output::concise;
 use rmq::pipeline;
 use rmq::values::Input;
 
-use super::GeneratedFiles;
+use super::{GeneratedFiles, index};
 
 const RULES_DIR: &str = "src/analysis/lint/rules";
 const EMBEDDED_PAGES_PATH: &str = "src/cli/pages.rs";
@@ -25,7 +25,7 @@ pub fn generate(root: &Path) -> Result<GeneratedFiles> {
     let mut files = GeneratedFiles::new();
     for language in [Language::English, Language::Chinese] {
         let directory = docs_directory(language);
-        files.insert(format!("{directory}/README.md"), render_index_page(&rules, language));
+        files.insert(format!("{directory}/README.md"), index::render(root, language)?);
         files.extend(rules.iter().map(|rule| (format!("{directory}/{}.md", rule.code), rule.render_page(language))));
         let path = language.pick("docs/lint.md", "docs/zh/lint.md");
         files.insert(path.to_owned(), with_rule_sections(&read(&root.join(path))?, root, language)?);
@@ -39,6 +39,10 @@ fn read(path: &Path) -> Result<String> {
     fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))
 }
 
+pub(super) fn read_rule_doc(root: &Path, code: Code, language: Language) -> Result<String> {
+    read(&root.join(RULES_DIR).join(module_name(code)).join(language.pick("doc.md", "doc.zh.md")))
+}
+
 fn module_name(code: Code) -> String {
     code.name.replace('-', "_")
 }
@@ -48,8 +52,7 @@ fn with_rule_sections(page: &str, root: &Path, language: Language) -> Result<Str
     let (introduction, _) = page.split_once("\n### RMQ").context("lint.md has no rule section")?;
     let mut page = introduction.to_owned();
     for code in CODES {
-        let doc = read(&root.join(RULES_DIR).join(module_name(*code)).join(language.pick("doc.md", "doc.zh.md")))?;
-        write!(page, "\n### {code} {}\n{doc}", code.name)?;
+        write!(page, "\n### {code} {}\n{}", code.name, read_rule_doc(root, *code, language)?)?;
     }
     Ok(page)
 }
@@ -142,41 +145,4 @@ impl RuleDocs {
         let findings = if language == Language::Chinese { chinese::translate_diagnostics(&findings) } else { findings };
         concise::lines(&sources, &findings)
     }
-
-    /// Returns the first sentence of the page.
-    fn summary(&self, language: Language) -> &str {
-        self.doc(language).lines().next().unwrap_or_default()
-    }
 }
-
-fn render_index_page(rules: &[RuleDocs], language: Language) -> String {
-    let mut page = language.pick(INDEX_HEADER, INDEX_HEADER_ZH).to_owned();
-    for rule in rules {
-        let _ = writeln!(page, "- [{0}]({0}.md) {1}", rule.code, rule.summary(language));
-    }
-    page.push_str(language.pick(INDEX_FOOTER, INDEX_FOOTER_ZH));
-    page
-}
-
-const INDEX_HEADER: &str = "\
-# Errors and warnings
-
-`rmq explain RMQ504` prints the page of a code.
-An error stops `rmq` from rendering. A warning or an info does not.
-
-";
-const INDEX_HEADER_ZH: &str = "\
-# 错误与警告
-
-`rmq explain RMQ504` 显示某个代码的说明。
-有错误时 `rmq` 不生成清单，警告和提示则不影响。
-
-";
-const INDEX_FOOTER: &str = "
-Rules that only manifests and config files can break: [lint.md](../lint.md#rules-about-manifests).
-The other codes are about your input, and their messages say what to do.
-";
-const INDEX_FOOTER_ZH: &str = "
-只有清单和配置文件才会违反的规则：[lint.md](../lint.md#针对清单的规则)。
-其他代码与输入有关，报错中会说明怎么改。
-";

@@ -23,12 +23,12 @@ const FAULT_SCRIPTS: &[(&str, &[&str])] = &[
     ),
     (
         "rmq init -q disk/a.yaml; cp disk/a.yaml old; fill; rmq init -q disk/a.yaml --force --name new; cmp old disk/a.yaml && ls -A disk",
-        &["the disk is full", "\na.yaml\nzeros\n"],
+        &["no space left on device", "\na.yaml\nzeros\n"],
     ),
     (
         "rmq render -n old --output-dir disk/out; fill; rmq render -n new --output-dir disk/out
          grep -c 'namespace: new' -r disk/out | grep -cv ':0'; ls -A disk/out | grep -c part",
-        &["the disk is full", "\n0\n0\n"],
+        &["no space left on device", "\n0\n0\n"],
     ),
     (
         "rmq render -n old --output-dir out; held=out/Service-rocketmq-console.yaml; cp $held held; mount --bind held $held

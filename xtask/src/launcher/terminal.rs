@@ -16,7 +16,7 @@ use crate::process;
 /// The arguments, the typed input, and a substring of the output. Interactive input ends with Ctrl-D, so that an
 /// unexpected prompt cannot hang the test.
 const TERMINAL_CASES: &[(&str, &str, &str)] = &[
-    ("render -f examples/by-address.yaml", "", "Send a message and read it back"),
+    ("render -f examples/by-address.yaml", "", "Send and consume a test message"),
     ("coredns rewrite -f examples/three-nodes.yaml", "", "dnsPolicy: ClusterFirstWithHostNet"),
     ("render -f nowhere.yaml", "", "\u{1b}["),
     ("render -f -", "", "stdin is a terminal"),

@@ -30,7 +30,7 @@ fn corruption_and_truncation_are_detected() {
         assert!(validation_error("flipped", &bytes).starts_with("is damaged"), "byte {offset}");
     }
     for length in [0, 1, FOOTER_LENGTH - 1, FOOTER_LENGTH, intact.len() / 2, intact.len() - 1] {
-        assert!(validation_error("cut", &intact[..length]).starts_with("is not whole"), "{length} bytes");
+        assert!(validation_error("cut", &intact[..length]).starts_with("is truncated"), "{length} bytes");
     }
     assert!(validation_error("middle", &[&intact[..1000], &intact[2000..]].concat()).starts_with("is damaged"));
     assert!(validation_error("longer", &[b"x", &intact[..]].concat()).starts_with("is damaged"));
@@ -39,7 +39,7 @@ fn corruption_and_truncation_are_detected() {
 #[test]
 fn mismatch_error_names_the_version_or_platform() {
     let version = validation_error("version", &append_footer(Vec::new(), "9.9.9", &platform()));
-    assert_eq!(version, format!("is rmq 9.9.9, and this program is rmq {VERSION}"));
+    assert_eq!(version, format!("is from rmq 9.9.9, but this launcher is from rmq {VERSION}"));
     let other = validation_error("machine", &append_footer(Vec::new(), VERSION, "riscv64-linux"));
-    assert_eq!(other, format!("is made for riscv64-linux, and this machine is {}", platform()));
+    assert_eq!(other, format!("was built for riscv64-linux, but this machine is {}", platform()));
 }

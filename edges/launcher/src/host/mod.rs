@@ -72,14 +72,11 @@ fn exit_code(error: &wasmtime::Error, limits: Limits) -> Result<u8, LaunchError>
     }
     let message = match error.downcast_ref() {
         _ if error.is::<OutOfMemory>() => {
-            format!("the work needs more than {} MiB, which is all that the sandbox gives", limits.memory_bytes >> 20)
+            format!("the command exceeded the sandbox memory limit of {} MiB", limits.memory_bytes >> 20)
         }
-        Some(Trap::Interrupt) => format!(
-            "the work takes more than {} s of the processor, which is all that the sandbox gives",
-            limits.cpu_seconds
-        ),
-        Some(Trap::StackOverflow) => "the input is nested deeper than the sandbox allows".to_owned(),
-        _ => format!("the program has broken down, which is a fault of it: {}", format_on_one_line(error)),
+        Some(Trap::Interrupt) => format!("the command exceeded the sandbox CPU time limit of {} s", limits.cpu_seconds),
+        Some(Trap::StackOverflow) => "the input is nested too deeply for the sandbox".to_owned(),
+        _ => format!("rmq crashed, which is a bug: {}", format_on_one_line(error)),
     };
     Err(LaunchError::new(format!("{message}; use the native `rmq`")))
 }

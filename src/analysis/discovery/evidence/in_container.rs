@@ -87,13 +87,13 @@ pub(in crate::analysis::discovery) fn collect_from_container(
         }));
     }
     for name in ["ROCKETMQ_HOME", "NAMESRV_ADDR"] {
-        let text = msg!("it has the variable `{}`", name);
+        let text = msg!("it sets the environment variable `{}`", name);
         let entry = env_entry(node, name);
         collected.extend(entry.map(|entry| evidence(EvidenceKind::Variable, Weight::Weak, None, text, Some(entry))));
     }
-    collected.extend(name_evidence(&container.name, |name| msg!("the container is called `{}`", name), node));
+    collected.extend(name_evidence(&container.name, |name| msg!("the container is named `{}`", name), node));
     if !collected.iter().any(|evidence| evidence.sign == EvidenceKind::Name) {
-        collected.extend(name_evidence(pod.workload, |name| msg!("the workload is called `{}`", name), node));
+        collected.extend(name_evidence(pod.workload, |name| msg!("the workload is named `{}`", name), node));
     }
     collected
 }

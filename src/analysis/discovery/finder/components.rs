@@ -28,7 +28,7 @@ pub(super) fn identify_components(
     if containers.is_empty()
         && let Some(evidence) = operator_evidence
     {
-        let config = Config::Unknown("the operator writes it".into());
+        let config = Config::Unknown("the RocketMQ operator generates it".into());
         let role = evidence.role.unwrap_or(Role::Broker);
         let (evidence, mounted, can_read_mounted) = (vec![evidence], Vec::new(), false);
         components.push(DiscoveredComponent {
@@ -104,7 +104,7 @@ fn config_evidence(mounted: &[&CandidateFile], maps: &[ConfigMap]) -> Vec<Eviden
         .filter_map(|(role, file, keys)| {
             let map = maps.get(file.map)?;
             let entry = map.entries.get(file.entry)?;
-            let text = msg!("`{}` of ConfigMap {} sets {}", entry.key, map.identity.name, format_keys(keys));
+            let text = msg!("`{}` in ConfigMap {} sets {}", entry.key, map.identity.name, format_keys(keys));
             let location = entry.text.location;
             Some(Evidence { sign: EvidenceKind::Config, weight: Weight::Middling, role: Some(*role), text, location })
         })

@@ -248,7 +248,7 @@ impl Finder {
 /// Returns the evidence that an object is a resource of the RocketMQ operator.
 fn resource_evidence(object: &Object<'_>, role: Role) -> Evidence {
     let location = object.node.get("kind").and_then(|kind| kind.location);
-    let text = msg!("it is a `{}` of the group `{}`", object.identity.kind, OPERATOR_API_GROUP);
+    let text = msg!("it is a `{}` in API group `{}`", object.identity.kind, OPERATOR_API_GROUP);
     Evidence { sign: EvidenceKind::Resource, weight: Weight::Strong, role: Some(role), text, location }
 }
 

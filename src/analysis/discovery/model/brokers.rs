@@ -90,7 +90,7 @@ impl ModelBuilder<'_> {
         let image = image.ok_or("its container has no image")?;
         let version =
             image.version().or_else(|| self.inventory.rendered_version(workload).filter(|_| !image.is_official()));
-        Ok(image.with(version.ok_or("the tag of its image names no version")?))
+        Ok(image.with(version.ok_or("the image tag contains no version")?))
     }
 
     fn claim_size(&self, component: &DiscoveredComponent) -> Option<Fact<u64>> {
@@ -148,7 +148,7 @@ fn write_quorum(config: &ConfigEntries, mode: Mode, group_size: u32, is_v5: Know
 
 fn advertised_address(config: &ConfigEntries) -> Known<Fact<Advertised>> {
     let host = config.values_of("brokerIP1").next().cloned();
-    let host = host.ok_or("no config file sets `brokerIP1`, so that clients are told the address of the Pod")?;
+    let host = host.ok_or("no config file sets `brokerIP1`, so the broker advertises its Pod IP")?;
     let is_service_name = host.ends_with(".svc") || host.contains(".svc.");
     Ok(host.with(match host.parse::<Ipv4Addr>() {
         Ok(_) => Advertised::Address,
@@ -161,10 +161,10 @@ fn advertised_address(config: &ConfigEntries) -> Known<Fact<Advertised>> {
 fn known_config_keys(image: Option<&Image>, version: Version) -> Known<KnownKeys> {
     // A mirror of the official image in another registry keeps the name `rocketmq`.
     if !image.is_some_and(|image| image.is_official() || image.name == "rocketmq") {
-        return Err("its image is no official one, so that it may read other keys".into());
+        return Err("the image is unofficial and may read other config keys".into());
     }
     let matched = keys::for_version(version);
     let exact = matches!(matched, TableMatch::Exact(_));
-    let table = matched.table().ok_or_else(|| msg!("the keys of RocketMQ {} are not known", version))?;
+    let table = matched.table().ok_or_else(|| msg!("no config key list for RocketMQ {}", version))?;
     Ok(KnownKeys { table, exact })
 }

@@ -221,7 +221,7 @@ fn build_broker_group(workload: &Workload, config: &ConfigEntries) -> Option<Gro
         // `brokerId` defaults to 0, the master.
         Mode::Replicated | Mode::Standalone => ids.extend(ids.is_empty().then(|| "0".to_owned())),
     }
-    let address = || Err("several ways can lead to a Pod".into());
+    let address = || Err("a Pod may be reachable at several addresses".into());
     Some(Group {
         label: format!("`{}`", workload.identity),
         registry: name_server_key(workload, config),

@@ -7,7 +7,7 @@ use crate::values::{Exposure, Mode, PersistenceType};
 
 /// Returns the brokers of a `Broker` resource. The operator adds no anti-affinity by default.
 pub(super) fn build_brokers(workload: &Workload, managed: &OperatorManaged) -> Brokers {
-    let reason = || Message::from("the operator writes it");
+    let reason = || Message::from("the RocketMQ operator generates it");
     let pod_group = |group| {
         let pods = managed.pods(&workload.identity.name, group);
         PodGroup { name: format!("{}-{group}", workload.identity.name), pods, ..PodGroup::default() }

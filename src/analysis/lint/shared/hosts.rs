@@ -109,13 +109,12 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
         // Only a warning, because the other addresses in the list can still respond.
         return Some((
             Severity::Warning,
-            msg!("there is no Pod `{}`, as only {} run", pod, workload.count()),
-            "list those that run".into(),
+            msg!("Pod `{}` does not exist, because `replicas` is {}", pod, workload.count()),
+            "list only Pods that exist".into(),
         ));
     }
-    (is_wrong || in_namespace.is_none()).then(|| {
-        (Severity::Error, msg!("`{}` is not the name of this Pod in the DNS", host), msg!("write `{}`", correct_name))
-    })
+    (is_wrong || in_namespace.is_none())
+        .then(|| (Severity::Error, msg!("`{}` is not the Pod's DNS name", host), msg!("use `{}`", correct_name)))
 }
 
 /// Returns the problem if `host` names a Service that does not exist. Skipped unless the input has a Service that
@@ -138,10 +137,10 @@ pub(crate) fn service_name_problem(
         return None;
     }
     let reason =
-        msg!("there is no Service `{}` in the namespace `{}`", name.service, name.namespace.unwrap_or_default());
+        msg!("Service `{}` does not exist in namespace `{}`", name.service, name.namespace.unwrap_or_default());
     Some((
         Severity::Error,
         reason,
-        msg!("write a name that exists; the Service of these Pods is `{}`", own_service.identity),
+        msg!("use an existing Service; these Pods are selected by `{}`", own_service.identity),
     ))
 }

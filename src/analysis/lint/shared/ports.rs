@@ -68,5 +68,6 @@ pub(crate) fn is_listening(context: &LintContext<'_>, server: &Server<'_>, port:
 
 /// Describes the effect of a probe that always fails.
 pub(crate) fn probe_failure_effect(probe_name: &str) -> Message {
-    if probe_name == "readinessProbe" { "the Pod never becomes ready" } else { "the Pod is restarted for ever" }.into()
+    if probe_name == "readinessProbe" { "the Pod never becomes ready" } else { "the container restarts in a loop" }
+        .into()
 }

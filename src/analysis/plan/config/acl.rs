@@ -49,7 +49,7 @@ pub(super) fn assess_user_changes(pair: &ObjectPair<'_>, old: &AclFile, new: &Ac
         let (sign, verdict) = match new.users.get(key) {
             Some(new_user) if new_user == user => continue,
             Some(_) if is_imported => {
-                ('~', stale(msg!("Changed rules do not take effect: brokers never change an existing ACL user")))
+                ('~', stale(msg!("Changed ACL rules do not take effect: brokers never update an existing ACL user")))
             }
             None if is_imported => {
                 ('-', stale(msg!("Removed ACL users keep their access: brokers never delete a user")))

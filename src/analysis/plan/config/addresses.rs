@@ -28,7 +28,8 @@ pub(super) fn assess_domain_change(old: &str, new: &str) -> Option<Verdict> {
     });
     let (old, new) = old.zip(new).filter(|(old, new)| old != new)?;
     let message = msg!(
-        "Servers dial names in the domain `{}` instead of `{}`, and lose each other unless the cluster DNS serves both",
+        "Servers use the DNS domain `{}` instead of `{}`, and cannot reach each other unless the cluster DNS serves \
+         both",
         new,
         old
     );
@@ -50,20 +51,22 @@ pub(in crate::analysis::plan) fn assess_name_server_list(
     match (drops_external, adds_external) {
         _ if old.is_disjoint(&new) && (drops_external || adds_external || new.is_empty()) => harmful(
             Severity::Stop,
-            msg!("Every name server address changes: clients of the old name servers lose these brokers"),
+            msg!("All name server addresses change: clients of the old name servers can no longer find these brokers"),
         ),
         (true, _) => harmful(
             Severity::Clients,
-            msg!("Brokers no longer register with some name servers, whose clients lose these brokers"),
+            msg!(
+                "Brokers no longer register with some name servers, so clients of those name servers cannot find them"
+            ),
         ),
         (false, true) => Effect::new(
             Severity::Small,
-            msg!("Brokers also register with other name servers, whose clients start to use them"),
+            msg!("Brokers register with additional name servers, whose clients start to use these brokers"),
         )
         .with_guide("move.md")
         .into(),
         // The `routing` module reports the name server addresses that stop working.
-        (false, false) => harmless_if(!old.is_disjoint(&new), "the list still names this cluster's name servers"),
+        (false, false) => harmless_if(!old.is_disjoint(&new), "the list still includes this cluster's name servers"),
     }
 }
 
@@ -75,14 +78,14 @@ pub(super) fn assess_controller_list(comparison: &Comparison<'_>, old: &str, new
     if old.is_disjoint(&new) {
         return Effect::new(
             Severity::Stop,
-            msg!("Brokers switch to different controllers, which have none of their metadata and refuse them"),
+            msg!("Brokers switch to different controllers, which lack their metadata and reject them"),
         )
         .with_guide("move.md")
         .into();
     }
     harmless_if(
         new.difference(&old).all(|address| is_in_manifests(comparison.new, address)),
-        "the list still names this cluster's controllers",
+        "the list still includes this cluster's controllers",
     )
 }
 
@@ -95,7 +98,7 @@ pub(super) fn assess_advertised_host(old: &str, new: &str) -> Verdict {
     match () {
         () if is_internal && !was_internal => harmful(
             Severity::Stop,
-            msg!("Brokers advertise names that only the cluster DNS resolves, so external clients lose them"),
+            msg!("Brokers advertise names that only the cluster DNS resolves, so external clients cannot connect"),
         ),
         () if is_internal => unknown(msg!("the new name must resolve to the same Pod")),
         () if new.trim().parse::<IpAddr>().is_ok() => harmful(
@@ -104,7 +107,7 @@ pub(super) fn assess_advertised_host(old: &str, new: &str) -> Verdict {
         ),
         () => Effect::new(
             Severity::Stop,
-            msg!("Brokers advertise different names: clients lose them until these names resolve"),
+            msg!("Brokers advertise different names: clients cannot connect until these names resolve"),
         )
         .help(msg!("Add the entries from `rmq coredns` and `rmq hosts` first"))
         .into(),

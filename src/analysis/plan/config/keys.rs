@@ -43,7 +43,7 @@ impl ChangedSetting<'_> {
     fn harmful_if_lowered(&self, severity: Severity, message: impl FnOnce(u64, u64) -> Message) -> Verdict {
         match self.old_and_new_numbers() {
             Some([old, new]) if new < old => harmful(severity, message(old, new)),
-            numbers => harmless_if(numbers.is_some(), "a higher value restricts nothing"),
+            numbers => harmless_if(numbers.is_some(), "a higher value is less restrictive"),
         }
     }
 
@@ -79,15 +79,16 @@ fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
         // RocketMQ's `MappedFileQueue.doLoad` fails if an existing file does not have the configured size.
         "mappedFileSizeCommitLog" | "mappedFileSizeConsumeQueue" | "mappedFileSizeTimerLog" => Effect::new(
             Severity::Stop,
-            msg!("A restarted broker cannot load its store and exits at startup: the existing files have another size"),
+            msg!(
+                "Restarted brokers cannot load their message store and exit at startup: the existing files have a \
+                 different size"
+            ),
         )
-        .help(msg!("Keep the current value: the file size of a store cannot change"))
+        .help(msg!("Keep the current value: the file size of an existing message store cannot change"))
         .into(),
         "storeType" => Effect::new(
             Severity::Unread,
-            msg!(
-                "The consume queues change their format and are not converted, so stored messages can become unreadable"
-            ),
+            msg!("The consume queue format changes without conversion, so stored messages can become unreadable"),
         )
         .with_guide("move.md")
         .into(),
@@ -105,7 +106,7 @@ fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
             ),
             _ => NOT_ASSESSED,
         },
-        "deleteWhen" | "diskMaxUsedSpaceRatio" => Verdict::Harmless("it only decides when expired files are deleted"),
+        "deleteWhen" | "diskMaxUsedSpaceRatio" => Verdict::Harmless("it only affects when expired files are deleted"),
         // `ScheduleMessageService` delivers one queue per configured level.
         "messageDelayLevel" => match setting
             .values
@@ -116,7 +117,10 @@ fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
                 Severity::Unread,
                 msg!("Pending delayed messages and consumer retries above level {} are never delivered", new),
             ),
-            _ => harmful(Severity::Clients, msg!("Delay levels change their meaning, also for consumer retries")),
+            _ => harmful(
+                Severity::Clients,
+                msg!("Delay levels map to different delays, which also affects consumer retries"),
+            ),
         },
         _ => return None,
     })
@@ -139,14 +143,16 @@ fn assess_timer_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
         // Pending timer messages are not affected: each timer log entry already records whether its message must be
         // rolled.
         "timerRollWindowSlot" if new_timer_settings(context).is_some_and(TimerConfig::rolls_within_retention) => {
-            Verdict::Harmless("timer messages are rewritten before the retention deletes them")
+            Verdict::Harmless("timer messages are rewritten before their retention expires")
         }
         "timerRollWindowSlot" => {
             unknown(msg!("a timer message is lost if both its delay and the roll window exceed the retention"))
         }
         "timerEnableRetryUntilSuccess" => setting.harmful_if_disabled(
             Severity::Restart,
-            msg!("Durability is weaker: timer messages that become due while the disk is full or stalls are discarded"),
+            msg!(
+                "Durability is reduced: timer messages that become due while the disk is full or stalled are discarded"
+            ),
         ),
         _ => return None,
     })
@@ -165,7 +171,7 @@ fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -
         context.pair.new.side.analysis.group_of_pod(context.new, &context.new.pod_name(0)).map(|(_, group)| group);
     let has_controllers = group.is_some_and(|group| group.mode == Mode::Controller);
     let weaker = || {
-        msg!("Durability is weaker: a broker acknowledges messages sooner, so a failure can lose acknowledged messages")
+        msg!("Durability is reduced: brokers acknowledge messages earlier, so a failure can lose acknowledged messages")
     };
     Some(match (setting.key, setting.values.each_ref().map(Option::as_deref)) {
         // These keys change together with the replication mode, and `workload::storage` already reports that change.
@@ -182,20 +188,24 @@ fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -
         ("brokerClusterName" | "brokerName", _) if has_controllers => harmful(
             Severity::Stop,
             msg!(
-                "The first broker that restarts does not rejoin, and the rollout stalls: the controllers know it under its old cluster and broker name"
+                "The rollout stalls: the first restarted broker cannot rejoin, because the controllers have its old \
+                 cluster and broker name"
             ),
         ),
         ("brokerName", _) => harmful(
             Severity::Stop,
             msg!(
-                "The broker group is renamed: clients lose its queues, and replicas lose their master until all of them have restarted"
+                "The broker group is renamed: clients lose its queues, and replicas cannot find their master until \
+                 all brokers have restarted"
             ),
         ),
         ("brokerClusterName", _) => harmful(
             Severity::Clients,
             msg!("The cluster is renamed: proxies and tools that use the old name no longer find these brokers"),
         ),
-        ("flushDiskType", [_, Some("SYNC_FLUSH")]) => Verdict::Harmless("messages are safer, and sending is slower"),
+        ("flushDiskType", [_, Some("SYNC_FLUSH")]) => {
+            Verdict::Harmless("durability increases, and so does send latency")
+        }
         ("flushDiskType", [Some("SYNC_FLUSH"), _]) | ("brokerRole", [Some("SYNC_MASTER"), Some("ASYNC_MASTER")]) => {
             harmful(Severity::Restart, weaker())
         }
@@ -209,7 +219,7 @@ fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -
         ("inSyncReplicas" | "minInSyncReplicas" | "allAckInSyncStateSet", _)
         | ("brokerRole", [Some("ASYNC_MASTER"), Some("SYNC_MASTER")]) => match group {
             Some(group) if group.quorum > group.size() => {
-                harmful(Severity::Stop, msg!("Too few brokers remain in the group to acknowledge a message"))
+                harmful(Severity::Stop, msg!("The broker group has too few replicas to acknowledge messages"))
             }
             group => harmless_if(group.is_some(), "the group has enough replicas"),
         },
@@ -230,13 +240,13 @@ fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opt
             Some([old, new]) if old & !new & PERM_WRITE != 0 && context.pair.comparison.has_writable_group() => {
                 harmful(
                     Severity::Restart,
-                    msg!("These brokers become read-only; producers use other groups that have the topic"),
+                    msg!("These brokers become read-only; producers use other broker groups that have the topic"),
                 )
             }
             Some([old, new]) if old & !new & PERM_WRITE != 0 => {
                 harmful(Severity::Stop, msg!("These brokers become read-only and accept no messages"))
             }
-            numbers => harmless_if(numbers.is_some(), "it removes no permission"),
+            numbers => harmless_if(numbers.is_some(), "no permission is removed"),
         },
         "maxMessageSize" => assess_max_message_size(setting),
         "autoCreateTopicEnable" => setting.harmful_if_disabled(
@@ -271,7 +281,7 @@ fn assess_max_message_size(setting: &ChangedSetting<'_>) -> Verdict {
     const MAX_SAFE_BYTES: u64 = 8 << 20;
     match setting.old_and_new_numbers() {
         Some([old, new]) if new > old.max(MAX_SAFE_BYTES) => {
-            unknown(msg!("each sending thread holds a buffer of this size in direct memory"))
+            unknown(msg!("each send thread allocates a direct memory buffer of this size"))
         }
         _ => setting
             .harmful_if_lowered(Severity::Clients, |_, new| msg!("Messages larger than {} bytes are rejected", new)),
@@ -303,7 +313,7 @@ fn assess_network_key(context: &Context<'_>, role: Role, setting: &ChangedSettin
             Severity::Clients,
             msg!("Brokers listen on a different port, which firewalls and NetworkPolicies must allow"),
         )
-        .help(msg!("The master restarts without a switchover, so sending pauses longer than usual"))
+        .help(msg!("The master restarts without a switchover, so producers pause longer than usual"))
         .into(),
         // `rmq` derives `haListenPort` from `listenPort`, so the effect is reported for `listenPort` instead.
         ("haListenPort", _) => {
@@ -318,7 +328,7 @@ fn assess_network_key(context: &Context<'_>, role: Role, setting: &ChangedSettin
         // A proxy has a remoting port and a gRPC port, so changing one of them affects only some of its clients.
         ("listenPort" | "remotingListenPort" | "grpcServerPort", _) => harmful(
             if role == Role::Proxy { Severity::Clients } else { Severity::Stop },
-            msg!("These servers listen on a different port: clients that use the old one lose them"),
+            msg!("These servers listen on a different port: clients that use the old port cannot connect"),
         ),
         _ => return None,
     })
@@ -344,7 +354,7 @@ fn assess_tuning_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Ver
         | "enableDetailStat" => Verdict::Harmless("it only affects metrics"),
         _ if key.starts_with("enable") && key.ends_with("Metrics") => Verdict::Harmless("it only affects metrics"),
         _ if key.ends_with("ThreadPoolNums") || key == "serverWorkerThreads" => {
-            harmless_if(setting.new_value().is_some_and(is_pool_size), "the pool has a moderate size")
+            harmless_if(setting.new_value().is_some_and(is_pool_size), "the thread pool size is in the safe range")
         }
         _ if key.ends_with("QueueCapacity") || key.starts_with("waitTimeMillsIn") => {
             harmless_if(setting.is_increased(), "fewer requests are rejected under load")

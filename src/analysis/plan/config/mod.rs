@@ -201,7 +201,7 @@ fn assess_setting(
     let is_template = components.iter().any(|component| matches!(component.config, Config::Unknown(_)));
     let verdict = match () {
         () if is_template && values.iter().flatten().any(|value| value.contains(['{', '$', '<', '%', '@'])) => {
-            unknown(msg!("a script fills in this value"))
+            unknown(msg!("a script sets this value"))
         }
         () if old.is_some() && old == new => Verdict::Harmless("the value is RocketMQ's default"),
         () if is_ignored && !is_set => Verdict::Harmless("this RocketMQ version does not read the key"),
@@ -212,7 +212,7 @@ fn assess_setting(
             && (before.is_none() || after.is_none())
             && before.or(after).is_some() =>
         {
-            Verdict::Harmless("only one of the two RocketMQ versions has the key")
+            Verdict::Harmless("the key exists in only one of the two RocketMQ versions")
         }
         () => keys::assess_key(context, component.role, &ChangedSetting { key, values }),
     };

@@ -45,18 +45,20 @@ pub(super) fn assess_broker_peers(old: &str, new: &str) -> Verdict {
         MembershipChange::Replaced => return assess_replaced_peers(old, new),
         MembershipChange::Shrunk => Effect::new(
             Severity::Stop,
-            msg!("Sending stops during the rollout: the remaining brokers lack the quorum of the old Raft group"),
+            msg!(
+                "Producers cannot send during the rollout: the remaining brokers are not a quorum of the old Raft \
+                 group"
+            ),
         ),
         MembershipChange::GrownByMajority => Effect::new(
             Severity::Loss,
-            msg!(
-                "Messages can be lost: the new, empty brokers are a Raft quorum and can elect a leader among themselves"
-            ),
+            msg!("Messages can be lost: the new, empty brokers form a Raft quorum and can elect their own leader"),
         ),
         MembershipChange::Grown | MembershipChange::ShrunkSafely => Effect::new(
             Severity::Stop,
             msg!(
-                "Raft membership changes, which DLedger does not support: old and new brokers disagree about the quorum during the rollout"
+                "Raft membership changes, which DLedger does not support: old and new brokers disagree about the \
+                 quorum during the rollout"
             ),
         ),
     };
@@ -70,19 +72,22 @@ pub(super) fn assess_controller_peers(old: &str, new: &str) -> Verdict {
         MembershipChange::Shrunk => harmful(
             Severity::Stop,
             msg!(
-                "The controllers lose their quorum until the remaining ones restart, so no master can be elected meanwhile"
+                "The controllers lose their quorum, so no master can be elected until the remaining controllers \
+                 restart"
             ),
         ),
         MembershipChange::GrownByMajority => harmful(
             Severity::Stop,
             msg!(
-                "The new, empty controllers elect a leader among themselves and lose the metadata of all brokers: the rollout stalls, and failover stops"
+                "The new, empty controllers elect their own leader and lose all broker metadata: the rollout stalls, \
+                 and failover stops working"
             ),
         ),
         MembershipChange::Grown | MembershipChange::ShrunkSafely => harmful(
             Severity::Restart,
             msg!(
-                "The controllers change their Raft peers by restarting: old and new ones disagree about the quorum until the rollout ends"
+                "Controller Raft membership changes: old and new controllers disagree about the quorum until the \
+                 rollout ends"
             ),
         ),
     }

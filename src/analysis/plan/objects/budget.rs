@@ -29,10 +29,10 @@ pub(super) fn assess(pdb: &ObjectVersion<'_>) -> Verdict {
         _ if pods == 0 => NOT_ASSESSED,
         0 => harmful(
             Severity::Behind,
-            msg!("The PodDisruptionBudget allows no eviction, so `kubectl drain` blocks on these Pods"),
+            msg!("The PodDisruptionBudget allows no evictions, so `kubectl drain` blocks on these Pods"),
         ),
         _ if allowed == 1 || workloads.iter().all(is_tolerated) => {
-            Verdict::Harmless("it limits evictions to what the servers tolerate")
+            Verdict::Harmless("it allows only as many evictions as the servers tolerate")
         }
         _ => harmful(
             Severity::Behind,
@@ -51,7 +51,7 @@ pub(super) fn assess_eviction_policy(pdb: &ObjectVersion<'_>) -> Verdict {
         None | Some("IfHealthyBudget") => Verdict::Harmless("evictions only become stricter"),
         Some("AlwaysAllow") if brokers > 1 => harmful(
             Severity::Behind,
-            msg!("Node drains can evict unready brokers even when their group has no replica to spare"),
+            msg!("Node drains can evict unready brokers even if their group has no spare replica"),
         ),
         Some("AlwaysAllow") => Verdict::Harmless("node drains can evict Pods that serve no requests"),
         Some(_) => NOT_ASSESSED,

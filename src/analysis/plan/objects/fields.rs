@@ -65,7 +65,7 @@ fn assess_field(
             harmful(Severity::Behind, msg!("From now on, deleting the PVC also deletes the data on this volume"))
         }
         ("Certificate", ["spec", "dnsNames" | "ipAddresses"]) => {
-            harmless_if(change.is_superset(), "the certificate only gains names")
+            harmless_if(change.is_superset(), "names are only added to the certificate")
         }
         ("Secret", ["stringData", _]) => {
             unknown(msg!("the effect depends on how the servers and their clients use this Secret"))

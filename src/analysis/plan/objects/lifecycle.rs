@@ -26,14 +26,14 @@ pub(super) fn assess_added(comparison: &Comparison<'_>, new: &ObjectVersion<'_>)
         _ if new.workload().is_some() => scaling::assess_added(comparison, new),
         "Service" => service::assess_added(new),
         "Ingress" if new.is_auxiliary() => service::newly_exposed_verdict(),
-        _ if new.is_auxiliary() => Verdict::Harmless("no message passes through this component"),
+        _ if new.is_auxiliary() => Verdict::Harmless("this component handles no messages"),
         "Job" if new.component_label() == Some("topics") => {
             harmless_if(topics::runs_known_script(&new.value), "the Job only applies the declared topics and groups")
         }
         "PodDisruptionBudget" => budget::assess(new),
         "NetworkPolicy" => assess_network_policy(comparison),
         "ServiceAccount" => {
-            harmless_if(new.value.at("imagePullSecrets").is_null(), "it grants no permission by itself")
+            harmless_if(new.value.at("imagePullSecrets").is_null(), "a ServiceAccount alone grants no permissions")
         }
         "ConfigMap" if !new.side.references().objects.contains(&new.object.label()) => NOT_ASSESSED,
         "ConfigMap" | "Secret" | "PersistentVolumeClaim" => harmless_if(!is_replacing(), "only new Pods use it"),
@@ -90,7 +90,8 @@ pub(super) fn assess_removed(
         return collector.record(&old.object.label(), String::new(), verdict);
     }
     let message = msg!(
-        "These objects are removed from the manifests. Helm, and Argo CD or Flux with pruning, delete them; `kubectl apply` leaves them"
+        "These objects are removed from the manifests. Helm deletes them, as do Argo CD and Flux with pruning; \
+         `kubectl apply` does not"
     );
     collector.add(Rank::Routine, &old.object.label(), Effect::new(Severity::Behind, message));
 }
@@ -108,15 +109,15 @@ fn assess_pruning(comparison: &Comparison<'_>, old: &ObjectVersion<'_>) -> Optio
         "PersistentVolume" if is_bound() => return Some(unknown(msg!("a PVC may still be bound to this volume"))),
         "Service" if references.is_configured_host(name) => (
             Severity::Stop,
-            msg!("Servers lose each other if this Service is pruned: their configuration still uses its name"),
+            msg!("Servers cannot reach each other if this Service is pruned: their configuration still uses its name"),
         ),
         "ConfigMap" | "Secret" | "ServiceAccount" | "PriorityClass" | "RuntimeClass"
             if references.objects.contains(&old.object.label()) =>
         {
-            (Severity::Stop, msg!("Pods cannot start again if this object is pruned: they still refer to it"))
+            (Severity::Stop, msg!("Pods cannot restart if this object is pruned: they still reference it"))
         }
         "NetworkPolicy" => {
-            (Severity::Behind, msg!("If this NetworkPolicy is pruned, its rules no longer protect or admit anything"))
+            (Severity::Behind, msg!("If this NetworkPolicy is pruned, its rules no longer block or allow any traffic"))
         }
         "PodDisruptionBudget" if budget::still_selects_pods(comparison, old) => (
             Severity::Behind,
@@ -127,6 +128,6 @@ fn assess_pruning(comparison: &Comparison<'_>, old: &ObjectVersion<'_>) -> Optio
         "Secret" | "Service" | "ServiceAccount" | "PersistentVolume" | "PodDisruptionBudget" => return None,
         _ => return Some(NOT_ASSESSED),
     };
-    let help = msg!("Helm, and Argo CD or Flux with pruning, delete removed objects; `kubectl apply` leaves them");
+    let help = msg!("Helm deletes removed objects, as do Argo CD and Flux with pruning; `kubectl apply` does not");
     Some(Effect::new(severity, message).help(help).into())
 }

@@ -62,19 +62,19 @@ pub(in crate::analysis::plan) fn object_verdict(pair: &ObjectPair<'_>, path: &[&
     match path {
         // Admission webhooks, policies and sidecar injection select Namespaces and Nodes by label.
         ["labels", key] if matches!(kind, "Namespace" | "Node") => {
-            harmless_if(key.starts_with("app.kubernetes.io/"), "it only describes the object")
+            harmless_if(key.starts_with("app.kubernetes.io/"), "it is only descriptive metadata")
         }
         ["labels", key] if kind == "Pod" => pod_verdict(pair, &["labels", key]),
         ["labels", key] => harmless_if(
             is_inert || !key.contains("kubernetes.io/") || is_descriptive(key),
-            "it only describes the object",
+            "it is only descriptive metadata",
         ),
-        ["annotations", key] if is_descriptive(key) => Verdict::Harmless("it only describes the object"),
+        ["annotations", key] if is_descriptive(key) => Verdict::Harmless("it is only descriptive metadata"),
         ["annotations", key] if is_inert && !DEPLOY_TOOL_PREFIXES.iter().any(|prefix| key.contains(prefix)) => {
-            Verdict::Harmless("Kubernetes does not act on annotations of this kind")
+            Verdict::Harmless("Kubernetes ignores annotations on this kind of object")
         }
         ["annotations", _] if matches!(kind, "Service" | "Ingress") => {
-            unknown(msg!("annotations configure the load balancer, and some replace it or change its address"))
+            unknown(msg!("annotations configure the load balancer, and some recreate it or change its address"))
         }
         _ => NOT_ASSESSED,
     }
@@ -87,7 +87,7 @@ pub(in crate::analysis::plan) fn pod_verdict(pair: &ObjectPair<'_>, path: &[&str
     match path {
         ["labels", key] if is_selected(key) => unknown(msg!("a selector uses this label")),
         ["annotations", key] if is_checksum(key) => assess_checksum(pair, key),
-        ["labels" | "annotations", key] => harmless_if(is_descriptive(key), "it only describes the Pods"),
+        ["labels" | "annotations", key] => harmless_if(is_descriptive(key), "it is only descriptive Pod metadata"),
         _ => NOT_ASSESSED,
     }
 }

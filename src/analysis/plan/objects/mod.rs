@@ -95,13 +95,19 @@ fn record_changes(
 pub(super) fn assess_auxiliary_change() -> Verdict {
     Effect::new(
         Severity::Small,
-        msg!("The dashboard, metrics or toolbox change, which can affect their users; no message passes through them"),
+        msg!(
+            "RocketMQ Dashboard, metrics or toolbox objects change, which can affect their users but not message \
+             traffic"
+        ),
     )
     .into()
 }
 
 pub(super) fn auxiliary_restart_effect() -> Effect {
-    Effect::new(Severity::Small, msg!("Dashboard, exporter or toolbox Pods restart; no message passes through them"))
+    Effect::new(
+        Severity::Small,
+        msg!("RocketMQ Dashboard, exporter or toolbox Pods restart; message traffic is not affected"),
+    )
 }
 
 fn assess_creation(

@@ -29,7 +29,7 @@ pub(super) fn assess_changed(
         ["ports", ..] if old.is_headless && new.is_headless => {
             Verdict::Harmless("clients of a headless Service connect to the Pods directly")
         }
-        ["ports"] if change.is_reordered => Verdict::Harmless("the order of ports has no meaning"),
+        ["ports"] if change.is_reordered => Verdict::Harmless("the order of ports does not matter"),
         ["ports", ..] if new.is_external() && new.ports.len() > old.ports.len() => newly_exposed_verdict(),
         ["ports", ..] => harmless_if(
             old.ports.iter().all(|port| is_port_unchanged(port, new)),
@@ -47,11 +47,12 @@ pub(super) fn assess_changed(
         ["loadBalancerSourceRanges"] if is_load_balancer => assess_source_ranges(pair, change),
         ["loadBalancerIP"] if is_load_balancer && !change.is_addition() && !change.is_removal() => {
             let message = msg!(
-                "The load balancer changes its address at once: clients lose it until they and the brokers use the new one"
+                "The load balancer address changes immediately: connections fail until clients and brokers use the \
+                 new address"
             );
             harmful(Severity::Stop, message)
         }
-        ["loadBalancerIP"] => unknown(msg!("the effect depends on the address that the load balancer has now")),
+        ["loadBalancerIP"] => unknown(msg!("the effect depends on the load balancer's current address")),
         ["externalTrafficPolicy" | "internalTrafficPolicy"] if change.new == "Local" => {
             unknown(msg!("with `Local`, only the nodes that run one of the Pods forward connections"))
         }
@@ -65,9 +66,7 @@ pub(super) fn assess_changed(
 pub(super) fn assess_added(resource: &ObjectVersion<'_>) -> Verdict {
     match discovered_service(resource) {
         Some(service) if service.external_exposure().is_some() => newly_exposed_verdict(),
-        Some(service) if !service.selector.is_empty() => {
-            Verdict::Harmless("it adds an address inside the Kubernetes cluster")
-        }
+        Some(service) if !service.selector.is_empty() => Verdict::Harmless("it adds a cluster-internal address"),
         _ => NOT_ASSESSED,
     }
 }
@@ -77,7 +76,7 @@ fn discovered_service<'a>(resource: &ObjectVersion<'a>) -> Option<&'a Service> {
 }
 
 pub(super) fn newly_exposed_verdict() -> Verdict {
-    harmful(Severity::Small, msg!("These objects expose RocketMQ or its dashboard outside the Kubernetes cluster"))
+    harmful(Severity::Small, msg!("These objects expose RocketMQ or RocketMQ Dashboard outside the Kubernetes cluster"))
 }
 
 fn is_port_unchanged(port: &ServicePort, new: &Service) -> bool {
@@ -91,11 +90,9 @@ fn is_port_unchanged(port: &ServicePort, new: &Service) -> bool {
 fn assess_source_ranges(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
     let [old, new] = [&pair.old, &pair.new].map(|resource| resource.value.items("spec.loadBalancerSourceRanges"));
     if new.is_empty() || new.iter().any(|range| range == "0.0.0.0/0") || (!old.is_empty() && change.is_superset()) {
-        return Verdict::Harmless("it only admits more clients");
+        return Verdict::Harmless("it only allows more clients");
     }
     Effect::new(Severity::Stop, msg!("The load balancer blocks every client outside the new source ranges"))
-        .help(msg!(
-            "Include the Pod network: brokers and clients in the Kubernetes cluster use the advertised addresses too"
-        ))
+        .help(msg!("Include the Pod CIDR: brokers and in-cluster clients also use the advertised addresses"))
         .into()
 }

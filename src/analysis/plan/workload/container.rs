@@ -50,12 +50,12 @@ pub(super) fn assess_change(
     match path {
         ["image"] => image::assess_change(context, &container),
         _ if image::is_versioned_path_change(context, path, change, &container) => {
-            Verdict::Harmless("the path follows the version of the image")
+            Verdict::Harmless("the path matches the image version")
         }
         ["imagePullPolicy"] => {
             harmless_if(change.is_unset_or_in(&["Always", "IfNotPresent"]), "the image is pulled if it is missing")
         }
-        ["ports" | "volumeMounts"] if change.is_reordered => Verdict::Harmless("the order has no meaning"),
+        ["ports" | "volumeMounts"] if change.is_reordered => Verdict::Harmless("the order does not matter"),
         ["resources", bound @ ("requests" | "limits"), resource] => {
             assess_resources(context, &container, [bound, resource], change)
         }
@@ -82,7 +82,7 @@ pub(super) fn assess_change(
             // The `routing` module checks the Service ports that refer to a container port by its name.
             harmless_if(
                 !binds_node && !matches!(rest, ["protocol"]) && !is_probed_port_changed(&container),
-                "a container port only documents what the server listens on",
+                "container ports are only informational",
             )
         }
         ["startupProbe" | "livenessProbe", ..] if server.is_some() && pod::is_coordinator_switched(pair) => {
@@ -169,15 +169,17 @@ fn assess_resources(
     match (bound, resource) {
         _ if new.is_none() && !change.is_removal() => NOT_ASSESSED,
         ("requests", "cpu" | "memory" | "ephemeral-storage") => {
-            Verdict::Harmless("it only affects scheduling, provided that the nodes have room")
+            Verdict::Harmless("it only affects scheduling, provided that the nodes have capacity")
         }
         ("limits", "cpu" | "memory" | "ephemeral-storage") if !is_lowered => Verdict::Harmless("the limit is raised"),
         ("limits", "cpu") => harmless_if(
             container.server.is_some() && new >= Some(MIN_CPU_LIMIT),
-            "the server can be throttled, but it runs",
+            "the server may be throttled, but keeps running",
         ),
-        ("limits", "memory") if has_known_heap => Verdict::Harmless("lint compares the limit with the JVM's memory"),
-        ("limits", "memory") => unknown(msg!("the memory that this container needs is unknown")),
+        ("limits", "memory") if has_known_heap => {
+            Verdict::Harmless("lint checks the limit against the JVM memory settings")
+        }
+        ("limits", "memory") => unknown(msg!("the memory requirement of this container is unknown")),
         _ => NOT_ASSESSED,
     }
 }
@@ -233,7 +235,7 @@ fn assess_probe(
             if change.is_increased() || (probe == "readinessProbe" && matches!(path, ["periodSeconds"])) {
                 return Verdict::Harmless("the probe does not fail sooner");
             }
-            unknown(msg!("a stricter probe can fail a server that is recovering or busy"))
+            unknown(msg!("a stricter probe can fail while the server is recovering or busy"))
         }
         _ => NOT_ASSESSED,
     }

@@ -35,7 +35,7 @@ pub(super) fn assess_change(context: &Context<'_>, container: &Container<'_>) ->
         return Verdict::Harmless("the same image comes from another registry, provided that it can be pulled");
     }
     let (Some(before), Some(after)) = (old.version(), new.version()) else {
-        return unknown(msg!("the image tag does not name a RocketMQ version"));
+        return unknown(msg!("the image tag contains no RocketMQ version"));
     };
     let is_broker = server.role == Role::Broker;
     match () {
@@ -46,7 +46,7 @@ pub(super) fn assess_change(context: &Context<'_>, container: &Container<'_>) ->
                 after
             );
             Effect::new(Severity::Unread, message)
-                .help(msg!("RocketMQ does not promise that older versions can read newer data"))
+                .help(msg!("RocketMQ does not guarantee that older versions can read newer data"))
                 .with_guide("move.md")
                 .into()
         }
@@ -58,11 +58,11 @@ pub(super) fn assess_change(context: &Context<'_>, container: &Container<'_>) ->
             .table()
             .is_none_or(|table| (table.version().major, table.version().minor) != (after.major, after.minor)) =>
         {
-            unknown(msg!("`rmq` does not know RocketMQ {}", after))
+            unknown(msg!("RocketMQ {} is unknown to `rmq`", after))
         }
-        () if (after.major, after.minor) < (before.major, before.minor) => {
-            unknown(msg!("this is a downgrade, and RocketMQ does not promise that older versions can read newer data"))
-        }
+        () if (after.major, after.minor) < (before.major, before.minor) => unknown(msg!(
+            "this is a downgrade, and RocketMQ does not guarantee that older versions can read newer data"
+        )),
         () if after.major > before.major && is_broker => {
             unknown(msg!("an in-place upgrade to a new major version is not tested; see docs/guides/move.md"))
         }

@@ -38,11 +38,11 @@ pub(super) fn assess_option(
                 .map(|jvm| jvm.heap.value);
             harmless_if(
                 new.zip(heap).is_some_and(|(initial, max)| initial <= max),
-                "the initial heap fits into the maximum",
+                "the initial heap size does not exceed the maximum",
             )
         }
         "-Xmx" | "-XX:MaxDirectMemorySize" if has_known_heap && old.is_some() && new >= old => {
-            Verdict::Harmless("lint compares the JVM's memory with the limit")
+            Verdict::Harmless("lint checks the JVM memory settings against the limit")
         }
         "-Xmx" | "-XX:MaxDirectMemorySize" => unknown(msg!("whether the JVM has enough memory depends on the load")),
         "-Duser.timezone" => Verdict::Harmless("it shifts log timestamps and the hour of `deleteWhen`"),
@@ -131,7 +131,8 @@ fn assess_tls_change(pair: &ObjectPair<'_>) -> Verdict {
         }
         () if old.accepts_tls && !new.accepts_tls => msg!("Clients with TLS can no longer send or receive"),
         () if is_step_skipped => msg!(
-            "Old and new Pods cannot connect to each other until the rollout ends: a step of the TLS switch is skipped"
+            "Old and new Pods cannot connect to each other until the rollout ends: the change skips a TLS migration \
+             step"
         ),
         () => {
             return harmless_if(
@@ -142,7 +143,8 @@ fn assess_tls_change(pair: &ObjectPair<'_>) -> Verdict {
     };
     let effect = Effect::new(Severity::Stop, message);
     let help = msg!(
-        "Old and new Pods cannot connect to each other either. Apply one `tls.mode` at a time, in this order or its reverse: `offered`, `preferred`, `required`"
+        "Old and new Pods cannot connect to each other either. Apply one `tls.mode` at a time, in this order or its \
+         reverse: `offered`, `preferred`, `required`"
     );
     if is_step_skipped { effect.help(help) } else { effect }.into()
 }

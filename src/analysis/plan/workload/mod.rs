@@ -104,9 +104,8 @@ fn assess_restart<'a>(
     let is_restarted = is_replaced && strategy != Strategy::Manual;
     record_verdicts(&label, if is_restarted { settings } else { mark_as_deferred(settings) }, collector);
     if !reasons.is_empty() && (!is_restarted || strategy.is_partial()) {
-        let message = msg!(
-            "Some or all of these Pods are not restarted now, so the change takes effect only at their next restart"
-        );
+        let message =
+            msg!("Some or all of these Pods are not restarted, so the change takes effect only at their next restart");
         collector.add(Rank::Routine, &label, Effect::new(Severity::Behind, message).with_changes(reasons.clone()));
     }
     if !is_restarted {
@@ -178,7 +177,7 @@ fn assess_field(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         ["metadata", rest @ ..] => metadata::object_verdict(pair, rest),
         _ if pair.new.is_auxiliary() && context.new.operated.is_none() => assess_auxiliary_change(),
         _ if !matches!(pair.new.kind(), "StatefulSet" | "Deployment" | "DaemonSet") => {
-            unknown(msg!("an operator decides what happens to the Pods"))
+            unknown(msg!("an operator manages these Pods"))
         }
         ["spec", "replicas"] => scaling::assess_replica_change(context),
         ["spec", "revisionHistoryLimit" | "progressDeadlineSeconds"] => {
@@ -211,10 +210,9 @@ fn assess_update_strategy(context: &Context<'_>) -> Verdict {
     let [old, new] = [&pair.old, &pair.new].map(|resource| Strategy::new(&resource.value, context.new.count()));
     match new {
         _ if old == new => Verdict::Harmless("rollouts replace the Pods in the same way"),
-        _ if new == Strategy::Manual || new.is_partial() && !old.is_partial() => harmful(
-            Severity::Behind,
-            msg!("From now on, changes of the Pod template no longer restart all of these Pods"),
-        ),
+        _ if new == Strategy::Manual || new.is_partial() && !old.is_partial() => {
+            harmful(Severity::Behind, msg!("From now on, Pod template changes no longer restart all of these Pods"))
+        }
         _ if (old == Strategy::Manual || old.is_partial())
             && !pair.old.side.status.is_up_to_date(&context.old.identity) =>
         {

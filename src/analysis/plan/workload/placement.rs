@@ -16,9 +16,11 @@ const PREFERRED_AFFINITY_FIELD: &str = "preferredDuringSchedulingIgnoredDuringEx
 pub(super) fn assess_change(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
     let is_soft = |constraint: &Value| constraint.at("whenUnsatisfiable") == "ScheduleAnyway";
     match path {
-        ["affinity", _, PREFERRED_AFFINITY_FIELD, ..] => Verdict::Harmless("a preference never blocks scheduling"),
+        ["affinity", _, PREFERRED_AFFINITY_FIELD, ..] => {
+            Verdict::Harmless("preferred affinity never blocks scheduling")
+        }
         ["affinity", "podAntiAffinity", _, _] if change.is_removal() => {
-            Verdict::Harmless("`rmq survives` assesses the weaker placement")
+            Verdict::Harmless("`rmq survives` assesses the relaxed anti-affinity")
         }
         ["tolerations", _] => harmless_if(change.is_addition(), "the Pods can run on more nodes"),
         ["topologySpreadConstraints", _] if change.is_removal() || is_soft(change.new) => {
@@ -31,7 +33,8 @@ pub(super) fn assess_change(context: &Context<'_>, path: &[&str], change: &Chang
 
 fn unknown_scheduling_verdict() -> Verdict {
     unknown(msg!(
-        "a Pod stays Pending if no node satisfies this, and existing volumes stay in their zone or on their node"
+        "Pods stay Pending if no node satisfies this constraint, and existing volumes remain bound to their zone or \
+         node"
     ))
 }
 
@@ -45,7 +48,7 @@ fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict
     if has_local_store && old.node.is_some() && old.node != new.node {
         return harmful(
             Severity::Unread,
-            msg!("The store stays on the old node, so a Pod that starts on another node has none of its data"),
+            msg!("The data stays on the old node, so a Pod that starts on another node cannot access it"),
         );
     }
     let Some(node) = &new.node else {
@@ -59,7 +62,7 @@ fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict
         && (0..old.pods()).any(|ordinal| inventory.node_of(old, ordinal).is_some_and(|bound| bound != node));
     if is_bound_elsewhere || (new.count() > 1 && new.has_anti_affinity(new)) {
         let message = msg!(
-            "The rollout stalls with a Pending Pod: its volume or its anti-affinity keeps it off the node `{}`",
+            "The rollout stalls with a Pending Pod: its volume or anti-affinity prevents scheduling on node `{}`",
             node
         );
         return harmful(Severity::Stop, message);
@@ -80,7 +83,7 @@ pub(super) fn assess_cordoned_nodes(context: &Context<'_>) -> Option<Verdict> {
     if is_pinned_to_cordoned || status.schedulable_nodes < needed {
         return Some(harmful(
             Severity::Stop,
-            msg!("The rollout stalls with a Pending Pod: the node that it needs is cordoned"),
+            msg!("The rollout stalls with a Pending Pod: its required node is cordoned"),
         ));
     }
     let runs_on_cordoned = (0..new.pods()).any(|ordinal| {

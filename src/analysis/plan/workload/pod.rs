@@ -31,7 +31,7 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
     let is_rendered = context.pair.is_rendered_by_rmq();
     match path {
         ["volumes" | "tolerations" | "imagePullSecrets"] if change.is_reordered => {
-            Verdict::Harmless("the order has no meaning")
+            Verdict::Harmless("the order does not matter")
         }
         ["containers", name, rest @ ..]
             if is_rendered && COORDINATOR_NAMES.contains(name) && matches!(rest, [] | ["args", "1"]) =>
@@ -54,23 +54,21 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
             placement::assess_change(context, path, change)
         }
         ["securityContext", rest @ ..] => assess_security_context(context, rest, change),
-        ["terminationGracePeriodSeconds"] => harmless_if(change.is_increased(), "servers get more time to stop"),
+        ["terminationGracePeriodSeconds"] => harmless_if(change.is_increased(), "servers get more time to shut down"),
         ["imagePullSecrets", _] => harmless_if(change.is_addition(), "the existing pull secrets still apply"),
         ["automountServiceAccountToken" | "enableServiceLinks"] => {
             harmless_if(is_rendered, "RocketMQ does not use the Kubernetes API")
         }
         ["hostNetwork"] => harmful(
             Severity::Clients,
-            msg!(
-                "The Pods enter or leave the host network, so different firewall rules and NetworkPolicies apply to them"
-            ),
+            msg!("`hostNetwork` changes, so different firewall rules and NetworkPolicies apply to the Pods"),
         ),
         ["dnsPolicy"] => harmless_if(
             context.new.has_cluster_dns && !context.new.is_on_host_network || change.new == "ClusterFirstWithHostNet",
             "the Pods use the cluster DNS",
         ),
         ["priorityClassName" | "runtimeClassName" | "serviceAccountName" | "serviceAccount"] => {
-            unknown(msg!("the new Pods are not created unless the named object exists"))
+            unknown(msg!("new Pods cannot be created unless the referenced object exists"))
         }
         _ => NOT_ASSESSED,
     }
@@ -103,13 +101,11 @@ fn assess_coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         .group_of_pod(context.new, &context.new.pod_name(0))
         .is_none_or(|(_, group)| group.has_failover());
     if !has_failover && version.is_some_and(|version| !version.replicas_miss_consumer_offsets()) {
-        return Verdict::Harmless("this version replicates consumer offsets by itself");
+        return Verdict::Harmless("this RocketMQ version replicates consumer offsets itself");
     }
     harmful(
         Severity::Restart,
-        msg!(
-            "The coordinator is switched off in whole or in part: failovers take longer, and some faults need manual repair"
-        ),
+        msg!("The coordinator is fully or partly disabled: failovers take longer, and some faults need manual repair"),
     )
 }
 
@@ -160,12 +156,13 @@ fn assess_credentials(pair: &ObjectPair<'_>, file: &str, path: &[&str]) -> Verdi
         ["secret", "name"] if file == "admin/username" => (
             Severity::Stop,
             msg!(
-                "Components can no longer authenticate if the new Secret has different credentials: brokers keep the existing admin user"
+                "Components can no longer authenticate if the new Secret has different credentials: brokers keep the \
+                 existing admin user"
             ),
         ),
         ["secret", "name"] if file.ends_with("/password") => (
             Severity::Behind,
-            msg!("The password in the new Secret does not take effect: brokers never change an existing ACL user"),
+            msg!("The password in the new Secret does not take effect: brokers never update an existing ACL user"),
         ),
         // An ACL user is added or removed. The checksum annotation changed too, so the ACL file's assessment reports
         // the effect.
@@ -187,12 +184,13 @@ pub(super) fn assess_security_context(context: &Context<'_>, path: &[&str], chan
             let is_official =
                 context.pair.new.components().all(|component| component.image().is_some_and(Image::is_official));
             if !is_official {
-                return unknown(msg!("`runAsNonRoot` needs a numeric user, and only the image can provide one now"));
+                return unknown(msg!("`runAsNonRoot` requires a numeric UID, which must now come from the image"));
             }
             harmful(
                 Severity::Stop,
                 msg!(
-                    "The new Pods do not start unless the platform assigns a user, as OpenShift does: `runAsNonRoot` cannot verify the image's named user"
+                    "The new Pods cannot start unless the platform assigns a UID, as OpenShift does: `runAsNonRoot` \
+                     cannot verify the image's non-numeric user"
                 ),
             )
         }
@@ -200,10 +198,9 @@ pub(super) fn assess_security_context(context: &Context<'_>, path: &[&str], chan
             unknown(msg!("existing files keep their owner, so the server may be unable to write them"))
         }
         ["allowPrivilegeEscalation"] => Verdict::Harmless("RocketMQ does not depend on it"),
-        ["fsGroupChangePolicy"] => harmless_if(
-            change.is_unset_or_in(&["OnRootMismatch"]) && !change.is_removal(),
-            "volumes are mounted sooner",
-        ),
+        ["fsGroupChangePolicy"] => {
+            harmless_if(change.is_unset_or_in(&["OnRootMismatch"]) && !change.is_removal(), "volumes mount faster")
+        }
         ["seccompProfile", "type"] => {
             harmless_if(change.new == "RuntimeDefault", "RocketMQ runs under the default seccomp profile")
         }

@@ -30,10 +30,10 @@ pub(super) fn assess_replica_change(context: &Context<'_>) -> Verdict {
     match removed.assess() {
         Some(Verdict::Harmful(effect)) if new.count() == 0 && effect.severity == Severity::Unread => harmful(
             Severity::Stop,
-            msg!("These brokers are scaled to zero: they accept and deliver no messages until they return"),
+            msg!("These brokers are scaled to zero: they neither accept nor deliver messages until they are scaled up"),
         ),
         Some(verdict) => verdict,
-        None => Effect::new(Severity::Small, msg!("Pods are removed; their clients reconnect to the remaining ones"))
+        None => Effect::new(Severity::Small, msg!("Pods are removed; their clients reconnect to the remaining Pods"))
             .with_changes(removed.change_lines())
             .into(),
     }
@@ -97,7 +97,7 @@ fn assess_added_pods(
         }
     };
     if workload.operated.is_some() {
-        return unknown(msg!("an operator decides what happens to the Pods"));
+        return unknown(msg!("an operator manages these Pods"));
     }
     let nodes = comparison.old.status.schedulable_nodes;
     if nodes > 0 && nodes < workload.count() && workload.has_anti_affinity(workload) {
@@ -163,7 +163,7 @@ impl RemovedPods<'_> {
             }
             () if is_last(Role::Proxy) => self.effect(
                 Severity::Stop,
-                msg!("No proxy remains: gRPC clients and other clients of the proxies can no longer send or receive"),
+                msg!("No proxy remains: gRPC clients and other proxy clients can no longer send or receive"),
             ),
             () if self
                 .resource
@@ -219,7 +219,7 @@ impl RemovedPods<'_> {
                 None if self.ordinals.start == 0 => (0, false, 0),
                 None => {
                     return unknown(msg!(
-                        "the manifests do not show whether other brokers have the messages of the removed Pods"
+                        "the manifests do not show whether other brokers have replicas of these Pods' messages"
                     ));
                 }
             };
@@ -229,7 +229,7 @@ impl RemovedPods<'_> {
             }
         }
         worst.map_or(NOT_ASSESSED, |effect| {
-            let help = msg!("Make the group read-only and let consumers catch up first");
+            let help = msg!("First make the broker group read-only and wait for consumer lag to reach zero");
             if effect.severity > Severity::Stop { effect.help(help).with_guide("groups.md") } else { effect }.into()
         })
     }
@@ -240,28 +240,30 @@ impl RemovedPods<'_> {
         match survivors {
             0 if self.deletes_pvcs => (
                 Severity::Loss,
-                msg!("Messages are lost: the retention policy deletes the PVCs together with these brokers"),
+                msg!(
+                    "Messages are lost: `persistentVolumeClaimRetentionPolicy` deletes the PVCs of the removed brokers"
+                ),
             ),
-            0 if self.workload.loss.is_some() => {
-                (Severity::Loss, msg!("Messages are lost: the store of these brokers does not outlive their Pods"))
-            }
+            0 if self.workload.loss.is_some() => (
+                Severity::Loss,
+                msg!("Messages are lost: the message store of these brokers is deleted with their Pods"),
+            ),
             0 => (
                 Severity::Unread,
-                msg!(
-                    "Brokers are removed, and their unconsumed messages stay on their volumes where no consumer can read them"
-                ),
+                msg!("Brokers are removed; their unconsumed messages remain on their volumes, but cannot be consumed"),
             ),
             _ if is_master => (
                 Severity::Stop,
-                msg!("The master is removed, and this mode has no failover: its group stops accepting messages"),
+                msg!("The master is removed, and this mode has no failover: the broker group stops accepting messages"),
             ),
             _ if u32::try_from(survivors).is_ok_and(|survivors| survivors < quorum) => {
-                (Severity::Stop, msg!("Too few brokers remain in the group to acknowledge a message"))
+                (Severity::Stop, msg!("The broker group has too few replicas to acknowledge messages"))
             }
-            _ if self.deletes_pvcs => {
-                (Severity::Restart, msg!("Broker replicas are removed, and the retention policy deletes their PVCs"))
-            }
-            _ => (Severity::Restart, msg!("Broker replicas are removed; sending pauses if the master is among them")),
+            _ if self.deletes_pvcs => (
+                Severity::Restart,
+                msg!("Broker replicas are removed, and the PVC retention policy deletes their PVCs"),
+            ),
+            _ => (Severity::Restart, msg!("Broker replicas are removed; producers pause if one of them is the master")),
         }
     }
 }

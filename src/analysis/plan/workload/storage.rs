@@ -44,7 +44,7 @@ pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
     ) {
         (Ok(before), Ok(after)) if ELECTION_KEYS.iter().any(|key| before.is_on(key) != after.is_on(key)) => {
             let message =
-                msg!("Messages are lost: brokers in the new replication mode do not read the store of the old one");
+                msg!("Messages are lost: brokers in the new replication mode do not read the existing message store");
             return StoreChange::Moved(
                 lost(message, msg!("Create a new cluster and migrate your applications")).with_guide("move.md"),
             );
@@ -61,11 +61,14 @@ pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
         );
         if old_directories.iter().any(|directory| !new_directories.contains(directory)) {
             let message = if after.loss.is_some() && (before.loss.is_none() || new_directories.is_empty()) {
-                msg!("Messages are lost: the store is no longer on a persistent volume")
+                msg!("Messages are lost: the message store is no longer on a persistent volume")
             } else {
-                msg!("Messages are lost: these brokers start with an empty store, and the old one stays where it was")
+                msg!(
+                    "Messages are lost: these brokers start with an empty message store, and the old data is not \
+                     migrated"
+                )
             };
-            return StoreChange::Moved(lost(message, msg!("Keep the path and the volume of the store")));
+            return StoreChange::Moved(lost(message, msg!("Keep the current path and volume of the message store")));
         }
         if !old_directories.is_empty() {
             store = StoreChange::Same;
@@ -84,17 +87,18 @@ pub(super) fn assess_restart_data_loss(context: &Context<'_>) -> Option<Verdict>
         Err(_) => return Some(unknown(reason)),
         Ok((PersistenceType::HostPath, _)) => Effect::new(
             Severity::Unread,
-            msg!("A Pod that restarts on another node leaves its data behind: the store is a hostPath volume"),
+            msg!("A Pod that is rescheduled to another node loses access to its data, which is on a hostPath volume"),
         )
-        .help(msg!("Pin each Pod to the node that it runs on now")),
+        .help(msg!("Pin each Pod to its current node")),
         Ok(_) if is_broker => Effect::new(
             Severity::Loss,
-            msg!("Messages are lost: these brokers restart, and their store is not on a persistent volume"),
+            msg!("Messages are lost: these brokers restart, and their message store is not on a persistent volume"),
         ),
         Ok(_) => Effect::new(
             Severity::Stop,
             msg!(
-                "Controllers can lose their metadata and then refuse every broker: their store is not on a persistent volume"
+                "Controllers can lose their metadata and then reject all brokers: their data is not on a persistent \
+                 volume"
             ),
         ),
     };

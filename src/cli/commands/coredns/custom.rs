@@ -12,7 +12,7 @@ use crate::cli::{io, language};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "custom",
-    about: "Print the manifest through which your Kubernetes distribution accepts extra names",
+    about: "Print a manifest that adds the broker hostnames through your distribution's custom CoreDNS config",
     examples: "\
 Examples:
   {program} custom --distribution k3s -f values.yaml -n mq | kubectl apply --server-side --field-manager=rmq -f -
@@ -24,8 +24,9 @@ Examples:
 
 fn define(command: Command) -> Command {
     let distribution = "Your Kubernetes distribution";
-    let node_local = "Add what NodeLocal DNSCache needs, if your nodes run it";
-    let strategy = "How to add the names: a hosts block, a zone of their own, or rewrite rules. Default: dns.strategy, or what suits the distribution";
+    let node_local = "Also configure NodeLocal DNSCache; use this if your nodes run it";
+    let strategy = "How to add the hostnames: a hosts block, a separate zone, or rewrite rules. Default: \
+         dns.strategy, or a strategy that the distribution supports";
     let distributions: Vec<&str> = Distribution::names().collect();
     inputs::define(command).args([
         flags::choice("distribution", "DISTRIBUTION", &distributions, distribution).required(true),

@@ -17,11 +17,11 @@ use crate::cli::{io, language};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "merge",
-    about: "Add the names to your Corefile or its ConfigMap, and leave everything else as it is",
+    about: "Add the broker hostnames to a Corefile or its ConfigMap, leaving the rest unchanged",
     examples: "\
 Examples:
   {program} merge -f values.yaml Corefile --diff          show what would change
-  {program} merge -f values.yaml --remove Corefile        remove the names again
+  {program} merge -f values.yaml --remove Corefile        remove the broker hostnames
   kubectl -n kube-system get configmap coredns -o yaml |
     {program} merge -f values.yaml -n mq - | kubectl replace -f -",
     define,
@@ -32,14 +32,14 @@ Examples:
 
 fn define(command: Command) -> Command {
     let strategy =
-        "How to add the names: the hosts block, a zone of their own, or rewrite rules. Default: dns.strategy, or hosts";
-    let node_local = "The Corefile belongs to NodeLocal DNSCache: make it ask CoreDNS for the names";
-    let port = "Port on which Pods send their queries, if the Corefile has several";
+        "How to add the hostnames: the hosts block, a separate zone, or rewrite rules. Default: dns.strategy, or hosts";
+    let node_local = "Edit the Corefile of NodeLocal DNSCache so that it forwards the broker hostnames to CoreDNS";
+    let port = "DNS port that Pods query, if the Corefile serves several ports";
     let file = Arg::new("corefile")
         .value_name("FILE")
-        .help("Corefile, or manifests with its ConfigMap, or - for stdin; a single argument is the FILE");
+        .help("Corefile, or manifests that contain its ConfigMap, or - for stdin; a single argument is read as FILE");
     inputs::define(command).args([
-        flags::switch("remove", "Remove the names of this cluster"),
+        flags::switch("remove", "Remove this cluster's broker hostnames"),
         super::strategy_flag(strategy).conflicts_with("remove"),
         flags::switch("nodelocaldns", node_local).conflicts_with_all(["remove", "strategy"]),
         flags::option("port", "PORT", port).value_parser(clap::value_parser!(u16)),
@@ -50,11 +50,11 @@ fn define(command: Command) -> Command {
 
 fn validate(matches: &ArgMatches) -> Option<Message> {
     let Some((_, file)) = name_and_file_args(matches) else {
-        return Some(msg!("a FILE is missing: name a Corefile, or - for stdin"));
+        return Some(msg!("missing FILE argument: specify a Corefile, or - for stdin"));
     };
     let mut values = matches.get_many::<PathBuf>("values").into_iter().flatten();
     let both = inputs::is_stdin(&file) && values.any(|path| inputs::is_stdin(path));
-    both.then(|| msg!("stdin can be read only once: give the values or the Corefile by a file"))
+    both.then(|| msg!("stdin can be read only once: pass either the values or the Corefile as a file"))
 }
 
 /// Returns the positional arguments NAME and FILE. A single argument is the file.

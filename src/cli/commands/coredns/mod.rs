@@ -11,14 +11,14 @@ use crate::clients::coredns::Strategy;
 
 pub(super) const COMMAND_GROUP: Subcommand = Subcommand {
     name: "coredns",
-    about: "Print what CoreDNS needs to resolve the broker names",
+    about: "Print the CoreDNS configuration that resolves the broker hostnames",
     examples: "\
 Examples:
-  {program} coredns hosts -f values.yaml                    lines for your existing server block
+  {program} coredns hosts -f values.yaml                    a hosts block for your existing server block
   {program} coredns zone -f values.yaml                     a separate server block
-  {program} coredns rewrite -f values.yaml                  names point to Services: no addresses to maintain
-  {program} coredns custom --distribution k3s -f values.yaml    the way that k3s provides
-  {program} coredns merge -f values.yaml Corefile --diff    what would change in your Corefile",
+  {program} coredns rewrite -f values.yaml                  map hostnames to Services, with no IPs to maintain
+  {program} coredns custom --distribution k3s -f values.yaml    the coredns-custom ConfigMap for k3s
+  {program} coredns merge -f values.yaml Corefile --diff    preview the changes to your Corefile",
     subcommands: &[
         &snippets::HOSTS_COMMAND,
         &snippets::ZONE_COMMAND,

@@ -24,7 +24,7 @@ Examples:
 
 pub(super) const ZONE_COMMAND: Subcommand = Subcommand {
     name: "zone",
-    about: "Print a separate server block for the names",
+    about: "Print a separate server block for the broker hostnames",
     examples: "\
 Examples:
   {program} zone -f values.yaml -n mq
@@ -36,7 +36,7 @@ Examples:
 
 pub(super) const REWRITE_COMMAND: Subcommand = Subcommand {
     name: "rewrite",
-    about: "Print rewrite rules that point the names to Services",
+    about: "Print rewrite rules that map the broker hostnames to Services",
     examples: "\
 Examples:
   {program} rewrite -f values.yaml -n mq",
@@ -46,7 +46,7 @@ Examples:
 };
 
 fn define_with_port(command: Command) -> Command {
-    let port = "Port of your other server blocks; default: 53";
+    let port = "Port that your other server blocks listen on; default: 53";
     inputs::define(command).arg(flags::option("port", "PORT", port).value_parser(value_parser!(u16).range(1..)))
 }
 

@@ -32,7 +32,7 @@ pub(super) fn parse_mode(answer: &str) -> Result<Mode, InvalidAnswer> {
     match answer.to_ascii_lowercase().as_str() {
         "" | "no" | "n" => Ok(Mode::Controller),
         "yes" | "y" => Ok(Mode::Standalone),
-        _ => reject(msg!("expected no or yes, found `{}`", answer), "type one of the two words"),
+        _ => reject(msg!("expected no or yes, found `{}`", answer), "enter one of these two values"),
     }
 }
 
@@ -61,23 +61,23 @@ pub(super) fn check_node_count(nodes: &[(String, String)], mode: Mode) -> Result
     if actual == 0 || actual >= expected {
         return Ok(());
     }
-    reject(msg!("expected {} nodes, one for each broker, found {}", expected, actual), "name the others too")
+    reject(msg!("expected {} nodes, one for each broker, found {}", expected, actual), "add the remaining nodes")
 }
 
 /// Returns the error for local storage without nodes.
 pub(super) fn missing_nodes_error(mode: Mode) -> Diagnostics {
-    let message = msg!("local storage needs {} nodes, one for each broker", default_broker_count(mode));
-    Diagnostic::error(code::INVALID_VALUE, message).help("name each with `--node NAME=ADDRESS`").into()
+    let message = msg!("local storage requires {} nodes, one for each broker", default_broker_count(mode));
+    Diagnostic::error(code::INVALID_VALUE, message).help("specify each node with `--node NAME=ADDRESS`").into()
 }
 
 /// Parses `NAME=ADDRESS`, and rejects a name that is already in `existing_nodes`.
 pub(super) fn parse_node(answer: &str, existing_nodes: &[(String, String)]) -> Result<(String, String), InvalidAnswer> {
     let Some((node, address)) = answer.split_once('=') else {
-        return reject(msg!("expected NAME=ADDRESS, found `{}`", answer), "write for example `node1=192.168.1.176`");
+        return reject(msg!("expected NAME=ADDRESS, found `{}`", answer), "for example, `node1=192.168.1.176`");
     };
     let (node, address) = (validate_format(node.trim(), &NAME)?, validate_format(address.trim(), &ADDRESS)?);
     if existing_nodes.iter().any(|(other, _)| *other == node) {
-        return reject(msg!("the node `{}` is given twice", node), "give each node once");
+        return reject(msg!("duplicate node `{}`", node), "specify each node only once");
     }
     Ok((node, address))
 }
@@ -108,7 +108,7 @@ pub(super) fn parse_is_local(answer: &str) -> Result<bool, InvalidAnswer> {
     match answer {
         "claim" => Ok(false),
         "local" => Ok(true),
-        _ => reject(msg!("expected claim or local, found `{}`", answer), "type one of the two words"),
+        _ => reject(msg!("expected claim or local, found `{}`", answer), "enter one of these two values"),
     }
 }
 

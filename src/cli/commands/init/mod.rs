@@ -24,7 +24,7 @@ pub(super) const COMMAND: Subcommand = Subcommand {
     name: "init",
     about: "Create a values file, with a comment on every key",
     examples: "\
-On a terminal, `init` asks for what you did not specify. Elsewhere it uses the defaults.
+In a terminal, `init` prompts for any setting that you did not specify. Otherwise it uses the defaults.
 
 Examples:
   {program} init values.yaml
@@ -38,21 +38,22 @@ Examples:
 };
 
 fn define(command: Command) -> Command {
-    let storage = "Where messages are stored: in PersistentVolumeClaims, or in folders on the nodes";
-    let mode = "How messages are copied, and what happens when a broker fails; default: controller";
+    let storage = "Where to store messages: in PVCs (claim) or in directories on the nodes (local)";
+    let mode = "Replication mode, which determines what happens when a broker fails; default: controller";
     let language = "Language of the comments; default: from $LANG";
-    let node = "A node and the address at which clients reach it; repeat it for each broker, e.g. node1=192.168.1.176";
+    let node =
+        "Node name and the address that clients use to reach it; repeat for each broker, e.g. node1=192.168.1.176";
     let file = Arg::new("file").value_name("FILE").help("File to write; default: stdout");
     command.arg(paths::mark_output_file(file)).args([
         option("name", "NAME", "Name of the cluster").default_value("rocketmq"),
         option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
         choice("mode", "MODE", Mode::NAMES, mode),
         repeatable_option("node", "NAME=ADDRESS", node),
-        option("registry", "REGISTRY", "Registry that all images are pulled from, e.g. registry.example:5000"),
+        option("registry", "REGISTRY", "Registry to pull all images from, e.g. registry.example:5000"),
         choice("storage", "TYPE", &["claim", "local"], storage),
-        option("storage-class", "CLASS", "Storage class of the claims"),
-        option("path", "PATH", "Folder on the nodes, with --storage local, e.g. /data/rocketmq"),
-        option("schema", "FILE|URL", "JSON Schema for editors, as `rmq schema` prints it"),
+        option("storage-class", "CLASS", "StorageClass for the PVCs"),
+        option("path", "PATH", "Data directory on the nodes, for --storage local, e.g. /data/rocketmq"),
+        option("schema", "FILE|URL", "Location of the JSON Schema for editors; generate it with `rmq schema`"),
         choice("lang", "LANGUAGE", Language::NAMES, language),
         switch("force", "Overwrite the file if it exists").requires("file"),
     ])
@@ -60,9 +61,11 @@ fn define(command: Command) -> Command {
 
 fn validate(matches: &ArgMatches) -> Option<Message> {
     match (string_arg(matches, "storage"), string_arg(matches, "storage-class"), string_arg(matches, "path")) {
-        (_, Some(_), Some(_)) => Some(msg!("`--storage-class` belongs to claims, `--path` to local storage")),
-        (Some("local"), Some(_), _) => Some(msg!("`--storage-class` has no effect on `--storage local`")),
-        (Some("claim"), _, Some(_)) => Some(msg!("`--path` has no effect on `--storage claim`")),
+        (_, Some(_), Some(_)) => {
+            Some(msg!("`--storage-class` (for PVCs) cannot be used with `--path` (for local storage)"))
+        }
+        (Some("local"), Some(_), _) => Some(msg!("`--storage-class` cannot be used with `--storage local`")),
+        (Some("claim"), _, Some(_)) => Some(msg!("`--path` cannot be used with `--storage claim`")),
         _ => None,
     }
 }
@@ -71,7 +74,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let file = output_file(matches);
     let is_forced = matches.get_flag("force");
     if !is_forced && let Some(path) = file {
-        io::ensure_absent(path, "give another name, or `--force` to overwrite it")?;
+        io::ensure_absent(path, "choose another file name, or use `--force` to overwrite the file")?;
     }
     let mut terminal = Terminal;
     let prompter = io::is_interactive().then_some(&mut terminal as &mut dyn Prompter);
@@ -81,7 +84,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let Some(path) = file else { return io::write_stdout(&text) };
     if is_forced { io::overwrite_file(path, &text) } else { io::write_new_file(path, &text) }?;
     let next = format!("{} {}", session.caller.program, starter.render());
-    session.print_hint_message_if_terminal(&msg!("{} is written; next: {}", path.display(), next));
+    session.print_hint_message_if_terminal(&msg!("Wrote {}. Next, run: {}", path.display(), next));
     Ok(())
 }
 

@@ -40,9 +40,9 @@ impl Prompter for Terminal {
 
 /// Asks whether message loss is acceptable, and returns the matching mode: `standalone` or `controller`.
 pub(super) fn ask_mode(prompter: &mut dyn Prompter) -> Result<Mode, Diagnostics> {
-    let no = msg!("three brokers hold each message, and another one takes over within seconds");
-    let yes = msg!("one broker holds it: cheaper, but its messages wait while it is down");
-    prompter.print_message("\n", &msg!("May a message be lost when one machine dies?"), "\n");
+    let no = msg!("each message is replicated across three brokers, with automatic failover within seconds");
+    let yes = msg!("each message is stored on one broker: cheaper, but its messages are unavailable while it is down");
+    prompter.print_message("\n", &msg!("Is message loss acceptable if one node fails?"), "\n");
     prompter.print_message("  no   ", &no, "\n");
     prompter.print_message("  yes  ", &yes, "\n");
     ask_until_valid(prompter, "", &msg!("no or yes [no]:"), answer::parse_mode)
@@ -50,9 +50,10 @@ pub(super) fn ask_mode(prompter: &mut dyn Prompter) -> Result<Mode, Diagnostics>
 
 /// Asks for the nodes, one per line, until the user enters an empty line.
 pub(super) fn ask_nodes(prompter: &mut dyn Prompter, mode: Mode) -> Result<Vec<(String, String)>, Diagnostics> {
-    let question = msg!("Will clients outside of the Kubernetes cluster connect? If not, press Enter.");
+    let question = msg!("Will clients connect from outside the Kubernetes cluster? If not, press Enter.");
     let instruction = msg!(
-        "If so, name a node for each of the {} brokers, and the address at which clients reach it: NAME=ADDRESS.",
+        "If so, enter NAME=ADDRESS for each of the {} brokers: the node name, and the address that clients use to \
+         reach it.",
         answer::default_broker_count(mode)
     );
     prompter.print_message("\n", &question, "\n");
@@ -74,7 +75,7 @@ pub(super) fn ask_registry(prompter: &mut dyn Prompter) -> Result<String, Diagno
     ask_until_valid(
         prompter,
         "\n",
-        &msg!("Registry that every image is pulled from, empty for Docker Hub:"),
+        &msg!("Registry to pull all images from (leave empty for Docker Hub):"),
         answer::parse_registry,
     )
 }
@@ -82,20 +83,20 @@ pub(super) fn ask_registry(prompter: &mut dyn Prompter) -> Result<String, Diagno
 /// Asks for the storage. Local storage is offered only if the user has named nodes.
 pub(super) fn ask_storage(prompter: &mut dyn Prompter, has_nodes: bool) -> Result<Storage, Diagnostics> {
     let prompt =
-        msg!("Storage, `claim` (a storage class makes the volumes) or `local` (folders of the nodes) [local]:");
+        msg!("Storage type, `claim` (PVCs from a StorageClass) or `local` (directories on the nodes) [local]:");
     let is_local = |line: &str| answer::parse_is_local(if line.is_empty() { "local" } else { line });
     if has_nodes && ask_until_valid(prompter, "\n", &prompt, is_local)? {
         return ask_until_valid(
             prompter,
             "",
-            &msg!("Folder on every node [/var/lib/rocketmq]:"),
+            &msg!("Data directory on each node [/var/lib/rocketmq]:"),
             answer::parse_local_path,
         );
     }
     ask_until_valid(
         prompter,
         "\n",
-        &msg!("Storage class, empty for the default of the cluster:"),
+        &msg!("StorageClass (leave empty for the cluster default):"),
         answer::parse_storage_class,
     )
 }
@@ -126,6 +127,7 @@ fn ask_until_valid<T>(
 }
 
 fn end_of_input_error() -> Diagnostics {
-    let error = Diagnostic::error(code::INVALID_VALUE, "the answers end before the questions do; nothing is written");
-    error.help("answer every question, or give the flags `--mode`, `--node`, `--registry` and `--storage`").into()
+    let error =
+        Diagnostic::error(code::INVALID_VALUE, "the input ended before all prompts were answered; no file was written");
+    error.help("answer every prompt, or pass `--mode`, `--node`, `--registry` and `--storage`").into()
 }

@@ -59,7 +59,7 @@ fn an_invalid_answer_repeats_the_prompt() {
         "expected no or yes, found `perhaps`",
         "expected NAME=ADDRESS, found `node1`",
         "expected an IPv4 address or a DNS name, found `192.168.1.300`",
-        "the node `node1` is given twice",
+        "duplicate node `node1`",
         "found `https://r`",
         "expected claim or local, found `disk`",
         "found `data`",

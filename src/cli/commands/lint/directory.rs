@@ -39,12 +39,10 @@ pub(super) fn lint(
         reader.read(&mut session.sources, path);
     }
     for (path, reason) in &listing.failed_links {
-        let message = msg!("the symbolic link `{}` is not checked: {}", path.display(), reason);
+        let message = msg!("symbolic link `{}` was not checked: {}", path.display(), reason);
         let error = Diagnostic::error(code::FILE_NOT_CHECKED, message);
-        reader.report_unreadable(
-            path,
-            &error.help(msg!("repair the link, or name its target on the command line")).into(),
-        );
+        reader
+            .report_unreadable(path, &error.help(msg!("fix the link, or pass its target on the command line")).into());
     }
     let DirectoryReader { files, findings, .. } = reader;
     for (reason, paths) in [
@@ -58,8 +56,9 @@ pub(super) fn lint(
         }
     }
     if files.is_empty() && findings.is_empty() {
-        let message = msg!("nothing below `{}` describes RocketMQ", root.display());
-        let help = "name a folder with manifests, values or config files; of a chart, lint what it renders: `helm template . | rmq lint -`";
+        let message = msg!("no RocketMQ files found in `{}`", root.display());
+        let help = "specify a directory that contains manifests, values or config files; for a Helm chart, run `helm \
+             template . | rmq lint -`";
         session.print_escaped_lines(&skipped.lines(io::language()));
         return Err(Diagnostic::error(code::NOTHING_TO_LINT, message).help(help).into());
     }

@@ -21,17 +21,17 @@ use summary::{LintCounts, SkippedPaths};
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "lint",
-    about: "Check values, or the RocketMQ manifests of any chart",
+    about: "Check values, or RocketMQ manifests from any chart, for problems",
     examples: "\
 Examples:
   {program} lint values.yaml
-  {program} lint .                             everything of RocketMQ below this folder, checked together
+  {program} lint .                             check all RocketMQ files under this directory together
   helm template mq ./chart | {program} lint - ./chart
-  {program} lint broker.conf                   a config file alone
-  {program} lint --deny warning values.yaml    fail on warnings, too
-  {program} lint --message-format github .     show findings at the lines of a pull request
+  {program} lint broker.conf                   check a single config file
+  {program} lint --deny warning values.yaml    also fail on warnings
+  {program} lint --message-format github .     annotate a GitHub pull request with the findings
 
-Exit codes: 0 nothing at or above `--deny` was found, 1 something was, 2 a file cannot be read.",
+Exit codes: 0 no findings at or above the `--deny` severity; 1 at least one such finding; 2 a file cannot be read.",
     define,
     run,
     ..Subcommand::EMPTY
@@ -42,17 +42,19 @@ fn define(command: Command) -> Command {
         .action(ArgAction::Append)
         .num_args(1..)
         .required_unless_present("values")
-        .help("Files and folders to check, or - for stdin: values, manifests of any chart, config files of RocketMQ");
-    let deny = "Exit with 1 if anything of this severity or above is found";
+        .help(
+            "Files or directories to check, or - for stdin: values, manifests from any chart, or RocketMQ config files",
+        );
+    let deny = "Exit with code 1 if any finding has this severity or higher";
     let deny = flags::choice("deny", "SEVERITY", Severity::NAMES, deny).default_value(Severity::Error.as_str());
     // Accept `-f`, because the other commands take their files that way.
-    let values = paths::mark_input_file(flags::repeatable_option("values", "FILE", "Checks this file too"))
+    let values = paths::mark_input_file(flags::repeatable_option("values", "FILE", "Additional file to check"))
         .short('f')
         .hide(true);
     let ignore = flags::repeatable_option(
         "ignore",
         "CODE",
-        "Leave out the findings of these codes or rule names, e.g. RMQ201,bare-pod",
+        "Ignore findings with these codes or rule names, e.g. RMQ201,bare-pod",
     );
     command.args([files, values, deny, ignore])
 }
@@ -134,8 +136,8 @@ fn filter_findings(
             && lint::is_ambiguous_values(sources.text(*file))
         {
             let message =
-                msg!("this file is not checked: it has several unknown keys, like the values of another chart");
-            let help = msg!("if these are values of `rmq`, `rmq render -f FILE` lists the unknown keys");
+                msg!("this file was not checked: it has several unknown keys, and looks like values for another chart");
+            let help = msg!("if these values are for `rmq`, run `rmq render -f FILE` to list the unknown keys");
             reported.push(Diagnostic::warning(code::FILE_NOT_CHECKED, message).at(at).help(help));
         }
     }
@@ -172,11 +174,11 @@ fn summary_lines(report: &LintReport, skipped: &SkippedPaths, counts: &LintCount
     let mut printed = BTreeSet::new();
     let unchecked = report.unseen_said.iter().filter(|object| printed.insert(object.as_str()));
     let mut lines: Vec<String> = unchecked
-        .map(|object| language::translate_message(&msg!("Config keys are not checked in {}.", object)))
+        .map(|object| language::translate_message(&msg!("Config keys were not checked in {}.", object)))
         .collect();
     lines.extend(skipped.lines(io::language()));
     lines.push(if report.seen == 0 && counts.findings.is_empty() {
-        language::translate_message(&msg!("No RocketMQ found in these files, so nothing was checked."))
+        language::translate_message(&msg!("No RocketMQ resources found in these files; nothing was checked."))
     } else {
         counts.summary_line(io::language())
     });

@@ -57,12 +57,12 @@ impl SkipReason {
                 "kustomization; run `kubectl kustomize DIR | rmq lint -`",
                 "kustomization；请运行 `kubectl kustomize DIR | rmq lint -`",
             ),
-            Self::ChartValues => Localized("values of another chart or tool", "其他 Chart 或工具的配置"),
+            Self::ChartValues => Localized("values for another chart or tool", "其他 Chart 或工具的配置"),
             Self::Compose => Localized("Docker Compose file", "Docker Compose 文件"),
             Self::NestedLink => Localized("linked directory inside a linked directory", "链接目录中的链接目录"),
             Self::SpecialFile => Localized("not a regular file", "不是普通文件"),
             Self::Empty => Localized("empty", "空文件"),
-            Self::DuplicateLink => Localized("link to a file that is already checked", "链接指向已检查的文件"),
+            Self::DuplicateLink => Localized("link to a file that was already checked", "链接指向已检查的文件"),
             Self::Unrelated => {
                 Localized("not a manifest, values or RocketMQ config file", "不是清单、values 或 RocketMQ 配置文件")
             }

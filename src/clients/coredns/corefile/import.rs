@@ -33,11 +33,11 @@ pub(super) fn validate_pattern(pattern: &Token) -> Result<(), ParseError> {
     let has_class = pattern.text.contains('[') && pattern.text.contains(']');
     if count('*') > 1 || count('?') > 1 || has_class {
         let message = msg!("`import {}` has more than one wildcard", pattern.text);
-        return Err(ParseError::new(pattern.span, message, "keep one `*` or `?`"));
+        return Err(ParseError::new(pattern.span, message, "use at most one `*` or `?`"));
     }
     if is_malformed(&pattern.text) {
-        let message = msg!("`import {}` is no pattern for files", pattern.text);
-        return Err(ParseError::new(pattern.span, message, "take out the `[`, or the `\\` at the end"));
+        let message = msg!("`import {}` is not a valid glob pattern", pattern.text);
+        return Err(ParseError::new(pattern.span, message, "remove the `[` or the trailing `\\`"));
     }
     Ok(())
 }

@@ -71,8 +71,8 @@ impl Key {
 
     fn invalid_zone_error(&self, reason: &str) -> ParseError {
         let text = &self.token.text;
-        let help = "a server block begins with names of zones, each with its port if it has one: `.:53 {`";
-        let error = ParseError::new(self.token.span, msg!("`{}` is no zone: {}", text, reason), help);
+        let help = "start a server block with its zones, each with an optional port: `.:53 {`";
+        let error = ParseError::new(self.token.span, msg!("invalid zone `{}`: {}", text, reason), help);
         ParseError { is_of_variable: self.token.has_variable, ..error }
     }
 }
@@ -93,18 +93,18 @@ impl Zone {
 /// Splits a key into host and port, and validates the host.
 fn split_host_port(text: &str) -> Result<(&str, Option<i64>), &'static str> {
     let (host, port) = match text.rsplit_once(':') {
-        Some((_, "")) => return Err("nothing follows the colon"),
+        Some((_, "")) => return Err("the port after the colon is missing"),
         Some((host, port)) => port.parse().map_or((text, None), |port| (host, Some(port))),
         None => (text, None),
     };
     if host.len() > MAX_NAME_BYTES {
-        return Err("it is longer than 255 bytes");
+        return Err("the name is longer than 255 bytes");
     }
     if !is_domain(host) {
-        return Err("it is no domain name");
+        return Err("not a valid domain name");
     }
     if is_cidr(host) && (host.starts_with(':') || (host.starts_with('0') && host.contains(':'))) {
-        return Err("the network begins with zeros");
+        return Err("the IPv6 CIDR starts with zeros");
     }
     Ok((host, port))
 }

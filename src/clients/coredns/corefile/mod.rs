@@ -92,8 +92,8 @@ pub(crate) fn find_unspaced_brace(text: &str) -> Option<ParseError> {
         let written = text.get(token.span.range()).unwrap_or_default();
         written.len() > 1 && written.ends_with('{') && *next_line != Some(token.line)
     })?;
-    let message = "there is no space before this `{`, so it opens no block and CoreDNS does not start";
-    Some(ParseError::new(token.span, message, "put a space before the `{`"))
+    let message = "missing space before `{`: it does not open a block, so CoreDNS fails to start";
+    Some(ParseError::new(token.span, message, "add a space before `{`"))
 }
 
 impl Directive {
@@ -127,7 +127,7 @@ impl ServerBlock {
     /// Returns an error if the first key starts with `//`, which is not a comment in a Corefile.
     pub(super) fn slash_comment_error(&self) -> Option<ParseError> {
         let first = self.keys.first().filter(|key| key.token.text.starts_with("//"))?;
-        Some(ParseError::new(first.token.span, "`//` begins no comment in a Corefile", "use `#`"))
+        Some(ParseError::new(first.token.span, "`//` does not start a comment in a Corefile", "use `#`"))
     }
 
     /// Returns the directives for the plugin `name`.

@@ -119,8 +119,8 @@ impl Parser {
             if token.text == "{" {
                 if expects_key {
                     return self.error(
-                        "expected another name behind the comma, found `{`",
-                        "take the comma away, or write the name that is missing",
+                        "expected a zone after the comma, found `{`",
+                        "remove the comma, or add the missing zone",
                     );
                 }
                 return Ok(true);
@@ -143,8 +143,8 @@ impl Parser {
 
     fn end_keys_at_eof(&self, expects_key: bool) -> Result<bool, ParseError> {
         if expects_key {
-            let message = "the file ends behind a comma";
-            let help = "write the name that is missing, or take the comma away";
+            let message = "unexpected end of file after a comma";
+            let help = "add the missing zone, or remove the comma";
             return Err(ParseError::new(Span::new(self.text_len, self.text_len), message, help));
         }
         Ok(false)
@@ -158,12 +158,12 @@ impl Parser {
 
     fn parse_snippet(&mut self, name: String) -> Result<(), ParseError> {
         if self.snippets.contains_key(&name) {
-            return self.error(msg!("the snippet `({})` is there twice", name), "give one of them another name");
+            return self.error(msg!("snippet `({})` is defined twice", name), "rename one of the snippets");
         }
         let open_brace = self.span();
         if !self.current_is("{") {
-            let help = "begin its body on the same line: `(name) {`";
-            return self.error(format!("expected `{{` behind the snippet `({name})`"), help);
+            let help = "put the opening brace on the same line: `(name) {`";
+            return self.error(format!("expected `{{` after snippet `({name})`"), help);
         }
         let mut depth = 1;
         let mut body: Vec<Token> = Vec::new();
@@ -179,7 +179,7 @@ impl Parser {
             body.extend(self.current.clone());
         }
         if depth > 0 {
-            return Err(unclosed_error(open_brace, msg!("the snippet `({})`", name)));
+            return Err(unclosed_error(open_brace, msg!("snippet `({})`", name)));
         }
         reject_self_import(&name, &body)?;
         for token in &mut body {
@@ -232,8 +232,8 @@ impl Parser {
             } else if self.current_is("}") {
                 if open.pop().is_none() {
                     return self.error(
-                        "there is no `{` for this `}`",
-                        "put it on a line of its own if it ends the server block, or take it away",
+                        "unmatched `}`",
+                        "if it closes the server block, move it to its own line; otherwise remove it",
                     );
                 }
             } else if self.current_is("import") && self.is_new_line() {
@@ -256,23 +256,25 @@ impl Parser {
     fn expand_import(&mut self, level: ImportPlace) -> Result<(), ParseError> {
         let (before, import) = (self.previous.clone(), self.span());
         if !self.advance_on_line() {
-            return self.error("`import` names nothing", "name a snippet or a file on the same line, or take it away");
+            return self.error(
+                "`import` has no argument",
+                "add a snippet or file name on the same line, or remove the `import`",
+            );
         }
         let Some(mut pattern) = self.current.clone() else { return Ok(()) };
         variables::strip_from_token(&mut pattern);
         if pattern.text.is_empty() {
-            return self.error("`import` names nothing", "name a snippet or a file");
+            return self.error("`import` has no argument", "specify a snippet or file name");
         }
         if self.advance_on_line() {
-            return self
-                .error("`import` takes one name only", "write an `import` of its own for each, on its own line");
+            return self.error("`import` accepts only one argument", "use a separate `import` line for each");
         }
         if let Some(body) = self.snippets.get(&pattern.text) {
             self.import_count += 1;
             self.imported_token_count += body.len();
             if self.import_count > MAX_IMPORTS || self.imported_token_count > MAX_TOKENS {
-                let help = "take out the `import` by which a snippet leads back to itself";
-                return self.error("the imports of snippets do not end", help);
+                let help = "remove the `import` that causes the cycle";
+                return self.error("too many snippet imports, probably an import cycle", help);
             }
             self.remaining_tokens.extend(body.iter().rev().cloned());
         } else {
@@ -286,7 +288,7 @@ impl Parser {
 }
 
 fn unclosed_error(open_brace: Span, subject: impl Into<Message>) -> ParseError {
-    ParseError::new(open_brace, msg!("{} is not closed", subject.into()), "add the `}` that is missing")
+    ParseError::new(open_brace, msg!("{} is not closed", subject.into()), "add the missing `}`")
 }
 
 /// Rejects a snippet that imports itself.
@@ -296,8 +298,8 @@ fn reject_self_import(name: &str, body: &[Token]) -> Result<(), ParseError> {
         let [import, argument] = pair else { continue };
         let is_first = before.is_none_or(|before| before.line != import.line);
         if import.text == "import" && is_first && variables::strip_variables(&argument.text) == name {
-            let message = msg!("the snippet `({})` imports itself", name);
-            return Err(ParseError::new(import.span, message, "take the `import` out of it"));
+            let message = msg!("snippet `({})` imports itself", name);
+            return Err(ParseError::new(import.span, message, "remove this `import` from the snippet"));
         }
         before = Some(import);
     }

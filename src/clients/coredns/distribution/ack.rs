@@ -13,21 +13,22 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
     default_strategy: Strategy::Zone,
     unsupported_strategies: &[(Strategy::Hosts, ZONES_ONLY_REASON), (Strategy::Rewrite, ZONES_ONLY_REASON)],
     node_local: NodeLocalDnsMode::ForwardsToCoreDns(Localized(
-        "ACK documents it as a cache before CoreDNS, which is the place to configure",
+        "according to the ACK documentation, only CoreDNS needs to be configured",
         "按 ACK 的文档，它是 CoreDNS 之前的缓存，只需配置 CoreDNS",
     )),
     generate,
 };
 
-const ZONES_ONLY_REASON: &str = "managed CoreDNS takes zones with host names from a CustomDNSConfig and nothing else";
+const ZONES_ONLY_REASON: &str = "managed CoreDNS accepts only zones with host entries, from a CustomDNSConfig";
 
 const MERGE_EXISTING_NOTE: Localized = Localized(
-    "There is one such object. If `kubectl get customdnsconfig default -o yaml` shows zones, add this one to them.",
-    "这种对象只有一个。如果 `kubectl get customdnsconfig default -o yaml` 显示已有 zone，请把这个 zone 加进去。",
+    "There is only one CustomDNSConfig. If `kubectl get customdnsconfig default -o yaml` shows zones, add this zone \
+     to them.",
+    "CustomDNSConfig 只能有一个。如果 `kubectl get customdnsconfig default -o yaml` 显示已有 zone，请把这个 zone 加进去。",
 );
 const UNTESTED_NOTE: Localized = Localized(
-    "Names without a domain stand in the zone `.`, which was not tried on ACK: try it apart from production, or\n\
-     give the names a domain by `external.domain`.",
+    "Names without a domain go in the zone `.`, which is untested on ACK. Test it outside production first, or\nset \
+     `external.domain`.",
     "不带域的名称放在 zone `.` 中，这在 ACK 上没有测试过：请先在非生产环境试用，或用 `external.domain` 给名称加上域。",
 );
 
@@ -43,13 +44,13 @@ fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let object =
         object("networking.alibabacloud.com/v1beta1", "CustomDNSConfig", ("default", "default"), ("spec", spec));
     let mut comments = vec![
-        context.heading(Localized("the managed CoreDNS of {}", "{} 的托管 CoreDNS")),
+        context.heading(Localized("managed CoreDNS on {}", "{} 的托管 CoreDNS")),
         context.apply_comment(),
         context.localized_comment(MERGE_EXISTING_NOTE, &[]),
         context.localized_comment(
             Localized(
-                "Where CoreDNS is not managed, its Corefile is edited:",
-                "CoreDNS 不是托管的时，请修改它的 Corefile：",
+                "If CoreDNS is not managed, edit its Corefile instead:",
+                "如果 CoreDNS 不是托管的，请改为修改它的 Corefile：",
             ),
             &[],
         ),

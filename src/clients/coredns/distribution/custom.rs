@@ -14,7 +14,7 @@ pub(super) const K3S: Distribution = Distribution {
     default_strategy: Strategy::Zone,
     unsupported_strategies: &[(
         Strategy::Hosts,
-        "its server block `.:53` has a hosts block, and CoreDNS takes only one",
+        "its `.:53` server block already has a `hosts` block, and CoreDNS allows only one",
     )],
     node_local: NodeLocalDnsMode::Bypasses,
     generate: |context| generate(context, &[RELOAD_NOTE]),
@@ -27,7 +27,7 @@ pub(super) const AKS: Distribution = Distribution {
     default_strategy: Strategy::Zone,
     unsupported_strategies: &[],
     node_local: NodeLocalDnsMode::ForwardsToCoreDns(Localized(
-        "LocalDNS, `kubeDNSOverrides`: the zone `.` is forwarded to ClusterCoreDNS unless you changed it",
+        "in the `kubeDNSOverrides` of LocalDNS, the zone `.` is forwarded to ClusterCoreDNS by default",
         "LocalDNS 的 `kubeDNSOverrides`：除非你修改过，zone `.` 会转发给 ClusterCoreDNS",
     )),
     generate: |context| {
@@ -38,14 +38,16 @@ pub(super) const AKS: Distribution = Distribution {
     },
 };
 
-const RELOAD_NOTE: Localized =
-    Localized("CoreDNS reads it within two minutes, without a restart.", "CoreDNS 会在两分钟内读取，无需重启。");
+const RELOAD_NOTE: Localized = Localized(
+    "CoreDNS reloads the change within two minutes; no restart is needed.",
+    "CoreDNS 会在两分钟内读取，无需重启。",
+);
 const RESTART_NOTE: Localized = Localized(
     "Then: kubectl -n kube-system rollout restart deployment coredns",
     "然后：kubectl -n kube-system rollout restart deployment coredns",
 );
 const PRIVATE_CLUSTER_NOTE: Localized = Localized(
-    "Private clusters have a hosts block already, and CoreDNS takes only one: there, `--strategy zone`.",
+    "On a private cluster, use `--strategy zone`: it already has a hosts block, and CoreDNS allows only one.",
     "私有集群已有 hosts 块，而 CoreDNS 只接受一个：此时请用 `--strategy zone`。",
 );
 
@@ -58,9 +60,10 @@ fn generate(context: &Context<'_>, notes: &[Localized]) -> Result<DnsConfig, Dia
     let key = context.config_map_key(extension);
 
     let patch = format!(
-        "kubectl -n kube-system patch configmap coredns-custom --type=json -p '[{{\"op\":\"remove\",\"path\":\"/data/{key}\"}}]'"
+        "kubectl -n kube-system patch configmap coredns-custom --type=json -p \
+         '[{{\"op\":\"remove\",\"path\":\"/data/{key}\"}}]'"
     );
-    let remove_comment = context.localized_comment(Localized("Take out: {}", "删除：{}"), &[&patch]);
+    let remove_comment = context.localized_comment(Localized("Remove: {}", "删除：{}"), &[&patch]);
     let mut comments = vec![context.heading(COREDNS_HEADING), context.apply_comment(), remove_comment];
     comments.extend(notes.iter().map(|note| context.localized_comment(*note, &[])));
     comments.extend(context.node_local_instructions()?);

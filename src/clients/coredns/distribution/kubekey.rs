@@ -17,25 +17,25 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
 };
 
 const USAGE_NOTE: Localized = Localized(
-    "Put it under `spec:` of the Cluster file of KubeKey 3.1 before `kk create cluster`. For a cluster that runs, edit\n\
-     its Corefiles with the same lines: `rmq coredns merge`.",
+    "Add this under `spec:` in the KubeKey 3.1 Cluster file before `kk create cluster`. On a running cluster,\nuse \
+     `rmq coredns merge` to add the same lines to its Corefiles.",
     "执行 `kk create cluster` 之前，把它放到 KubeKey 3.1 的 Cluster 文件的 `spec:` 之下。\n\
      集群已在运行时，用 `rmq coredns merge` 把同样的行加入它的 Corefile。",
 );
 const HOSTS_NOTE: Localized = Localized(
-    "CoreDNS and NodeLocal DNSCache both answer from dnsEtcHosts.\n\
-     KubeKey 4.0 has two lists for it, and NodeLocal DNSCache answers only with both:",
+    "CoreDNS and NodeLocal DNSCache both serve the entries in dnsEtcHosts.\nKubeKey 4.0 uses two lists instead; \
+     NodeLocal DNSCache serves the entries only if both are set:",
     "CoreDNS 和 NodeLocal DNSCache 都按 dnsEtcHosts 应答。\n\
      KubeKey 4.0 为此有两个列表，两个都填写时 NodeLocal DNSCache 才会应答：",
 );
 const REWRITE_NOTE: Localized = Localized(
-    "KubeKey 4.0 has no rewriteBlock: there, each line is an item of additional_configs in the zone `.:53` of\n\
-     dns.coredns.zone_configs, whose other keys must then stand in the file too.",
+    "KubeKey 4.0 has no rewriteBlock. Add each line to additional_configs of the zone `.:53` \
+     in\ndns.coredns.zone_configs, and set the other keys of zone_configs in the file too.",
     "KubeKey 4.0 没有 rewriteBlock：每一行写成 dns.coredns.zone_configs 中 zone `.:53` 的 additional_configs 的一项，\n\
      此时 zone_configs 的其他键也必须写在文件中。",
 );
 const PLACEHOLDER_NOTE: Localized = Localized(
-    "Replace COREDNS by what `kubectl -n kube-system get service coredns -o jsonpath='{.spec.clusterIP}'` prints.",
+    "Replace COREDNS with the output of `kubectl -n kube-system get service coredns -o jsonpath='{.spec.clusterIP}'`.",
     "把 COREDNS 替换为 `kubectl -n kube-system get service coredns -o jsonpath='{.spec.clusterIP}'` 的输出。",
 );
 

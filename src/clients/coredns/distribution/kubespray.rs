@@ -16,19 +16,19 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
 };
 
 const USAGE_NOTE: Localized = Localized(
-    "Put it into inventory/CLUSTER/group_vars/k8s_cluster/, beside what you have for the same variables; then:\n  \
-     ansible-playbook -i inventory/CLUSTER/inventory.ini -b cluster.yml --tags coredns,nodelocaldns\n\
-     Edits of the ConfigMaps would be lost at the next run.",
+    "Add this to inventory/CLUSTER/group_vars/k8s_cluster/, merged with any existing values of these variables. Then \
+     run:\n  ansible-playbook -i inventory/CLUSTER/inventory.ini -b cluster.yml --tags coredns,nodelocaldns\nDo not \
+     edit the ConfigMaps: the next run overwrites them.",
     "把它放入 inventory/CLUSTER/group_vars/k8s_cluster/，与这些变量已有的内容合并；然后执行：\n  \
      ansible-playbook -i inventory/CLUSTER/inventory.ini -b cluster.yml --tags coredns,nodelocaldns\n\
      直接修改 ConfigMap 的内容会在下次运行时丢失。",
 );
 const HOSTS_NOTE: Localized = Localized(
-    "CoreDNS and NodeLocal DNSCache (enable_nodelocaldns) both answer from dns_etchosts.",
+    "CoreDNS and NodeLocal DNSCache (enable_nodelocaldns) both serve the entries in dns_etchosts.",
     "CoreDNS 和 NodeLocal DNSCache（enable_nodelocaldns）都按 dns_etchosts 应答。",
 );
 const FORWARDING_NOTE: Localized = Localized(
-    "nodelocaldns_external_zones makes NodeLocal DNSCache ask CoreDNS for the names.",
+    "nodelocaldns_external_zones makes NodeLocal DNSCache forward these names to CoreDNS.",
     "nodelocaldns_external_zones 让 NodeLocal DNSCache 向 CoreDNS 查询这些名称。",
 );
 

@@ -72,7 +72,7 @@ struct Context<'a> {
 }
 
 /// The default target in the heading comment, such as "the CoreDNS of k3s".
-const COREDNS_HEADING: Localized = Localized("the CoreDNS of {}", "{} 的 CoreDNS");
+const COREDNS_HEADING: Localized = Localized("CoreDNS on {}", "{} 的 CoreDNS");
 const APPLY_COMMAND: &str = "kubectl apply --server-side --field-manager=rmq -f -";
 
 impl Distribution {
@@ -117,13 +117,13 @@ impl Distribution {
     }
 
     fn unsupported_error(&self, strategy: Strategy, reason: &str) -> Diagnostic {
-        let message = msg!("the strategy `{}` cannot work on {}: {}", strategy.as_str(), self.title, reason);
+        let message = msg!("strategy `{}` is not supported on {}: {}", strategy.as_str(), self.title, reason);
         let supported = Strategy::ALL
             .iter()
             .copied()
             .filter(|strategy| self.unsupported_strategies.iter().all(|(unsupported, _)| unsupported != strategy));
         let supported: Vec<String> = supported.map(|strategy| format!("--strategy {}", strategy.as_str())).collect();
-        Diagnostic::error(code::STRATEGY_NOT_SUPPORTED, message).help(msg!("take {}", format_alternatives(&supported)))
+        Diagnostic::error(code::STRATEGY_NOT_SUPPORTED, message).help(msg!("use {}", format_alternatives(&supported)))
     }
 }
 

@@ -9,16 +9,16 @@ use crate::i18n::Localized;
 use crate::yaml::{Value, list, mapping};
 
 const NO_CHANGE_NOTE: Localized = Localized(
-    "NodeLocal DNSCache needs nothing more: here it asks CoreDNS for every name\n({}).",
+    "NodeLocal DNSCache needs no change: on this distribution it forwards all queries to CoreDNS\n({}).",
     "NodeLocal DNSCache 无需另外配置：这里它会向 CoreDNS 查询所有名称\n（{}）。",
 );
 const FORWARDING_NOTE: Localized = Localized(
-    "NodeLocal DNSCache asks CoreDNS only for names in {}. This makes it ask for ours:",
+    "NodeLocal DNSCache forwards only names in {} to CoreDNS. To forward the RocketMQ names too, run:",
     "NodeLocal DNSCache 只向 CoreDNS 查询 {} 中的名称。以下命令让它也查询这些名称：",
 );
 const SERVER_BLOCK_NOTE: Localized = Localized(
-    "It puts this server block there; the words in capitals become addresses in its Pods:",
-    "它会加入以下 server block；其中的大写单词会在 Pod 中替换为地址：",
+    "The command adds this server block; the cache replaces the upper-case placeholders with addresses:",
+    "该命令会加入以下 server block；其中的大写占位符会在 Pod 中替换为地址：",
 );
 
 impl Context<'_> {

@@ -21,16 +21,17 @@ pub(super) const DISTRIBUTION: Distribution = Distribution {
 const MOUNT_PATH: &str = "/etc/coredns-custom";
 
 const MERGE_EXISTING_NOTE: Localized = Localized(
-    "There is one HelmChartConfig rke2-coredns. If you have one, put these values into it; then only the rest is applied.",
+    "Only one HelmChartConfig rke2-coredns can exist. If you have one, merge these values into it and apply only the \
+     rest.",
     "HelmChartConfig rke2-coredns 只有一个。如果已经存在，请把这些 values 合并进去，然后只部署其余部分。",
 );
 const FULL_BLOCK_NOTE: Localized = Localized(
-    "A list of values replaces that of the chart, so all of its server block stands here (chart of CoreDNS 1.45).",
+    "A list in the values replaces the chart's default, so this is the complete server block (CoreDNS chart 1.45).",
     "values 中的列表会整体替换 chart 中的列表，因此这里是完整的 server block（CoreDNS chart 1.45）。",
 );
 const FORWARDING_NOTE: Localized = Localized(
-    "nodelocal.extraClusterDomains makes NodeLocal DNSCache ask CoreDNS for the names. RKE2 has it since July 2026\n\
-     (v1.33.13, v1.35.7, v1.36.3); an older one ignores it, and its NodeLocal DNSCache cannot be told.",
+    "nodelocal.extraClusterDomains makes NodeLocal DNSCache forward these names to CoreDNS. It requires RKE2 from \
+     July 2026\nor later (v1.33.13, v1.35.7, v1.36.3); older releases ignore it and have no equivalent setting.",
     "nodelocal.extraClusterDomains 让 NodeLocal DNSCache 向 CoreDNS 查询这些名称。RKE2 从 2026 年 7 月起支持它\n\
      （v1.33.13、v1.35.7、v1.36.3）；更早的版本会忽略它，也无法让 NodeLocal DNSCache 解析这些名称。",
 );

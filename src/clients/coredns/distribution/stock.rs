@@ -29,7 +29,7 @@ pub(super) const TKE: Distribution = Distribution {
     default_strategy: Strategy::Hosts,
     unsupported_strategies: &[],
     node_local: NodeLocalDnsMode::ForwardsToCoreDns(Localized(
-        "TKE documents it as a cache before CoreDNS, which is the place to configure",
+        "according to the TKE documentation, only CoreDNS needs to be configured",
         "按 TKE 的文档，它是 CoreDNS 之前的缓存，只需配置 CoreDNS",
     )),
     generate: |context| generate(context, TKE_COREFILE),
@@ -130,13 +130,13 @@ fn merged_corefile(context: &Context<'_>, default_corefile: &str) -> Result<Stri
 }
 
 const EDIT_NOTE: Localized = Localized(
-    "Its Corefile is one key of ConfigMap kube-system/coredns, so what is there is edited:",
+    "The Corefile is a key in ConfigMap kube-system/coredns. To add the names to the existing Corefile, run:",
     "它的 Corefile 是 ConfigMap kube-system/coredns 的一个键，因此要修改现有的内容：",
 );
 const REPLACE_NOTE: Localized = Localized(
-    "Below stands the Corefile that {} installs, with the names in it. It takes the place of the one that is\n\
-     there, and of all that others have written into it:\n  \
-     kubectl apply --server-side --force-conflicts --field-manager=rmq -f -",
+    "Or apply the manifest below: the default {} Corefile with the names added. It replaces the existing \
+     Corefile,\nincluding all other changes to it:\n  kubectl apply --server-side --force-conflicts \
+     --field-manager=rmq -f -",
     "下面是 {} 安装的 Corefile，其中已加入这些名称。部署它会替换现有的 Corefile，包括其他人写入的内容：\n  \
      kubectl apply --server-side --force-conflicts --field-manager=rmq -f -",
 );
@@ -164,10 +164,10 @@ pub(super) fn edit_commands(context: &Context<'_>, config_map: &str, extra_flag:
 }
 
 const ADD_ON_NOTE: Localized = Localized(
-    "Apply, where CLUSTER is the EKS cluster:\n  \
-     aws eks update-addon --cluster-name CLUSTER --addon-name coredns --configuration-values file://FILE\n\
-     The configuration replaces the one that is there: aws eks describe-addon shows it as configurationValues.\n\
-     Without the add-on, or to keep edits of the ConfigMap (--resolve-conflicts PRESERVE):",
+    "Apply (CLUSTER is the name of the EKS cluster):\n  aws eks update-addon --cluster-name CLUSTER --addon-name \
+     coredns --configuration-values file://FILE\nThis replaces the existing configuration, which aws eks \
+     describe-addon shows as configurationValues.\nIf you do not use the add-on, or want to keep ConfigMap edits \
+     (--resolve-conflicts PRESERVE), run:",
     "部署（CLUSTER 是 EKS 集群的名称）：\n  \
      aws eks update-addon --cluster-name CLUSTER --addon-name coredns --configuration-values file://FILE\n\
      它会替换现有的配置；aws eks describe-addon 在 configurationValues 中显示现有的配置。\n\
@@ -177,7 +177,7 @@ const ADD_ON_NOTE: Localized = Localized(
 /// Returns the JSON configuration of the EKS add-on. JSON has no comments, so the instructions are returned separately.
 fn generate_eks_add_on(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let corefile = merged_corefile(context, EKS_COREFILE)?;
-    let target = Localized("the {} add-on coredns", "{} 插件（add-on）coredns");
+    let target = Localized("the {} coredns add-on", "{} 插件（add-on）coredns");
     let mut comments = vec![context.heading(target), context.localized_comment(ADD_ON_NOTE, &[])];
     comments.extend(edit_commands(context, "coredns", ""));
     comments.extend(context.node_local_instructions()?);

@@ -45,17 +45,18 @@ fn conflict_diagnostic(
 ) -> Diagnostic {
     let name = &record.name;
     if is_redundant {
-        let message = msg!("a line that is not of this cluster leads `{}` to the same place already", name);
+        let message =
+            msg!("an existing entry outside this cluster's markers already resolves `{}` to the same target", name);
         let info = Diagnostic::info(code::NAME_TAKEN, message);
         return source_map.locate_diagnostic(
             span,
-            info.help("it stays as it is; take it out, so that only the marked lines have to be kept"),
+            info.help("remove the redundant entry; rmq updates only the lines between its markers"),
         );
     }
-    let message = msg!("another line leads `{}` to {}", name, target);
+    let message = msg!("an existing entry already resolves `{}` to {}", name, target);
     let error = Diagnostic::error(code::NAME_TAKEN, message);
     source_map
-        .locate_diagnostic(span, error.help("take the line out, or give the cluster another name or `external.domain`"))
+        .locate_diagnostic(span, error.help("remove the entry, or use a different release name or `external.domain`"))
 }
 
 /// Returns the source name, the target name and the span of the source name for an exact `rewrite` rule.

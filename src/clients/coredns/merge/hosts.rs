@@ -29,12 +29,13 @@ pub(super) struct Entry<'a> {
 pub(super) type LayoutError = (&'static str, &'static str);
 
 pub(super) const MISPLACED_BRACE: LayoutError = (
-    "CoreDNS reads this `hosts` otherwise than it looks: the block wants a line for each entry and for its `}`",
-    "break the line, so that `{` ends the first one and `}` stands alone on the last",
+    "CoreDNS misparses this `hosts` block: each entry and the closing `}` need their own line",
+    "end the first line with `{`, and put `}` on its own line",
 );
 const ENTRY_AFTER_FALLTHROUGH: LayoutError =
-    ("CoreDNS takes no line behind `fallthrough` in `hosts`", "move `fallthrough` to the end of the block");
-const TOKEN_AFTER_BLOCK: LayoutError = ("CoreDNS takes nothing behind the `}` of `hosts`", "begin a new line there");
+    ("CoreDNS rejects `hosts` entries after `fallthrough`", "move `fallthrough` to the end of the block");
+const TOKEN_AFTER_BLOCK: LayoutError =
+    ("CoreDNS rejects text after the closing `}` of `hosts`", "move the text to a new line");
 
 const HOSTS_PLUGIN_OPTIONS: [&str; 5] = ["ttl", "no_reverse", "reload", "fallthrough", "fallthrough_unsupported"];
 

@@ -9,9 +9,9 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 /// Plans the insertion of `rewrite` rules. They go before existing rules, because the first matching rule wins.
 pub(super) fn plan_rewrite_rules<'a>(context: &MergeContext<'a>) -> Result<Insertion<'a>, Diagnostics> {
     if context.target.block.directives_of("kubernetes").next().is_none() {
-        let message =
-            "this server block has no `kubernetes`, so it does not know the Services to which names would lead";
-        let help = "use `--strategy hosts`, or give the Corefile of the CoreDNS that answers for the Services";
+        let message = "this server block has no `kubernetes` plugin, so it cannot resolve the Services that the \
+             rewrite rules point to";
+        let help = "use `--strategy hosts`, or pass the Corefile of the CoreDNS that resolves Services";
         return Err(context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help));
     }
     let lines = snippet(context.access, Strategy::Rewrite, context.port())?.lines;
@@ -52,10 +52,10 @@ pub(super) fn plan_forwarding_block<'a>(
         block.iter().flat_map(|block| block.directives_of("forward")).flat_map(directive_arguments).skip(1).collect();
     if servers.is_empty() {
         let message = msg!(
-            "no server block forwards the names of `{}`, so this is not the Corefile of NodeLocal DNSCache",
+            "this is not a NodeLocal DNSCache Corefile: no server block forwards `{}`",
             context.access.cluster_domain
         );
-        let help = "give its ConfigMap, often node-local-dns or nodelocaldns";
+        let help = "pass the NodeLocal DNSCache ConfigMap, usually node-local-dns or nodelocaldns";
         return Err(context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help));
     }
     let lines = forwarding_block(context.access, context.port(), &bind_addresses(context), &servers.join(" "))?;
@@ -69,8 +69,8 @@ fn plan_server_block<'a>(
     diagnostics: &mut Diagnostics,
 ) -> Result<Insertion<'a>, Diagnostics> {
     if context.target.block.open.is_none() {
-        let message = "this server block has no braces, so no other can follow it";
-        let help = "put `{` behind its zone and `}` at the end";
+        let message = "this server block has no braces, so no server block can be added after it";
+        let help = "add `{` after the zone and `}` at the end of the block";
         return Err(context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help));
     }
     let keys = Corefile::parse(&lines.join("\n")).map(|parsed| parsed.blocks).unwrap_or_default();
@@ -78,11 +78,11 @@ fn plan_server_block<'a>(
     reject_duplicate_zone(context, &keys)?;
     for import in context.corefile.imports.iter().filter(|import| import.place == ImportPlace::Top) {
         let message = msg!(
-            "`import {}` may bring a server block for the same zone: CoreDNS would not start then",
+            "`import {}` may define a server block for the same zone, in which case CoreDNS fails to start",
             import.pattern
         );
         let warning = Diagnostic::warning(code::COREFILE_UNSEEN, message);
-        let help = "look into the ConfigMap that it reads, often coredns-custom";
+        let help = "check the imported ConfigMap, usually coredns-custom";
         diagnostics.push(context.source_map.locate_diagnostic(import.span, warning.help(help)));
     }
     let lines = context.markers.around(lines, "", context.line_end);
@@ -95,8 +95,8 @@ fn reject_duplicate_zone(context: &MergeContext<'_>, new_keys: &[&Key]) -> Resul
         new_keys.iter().any(|new| new.zone == key.zone && new.port == key.port && new.transport == key.transport)
     };
     let Some(same) = context.corefile.blocks.iter().flat_map(|block| &block.keys).find(is_same) else { return Ok(()) };
-    let message = msg!("a server block for `{}` is there already, and it is not ours", same.token.text);
-    let help = "use `--strategy hosts`, which puts the lines into it";
+    let message = msg!("a server block for `{}` already exists outside this cluster's markers", same.token.text);
+    let help = "use `--strategy hosts` to add the entries to that block";
     Err(context.source_map.error(same.token.span, code::STRATEGY_UNFIT, message, help))
 }
 
@@ -119,18 +119,13 @@ pub(super) fn append_position(context: &MergeContext<'_>) -> Result<(usize, Stri
         local.find_map(|token| splice::indent_before(context.text, token.span.range().start)).unwrap_or("    ");
     let Some(open) = &block.open else { return Ok((context.text.len(), indent.to_owned())) };
     let Some(close) = block.close.as_ref().filter(|close| !close.is_imported) else {
-        let message = "this server block is not closed: CoreDNS takes the brace of a directive for its own";
-        return Err(context.source_map.error(open.span, code::COREFILE_SYNTAX, message, "add the `}` that is missing"));
+        let message = "this server block is not closed: CoreDNS treats a directive's `}` as the end of the block";
+        return Err(context.source_map.error(open.span, code::COREFILE_SYNTAX, message, "add the missing `}`"));
     };
     let start = close.span.range().start;
     if splice::indent_before(context.text, start).is_none() {
-        let message = "the `}` of this server block stands behind other words";
-        return Err(context.source_map.error(
-            close.span,
-            code::COREFILE_SYNTAX,
-            message,
-            "put it on a line of its own",
-        ));
+        let message = "the closing `}` of this server block is not on its own line";
+        return Err(context.source_map.error(close.span, code::COREFILE_SYNTAX, message, "move it to its own line"));
     }
     Ok((splice::line_start(context.text, start), indent.to_owned()))
 }

@@ -56,28 +56,31 @@ fn insert_position(
 ) -> Result<(usize, String), Diagnostics> {
     let directive_span = directive.span();
     if directive.tokens.iter().any(|token| token.is_imported) {
-        let message = "the `hosts` of this server block stands in a snippet, which others may import too";
+        let message = "this server block imports `hosts` from a snippet, which other blocks may import too";
         return Err(context.source_map.error(
             directive_span,
             code::HOSTS_UNFIT,
             message,
-            "move it into the server block",
+            "move the `hosts` block into the server block",
         ));
     }
     reject_nested_import(context, directive_span)?;
     let hosts = Hosts::parse(directive).map_err(|(span, error)| layout_error(context, span, error))?;
     if let Some(file) = hosts.file.filter(|file| file.text != DEFAULT_HOSTS_FILE || file.has_variable) {
-        let message = msg!("`hosts` reads {}, which rmq does not see: a name in it would get two answers", file.text);
+        let message = msg!(
+            "`hosts` reads {}, which rmq cannot check: a name that is also in that file would get two answers",
+            file.text
+        );
         return Err(context.source_map.error(file.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES_HELP));
     }
     check_zones(context, &hosts)?;
     let Some((open, close)) = hosts.braces else {
-        let message = "this `hosts` has no block, so every name that is not in its file gets SERVFAIL";
+        let message = "this `hosts` directive has no block, so every name that is not in its file gets SERVFAIL";
         return Err(context.source_map.error(
             directive_span,
             code::HOSTS_UNFIT,
             message,
-            "give it one: `hosts {`, `fallthrough`, `}`",
+            "add a block, on three lines: `hosts {`, `fallthrough`, `}`",
         ));
     };
     diagnostics.extend(hosts_block_warnings(context, &hosts, directive_span));
@@ -96,27 +99,30 @@ fn insert_position(
 fn hosts_block_warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, directive_span: Span) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     if !hosts.has_option("fallthrough") {
-        let message = "this `hosts` has no `fallthrough`: every name that is not in it gets SERVFAIL, so it was before";
+        let message = "the existing `hosts` block has no `fallthrough`: every name that it does not list gets SERVFAIL";
         let warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message);
-        diagnostics.push(context.source_map.locate_diagnostic(
-            directive_span,
-            warning.help("add the line `fallthrough` as the last one of the block"),
-        ));
+        diagnostics.push(
+            context
+                .source_map
+                .locate_diagnostic(directive_span, warning.help("add `fallthrough` as the last line of the block")),
+        );
     }
     for token in hosts.ignored_lines() {
-        let message = msg!("CoreDNS drops this line of `hosts` without a word: `{}` is no address", token.text);
+        let message = msg!("CoreDNS silently ignores this `hosts` line: `{}` is not an IP address", token.text);
         let warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message);
-        diagnostics.push(context.source_map.locate_diagnostic(
-            token.span,
-            warning.help("begin a comment with `#`, and every other line with an address"),
-        ));
+        diagnostics.push(
+            context
+                .source_map
+                .locate_diagnostic(token.span, warning.help("start comments with `#` and entries with an IP address")),
+        );
     }
     if hosts.has_option("no_reverse") {
-        let message = "this `hosts` has `no_reverse`: addresses do not lead back to the names";
+        let message = "this `hosts` block has `no_reverse`: reverse lookups do not return these names";
         let info = Diagnostic::info(code::COREFILE_BEHAVIOUR, message);
-        diagnostics.push(
-            context.source_map.locate_diagnostic(directive_span, info.help("RocketMQ does not need it; leave it so")),
-        );
+        diagnostics.push(context.source_map.locate_diagnostic(
+            directive_span,
+            info.help("no change is needed: RocketMQ does not need reverse lookups"),
+        ));
     }
     diagnostics
 }
@@ -129,7 +135,8 @@ fn check_zones(context: &MergeContext<'_>, hosts: &Hosts<'_>) -> Result<(), Diag
     let Some(name) = context.records.iter().map(|record| lowercase_fqdn(&record.name)).find(is_outside) else {
         return Ok(());
     };
-    let message = msg!("this `hosts` takes names of its zones only and drops `{}` without a word", display_name(&name));
+    let message =
+        msg!("this `hosts` block serves only its listed zones and would silently ignore `{}`", display_name(&name));
     Err(context.source_map.error(first.span, code::HOSTS_UNFIT, message, OTHER_STRATEGIES_HELP))
 }
 
@@ -137,7 +144,7 @@ fn reject_block_imports(context: &MergeContext<'_>) -> Result<(), Diagnostics> {
     let level = ImportPlace::Block(context.target.index);
     let Some(import) = context.corefile.imports.iter().find(|import| import.place == level) else { return Ok(()) };
     let message =
-        msg!("`import {}` may bring a `hosts` of its own: with two of them CoreDNS does not start", import.pattern);
+        msg!("`import {}` may add another `hosts` block, and CoreDNS fails to start with two", import.pattern);
     Err(context.source_map.error(import.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES_HELP))
 }
 
@@ -148,7 +155,7 @@ fn reject_nested_import(context: &MergeContext<'_>, directive_span: Span) -> Res
     let is_inside = |span: Span| span.start > directive_span.start && span.start < end;
     let inside = context.corefile.imports.iter().find(|import| import.place == level && is_inside(import.span));
     let Some(import) = inside else { return Ok(()) };
-    let message = msg!("`import {}` brings lines into this `hosts` that rmq does not see", import.pattern);
+    let message = msg!("`import {}` adds `hosts` entries that rmq cannot check", import.pattern);
     Err(context.source_map.error(import.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES_HELP))
 }
 
@@ -157,10 +164,10 @@ fn layout_error(context: &MergeContext<'_>, span: Span, (message, help): LayoutE
 }
 
 fn duplicate_hosts_error(context: &MergeContext<'_>, first: &Directive, second: &Directive) -> Diagnostics {
-    let message = "`hosts` stands twice in this server block: CoreDNS does not start with it";
-    let error = Diagnostic::error(code::HOSTS_UNFIT, message).help("make one block of the two");
+    let message = "duplicate `hosts` in this server block: CoreDNS fails to start";
+    let error = Diagnostic::error(code::HOSTS_UNFIT, message).help("merge the two blocks");
     context
         .source_map
-        .add_label(first.span(), "the first one", context.source_map.locate_diagnostic(second.span(), error))
+        .add_label(first.span(), "first defined here", context.source_map.locate_diagnostic(second.span(), error))
         .into()
 }

@@ -98,8 +98,9 @@ fn select_corefile(mut candidates: Vec<(Identity, CorefileInput<'_>)>) -> Result
         candidates.retain(|(identity, _)| is_default(identity));
     }
     let names: Vec<String> = candidates.iter().map(|(identity, _)| identity.to_string()).collect();
-    let message = msg!("there are {} Corefiles: {}", names.len(), not_found::join_truncated(&names));
-    let error = Diagnostic::error(code::NO_COREFILE, message).help("give the one that Pods ask");
+    let message = msg!("the input contains {} Corefiles: {}", names.len(), not_found::join_truncated(&names));
+    let error =
+        Diagnostic::error(code::NO_COREFILE, message).help("pass only the Corefile that serves the Pods' DNS queries");
     match (candidates.pop(), names.as_slice()) {
         (Some((_, selected)), [_]) => Ok(selected),
         (Some((_, last)), _) => Err(last.places.locate_diagnostic(Span::new(0, 0), error).into()),
@@ -145,7 +146,7 @@ impl CorefileInput<'_> {
 /// Returns the error for a failed in-place edit. There is no fallback to reserializing the YAML, because that would
 /// change more than the Corefile.
 fn edit_error(document: &Document<'_>, reason: &dyn fmt::Display) -> Diagnostics {
-    let message = msg!("the Corefile cannot be changed where it stands: {}", reason);
-    let help = "give the Corefile alone: kubectl -n kube-system get configmap coredns -o jsonpath='{.data.Corefile}'";
+    let message = msg!("cannot edit the Corefile in place: {}", reason);
+    let help = "pass only the Corefile: kubectl -n kube-system get configmap coredns -o jsonpath='{.data.Corefile}'";
     Diagnostic::error(code::NO_COREFILE, message).at(document.location()).help(help).into()
 }

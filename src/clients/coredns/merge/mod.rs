@@ -228,33 +228,33 @@ fn syntax_error(source_map: &SourceMap, error: ParseError) -> Diagnostics {
 }
 
 fn variable_key_error(source_map: &SourceMap, span: Span) -> Diagnostics {
-    let message = "a variable of the environment decides what this server block answers";
-    source_map.error(span, code::COREFILE_UNSEEN, message, "write the zone and the port in its place")
+    let message = "the zone or port of this server block depends on an environment variable";
+    source_map.error(span, code::COREFILE_UNSEEN, message, "replace the variable with the literal zone and port")
 }
 
 fn invalid_plugin_error(source_map: &SourceMap, token: &Token) -> Diagnostics {
-    let message = msg!("expected the name of a plugin, found `{}`", token.text);
+    let message = msg!("expected a plugin name, found `{}`", token.text);
     let help = if token.text.starts_with("//") {
-        "`//` begins no comment in a Corefile: use `#`"
+        "`//` does not start a comment in a Corefile: use `#`"
     } else {
-        "begin each line of a server block with the name of a plugin"
+        "start each line of a server block with a plugin name"
     };
     source_map.error(token.span, code::COREFILE_SYNTAX, message, help)
 }
 
 fn too_large_error(source_map: &SourceMap) -> Diagnostics {
-    let message = "the Corefile is larger than the 1 MiB that Kubernetes takes in a ConfigMap";
+    let message = "the Corefile exceeds the 1 MiB size limit of a ConfigMap";
     source_map.error(
         Span::new(0, 0),
         code::CONFIG_TOO_LARGE,
         message,
-        "give the Corefile alone, without what is not read",
+        "pass only the Corefile, and remove unused content from it",
     )
 }
 
 fn broken_marker_error(source_map: &SourceMap, span: Span) -> Diagnostics {
-    let message = "this marker of the cluster has no partner, or stands twice";
-    let help = "take out both markers and what is left between them, then merge again";
+    let message = "this rmq marker comment is unmatched or duplicated";
+    let help = "remove both markers and the lines between them, then merge again";
     source_map.error(span, code::BROKEN_MARKERS, message, help)
 }
 
@@ -265,22 +265,22 @@ const K3S_HOSTS_FILE: &str = "/etc/coredns/NodeHosts";
 fn k3s_overwrite_warning(context: &MergeContext<'_>) -> Option<Diagnostic> {
     let mut tokens = context.target.block.directives_of("hosts").flat_map(|hosts| &hosts.tokens);
     let file = tokens.find(|token| token.text == K3S_HOSTS_FILE)?;
-    let message = "this is the Corefile of k3s, which writes it anew whenever a server starts: the lines are lost then";
+    let message = "k3s regenerates this Corefile whenever a server starts, so the added lines will be lost";
     let warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message);
-    let help = "put the names into the ConfigMap coredns-custom: `rmq coredns custom --distribution k3s`";
+    let help = "add the names to ConfigMap coredns-custom instead: `rmq coredns custom --distribution k3s`";
     Some(context.source_map.locate_diagnostic(file.span, warning.help(help)))
 }
 
 fn other_cluster_error(context: &MergeContext<'_>, owner: &str) -> Diagnostics {
     let owner = owner.rsplit(' ').next().unwrap_or_default();
-    let message = msg!("the block that would take the names belongs to the marked lines of {}", owner);
+    let message = msg!("the target block is between the rmq markers of another cluster, {}", owner);
     let help =
-        "merge that cluster with `--strategy hosts` first, which leaves room for others, or use another strategy";
+        "merge that cluster with `--strategy hosts` first, so that the block can be shared, or use another strategy";
     context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help)
 }
 
 fn verification_error(context: &MergeContext<'_>) -> Diagnostics {
-    let message = "CoreDNS would not read the merged Corefile as it must";
-    let help = "put the server block into the usual form, one directive on each line, or report this";
+    let message = "verification failed: CoreDNS would not parse the merged Corefile as intended";
+    let help = "reformat the server block with one directive per line, or report this as a bug";
     context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help)
 }

@@ -8,7 +8,7 @@ use crate::k8s::documents::{self, Identity};
 use crate::yaml::Node;
 
 const EXPECTED_INPUT_HELP: &str =
-    "give what `kubectl -n kube-system get configmap coredns -o yaml` prints, or a Corefile";
+    "pass a Corefile, or the output of `kubectl -n kube-system get configmap coredns -o yaml`";
 
 /// The maximum number of characters to quote from a line.
 const MAX_EXCERPT_CHARS: usize = 40;
@@ -17,9 +17,9 @@ const MAX_EXCERPT_CHARS: usize = 40;
 const HELP_BY_OBJECT_NAME: [(&str, &str); 2] = [
     (
         "coredns-custom",
-        "print a key for it with `rmq coredns custom --distribution aks`; on k3s and RKE2, name `k3s` or `rke2`",
+        "generate a key for this ConfigMap with `rmq coredns custom --distribution aks` (or `k3s`, `rke2`)",
     ),
-    ("kube-dns", "it takes no names; `external.advertise: address` needs none"),
+    ("kube-dns", "kube-dns does not support custom host entries; use `external.advertise: address`, which needs none"),
 ];
 
 /// Returns the error for manifests that contain no Corefile.
@@ -42,7 +42,7 @@ pub(super) fn no_corefile_in_manifests_error(source: SourceId, input: &str) -> R
             descriptions.push(describe_object(&object.identity, object.node));
         }
     }
-    let message = msg!("there is no ConfigMap with the key `Corefile`; found: {}", join_truncated(&descriptions));
+    let message = msg!("no ConfigMap has the key `Corefile`; found: {}", join_truncated(&descriptions));
     Ok(Diagnostic::error(code::NO_COREFILE, message).at(location).help(help))
 }
 
@@ -72,7 +72,7 @@ fn describe_object(identity: &Identity, node: &Node) -> String {
     let data = if identity.kind == "ConfigMap" { node.get("data").and_then(Node::as_mapping) } else { None };
     let keys: Vec<&str> =
         data.into_iter().flat_map(|data| data.iter()).map(|entry| entry.key.as_str()).take(5).collect();
-    if keys.is_empty() { identity.to_string() } else { format!("{identity} with {}", keys.join(", ")) }
+    if keys.is_empty() { identity.to_string() } else { format!("{identity} (data: {})", keys.join(", ")) }
 }
 
 /// Lists the first few items, and the number of remaining ones.

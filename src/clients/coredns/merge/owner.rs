@@ -5,34 +5,34 @@
 use crate::diagnostic::{Diagnostic, code, msg};
 use crate::yaml::Node;
 
-const GITOPS_HELP: &str = "commit the printed ConfigMap to the repository from which it comes";
+const GITOPS_HELP: &str = "commit the printed ConfigMap to its source repository";
 
 /// Tools that manage the ConfigMap, as (label or annotation key, value prefix, tool name, help text).
 const MANAGING_TOOLS: [(&str, &str, &str, &str); 7] = [
     (
         "eks.amazonaws.com/component",
         "coredns",
-        "the EKS add-on coredns",
-        "if you use the add-on, give it the names: `rmq coredns custom --distribution eks`",
+        "the EKS coredns add-on",
+        "if you use the add-on, add the names to its configuration: `rmq coredns custom --distribution eks`",
     ),
     (
         "addonmanager.kubernetes.io/mode",
         "Reconcile",
         "the addon manager",
-        "on AKS, put the names into coredns-custom: `rmq coredns custom --distribution aks`",
+        "on AKS, add the names to coredns-custom: `rmq coredns custom --distribution aks`",
     ),
     (
         "meta.helm.sh/release-name",
         "rke2-coredns",
         "RKE2",
-        "put the names into its HelmChartConfig: `rmq coredns custom --distribution rke2`",
+        "add the names to the HelmChartConfig: `rmq coredns custom --distribution rke2`",
     ),
-    ("meta.helm.sh/release-name", "", "the next upgrade of its Helm release", "put the names into its values too"),
+    ("meta.helm.sh/release-name", "", "the next Helm upgrade", "add the names to the Helm release's values too"),
     (
         "dns.operator.openshift.io/owning-dns",
         "",
-        "the DNS operator of OpenShift",
-        "use `external.advertise: address`, which needs no names",
+        "the OpenShift DNS Operator",
+        "use `external.advertise: address`, which needs no DNS entries",
     ),
     ("argocd.argoproj.io/tracking-id", "", "Argo CD", GITOPS_HELP),
     ("kustomize.toolkit.fluxcd.io/name", "", "Flux", GITOPS_HELP),
@@ -44,7 +44,7 @@ pub(super) fn managed_by_warning(object: &Node) -> Option<Diagnostic> {
     let value = |key: &str| ["labels", "annotations"].iter().find_map(|field| metadata.get(field)?.get(key));
     MANAGING_TOOLS.iter().find_map(|(key, start, owner, help)| {
         let value = value(key).filter(|value| value.as_str().is_some_and(|text| text.starts_with(start)))?;
-        let message = msg!("{} restores this ConfigMap, and the names are lost then", owner);
+        let message = msg!("{} reverts this ConfigMap, which removes the added DNS names", owner);
         Some(Diagnostic::warning(code::COREFILE_BEHAVIOUR, message).at(value.location).help(*help))
     })
 }

@@ -22,9 +22,9 @@ pub(super) fn shadowing_warnings(block: &ServerBlock, source_map: &SourceMap, re
             records.iter().map(|record| lowercase_fqdn(&record.name)).find(|name| matches_name(directive, name));
         if let Some((name, first)) = shadowed.zip(directive.tokens.first()) {
             let message =
-                msg!("CoreDNS asks this `{}` before `hosts`, and `{}` fits it", first.text, display_name(&name));
+                msg!("this `{}` directive runs before `hosts` and matches `{}`", first.text, display_name(&name));
             let warning = Diagnostic::warning(code::COREFILE_BEHAVIOUR, message);
-            let help = "see that it does not answer the names of the cluster, or use `--strategy zone`";
+            let help = "make sure that it does not answer for the RocketMQ names, or use `--strategy zone`";
             diagnostics.push(source_map.locate_diagnostic(first.span, warning.help(help)));
         }
     }

@@ -57,7 +57,7 @@ impl SourceMap {
         match &self.layout {
             Layout::QuotedScalar(_, starts) => {
                 let line = starts.partition_point(|start| *start <= span.range().start);
-                diagnostic.note(msg!("it is line {} of the Corefile", line))
+                diagnostic.note(msg!("at line {} of the Corefile", line))
             }
             _ => diagnostic,
         }

@@ -102,8 +102,8 @@ fn queried_port(corefile: &Corefile, source_map: &SourceMap, names: &[String]) -
         ([], _) => Err(no_block_error(corefile, source_map, names.first().map_or(".", String::as_str), "53")),
         _ => {
             let serving: Vec<&Key> = server_block_keys(corefile).filter(serves_names).collect();
-            let message = msg!("the names are answered on several ports: {}", all.join(", "));
-            let help = "say with `--port` on which one Pods ask: the targetPort of the Service of the cluster DNS";
+            let message = msg!("server blocks on several ports match the RocketMQ names: {}", all.join(", "));
+            let help = "set `--port` to the port that Pods query: the targetPort of the cluster DNS Service";
             Err(error_with_labels(source_map, &serving, message).help(help).into())
         }
     }
@@ -112,30 +112,30 @@ fn queried_port(corefile: &Corefile, source_map: &SourceMap, names: &[String]) -
 fn no_block_error(corefile: &Corefile, source_map: &SourceMap, name: &str, port: &str) -> Diagnostics {
     let all: Vec<&Key> = corefile.blocks.iter().filter_map(|block| block.keys.first()).collect();
     let (message, help) = match all.as_slice() {
-        [] => ("there is no server block".into(), "give the Corefile that CoreDNS runs with"),
+        [] => ("the Corefile has no server block".into(), "pass the Corefile that CoreDNS uses"),
         _ => (
-            msg!("no server block answers `{}` on port {}", display_name(name), port),
-            "give the port of the Pods' queries with `--port`, or the Corefile that they reach",
+            msg!("no server block serves `{}` on port {}", display_name(name), port),
+            "set `--port` to the port that Pods query, or pass the Corefile that serves their queries",
         ),
     };
     error_with_labels(source_map, &all, message).help(help).into()
 }
 
 fn ambiguous_error(source_map: &SourceMap, name: &str, candidates: &[CandidateBlock<'_>]) -> Diagnostics {
-    let message = msg!("{} server blocks answer `{}` on one port", candidates.len(), display_name(name));
+    let message = msg!("{} server blocks serve `{}` on the same port", candidates.len(), display_name(name));
     let help =
-        "only `view` or `bind` tells them apart: put the lines of `rmq coredns hosts` into the right one yourself";
+        "only `view` or `bind` distinguishes them: add the output of `rmq coredns hosts` to the right block manually";
     error_with_labels(source_map, &candidates.iter().map(|(.., key)| *key).collect::<Vec<_>>(), message)
         .help(help)
         .into()
 }
 
 fn multiple_blocks_error(source_map: &SourceMap, first: &Key, other: &Key) -> Diagnostics {
-    let message = "the names are answered by two server blocks";
+    let message = "the RocketMQ names are split across two server blocks";
     let error = Diagnostic::error(code::SERVER_BLOCK_UNCLEAR, message);
     let error = source_map.locate_diagnostic(
         first.token.span,
-        error.help("take a domain that one server block answers as `external.domain`"),
+        error.help("set `external.domain` to a domain that a single server block serves"),
     );
     source_map.add_label(other.token.span, "and here", error).into()
 }

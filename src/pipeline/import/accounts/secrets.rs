@@ -81,6 +81,6 @@ pub(in crate::pipeline::import) fn check_release_name(release: &str) -> Result<(
     if release.len() <= MAX_RELEASE_NAME_BYTES && format::SECRET_NAME.accepts(&Secrets::new(release).admin_name()) {
         return Ok(());
     }
-    let error = Diagnostic::error(code::INVALID_NAME, msg!("`{}` cannot start the name of a Secret", release));
+    let error = Diagnostic::error(code::INVALID_NAME, msg!("`{}` is not a valid prefix for Secret names", release));
     Err(error.help(msg!("set `--name` to the name of the new cluster: lower-case letters, digits and `-`")).into())
 }

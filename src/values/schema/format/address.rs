@@ -7,15 +7,15 @@ use super::{Format, FormatError, check_dns_name, require};
 /// The address of a node: IPv4 or a DNS name.
 pub const ADDRESS: Format = Format {
     expected: "an IPv4 address or a DNS name",
-    help: "write four numbers from 0 to 255 with dots between them, such as `192.168.1.176`, or a lower-case DNS name",
+    help: "use an IPv4 address such as `192.168.1.176`, or a lower-case DNS name",
     pattern: Some("^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$"),
     check: check_address,
 };
 
 /// The `HOST:PORT` address of a RocketMQ server.
 pub(crate) const SERVER_ADDRESS: Format = Format {
-    expected: "a host and a port",
-    help: "write `HOST:PORT`, such as `192.168.1.10:9876`; each server is an item of its own",
+    expected: "a `HOST:PORT` address",
+    help: "use `HOST:PORT`, such as `192.168.1.10:9876`, with one server per list item",
     pattern: Some("^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?:[0-9]{1,5}$"),
     check: check_server_address,
 };
@@ -23,21 +23,21 @@ pub(crate) const SERVER_ADDRESS: Format = Format {
 /// A DNS domain.
 pub const DOMAIN: Format = Format {
     expected: "a DNS domain",
-    help: "write lower-case letters, digits and `-` in parts with dots between them, such as `rmq.example.com`",
+    help: "use lower-case letters, digits, `-` and `.`, such as `rmq.example.com`",
     pattern: Some("^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$"),
     check: check_domain,
 };
 
 /// The domain of the Kubernetes cluster.
 pub const CLUSTER_DOMAIN: Format = Format {
-    help: "write the domain that the kubelet is configured with, such as `cluster.local`, without dots around it",
+    help: "use the kubelet's cluster domain, such as `cluster.local`, without leading or trailing dots",
     ..DOMAIN
 };
 
 /// An IP address range in CIDR notation.
 pub const CIDR: Format = Format {
-    expected: "a range of addresses",
-    help: "write an address, `/` and the number of bits that all of them share, such as `203.0.113.0/24`",
+    expected: "a CIDR range",
+    help: "use CIDR notation, such as `203.0.113.0/24`",
     pattern: Some("^[0-9a-fA-F.:]+/[0-9]{1,3}$"),
     check: check_cidr,
 };
@@ -55,9 +55,7 @@ fn check_cidr(text: &str) -> Result<(), FormatError> {
     }
     let host_mask = u128::MAX.checked_shr(128 - width + bits).unwrap_or(0);
     if number & host_mask != 0 {
-        return Err(FormatError::Because(
-            "write the first address of the range: bits behind those that are shared are 0",
-        ));
+        return Err(FormatError::Because("use the network address of the range: all host bits must be 0"));
     }
     Ok(())
 }
@@ -68,15 +66,16 @@ fn check_address(text: &str) -> Result<(), FormatError> {
         Err(_) if text != "localhost" => {}
         _ => {
             return Err(FormatError::Because(
-                "give the address that `kubectl get nodes -o wide` shows: this one leads each client to its own machine",
+                "use the address from `kubectl get nodes -o wide`: with this one, each client would connect to its \
+                 own machine",
             ));
         }
     }
     if text.trim_matches(['[', ']']).parse::<Ipv6Addr>().is_ok() {
-        return Err(FormatError::Because("give an IPv4 address or a name: `rmq` does not support IPv6 addresses here"));
+        return Err(FormatError::Because("use an IPv4 address or a DNS name: `rmq` does not support IPv6 here"));
     }
     if text.contains([':', '/']) {
-        return Err(FormatError::Because("write the bare address, without a scheme, a port or a path"));
+        return Err(FormatError::Because("remove the scheme, port and path from the address"));
     }
     if text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
         return Err(FormatError::Plain);
@@ -86,12 +85,12 @@ fn check_address(text: &str) -> Result<(), FormatError> {
 
 fn check_server_address(text: &str) -> Result<(), FormatError> {
     if text.contains([';', ',']) {
-        return Err(FormatError::Because("make each server an item of the list"));
+        return Err(FormatError::Because("use a separate list item for each server"));
     }
     if text.contains("://") {
-        return Err(FormatError::Because("write `HOST:PORT`, without `http://` or another scheme"));
+        return Err(FormatError::Because("use `HOST:PORT`, without a scheme such as `http://`"));
     }
-    let (host, port) = text.rsplit_once(':').ok_or(FormatError::Because("add the port, which is mostly 9876"))?;
+    let (host, port) = text.rsplit_once(':').ok_or(FormatError::Because("add the port, usually 9876"))?;
     check_address(host)?;
     require(port.parse::<u16>().is_ok_and(|number| number > 0) && !port.starts_with(['0', '+']))
 }
@@ -99,7 +98,7 @@ fn check_server_address(text: &str) -> Result<(), FormatError> {
 fn check_domain(text: &str) -> Result<(), FormatError> {
     let is_number = text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     if text.starts_with('.') || text.ends_with('.') {
-        return Err(FormatError::Because("leave the dot at the start or the end out"));
+        return Err(FormatError::Because("remove the leading or trailing dot"));
     }
     require(!is_number)?;
     check_dns_name(text)

@@ -8,15 +8,15 @@ use super::{Format, FormatError, has_alphanumeric_ends, is_dns_name, require};
 /// An image reference.
 pub const IMAGE: Format = Format {
     expected: "an image reference",
-    help: "write `repository:tag` or `repository@sha256:digest`, with a lower-case repository",
+    help: "use `repository:tag` or `repository@sha256:digest`, with a lower-case repository",
     pattern: Some("^[a-zA-Z0-9\\[][^\\s]*$"),
     check: |text| require(parse_unambiguous(text).is_some()),
 };
 
 /// A registry host with an optional path. A trailing slash is ignored.
 pub const REGISTRY: Format = Format {
-    expected: "the host of an image registry",
-    help: "write `host`, `host:port` or `host/path`, such as `registry.example:5000`",
+    expected: "an image registry host",
+    help: "use `host`, `host:port` or `host/path`, such as `registry.example:5000`",
     pattern: Some("^[a-zA-Z0-9\\[][a-zA-Z0-9.:/_\\]-]*$"),
     check: check_registry,
 };
@@ -24,7 +24,7 @@ pub const REGISTRY: Format = Format {
 /// The name of an image without registry and tag.
 pub const REPOSITORY: Format = Format {
     expected: "an image repository",
-    help: "write a lower-case name such as `apache/rocketmq`; the tag belongs into `image.tag`",
+    help: "use a lower-case name such as `apache/rocketmq`; set the tag in `image.tag`",
     pattern: Some("^[a-zA-Z0-9\\[][a-zA-Z0-9.:/_\\]-]*$"),
     check: |text| {
         require(parse_unambiguous(text).is_some_and(|reference| reference.tag.is_none() && reference.digest.is_none()))
@@ -34,7 +34,8 @@ pub const REPOSITORY: Format = Format {
 /// The tag of an image, or a digest.
 pub const TAG: Format = Format {
     expected: "an image tag or digest",
-    help: "write at most 128 letters, digits, `_`, `.` and `-`, or `sha256:` with 64 hexadecimal digits, or both with `@` between them",
+    help: "use a tag (at most 128 letters, digits, `_`, `.` and `-`), a digest (`sha256:` and 64 hex digits), or both \
+         joined by `@`",
     pattern: Some("^([A-Za-z0-9_][A-Za-z0-9_.-]{0,127}|([A-Za-z0-9_][A-Za-z0-9_.-]{0,127}@)?sha256:[a-f0-9]{64})$"),
     check: |text| require(is_tag(text) || is_sha256(text) || is_tag_with_digest(text)),
 };
@@ -95,10 +96,11 @@ fn check_registry(text: &str) -> Result<(), FormatError> {
     let (host, path) = text.split_once('/').unwrap_or((text, ""));
     let help = match () {
         () if text.contains("://") => {
-            "leave the scheme out: write `registry.example:5000`, not `https://registry.example:5000`"
+            "remove the scheme: use `registry.example:5000`, not `https://registry.example:5000`"
         }
         () if text.contains('@') => {
-            "leave the user and the password out: log in with the tool that copies, and give Pods a pull Secret"
+            "remove the credentials: log in with the tool that copies the images, and use an image pull Secret for \
+             Pods"
         }
         () if !is_host_and_port(host)
             || !(path.is_empty() || is_repository_path(path.strip_suffix('/').unwrap_or(path))) =>
@@ -106,10 +108,7 @@ fn check_registry(text: &str) -> Result<(), FormatError> {
             return Err(FormatError::Plain);
         }
         () if is_registry_host(host) => return Ok(()),
-        () => {
-            "write the host with its domain or its port, such as `registry.example:5000`: \
-             a bare name is taken for a user of Docker Hub"
-        }
+        () => "include a domain or port, such as `registry.example:5000`: a bare name is treated as a Docker Hub user",
     };
     Err(FormatError::Because(help))
 }

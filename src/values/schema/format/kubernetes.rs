@@ -6,30 +6,30 @@ use crate::k8s::Quantity;
 /// Any single-line or multi-line string.
 pub const TEXT: Format = Format {
     expected: "text without control characters",
-    help: "write the text without control characters other than line ends and tabs",
+    help: "remove all control characters except newlines and tabs",
     pattern: None,
     check: |text| require(!text.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\t'))),
 };
 
 /// The name of an object.
 pub const NAME: Format = Format {
-    expected: "a name as Kubernetes takes it",
-    help: "write lower-case letters, digits, `-` and `.`, with a letter or digit at both ends, at most 253 characters",
+    expected: "a valid Kubernetes name",
+    help: "use at most 253 lower-case letters, digits, `-` and `.`; start and end with a letter or digit",
     pattern: Some("^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$"),
     check: |text| require(is_dns_name(text)),
 };
 
 /// The name of an existing Secret.
 pub const SECRET_NAME: Format = Format {
-    expected: "the name of a Secret",
-    help: "write the name of a Secret in the namespace of the release, not its content",
+    expected: "a valid Secret name",
+    help: "use the name of a Secret in the release namespace, not its content",
     ..NAME
 };
 
 /// A label key in a selector, such as `nodeSelector`. Reserved prefixes are allowed here.
 pub const LABEL_KEY: Format = Format {
     expected: "a label key",
-    help: "write `name` or `domain/name`: at most 63 letters, digits, `-`, `_` and `.` after the slash",
+    help: "use `name` or `domain/name`, where `name` has at most 63 letters, digits, `-`, `_` and `.`",
     pattern: Some("^([a-z0-9][a-z0-9.-]*/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$"),
     check: |text| require(is_qualified_name(text)),
 };
@@ -43,15 +43,15 @@ pub const ANNOTATION_KEY: Format = Format { expected: "an annotation key", ..LAB
 /// The value of a label.
 pub const LABEL_VALUE: Format = Format {
     expected: "a label value",
-    help: "write at most 63 letters, digits, `-`, `_` and `.`, with a letter or digit at both ends",
+    help: "use at most 63 letters, digits, `-`, `_` and `.`; start and end with a letter or digit",
     pattern: Some("^([A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?)?$"),
     check: |text| require(text.is_empty() || is_label_name(text)),
 };
 
 /// The name of a container resource, such as `cpu`.
 pub const RESOURCE_NAME: Format = Format {
-    expected: "the name of a resource",
-    help: "write `cpu`, `memory`, `ephemeral-storage`, `hugepages-SIZE`, or a name with a domain such as `vendor.com/nic`",
+    expected: "a resource name",
+    help: "use `cpu`, `memory`, `ephemeral-storage`, `hugepages-SIZE`, or an extended resource such as `vendor.com/nic`",
     pattern: LABEL_KEY.pattern,
     check: check_resource_name,
 };
@@ -59,15 +59,15 @@ pub const RESOURCE_NAME: Format = Format {
 /// A non-negative quantity.
 pub const QUANTITY: Format = Format {
     expected: "a quantity",
-    help: "write a number with at most one suffix: `m`, `k`, `M`, `G`, `T`, `Ki`, `Mi`, `Gi`, `Ti`",
+    help: "use a number with an optional suffix: `m`, `k`, `M`, `G`, `T`, `Ki`, `Mi`, `Gi`, `Ti`",
     pattern: Some("^\\+?([0-9]+\\.?[0-9]*|\\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$"),
     check: check_quantity,
 };
 
 /// A size in bytes of at least 1Mi. A smaller value almost certainly lacks its suffix.
 pub const SIZE: Format = Format {
-    expected: "a size of 1Mi or more",
-    help: "write a number of bytes with a suffix, such as `512Mi` or `20Gi`",
+    expected: "a size of at least 1Mi",
+    help: "use a number with a unit suffix, such as `512Mi` or `20Gi`",
     pattern: QUANTITY.pattern,
     check: check_size,
 };
@@ -78,14 +78,16 @@ fn check_quantity(text: &str) -> Result<(), FormatError> {
     }
     let lower = text.to_ascii_lowercase();
     Err(match () {
-        () if text.starts_with('-') => FormatError::Because("write an amount that is not negative"),
+        () if text.starts_with('-') => FormatError::Because("use a non-negative quantity"),
         () if lower.ends_with('b') => {
-            FormatError::Because("leave the `B` out: Kubernetes writes `Gi` for 1024^3 bytes and `G` for 1000^3 bytes")
+            FormatError::Because("remove the `B`: Kubernetes uses `Gi` for 1024^3 bytes and `G` for 1000^3 bytes")
         }
         () if text.contains(char::is_whitespace) => {
-            FormatError::Because("write the number and its suffix without a space")
+            FormatError::Because("remove the space between the number and the suffix")
         }
-        () if has_wrong_case(text) => FormatError::Because("mind the case: `Ki`, `Mi`, `Gi`, `Ti`, but `k` and `m`"),
+        () if has_wrong_case(text) => {
+            FormatError::Because("suffixes are case-sensitive: use `Ki`, `Mi`, `Gi`, `Ti`, `k` or `m`")
+        }
         () => FormatError::Plain,
     })
 }
@@ -102,7 +104,7 @@ fn check_size(text: &str) -> Result<(), FormatError> {
     check_quantity(text)?;
     let quantity = Quantity::parse(text);
     if text.ends_with('m') {
-        return Err(FormatError::Because("write `M` or `Mi`: the suffix `m` means a thousandth of a byte"));
+        return Err(FormatError::Because("use `M` or `Mi`: the suffix `m` means a thousandth of a byte"));
     }
     let lacks_suffix = text.bytes().all(|byte| byte.is_ascii_digit());
     if quantity.is_some_and(|quantity| quantity.units() >= 1 << 20) {
@@ -116,7 +118,8 @@ fn check_user_label_key(text: &str) -> Result<(), FormatError> {
     let is_reserved = ["app.kubernetes.io/", "rmq.dev/"].iter().any(|prefix| text.starts_with(prefix));
     if is_reserved {
         return Err(FormatError::Because(
-            "leave it out: `rmq` sets the labels under `app.kubernetes.io/` and `rmq.dev/` itself, and selectors use them",
+            "remove the label: `rmq` reserves the prefixes `app.kubernetes.io/` and `rmq.dev/` for its own labels and \
+             selectors",
         ));
     }
     require(is_qualified_name(text))

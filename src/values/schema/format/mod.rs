@@ -69,7 +69,7 @@ fn is_dns_name(text: &str) -> bool {
 
 fn check_dns_name(text: &str) -> Result<(), FormatError> {
     if !is_dns_name(text) && is_dns_name(&text.to_ascii_lowercase()) {
-        return Err(FormatError::Because("write the name in lower case"));
+        return Err(FormatError::Because("use lower case for the name"));
     }
     require(is_dns_name(text))
 }

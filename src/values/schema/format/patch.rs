@@ -6,8 +6,8 @@ const JSON_PATCH_OPERATIONS: [&str; 6] = ["add", "remove", "replace", "move", "c
 
 /// The kind of an object.
 pub const KIND: Format = Format {
-    expected: "the kind of an object",
-    help: "write it as the manifests do, such as `StatefulSet`",
+    expected: "an object kind",
+    help: "use the kind as spelled in manifests, such as `StatefulSet`",
     pattern: Some("^[A-Z][A-Za-z0-9]{0,62}$"),
     check: |text| {
         let is_alphanumeric = text.len() <= 63 && text.bytes().all(|byte| byte.is_ascii_alphanumeric());
@@ -17,8 +17,8 @@ pub const KIND: Format = Format {
 
 /// An operation of a JSON patch.
 pub const PATCH_OPERATION: Format = Format {
-    expected: "an operation of a JSON patch",
-    help: "write `add`, `remove`, `replace`, `move`, `copy` or `test`",
+    expected: "a JSON patch operation",
+    help: "use `add`, `remove`, `replace`, `move`, `copy` or `test`",
     pattern: Some("^(add|remove|replace|move|copy|test)$"),
     check: |text| require(JSON_PATCH_OPERATIONS.contains(&text)),
 };
@@ -26,7 +26,7 @@ pub const PATCH_OPERATION: Format = Format {
 /// A JSON pointer to a field.
 pub const POINTER: Format = Format {
     expected: "a JSON pointer",
-    help: "begin with `/`, and write `~1` for a slash and `~0` for a tilde in a name",
+    help: "start with `/`; in a key, escape `/` as `~1` and `~` as `~0`",
     pattern: Some("^/([^~]|~[01])*$"),
     check: |text| {
         let is_escaped = |rest: &str| rest.starts_with(['0', '1']);

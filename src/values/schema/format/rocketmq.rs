@@ -5,24 +5,25 @@ use crate::k8s::PortRange;
 
 /// A RocketMQ version.
 pub const VERSION: Format = Format {
-    expected: "a version of three numbers",
-    help: "write the full version, such as `4.9.7`; the image is chosen with `image.repository` and `image.tag`",
+    expected: "a `MAJOR.MINOR.PATCH` version",
+    help: "use the full version, such as `4.9.7`; to select an image, set `image.repository` and `image.tag`",
     pattern: Some("^[0-9]{1,4}\\.[0-9]{1,4}\\.[0-9]{1,4}$"),
     check: check_version,
 };
 
 /// The name of a RocketMQ cluster or broker. RocketMQ creates a topic with this name.
 pub const BROKER_NAME: Format = Format {
-    expected: "a name as RocketMQ takes it",
-    help: "write at most 127 letters, digits, `-` and `_`, not beginning with `-`: RocketMQ makes a topic of this name",
+    expected: "a valid RocketMQ name",
+    help: "use at most 127 letters, digits, `-` and `_`, and do not start with `-`: RocketMQ creates a topic with \
+         this name",
     pattern: Some("^[A-Za-z0-9_][A-Za-z0-9_-]{0,126}$"),
     check: |text| require((1..=127).contains(&text.len()) && text.bytes().all(is_name_char) && !text.starts_with('-')),
 };
 
 /// The name of an ACL user.
 pub const USER_NAME: Format = Format {
-    expected: "the name of an account",
-    help: "write at most 64 letters, digits, `-`, `_` and `.`",
+    expected: "a valid ACL user name",
+    help: "use at most 64 letters, digits, `-`, `_` and `.`",
     pattern: Some("^[A-Za-z0-9_.-]{1,64}$"),
     check: |text| {
         require((1..=64).contains(&text.len()) && text.bytes().all(|byte| is_name_char(byte) || byte == b'.'))
@@ -31,24 +32,24 @@ pub const USER_NAME: Format = Format {
 
 /// The resource of an ACL rule: a topic, a consumer group, or `*`.
 pub const RESOURCE: Format = Format {
-    expected: "a name as RocketMQ takes it, or `*`",
-    help: "write letters, digits, `-` and `_`, such as `orders`, or `*` for all; a part of a name does not do",
+    expected: "a valid RocketMQ name or `*`",
+    help: "use letters, digits, `-` and `_`, such as `orders`, or `*` for all; partial wildcards are not supported",
     pattern: Some("^([A-Za-z0-9_-]*|[*])$"),
     check: |text| require(text == "*" || (text.len() <= 127 && text.bytes().all(is_name_char))),
 };
 
 /// A topic that applications may use.
 pub const TOPIC: Format = Format {
-    expected: "the name of a topic",
-    help: "write at most 127 letters, digits, `-` and `_`, such as `orders`, and none that RocketMQ uses itself",
+    expected: "a valid topic name",
+    help: "use at most 127 letters, digits, `-` and `_`, such as `orders`; system topic names are reserved",
     pattern: Some("^[A-Za-z0-9_-]{1,127}$"),
     check: |text| require((1..=127).contains(&text.len()) && text.bytes().all(is_name_char) && !is_system_topic(text)),
 };
 
 /// The name of a consumer group.
 pub const CONSUMER_GROUP: Format = Format {
-    expected: "the name of a consumer group",
-    help: "write at most 120 letters, digits, `-` and `_`, such as `order-workers`",
+    expected: "a valid consumer group name",
+    help: "use at most 120 letters, digits, `-` and `_`, such as `order-workers`",
     pattern: Some("^[A-Za-z0-9_-]{1,120}$"),
     check: |text| require((1..=120).contains(&text.len()) && text.bytes().all(is_name_char)),
 };
@@ -70,7 +71,7 @@ fn is_system_topic(topic: &str) -> bool {
 /// A path in a container or on a node.
 pub const ABSOLUTE_PATH: Format = Format {
     expected: "an absolute path",
-    help: "write a path that begins with `/`, without `..` and without `:`, such as `/var/lib/rocketmq`",
+    help: "use a path that starts with `/` and contains no `..` or `:`, such as `/var/lib/rocketmq`",
     pattern: Some("^/"),
     check: |text| require(is_absolute_path(text)),
 };
@@ -78,31 +79,31 @@ pub const ABSOLUTE_PATH: Format = Format {
 /// A key in a properties file.
 pub const CONFIG_KEY: Format = Format {
     expected: "a config key",
-    help: "write the key as RocketMQ spells it: letters, digits, `.`, `_` and `-`, such as `flushDiskType`",
+    help: "use a RocketMQ config key, such as `flushDiskType`: only letters, digits, `.`, `_` and `-` are allowed",
     pattern: Some("^[A-Za-z][A-Za-z0-9_.-]*$"),
     check: |text| require(is_config_key(text)),
 };
 
 /// A value in a properties file. Surrounding whitespace is rejected: RocketMQ keeps it, which breaks numbers and names.
 pub const CONFIG_VALUE: Format = Format {
-    expected: "a config value on one line",
-    help: "write the value on one line, without blanks around it",
+    expected: "a single-line config value",
+    help: "put the value on one line, without leading or trailing whitespace",
     pattern: None,
     check: |text| require(has_no_control_chars(text) && text.trim() == text),
 };
 
 /// The index of a broker group.
 pub const GROUP_INDEX: Format = Format {
-    expected: "the number of a broker group",
-    help: "write the number of the group, counted from 0, as the key: `\"0\": {brokerName: broker-a}`",
+    expected: "a broker group index",
+    help: "use the zero-based group index as the key: `\"0\": {brokerName: broker-a}`",
     pattern: Some("^(0|[1-9][0-9]{0,3})$"),
     check: |text| require(is_group_index(text)),
 };
 
 /// A single JVM option.
 pub const JVM_OPTION: Format = Format {
-    expected: "one option of the Java machine",
-    help: "write each option as an item of its own that begins with `-`, such as `-XX:+UseG1GC`",
+    expected: "a single JVM option",
+    help: "use one list item per option, starting with `-`, such as `-XX:+UseG1GC`",
     pattern: Some("^-\\S"),
     check: check_jvm_option,
 };
@@ -111,17 +112,17 @@ pub const JVM_OPTION: Format = Format {
 /// the container's memory limit.
 fn check_jvm_option(text: &str) -> Result<(), FormatError> {
     if ["-Xms", "-Xmx"].iter().any(|option| text.starts_with(option)) {
-        return Err(FormatError::Because("set `heap` instead: it is checked against the memory limit"));
+        return Err(FormatError::Because("set `heap` instead, which `rmq` checks against the memory limit"));
     }
     if text.starts_with("-XX:MaxDirectMemorySize") {
         return Err(FormatError::Because(
-            "set `direct` of the brokers instead: it is checked against the memory limit",
+            "set `broker.jvm.direct` instead, which `rmq` checks against the memory limit",
         ));
     }
     let first_word = text.split(char::is_whitespace).next().unwrap_or_default();
     if first_word.starts_with("--") && !first_word.contains('=') && first_word != text {
         return Err(FormatError::Because(
-            "write `=` in place of the space, as in `--add-opens=java.base/java.nio=ALL-UNNAMED`",
+            "replace the space with `=`, as in `--add-opens=java.base/java.nio=ALL-UNNAMED`",
         ));
     }
     let is_single_option = first_word == text || option_allows_spaces(first_word);
@@ -154,23 +155,23 @@ pub(crate) fn contains_second_option(text: &str) -> bool {
 /// A Raft peer in DLedger's notation.
 pub const PEER: Format = Format {
     expected: "a Raft peer",
-    help: "write `ID-HOST:PORT` with an id of one letter and a number, such as `n0-broker-0.example.svc:40911`",
+    help: "use `ID-HOST:PORT`, where ID is a letter followed by a number, such as `n0-broker-0.example.svc:40911`",
     pattern: Some("^[a-z][0-9]{1,4}-[a-z0-9.-]+:[0-9]{1,5}$"),
     check: |text| require(is_dledger_peer(text)),
 };
 
 /// A Prometheus duration with a single unit.
 pub const DURATION: Format = Format {
-    expected: "a time",
-    help: "write a whole number and `s`, `m` or `h`, such as `30s` or `10m`",
+    expected: "a duration",
+    help: "use an integer followed by `s`, `m` or `h`, such as `30s` or `10m`",
     pattern: Some("^[1-9][0-9]{0,4}[smh]$"),
     check: |text| require(seconds(text).is_some()),
 };
 
 /// A scrape interval. It must be well below five minutes, after which Prometheus considers a series stale.
 pub const INTERVAL: Format = Format {
-    expected: "a time of at most two minutes",
-    help: "write a whole number and `s`, such as `30s`",
+    expected: "a duration of at most two minutes",
+    help: "use an integer followed by `s`, such as `30s`",
     pattern: Some("^[1-9][0-9]{0,2}[sm]$"),
     check: |text| require(seconds(text).is_some_and(|seconds| seconds <= 120)),
 };
@@ -191,8 +192,8 @@ pub fn seconds(text: &str) -> Option<u32> {
 
 /// A port range, such as `30000-32767`.
 pub const PORT_RANGE: Format = Format {
-    expected: "a range of ports",
-    help: "write the lowest and the highest port with `-` between them, such as `30000-32767`",
+    expected: "a port range",
+    help: "use `MIN-MAX`, such as `30000-32767`",
     pattern: Some("^[0-9]{1,5}-[0-9]{1,5}$"),
     check: |text| require(PortRange::parse(text).is_some()),
 };
@@ -202,7 +203,7 @@ fn check_version(text: &str) -> Result<(), FormatError> {
         return Ok(());
     }
     if text.strip_prefix('v').is_some_and(|rest| check_version(rest).is_ok()) {
-        return Err(FormatError::Because("leave the `v` out"));
+        return Err(FormatError::Because("remove the leading `v`"));
     }
     Err(FormatError::Plain)
 }

@@ -7,8 +7,8 @@ use super::{Format, FormatError};
 /// **Invariant:** `timezones.txt` lists only IDs that the JVM of every RocketMQ image supports. It omits IDs added
 /// after 2018, and ambiguous three-letter IDs that Java may resolve to a different zone than the user intends.
 pub const TIMEZONE: Format = Format {
-    expected: "a time zone that Java knows",
-    help: "write a name of the tz database, such as `UTC` or `Asia/Shanghai`",
+    expected: "a time zone that Java supports",
+    help: "use a tz database name, such as `UTC` or `Asia/Shanghai`",
     pattern: Some("^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"),
     check: check_timezone,
 };
@@ -19,12 +19,13 @@ fn check_timezone(text: &str) -> Result<(), FormatError> {
     }
     Err(match text {
         "Asia/Beijing" | "Asia/Peking" | "Asia/Shenzhen" | "Asia/Guangzhou" => {
-            FormatError::Because("write `Asia/Shanghai`: Java does not know this name, and takes GMT")
+            FormatError::Because("use `Asia/Shanghai`: Java does not recognize this name and falls back to GMT")
         }
-        "Europe/Kyiv" => FormatError::Because("write `Europe/Kiev`: the Java of older images knows only that name"),
-        _ if text.len() == 3 && text.bytes().all(|byte| byte.is_ascii_alphabetic()) => {
-            FormatError::Because("write the region and city, such as `Asia/Shanghai`: to Java `CST` is Chicago")
-        }
+        "Europe/Kyiv" => FormatError::Because("use `Europe/Kiev`: Java in older images supports only that spelling"),
+        _ if text.len() == 3 && text.bytes().all(|byte| byte.is_ascii_alphabetic()) => FormatError::Because(
+            "use a region and city, such as `Asia/Shanghai`: abbreviations are ambiguous, and Java reads `CST` as \
+             Chicago",
+        ),
         _ => FormatError::Plain,
     })
 }

@@ -28,9 +28,9 @@ pub(crate) fn apply(tree: &mut Mapping, text: &str, source: SourceId, syntax: &V
 fn merge_json_object(tree: &mut Mapping, text: &str, source: SourceId) -> Result<(), Diagnostics> {
     let location = Location { source, span: Span::new(0, text.len()) };
     let Ok(mut node) = serde_json::from_str::<Node>(text) else {
-        return Err(Diagnostic::error(code::INVALID_SET, "the values are not JSON")
+        return Err(Diagnostic::error(code::INVALID_SET, "the values are not valid JSON")
             .at(location)
-            .help("write one JSON object, or `key=JSON`")
+            .help("use a JSON object, or `key=JSON`")
             .into());
     };
     set_locations(&mut node, Some(location));
@@ -72,8 +72,8 @@ fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result
             _ => None,
         };
         node = child.ok_or_else(|| {
-            let message = msg!("the path goes through a {}, but the value there is {}", expected, actual);
-            let help = "set the whole value with `--set-json`, or change the file that gives it";
+            let message = msg!("the path expects a {} here, but the existing value is {}", expected, actual);
+            let help = "replace the whole value with `--set-json`, or edit the file that sets it";
             Diagnostic::error(code::INVALID_SET, message).at(location).help(help)
         })?;
     }

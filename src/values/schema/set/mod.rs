@@ -94,12 +94,12 @@ impl Parser<'_> {
 
     fn check_key(&self, token: &scan::Token, path: &[Segment]) -> Result<(), Diagnostics> {
         if matches!(token.delimiter, None | Some(',')) {
-            let help = "write `key=value`, for a list `key={a,b}`, and for a comma in a value `\\,`";
+            let help = "use `key=value`, or `key={a,b}` for a list; escape a comma in a value as `\\,`";
             return self.error(token.span, "a key has no value", help);
         }
         if token.text.is_empty() {
-            let message = if path.is_empty() { "an expression begins without a key" } else { "a key is empty" };
-            return self.error(token.span, message, "write `key=value` or `key.key=value`");
+            let message = if path.is_empty() { "the expression does not start with a key" } else { "a key is empty" };
+            return self.error(token.span, message, "use `key=value` or `key.key=value`");
         }
         Ok(())
     }
@@ -111,7 +111,7 @@ impl Parser<'_> {
         }
         let span = Span::new(0, self.scanner.offset());
         let message = msg!("the path is nested more than {} levels deep", MAX_DEPTH);
-        self.error(span, message, "put the values into a file and give it with `-f`")
+        self.error(span, message, "put the values in a file and pass it with `-f`")
     }
 
     /// Parses the index after a `[` and consumes the `]`.
@@ -119,16 +119,16 @@ impl Parser<'_> {
         let token = self.scanner.read_until(&[']']);
         let location = self.locate(token.span);
         if token.delimiter.is_none() {
-            return self.error(token.span, "an index has no closing `]`", "write `list[0]=value`");
+            return self.error(token.span, "a list index has no closing `]`", "use `list[0]=value`");
         }
         let Ok(number) = token.text.parse::<i64>() else {
-            return self.error(token.span, "an index is not a number", "count list items from 0: `list[0]`");
+            return self.error(token.span, "a list index is not a number", "use a zero-based index, such as `list[0]`");
         };
         match usize::try_from(number) {
             Ok(index) if index <= MAX_INDEX => Ok((Step::Index(index), location)),
             _ => {
-                let message = msg!("the index {} does not lie between {} and {}", number, 0, MAX_INDEX);
-                self.error(token.span, message, "count list items from 0: `list[0]`")
+                let message = msg!("list index {} must be between {} and {}", number, 0, MAX_INDEX);
+                self.error(token.span, message, "use a zero-based index, such as `list[0]`")
             }
         }
     }
@@ -139,8 +139,12 @@ impl Parser<'_> {
         if token.text.is_empty() && token.delimiter.is_some() {
             return Ok(token.delimiter);
         }
-        let message = if token.text.is_empty() { "an index has no value" } else { "text follows an index" };
-        self.error(token.span, message, "write `list[0]=value` or `list[0].key=value`")
+        let message = if token.text.is_empty() {
+            "a list index is not followed by a value"
+        } else {
+            "unexpected text after a list index"
+        };
+        self.error(token.span, message, "use `list[0]=value` or `list[0].key=value`")
     }
 
     fn locate(&self, span: Span) -> Option<Location> {

@@ -41,7 +41,7 @@ impl Parser<'_> {
             let token = self.scanner.read_until(&[',', '}']);
             let span = Span::new(start, self.scanner.offset());
             if token.delimiter.is_none() {
-                return self.error(span, "a list has no closing `}`", "write `key={a,b}`");
+                return self.error(span, "a list has no closing `}`", "use `key={a,b}`");
             }
             items.push(self.parse_scalar(&token)?);
             if token.delimiter == Some('}') {
@@ -63,9 +63,9 @@ impl Parser<'_> {
     fn lookup_file_content(&self, contents: &[(String, String)], token: &Token) -> Result<Value, Diagnostics> {
         let content = contents.iter().find(|(path, _)| *path == token.text);
         content.map(|(_, content)| Value::from(content.as_str())).ok_or_else(|| {
-            Diagnostic::error(code::UNREADABLE_FILE, "the file of a `--set-file` was not read")
+            Diagnostic::error(code::UNREADABLE_FILE, "cannot read the file passed to `--set-file`")
                 .at(self.locate(token.span))
-                .help("give the name of a file that exists and that `rmq` may read")
+                .help("check that the file exists and is readable")
                 .into()
         })
     }
@@ -79,8 +79,12 @@ impl Parser<'_> {
         let start = self.scanner.offset();
         let mut values = Deserializer::from_str(self.scanner.rest()).into_iter::<Node>();
         let Some(Ok(mut node)) = values.next() else {
-            let help = "write a JSON value, with double quotes around texts and keys: `key={\"a\": [1, \"b\"]}`";
-            return self.error(Span::new(start, start + self.scanner.rest().len()), "the value is not JSON", help);
+            let help = "use valid JSON, with double quotes around strings and keys: `key={\"a\": [1, \"b\"]}`";
+            return self.error(
+                Span::new(start, start + self.scanner.rest().len()),
+                "the value is not valid JSON",
+                help,
+            );
         };
         self.scanner.skip(values.byte_offset());
         set_locations(&mut node, self.locate(Span::new(start, self.scanner.offset())));

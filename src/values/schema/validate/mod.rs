@@ -88,7 +88,10 @@ impl Validator<'_> {
     fn check_required_fields(&mut self, fields: Fields, node: &Node, path: &str) {
         let is_missing = |field: &&Field| node.get(field.name).is_none_or(|value| value.value == Value::Null);
         for field in iter_fields(fields).filter(|field| field.kind.is_required()).filter(is_missing) {
-            let diagnostic = Diagnostic::error(code::INVALID_VALUE, msg!("`{}` has no `{}`", path, field.name));
+            let diagnostic = Diagnostic::error(
+                code::INVALID_VALUE,
+                msg!("`{}` is missing the required field `{}`", path, field.name),
+            );
             let help = msg!("add `{}` to this item", field.name);
             self.report(diagnostic.at(node.location).path(join(path, field.name)).help(help));
         }
@@ -168,7 +171,7 @@ impl Validator<'_> {
 
     fn check_k8s_schema(&mut self, target: FieldValue, fragment: Fragment) {
         for mut diagnostic in check_fragment(target.node, fragment, target.path).iter().cloned() {
-            diagnostic.help.get_or_insert_with(|| "write it as the Kubernetes API describes this field".to_owned());
+            diagnostic.help.get_or_insert_with(|| "see the Kubernetes API reference for this field".to_owned());
             self.report(diagnostic);
         }
     }

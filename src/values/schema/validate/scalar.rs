@@ -19,8 +19,8 @@ impl Validator<'_> {
         if (i128::from(min)..=i128::from(max)).contains(&number) {
             return self.warn_if_octal(target);
         }
-        let message = msg!("`{}` is {}, but it must lie between {} and {}", target.path, number, min, max);
-        let help = msg!("write a whole number from {} to {}", min, max);
+        let message = msg!("`{}` is {}, but must be between {} and {}", target.path, number, min, max);
+        let help = msg!("use an integer from {} to {}", min, max);
         self.report(target.attach_location(Diagnostic::error(code::OUT_OF_RANGE, message)).help(help));
     }
 
@@ -45,7 +45,7 @@ impl Validator<'_> {
         if decimal != parsed {
             let message = misread_number_message(target.path, &literal, &parsed);
             let diagnostic = target.attach_location(Diagnostic::warning(code::INVALID_VALUE, message));
-            self.report(diagnostic.help(msg!("write `{}`, or `{}` if that is meant", parsed, decimal)));
+            self.report(diagnostic.help(msg!("use `{}`, or `{}` if you meant the decimal number", parsed, decimal)));
         }
     }
 
@@ -53,9 +53,9 @@ impl Validator<'_> {
     pub(super) fn check_string_list_item(&mut self, target: FieldValue, format: &'static Format) {
         self.check_string_element(target, format);
         if target.node.as_str().is_some_and(|text| format.accepts(text) && contains_second_option(text)) {
-            let message = msg!("`{}` holds a second option, which Java takes for a part of the first", target.path);
+            let message = msg!("`{}` contains two options, but the JVM reads them as one", target.path);
             let diagnostic = target.attach_location(Diagnostic::warning(code::INVALID_VALUE, message));
-            self.report(diagnostic.help("write each option as an item of its own"));
+            self.report(diagnostic.help("use a separate list item for each option"));
         }
     }
 
@@ -105,11 +105,11 @@ impl Validator<'_> {
 
     fn report_misread_number(&mut self, target: FieldValue, literal: &str, parsed: &str) {
         let message = if target.is_secret {
-            msg!("`{}` is a number that YAML reads as another text", target.path)
+            msg!("`{}` is an unquoted number, and YAML parsing changes its text", target.path)
         } else {
             misread_number_message(target.path, literal, parsed)
         };
-        let help = "put it in quotes, or write the number that is meant in plain digits";
+        let help = "quote the value, or use a plain decimal number";
         self.report(target.attach_location(Diagnostic::error(code::INVALID_VALUE, message)).help(help));
     }
 
@@ -129,7 +129,7 @@ impl Validator<'_> {
         let case_insensitive_match = choices.iter().copied().find(|choice| choice.eq_ignore_ascii_case(text));
         let help = match case_insensitive_match.or_else(|| nearest(text, choices.iter().copied())) {
             Some(choice) if !choice.is_empty() => msg!("did you mean `{}`?", choice),
-            _ => msg!("write {}", format_alternatives(choices)),
+            _ => msg!("use {}", format_alternatives(choices)),
         };
         let diagnostic = target.attach_location(Diagnostic::error(code::INVALID_VALUE, message)).help(help);
         self.report_invalid(text, diagnostic, |text| choices.contains(&text));
@@ -158,7 +158,7 @@ fn misread_number_message(path: &str, literal: &str, parsed: &str) -> Message {
 
 /// Suggests the default if `text` is a prefix of it, such as `5.5` for `5.5.0`.
 pub(super) fn suggest_default(default: &str, text: &str) -> Option<String> {
-    (!text.is_empty() && default.starts_with(text)).then(|| format!("write `{default}`"))
+    (!text.is_empty() && default.starts_with(text)).then(|| format!("use `{default}`"))
 }
 
 /// Returns true if both strings denote the same integer, such as `04` and `4`.

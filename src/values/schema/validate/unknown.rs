@@ -33,9 +33,9 @@ pub(super) fn other_chart_diagnostic(root_fields: Fields, tree: &Node) -> Option
     }
     let first = unrelated.first()?;
     let names: Vec<String> = unrelated.iter().take(4).map(|entry| clip(&entry.key)).collect();
-    let message = msg!("these values are for another chart: `rmq` knows none of `{}`", names.join("`, `"));
+    let message = msg!("these values are for another chart: `rmq` does not recognize `{}`", names.join("`, `"));
     let diagnostic = Diagnostic::error(code::UNKNOWN_KEY, message).at(first.key_location.or(first.value.location));
-    let help = "write values to start from with `rmq init`; `rmq lint` checks the manifests of any chart";
+    let help = "run `rmq init` to create a values file, or use `rmq lint` to check another chart's manifests";
     Some(diagnostic.path(&first.key).help(help))
 }
 
@@ -48,7 +48,7 @@ fn unknown_key_help(root_fields: Fields, fields: Fields, key: &str) -> Message {
         return missing_space_help.into();
     }
     if let Some((parent, nested)) = key.split_once('.').filter(|(parent, _)| find(fields, parent).is_some()) {
-        return msg!("write `{}:`, and `{}:` indented below it", parent, clip(nested));
+        return msg!("nest the keys: use `{}:` with `{}:` indented below it", parent, clip(nested));
     }
     if let Some(suggestion) = nearest(key, iter_fields(fields).map(|field| field.name)) {
         return Message::suggestion(suggestion);
@@ -62,7 +62,7 @@ fn unknown_key_help(root_fields: Fields, fields: Fields, key: &str) -> Message {
         return msg!("`{}` belongs under {}", clip(key), format_alternatives(&sections));
     }
     let names: Vec<&str> = iter_fields(fields).map(|field| field.name).take(12).collect();
-    msg!("use one of the keys that are known here, such as {}", format_alternatives(&names))
+    msg!("use a supported key, such as {}", format_alternatives(&names))
 }
 
 /// Returns up to four sections that have a field named `key`, broker sections first.

@@ -35,13 +35,15 @@ pub(super) fn wrong_type_error(sources: &Sources, target: FieldValue, kind: &Kin
 
 fn wrong_type_help(sources: &Sources, target: FieldValue, kind: &Kind) -> Message {
     match (&target.node.value, kind) {
-        (Value::Null, _) => "give every item of the list a value, from `[0]` on".into(),
+        (Value::Null, _) => "set every list item, starting at index `[0]`".into(),
         (Value::String(text), Kind::Number { .. }) if !target.is_secret => match extract_number(text) {
-            Some(number) => msg!("write `{}`", number),
+            Some(number) => msg!("use `{}`", number),
             None => general_help(kind).into(),
         },
-        (Value::Sequence(_) | Value::Mapping(_), Kind::Text { .. } | Kind::Choice { .. }) => "write one text".into(),
-        (_, Kind::Choice { words, .. }) => msg!("write {}", format_alternatives(words)),
+        (Value::Sequence(_) | Value::Mapping(_), Kind::Text { .. } | Kind::Choice { .. }) => {
+            "use a single string".into()
+        }
+        (_, Kind::Choice { words, .. }) => msg!("use {}", format_alternatives(words)),
         (_, Kind::Text { default, format }) => string_help(sources, target, *default, format),
         // A list item such as `HOST:PORT` contains a colon. Suggest list syntax, not a space after the colon.
         (Value::String(text), Kind::Texts(_)) if !text.starts_with('-') => general_help(kind).into(),
@@ -60,12 +62,12 @@ fn string_help(sources: &Sources, target: FieldValue, default: Option<&str>, for
     let key = target.path.rsplit_once('.').map_or(target.path, |(_, key)| key);
     let literal = source_text(sources, target.node);
     match target.node.location.and_then(|location| originating_cli_option(sources, location)) {
-        _ if target.is_secret => "put it in quotes".into(),
+        _ if target.is_secret => "quote the value".into(),
         _ if !format.accepts(&literal) => default
             .and_then(|default| suggest_default(default, &literal))
             .map_or_else(|| format.help.into(), Message::from),
         Some("--set") => "use `--set-string` instead of `--set`".into(),
-        _ => msg!("put it in quotes: `{}: \"{}\"`", key, literal),
+        _ => msg!("quote the value: `{}: \"{}\"`", key, literal),
     }
 }
 
@@ -77,13 +79,11 @@ fn originating_cli_option(sources: &Sources, location: Location) -> Option<&str>
 
 fn general_help(kind: &Kind) -> &'static str {
     match kind {
-        Kind::Switch(_) => "write `true` or `false`",
-        Kind::Number { .. } => "write a whole number",
-        Kind::Amount { .. } => "write a number with at most one suffix, such as `512Mi`",
-        Kind::Texts(_) | Kind::Rows(_) | Kind::Objects(_) => {
-            "write a list: one item per line, each after `- `, a dash and a space"
-        }
-        _ => "write a mapping: one `key: value` per line, indented below the key",
+        Kind::Switch(_) => "use `true` or `false`",
+        Kind::Number { .. } => "use an integer",
+        Kind::Amount { .. } => "use a number with an optional suffix, such as `512Mi`",
+        Kind::Texts(_) | Kind::Rows(_) | Kind::Objects(_) => "use a list: one item per line, each starting with `- `",
+        _ => "use a mapping: one `key: value` per line, indented below the parent key",
     }
 }
 

@@ -46,7 +46,7 @@ const FILE_ACCESS_CASES: &[(&str, &[&str])] = &[
 /// Actions that exceed a limit or trap, each with the expected error.
 const GUEST_ABORT_CASES: &[(&str, &str)] = &[
     ("swell", "the work needs more than 1024 MiB"),
-    ("sink", "the input is nested deeper than the sandbox allows"),
+    ("sink", "the input is nested too deeply for the sandbox"),
     ("break", "the program has broken down"),
 ];
 

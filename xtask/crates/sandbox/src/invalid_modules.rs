@@ -40,12 +40,12 @@ type InvalidModuleCase = (String, Option<Vec<u8>>, &'static str);
 fn invalid_module_cases(valid: &[u8]) -> Result<Vec<InvalidModuleCase>> {
     let mut cases = vec![
         ("no file".to_owned(), None, "is missing"),
-        ("an empty file".to_owned(), Some(Vec::new()), "is not whole"),
-        ("half a file".to_owned(), Some(valid[..valid.len() / 2].to_vec()), "is not whole"),
-        ("a file without its last byte".to_owned(), Some(valid[..valid.len() - 1].to_vec()), "is not whole"),
-        ("an extra byte".to_owned(), Some([valid, b"\n"].concat()), "is not whole"),
+        ("an empty file".to_owned(), Some(Vec::new()), "is truncated"),
+        ("half a file".to_owned(), Some(valid[..valid.len() / 2].to_vec()), "is truncated"),
+        ("a file without its last byte".to_owned(), Some(valid[..valid.len() - 1].to_vec()), "is truncated"),
+        ("an extra byte".to_owned(), Some([valid, b"\n"].concat()), "is truncated"),
         ("a zeroed page".to_owned(), Some(with_zeroed_page(valid)), "is damaged"),
-        ("another program".to_owned(), Some(fs::read("/bin/sh")?), "is not whole, or no file of this program"),
+        ("another program".to_owned(), Some(fs::read("/bin/sh")?), "is truncated or is not an rmq module"),
     ];
     let code_length = valid.len() - 88;
     for offset in [

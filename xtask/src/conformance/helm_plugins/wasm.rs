@@ -9,7 +9,7 @@ use super::post_renderer::HELM_TEMPLATE_ARGS;
 use super::{Fixture, native};
 
 /// The line that Helm prints after the plugin's own error output.
-const HELM_ERROR_LINE: &str = "Error: plugin error: rmq ends with exit code 2; the reason stands above\n";
+const HELM_ERROR_LINE: &str = "Error: plugin error: rmq exited with code 2; see the output above\n";
 
 pub fn check(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(HelmVersion::Four, "all")?;
@@ -102,7 +102,7 @@ fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
     }
     for (args, message) in [
         (&["render", "-f", "examples/minimal.yaml"][..], "helm rmq-wasm render -f - < values.yaml"),
-        (&["render", "--set-file", "broker.jvm.options[0]=LICENSE"], "Helm shows this plugin no files"),
+        (&["render", "--set-file", "broker.jvm.options[0]=LICENSE"], "Helm gives this plugin no file access"),
         (&["init", "values.yaml"], "helm rmq-wasm … > FILE"),
         (&["render", "--output-dir", "manifests"], "helm rmq-wasm … > FILE"),
         (&["rendre"], "Usage: helm rmq-wasm"),

@@ -31,6 +31,6 @@ impl<'de, T: FromKeyword> Deserialize<'de> for Keyword<T> {
         let keyword = String::deserialize(deserializer)?;
         T::parse(&keyword)
             .map(Self)
-            .ok_or_else(|| D::Error::custom(format!("unknown word `{}`", keyword.escape_debug())))
+            .ok_or_else(|| D::Error::custom(format!("unknown keyword `{}`", keyword.escape_debug())))
     }
 }

@@ -21,8 +21,9 @@ const NO_AUTHENTICATION_PROVIDER: HarmfulSetting = HarmfulSetting {
     is_harmful: |file| version_may_be_at_least(file, ACL_2_SINCE) && file.lacks_key("authenticationMetadataProvider"),
     severity: Severity::Error,
     code: CODE,
-    message: "the broker ends when it starts, or lets nobody in: `authenticationMetadataProvider` is missing",
-    help: "add `authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider`",
+    message: "`authenticationMetadataProvider` is missing: the broker exits at startup or rejects every client",
+    help: "add \
+         `authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider`",
 };
 
 const NO_AUTHORIZATION_PROVIDER: HarmfulSetting = HarmfulSetting {
@@ -30,6 +31,7 @@ const NO_AUTHORIZATION_PROVIDER: HarmfulSetting = HarmfulSetting {
     is_harmful: |file| version_may_be_at_least(file, ACL_2_SINCE) && file.lacks_key("authorizationMetadataProvider"),
     severity: Severity::Error,
     code: CODE,
-    message: "nobody may send or read: `authorizationMetadataProvider` is missing",
-    help: "add `authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider`",
+    message: "`authorizationMetadataProvider` is missing: no client can produce or consume",
+    help: "add \
+         `authorizationMetadataProvider=org.apache.rocketmq.auth.authorization.provider.LocalAuthorizationMetadataProvider`",
 };

@@ -13,7 +13,7 @@ pub(crate) const CODE: Code = Code { number: 408, name: "accounts-unfit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "a file of accounts does not say who made it")),
+    model: Some(ModelCheck::Values(check_values, "an ACL file does not record which tool created it")),
     manifests: &[],
     suppresses: &[],
 };
@@ -26,9 +26,15 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         && let Some(acl) = cluster.acl.as_ref()
     {
         diagnostics.push(
-            acl.error(CODE, msg!("`acl` needs RocketMQ {} or later, and this is {}", MIN_ACL_VERSION, *cluster.version))
-                .note("before, a broker with accounts refuses the other brokers of its group: after a failover topics are missing")
-                .help("set `version: 5.5.0`, or take `acl.enabled` out"),
+            acl.error(
+                CODE,
+                msg!("`acl` requires RocketMQ {} or later, but the version is {}", MIN_ACL_VERSION, *cluster.version),
+            )
+            .note(
+                "in earlier versions, a broker with ACL rejects the other brokers in its group, so topics are \
+                     missing after a failover",
+            )
+            .help("set `version: 5.5.0`, or remove `acl.enabled`"),
         );
     }
 }

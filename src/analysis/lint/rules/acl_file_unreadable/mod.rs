@@ -70,9 +70,9 @@ pub fn check_acl_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
         let grants = grants.filter_map(|item| Some((item, item.as_str()?)));
         let parsed = grants.filter_map(|(item, grant)| Some((item, grant, grant.split_once('=')?.1.trim())));
         for (item, grant, permission) in parsed.filter(|(.., permission)| !PERMISSIONS.contains(permission)) {
-            let message = msg!("`{}` forbids it: RocketMQ does not know the right `{}`", grant, permission);
+            let message = msg!("`{}` denies access: `{}` is not a valid RocketMQ permission", grant, permission);
             let finding = Diagnostic::warning(CODE, message).at(locate(item));
-            diagnostics.push(finding.help("write `PUB`, `SUB`, `PUB|SUB` or `DENY`"));
+            diagnostics.push(finding.help("use `PUB`, `SUB`, `PUB|SUB` or `DENY`"));
         }
     }
     diagnostics
@@ -81,11 +81,11 @@ pub fn check_acl_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
 fn check_credential_length(user: &str, password: &str) -> Option<Diagnostic> {
     (user.len() <= MAX_REJECTED_CREDENTIAL_LENGTH || password.len() <= MAX_REJECTED_CREDENTIAL_LENGTH).then(|| {
         let message = msg!(
-            "the broker ends when it starts: name and password of `{}` must both have more than {} letters",
+            "the broker exits at startup: the name and password of `{}` must each exceed {} characters",
             user,
             MAX_REJECTED_CREDENTIAL_LENGTH
         );
-        Diagnostic::error(CODE, message).help("give the account a longer one")
+        Diagnostic::error(CODE, message).help("use a longer `accessKey` or `secretKey`")
     })
 }
 
@@ -96,7 +96,7 @@ fn syntax_error(locator: &ConfigLocator, error: &Diagnostic) -> Diagnostic {
         Some(cause) => msg!("the broker exits at startup because its ACL file is not valid YAML: {}", cause),
         None => "the broker exits at startup because its ACL file is not valid YAML".into(),
     };
-    let help = error.help.clone().unwrap_or_else(|| "check the indentation and the quotes in it".to_owned());
+    let help = error.help.clone().unwrap_or_else(|| "check the file's indentation and quotes".to_owned());
     let location = error.location.map_or_else(|| locator.line(1), |at| locator.span(at.span));
     Diagnostic::error(CODE, message).at(location).help(help).secret()
 }

@@ -24,8 +24,8 @@ const ACL_ENABLE_REMOVED: HarmfulSetting = HarmfulSetting {
     is_harmful: |file| file.version.is_some_and(|version| !version.reads_acl_file()),
     severity: Severity::Error,
     code: CODE,
-    message: "this broker takes messages from everybody: from 5.3.3 on RocketMQ does nothing with `aclEnable`",
-    help: "use the accounts of 5.3: `authenticationEnabled`, `authorizationEnabled` and their providers",
+    message: "`aclEnable` is ignored since RocketMQ 5.3.3: this broker accepts unauthenticated clients",
+    help: "use ACL 2.0: set `authenticationEnabled`, `authorizationEnabled` and their providers",
 };
 
 /// Detects a mounted ACL file without `aclEnable`. An explicit `aclEnable=false` is deliberate, and is not reported.
@@ -33,13 +33,13 @@ fn check_acl_disabled(context: &LintContext<'_>, server: &Server<'_>) -> Option<
     let is_unset = server.config.lacks_key("aclEnable") && server.config.lacks_key("authenticationEnabled");
     let mount = server.container.mounts.iter().find(|mount| is_unset && mount.path.contains("plain_acl"))?;
     let message = msg!(
-        "this broker takes messages from everybody: without `aclEnable`, nobody reads `{}`",
+        "`aclEnable` is not set, so `{}` is ignored: this broker accepts unauthenticated clients",
         mounted_acl_file(context, server)?.key
     );
     let help = if server.version().is_none_or(Version::reads_acl_file) {
-        "add `aclEnable=true` to its config file"
+        "add `aclEnable=true` to the broker's config file"
     } else {
-        "use the accounts of 5.3: `authenticationEnabled`, `authorizationEnabled` and their providers"
+        "use ACL 2.0: set `authenticationEnabled`, `authorizationEnabled` and their providers"
     };
     Some(Diagnostic::warning(CODE, message).at(mount.location).help(help))
 }
@@ -47,15 +47,17 @@ fn check_acl_disabled(context: &LintContext<'_>, server: &Server<'_>) -> Option<
 /// Reports a wildcard in `globalWhiteRemoteAddresses`. Called by the `acl-file-unreadable` rule, which parses the file.
 pub(super) fn check_global_whitelist(address: &str) -> Option<Diagnostic> {
     WILDCARD_ADDRESSES.contains(&address).then(|| {
-        let message = msg!("everybody may send and read, without an account: `{}` is every address", address);
-        Diagnostic::error(CODE, message).help("take it out, and name single addresses where clients have no account")
+        let message =
+            msg!("`{}` whitelists every address: any client can produce and consume without credentials", address);
+        Diagnostic::error(CODE, message).help("remove it, and list only the addresses of clients without credentials")
     })
 }
 
 /// Reports a wildcard in the `whiteRemoteAddress` of one ACL user. Called by the `acl-file-unreadable` rule.
 pub(super) fn check_user_whitelist(user: &str, address: &str) -> Option<Diagnostic> {
     WILDCARD_ADDRESSES.contains(&address).then(|| {
-        let message = msg!("nobody needs the password of `{}`: `whiteRemoteAddress` lets every address in", user);
+        let message =
+            msg!("`whiteRemoteAddress` matches every address: any client can act as `{}` without a password", user);
         Diagnostic::error(CODE, message).help("leave `whiteRemoteAddress` empty")
     })
 }

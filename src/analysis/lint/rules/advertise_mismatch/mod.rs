@@ -31,25 +31,25 @@ fn check_brokers(source: ModelSource, brokers: &Brokers, diagnostics: &mut Diagn
     let (message, note, help) = match **advertise {
         Advertised::Service if is_exposed && !is_waiting => (
             source.select_message(
-                "`advertise: service` leaves clients outside without an address that they can reach",
-                "`brokerIP1` leaves clients outside without an address that they can reach",
+                "`advertise: service` advertises addresses that external clients cannot reach",
+                "`brokerIP1` advertises an address that external clients cannot reach",
             ),
-            "name servers would give them names that only the DNS of the Kubernetes cluster knows",
+            "name servers would return Service names, which only the cluster DNS resolves",
             source.select_message(
-                "set `external.advertise` to `address`, or to `name` with DNS or hosts lines for the clients",
-                "set `brokerIP1` of each broker to the address of its node",
+                "set `external.advertise` to `address`, or to `name` with DNS records or hosts entries for the clients",
+                "set each broker's `brokerIP1` to the address of its node",
             ),
         ),
         Advertised::Name if is_exposed && brokers.exposure != Exposure::NodePort && source == ModelSource::Values => (
-            "names of Pods lead clients outside to node ports alone".into(),
-            "a load balancer and a broker in the network of its node go by their addresses",
-            "take `external.advertise` out; with `external.domain` each load balancer has a name there".into(),
+            "advertising Pod names to external clients works only with node ports".into(),
+            "clients reach load balancers and host-network brokers by address",
+            "remove `external.advertise`; to give each load balancer a DNS name, set `external.domain`".into(),
         ),
         // Report this only for values: with manifests, the external Service may be in a file that is not in the input.
         Advertised::Address | Advertised::Name if !is_exposed && source == ModelSource::Values => (
-            msg!("`external.advertise: {}` needs `external.type`", name),
-            "without it, no port of any broker is open outside of the Kubernetes cluster",
-            msg!("set `external.type`, or take `external.advertise: {}` out", name),
+            msg!("`external.advertise: {}` requires `external.type`", name),
+            "otherwise, no broker port is exposed outside the Kubernetes cluster",
+            msg!("set `external.type`, or remove `external.advertise: {}`", name),
         ),
         _ => return,
     };

@@ -11,7 +11,7 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model: None, manifests: &[Check::Server(BROKER_ROLES, check_owner)], suppresses: &[] };
 
 fn check_owner(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let message = "nobody starts this broker again when its node is gone: it is a Pod without a workload";
+    let message = "broker runs as a bare Pod: it is not recreated if its node fails";
     (server.is_kind(WorkloadKind::Pod) && server.workload.owner.is_none())
-        .then(|| Diagnostic::warning(CODE, message).at(server.workload.location).help("make it a StatefulSet"))
+        .then(|| Diagnostic::warning(CODE, message).at(server.workload.location).help("use a StatefulSet"))
 }

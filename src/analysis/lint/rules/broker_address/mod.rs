@@ -22,12 +22,12 @@ pub(super) const RULE: Rule = Rule {
 };
 
 pub(super) const BROKER_IP_HELP: &str =
-    "write the address at which clients reach this broker, without a port; without `brokerIP1` it is that of its Pod";
+    "use the address at which clients reach this broker, without a port; `brokerIP1` defaults to the Pod IP";
 pub(super) const NODE_ADDRESS_HELP: &str = "set `brokerIP1` to the address of the node";
 
 /// Reports a `brokerIP1` that is a placeholder. Called by the `loopback-address` rule if that rule finds nothing.
 pub(super) fn check_placeholder(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
-    let message = "clients cannot connect to the broker: `brokerIP1` is not a host name or an IP address";
+    let message = "`brokerIP1` is not a hostname or an IP address: clients cannot connect to the broker";
     (config.is_complete() && is_placeholder(entry.value.trim()))
         .then(|| entry.value.error(CODE, message).help(BROKER_IP_HELP))
 }
@@ -39,7 +39,7 @@ fn check_dns_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diag
     let host = entry.value.trim();
     let (_, reason, help) =
         pod_name_problem(context, server, host).or_else(|| service_name_problem(context, server, host))?;
-    Some(entry.value.error(CODE, msg!("no client finds the broker: {}", reason)).help(help))
+    Some(entry.value.error(CODE, msg!("clients cannot resolve the broker's address: {}", reason)).help(help))
 }
 
 /// Reports brokers that advertise the same host and port. Name servers keep only one broker for each address.
@@ -55,8 +55,8 @@ fn check_shared_address<'a>(context: &LintContext<'a>, server: &Server<'a>) -> O
     let mut earlier = brokers.iter().take_while(|other| !std::ptr::eq(**other, server));
     let is_certain = matches!(server.config.completeness, Completeness::Complete | Completeness::Scripted(Some(_)));
     let is_shared = server.workload.count() > 1 || earlier.any(|other| address(other).as_ref() == Some(&advertised));
-    let message = msg!("clients end at the wrong broker: several tell them `{}`", advertised);
-    let help = "give each broker a `brokerIP1` or a `listenPort` of its own";
+    let message = msg!("several brokers advertise `{}`: clients connect to the wrong broker", advertised);
+    let help = "use a unique `brokerIP1` or `listenPort` for each broker";
     (is_certain && is_shared).then(|| Some(server.config.get("brokerIP1")?.value.error(CODE, message).help(help)))?
 }
 
@@ -66,7 +66,8 @@ fn check_missing_node_address(_: &LintContext<'_>, server: &Server<'_>) -> Optio
         return None;
     }
     if let Some(field) = server.pod.host_network() {
-        let message = "clients can be told an address of Docker or of the Pod network: without `brokerIP1`, the broker takes any address of its node";
+        let message = "`brokerIP1` is unset on the host network: the broker may advertise the node's Docker or Pod \
+             network address";
         return Some(Diagnostic::warning(CODE, message).at(field.location).help(NODE_ADDRESS_HELP));
     }
     inside_address::check_host_port(server)

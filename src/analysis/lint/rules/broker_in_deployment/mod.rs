@@ -13,7 +13,8 @@ fn check_deployment(context: &LintContext<'_>, server: &Server<'_>) -> Option<Di
     if let Some(finding) = broker_name_changes::check_broker_name(context, server) {
         return Some(finding);
     }
-    let message = "each rollout runs two of this broker at once, and what the old one still takes is never read: it is a Deployment";
-    let help = "make it a StatefulSet, which stops the old Pod first and keeps its name and its claim";
+    let message = "broker runs as a Deployment: Pods overlap during a rolling update, and messages sent to the old \
+         Pod are never consumed";
+    let help = "use a StatefulSet, which stops the old Pod first and keeps the Pod name and PVC";
     server.has_overlapping_rollout().then(|| Diagnostic::warning(CODE, message).at(server.workload.location).help(help))
 }

@@ -19,8 +19,8 @@ pub(super) fn check_broker_name(context: &LintContext<'_>, server: &Server<'_>) 
         && server.pod.get("hostname").is_none()
         && !server.workload.is_on_host_network;
     let message =
-        "each start makes a new broker, and clients lose the queues of the old one: it is called like its Pod";
-    let help = "set `brokerName` in a file, and name that with `-c`";
+        "`brokerName` is unset and defaults to the Pod name: it changes at each restart, orphaning the old queues";
+    let help = "set `brokerName` in a config file, and pass that file with `-c`";
     (uses_pod_name
         && matches!(context.inventory.store_volume(server.component), Ok((_, Some(volume))) if volume.source.is_persistent()))
     .then(|| Diagnostic::warning(CODE, message).at(server.command_location()).help(help))

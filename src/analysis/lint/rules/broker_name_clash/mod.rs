@@ -47,16 +47,19 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         owners.extend(group.members.iter().map(|member| (key(&member.id), group)));
         let Some(other) = other else { continue };
         let (primary, secondary) = if group.name.location.is_some() { (group, other) } else { (other, group) };
-        let message = msg!("{} and {} have the same name `{}`", other.label, group.label, group.name.value);
+        let message = msg!("{} and {} have the same broker name `{}`", other.label, group.label, group.name.value);
         diagnostics.push(
             primary
                 .name
                 .error(CODE, message)
-                .label(secondary.name.location, "the same name here")
-                .note("name servers keep one address for each broker name and id, so the groups overwrite each other's routes")
+                .label(secondary.name.location, "also used here")
+                .note(
+                    "name servers store one address per broker name and ID, so the groups overwrite each other's \
+                     routes",
+                )
                 .help(model.road.select_message(
-                    "give each group a `brokerName` of its own, or take the override out",
-                    "give each group a `brokerName` of its own, or each of its brokers another `brokerId`",
+                    "use a unique `brokerName` for each group, or remove the override",
+                    "use a unique `brokerName` for each group, or a unique `brokerId` for each broker",
                 )),
         );
     }
@@ -66,13 +69,16 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 fn check_shared_config(group: &Group) -> Option<Diagnostic> {
     let pods = group.repeated.as_ref()?;
     let message =
-        msg!("{} makes {} brokers with the same name `{}` and the same id", group.label, **pods, group.name.value);
+        msg!("{} runs {} brokers with the same name `{}` and the same ID", group.label, **pods, group.name.value);
     let finding = group
         .name
         .error(CODE, message)
-        .label(pods.location, "all of them read this file")
-        .note("name servers keep one address for each broker name and id, so the Pods overwrite each other's routes")
-        .help("give each broker a config file with a `brokerName` of its own; without `brokerName`, each Pod of a StatefulSet has its own name");
+        .label(pods.location, "all these Pods read the same file")
+        .note("name servers store one address per broker name and ID, so the Pods overwrite each other's routes")
+        .help(
+            "use one config file per broker with a unique `brokerName`, or omit the key in a StatefulSet to use the \
+             Pod name",
+        );
     Some(finding)
 }
 
@@ -84,8 +90,8 @@ fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
         .filter(|name| server.is_kind(WorkloadKind::DaemonSet) && !has_placeholder(&name.value))?;
     let is_single_node = server.pod.at(&FieldPath::from(["nodeSelector", "kubernetes.io/hostname"])).is_some();
     let message =
-        msg!("each node starts a broker `{}`, and they push each other out of the name servers", name.value.trim());
-    let help = "leave `brokerName` out: each broker is then called like its Pod or its node";
+        msg!("every node runs a broker named `{}`: these brokers overwrite each other's routes", name.value.trim());
+    let help = "remove `brokerName`, so that it defaults to the Pod or node name";
     let location = name.value.location.or_else(|| server.command_location());
     (server.config.is_complete() && !server.config.has_master_election() && !is_single_node)
         .then(|| Diagnostic::error(CODE, message).at(location).help(help))
@@ -114,9 +120,10 @@ fn check_image_or_script_configs<'a>(context: &LintContext<'a>, server: &Server<
         return None;
     }
     let message =
-        msg!("brokers push each other out of the name servers: several are `{}` with the id {}", key.0, key.1);
+        msg!("several brokers have the name `{}` and the ID {}: they overwrite each other's routes", key.0, key.1);
     let location = server.config.get("brokerName")?.value.location.or(count.and_then(|count| count.location));
-    let help = "give each broker a config file with a `brokerName` of its own; without `brokerName`, each Pod of a StatefulSet has its own name";
+    let help = "use one config file per broker with a unique `brokerName`, or omit the key in a StatefulSet to use \
+         the Pod name";
     Some(Diagnostic::error(CODE, message).at(location.or_else(|| server.command_location())).help(help))
 }
 
@@ -128,8 +135,8 @@ fn check_unmounted_files(context: &LintContext<'_>, findings: &mut Vec<Diagnosti
             let (Some(name), Some(id)) = (file.get("brokerName"), file.value("brokerId")) else { continue };
             if !seen.insert((file.value("brokerClusterName"), name.value.trim(), id)) {
                 let message =
-                    msg!("another of these files makes a broker `{}` with the id {} too", name.value.trim(), id);
-                let help = "give a slave the name of its own master, and each broker of one name another `brokerId`";
+                    msg!("another file in this ConfigMap also defines broker `{}` with ID {}", name.value.trim(), id);
+                let help = "give each slave its master's `brokerName` and a unique `brokerId`";
                 findings.push(name.value.error(CODE, message).help(help));
             }
         }

@@ -38,55 +38,55 @@ pub(super) fn check_config_value(key: &Key, value: &Fact<String>, version: Optio
     let is_trimmed = key.is_string_or_enum() && version.is_none_or(Version::trims_text_values);
     let problem = check_value(key, if is_trimmed { value.trim() } else { value }).err()?;
     let severity = if matches!(problem, ValueProblem::BoolCase(_)) { Severity::Warning } else { Severity::Error };
-    let message = msg!("`{}` is not read as it is written: {}", key.name, describe_expected_value(problem));
+    let message = msg!("`{}` has an invalid value: {}", key.name, describe_expected_value(problem));
     Some(value.finding(severity, CODE, message).note(describe_consequence(problem)).help(help_for_problem(problem)))
 }
 
 /// Returns an "expected ..." phrase that describes what a valid value looks like.
 pub(crate) fn describe_expected_value(problem: ValueProblem) -> Message {
     match problem {
-        ValueProblem::OuterBlanks => "expected no blank at either end".into(),
+        ValueProblem::OuterBlanks => "expected no leading or trailing whitespace".into(),
         ValueProblem::ControlCharacter(ch) => {
             msg!("expected one line of text, found the character {}", format!("{ch:?}"))
         }
         ValueProblem::NotBool => "expected `true` or `false`".into(),
         ValueProblem::BoolCase(value) => msg!("expected `{}` in lower case", value),
-        ValueProblem::NotInt => msg!("expected a whole number from {} to {}", i32::MIN, i32::MAX),
-        ValueProblem::NotLong => msg!("expected a whole number from {} to {}", i64::MIN, i64::MAX),
+        ValueProblem::NotInt => msg!("expected an integer from {} to {}", i32::MIN, i32::MAX),
+        ValueProblem::NotLong => msg!("expected an integer from {} to {}", i64::MIN, i64::MAX),
         ValueProblem::NotDouble => "expected a decimal number".into(),
         ValueProblem::NotOneOf(choices) => {
             let quoted: Vec<String> = choices.names().map(|choice| format!("`{choice}`")).collect();
             msg!("expected one of {}", quoted.join(", "))
         }
-        ValueProblem::NotHours => "expected hours from 0 to 23, with `;` between them".into(),
-        ValueProblem::KeepsNothing => "expected a whole number from 1".into(),
+        ValueProblem::NotHours => "expected hours from 0 to 23, separated by `;`".into(),
+        ValueProblem::KeepsNothing => "expected a positive integer".into(),
     }
 }
 
 fn describe_consequence(problem: ValueProblem) -> &'static str {
     match problem {
-        ValueProblem::BoolCase(_) => "RocketMQ reads it, but every tool shows it in lower case",
-        ValueProblem::NotBool => "RocketMQ reads it as `false`, without a word in its log",
-        ValueProblem::ControlCharacter(_) => "a config file has one key and value in each line",
-        ValueProblem::OuterBlanks => "RocketMQ takes the blanks for a part of the value, without a word in its log",
+        ValueProblem::BoolCase(_) => "RocketMQ accepts this value, but tools display it in lower case",
+        ValueProblem::NotBool => "RocketMQ silently reads this value as `false`",
+        ValueProblem::ControlCharacter(_) => "config files have one key and value per line",
+        ValueProblem::OuterBlanks => "RocketMQ silently treats the whitespace as part of the value",
         ValueProblem::NotInt | ValueProblem::NotLong | ValueProblem::NotDouble | ValueProblem::NotOneOf(_) => {
-            "RocketMQ keeps the default, without a word in its log"
+            "RocketMQ silently uses the default instead"
         }
-        ValueProblem::NotHours => "RocketMQ then keeps old messages until the disk is full",
-        ValueProblem::KeepsNothing => "RocketMQ then deletes all messages but the newest, read or not",
+        ValueProblem::NotHours => "RocketMQ would keep expired messages until the disk is full",
+        ValueProblem::KeepsNothing => "RocketMQ would delete all but the newest messages, consumed or not",
     }
 }
 
 fn help_for_problem(problem: ValueProblem) -> &'static str {
     match problem {
-        ValueProblem::BoolCase(_) | ValueProblem::NotBool => "write `true` or `false`",
-        ValueProblem::ControlCharacter(_) => "write it in one line",
-        ValueProblem::OuterBlanks => "take the blanks out",
+        ValueProblem::BoolCase(_) | ValueProblem::NotBool => "use `true` or `false`",
+        ValueProblem::ControlCharacter(_) => "put the value on one line",
+        ValueProblem::OuterBlanks => "remove the whitespace",
         ValueProblem::NotInt | ValueProblem::NotLong | ValueProblem::NotDouble => {
-            "write the number alone, without a unit or a comment"
+            "use a plain number, without a unit or comment"
         }
-        ValueProblem::NotOneOf(_) => "write one of these words",
-        ValueProblem::NotHours => "write for example `04`, or `04;16` for twice a day",
-        ValueProblem::KeepsNothing => "write for how many hours messages are kept, such as `72`",
+        ValueProblem::NotOneOf(_) => "use one of the listed values",
+        ValueProblem::NotHours => "use a value such as `04`, or `04;16` for twice a day",
+        ValueProblem::KeepsNothing => "set the retention in hours, such as `72`",
     }
 }

@@ -32,13 +32,13 @@ fn check_cluster_names(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>
         let first = *clusters.entry(list_key).or_insert(name);
         if first != name && !has_placeholder(name) && !has_placeholder(first) {
             let message = msg!(
-                "clients of `{}` and of `{}` get the brokers of both: the two share their name servers",
+                "clusters `{}` and `{}` share name servers: clients of either get routes to the brokers of both",
                 name,
                 first
             );
             let location = cluster.value.location.or(name_servers.location);
             findings.push(
-                Diagnostic::warning(CODE, message).at(location).help("give each cluster name servers of its own"),
+                Diagnostic::warning(CODE, message).at(location).help("run separate name servers for each cluster"),
             );
         }
     }

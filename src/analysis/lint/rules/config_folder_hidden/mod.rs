@@ -46,10 +46,10 @@ fn check_hidden_conf_directory(context: &LintContext<'_>, server: &Server<'_>, m
         return None;
     }
     let message = msg!(
-        "the {} ends when it starts: this volume hides `{}`, which it wants in `conf`",
+        "the {} exits at startup: this volume hides the required file `{}` in `conf`",
         server.role.as_str(),
         required_file
     );
-    let help = "mount only the file: add `subPath`, and its name to `mountPath`";
+    let help = "mount only the file: add `subPath`, and append the file name to `mountPath`";
     Some(Diagnostic::error(CODE, message).at(mount.location).help(help))
 }

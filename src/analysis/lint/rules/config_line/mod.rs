@@ -44,8 +44,9 @@ fn check_trailing_space(config: &ServerConfig, entry: &ConfigEntry) -> Option<Di
         || entry.key.starts_with("storePath");
     (config.version.is_none() && is_name && entry.value.ends_with([' ', '\t']) && !entry.value.trim().is_empty()).then(
         || {
-            let message = msg!("before 5.2.0, the blank at the end is a part of the value of `{}`", entry.key.value);
-            entry.value.info(CODE, message).help("take the blanks out")
+            let message =
+                msg!("before RocketMQ 5.2.0, trailing whitespace is part of the value of `{}`", entry.key.value);
+            entry.value.info(CODE, message).help("remove the whitespace")
         },
     )
 }
@@ -79,26 +80,26 @@ fn check_value_text(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagno
         // The YAML block style `>` folds the whole file into one line.
         Some(_) if config.entries.len() == 1 && other_keys.next().is_some() => (
             Severity::Error,
-            msg!("the whole file is one line, so only `{}` is set, to all the rest of it", key),
-            "write `|` in place of `>` behind the name of the file",
+            msg!("the file is folded into one line: only `{}` is set, and the rest of the file becomes its value", key),
+            "replace `>` with `|` after the file name",
         ),
         Some(second) if !has_comment => (
             Severity::Error,
             msg!("`{}` is ignored: it is part of the value of `{}`", second, key),
-            "give each key a line of its own",
+            "put each key on its own line",
         ),
         _ if PLACEHOLDER_PREFIXES.iter().any(|opening| value.contains(opening)) => (
             Severity::Error,
             msg!("the value of `{}` contains a variable or a command, which RocketMQ does not expand", key),
-            "let a script write the file when the Pod starts, or write the value itself",
+            "use a literal value, or generate the file with a script at Pod startup",
         ),
         _ if is_advertised && value.contains(['\n', '\r']) => {
-            (Severity::Error, msg!("the value of `{}` contains a line break", key), "write only the address")
+            (Severity::Error, msg!("the value of `{}` contains a line break", key), "keep only the address")
         }
         _ if has_comment => (
             stray_text,
             msg!("the comment is part of the value of `{}`: RocketMQ has no inline comments", key),
-            "move the comment to a line of its own that starts with `#`",
+            "move the comment to its own line, starting with `#`",
         ),
         // Quotes in the name server list are reported by `name-server-address`.
         _ if is_quoted && key != "namesrvAddr" && (value.starts_with('"') || is_accepted()) => {
@@ -117,8 +118,8 @@ fn check_value_text(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagno
 /// Reports a key that is set twice. Skips configs that are not fully known: per-Pod files may set different values.
 fn check_duplicate_key(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
     let last = config.get(&entry.key).filter(|last| config.is_complete() && last.value.value != entry.value.value)?;
-    let finding = last.value.warning(CODE, msg!("`{}` stands twice, and only this line counts", entry.key.value));
-    Some(finding.help("take one of them out").label(entry.value.location, "this line does nothing"))
+    let finding = last.value.warning(CODE, msg!("duplicate key `{}`: only this line takes effect", entry.key.value));
+    Some(finding.help("remove one of them").label(entry.value.location, "this line is overridden"))
 }
 
 /// Reports invalid JSON in a proxy config. Only truncation is an error, because the proxy's parser tolerates some
@@ -128,7 +129,7 @@ fn check_json(config: &ServerConfig) -> Option<Diagnostic> {
     let finding = if is_truncated {
         Diagnostic::error(CODE, "the proxy exits at startup: the JSON in its config file is incomplete")
     } else {
-        Diagnostic::warning(CODE, "the config file of the proxy is not valid JSON, so its keys are not checked")
+        Diagnostic::warning(CODE, "the proxy's config file is not valid JSON, so its keys are not checked")
     };
     Some(finding.at(location).help("check the quotes, commas and braces, and remove any comments"))
 }

@@ -38,7 +38,7 @@ fn check_acl_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diag
     }
     let finding = if let Some(file) = mounted_acl_file(context, server) {
         let message = msg!(
-            "nobody reads `{}` here, and the accounts of the image count: the broker looks in `{}`",
+            "`{}` is ignored: the broker looks only in `{}`, so the image's example ACL users apply",
             file.key,
             directory
         );
@@ -46,7 +46,7 @@ fn check_acl_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diag
     } else {
         default_login::example_acl_file_finding(server)?
     };
-    Some(finding.help(msg!("mount your accounts as `{}/plain_acl.yml`, with `subPath`", directory)))
+    Some(finding.help(msg!("mount your ACL file at `{}/plain_acl.yml` with `subPath`", directory)))
 }
 
 /// Detects a server that reads a missing file, or that ignores the file mounted for it.
@@ -67,23 +67,23 @@ fn check_config_argument(context: &LintContext<'_>, server: &Server<'_>) -> Opti
         server.program().is_some_and(|program| program.config_path().is_none()) && !server.has_custom_scripts();
     let (message, help) = match (&server.component.config, mounted, missing_config_path(context, server)) {
         (_, mounted, Some(path)) => (
-            msg!("the {} ends when it starts: its container has no `{}`", server.role.as_str(), path),
+            msg!("the {} exits at startup: `{}` does not exist in its container", server.role.as_str(), path),
             mounted.map_or_else(
-                || "mount the file there".into(),
-                |path| msg!("write `{} {}`, or mount the file there", option, path),
+                || "mount the config file at that path".into(),
+                |path| msg!("use `{} {}`, or mount the file at the expected path", option, path),
             ),
         ),
         (_, Some(path), _) if has_no_config_arg => (
-            msg!("nobody reads `{}`: the command has no `{}`, so what it sets does nothing", path, option),
+            msg!("config file `{}` is ignored: the command has no `{}` option", path, option),
             msg!("add `{} {}` to the command", option, path),
         ),
         (Config::Files(files), Some(path), _) if files.contains(&FileId::SHIPPED) => (
-            msg!("nobody reads `{}`: the broker reads the file of its image, so what it sets does nothing", path),
-            msg!("write `-c {}`", path),
+            msg!("config file `{}` is ignored: the broker reads the image's config file instead", path),
+            msg!("use `-c {}`", path),
         ),
         (Config::Unknown(_), Some(path), _) if !server.component.can_read_mounted => (
-            msg!("nobody reads `{}`: the command names another file, so what it sets does nothing", path),
-            msg!("write `{} {}`", option, path),
+            msg!("config file `{}` is ignored: the command specifies a different file", path),
+            msg!("use `{} {}`", option, path),
         ),
         _ => return None,
     };
@@ -169,10 +169,9 @@ fn check_unmounted_broker_config(context: &LintContext<'_>, findings: &mut Vec<D
         else {
             continue;
         };
-        let message = msg!("nobody reads `{}`: no broker mounts it, so what it sets does nothing", file.key);
-        findings.push(
-            file.text.error(CODE, message).help("mount it in the container of the broker, and name it with `-c`"),
-        );
+        let message = msg!("config file `{}` is ignored: no broker mounts it", file.key);
+        findings
+            .push(file.text.error(CODE, message).help("mount the file in the broker container, and pass it with `-c`"));
     }
 }
 
@@ -185,8 +184,8 @@ fn check_directory_mount(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount
     }
     let (message, help) = match &server.volume(mount)?.source {
         VolumeSource::Claim(_) | VolumeSource::EmptyDir => (
-            msg!("`{}` is an empty folder here, and no file that RocketMQ can read", mount.path),
-            "put the file into a ConfigMap, and mount that with `subPath`",
+            msg!("`{}` is mounted as an empty directory, not as a file that RocketMQ can read", mount.path),
+            "put the file in a ConfigMap, and mount it with `subPath`",
         ),
         _ => return None,
     };

@@ -23,11 +23,12 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         diagnostics.push(
             console
                 .is_outside
-                .error(CODE, "everyone who reaches the console from outside can use it without a login")
-                .note("the console can delete topics, reset the offsets of consumers and send messages")
+                .error(CODE, "the RocketMQ Dashboard is exposed externally without a login")
+                .note("anyone who reaches it can delete topics, reset consumer offsets and send messages")
                 .help(model.road.select_message(
-                    "set `console.auth.existingSecret` to a Secret with a key `users.properties`, or `console.auth.open: true` if the network is trusted",
-                    "make the dashboard ask for a login, or let nobody outside reach its Service",
+                    "set `console.auth.existingSecret` to a Secret with the key `users.properties`, or \
+                     `console.auth.open: true` on a trusted network",
+                    "enable login for the dashboard, or stop exposing its Service",
                 )),
         );
     }
@@ -38,8 +39,8 @@ fn check_host_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Di
     let port = server.host_port().or_else(|| server.pod.host_network())?;
     let requires_login = server.container.asks_for_login || context.inventory.may_require_login(server.component);
     (!requires_login && !is_exposed(context, server)).then(|| {
-        Diagnostic::error(CODE, "everyone who reaches the console from outside can use it without a login")
+        Diagnostic::error(CODE, "the RocketMQ Dashboard is exposed externally without a login")
             .at(port.location)
-            .help("make the dashboard ask for a login, or take it off the ports of its node")
+            .help("enable login for the dashboard, or remove `hostPort` and `hostNetwork`")
     })
 }

@@ -33,7 +33,10 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
             .external
             .exposure
             .warning(CODE, message)
-            .note("brokers connect from node addresses, which a Pod selector does not match; their replication port is open too")
-            .help("use `external.type: nodePort`, or restrict these ports with a firewall or a policy of your network plugin"),
+            .note(
+                "brokers connect from node addresses, which a Pod selector does not match; their replication port \
+                 is open too",
+            )
+            .help("use `external.type: nodePort`, or restrict these ports with a firewall or a CNI-specific policy"),
     );
 }

@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: Some(ModelCheck::Values(
         check_values,
-        "manifests do not tell what was meant: members can stand in a file that nobody gave",
+        "the other replicas may be defined in a file that is not in the input",
     )),
     manifests: &[],
     suppresses: &[],
@@ -28,13 +28,13 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
     let finding = match (**replicas, *cluster.brokers.acknowledge) {
         (1, _) => replicas
-            .error(CODE, msg!("`mode: {}` keeps copies, but a group has one member", mode.as_str()))
-            .label(cluster.mode.location, "the mode")
-            .note("there would be nobody to copy a message to, and nobody to take over")
-            .help("set `broker.replicas: 3`, or `mode: standalone` for brokers without copies"),
+            .error(CODE, msg!("`mode: {}` needs replication, but each broker group has one replica", mode.as_str()))
+            .label(cluster.mode.location, "mode set here")
+            .note("with one replica, there is no replication and no failover")
+            .help("set `broker.replicas: 3`, or `mode: standalone` for brokers without replication"),
         (2, Acknowledge::TwoCopies) => replicas
-            .warning(CODE, "while one of the two members is down, no message is taken")
-            .note("with `acknowledge: twoCopies` a message counts as stored when both have it")
+            .warning(CODE, "the group rejects messages while either of its two replicas is down")
+            .note("with `acknowledge: twoCopies`, a message is acknowledged only when both replicas have it")
             .help("set `broker.replicas: 3`, or `broker.acknowledge: oneCopy`"),
         _ => return,
     };

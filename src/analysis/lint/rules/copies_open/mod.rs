@@ -29,11 +29,11 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
         let is_controller_port =
             server.config.value("controllerDLegerPeers").is_some_and(|peers| peers.contains(&format!(":{target}")));
         match server.role {
-            Role::Broker if is_replication_port => {
-                Some("everybody outside can copy all messages: over this port brokers copy them, without any account")
-            }
+            Role::Broker if is_replication_port => Some(
+                "the replication port is exposed without authentication: anyone who reaches it can read all messages",
+            ),
             Role::Controller | Role::NameServer if is_controller_port => Some(
-                "everybody outside can choose the master: controllers take orders at this port, without any account",
+                "the controller port is exposed without authentication: anyone who reaches it can change the master",
             ),
             _ => None,
         }
@@ -41,6 +41,6 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
     Some(
         Diagnostic::warning(CODE, message)
             .at(context.port_location(service, port, ""))
-            .help("take this port out of the Service"),
+            .help("remove this port from the Service"),
     )
 }

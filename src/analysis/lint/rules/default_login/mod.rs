@@ -30,11 +30,11 @@ fn check_missing_users_file(context: &LintContext<'_>, server: &Server<'_>) -> O
         .iter()
         .any(|mount| !mount.path.ends_with("logs") && !mount.path.starts_with("/etc/localtime"));
     let has_custom_login = server.environment.mentions(&["oauth"]) || server.pod.containers().len() > 1;
-    let message = "everyone knows this login: without a file `users.properties`, it is the one of the manual";
+    let message = "`users.properties` is not mounted: the RocketMQ Dashboard uses the default credentials";
     (server.container.asks_for_login && is_exposed(context, server) && !has_users && !has_custom_login).then(|| {
         Diagnostic::warning(CODE, message)
             .at(server.command_location())
-            .help("mount `users.properties` with accounts of your own, from a Secret")
+            .help("mount a `users.properties` with your own users from a Secret")
     })
 }
 
@@ -44,22 +44,22 @@ fn check_users_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Di
     let user = users.iter().find(|user| user.key.value == "admin" && user.value.split(',').next() == Some("admin"))?;
     Some(
         user.value
-            .warning(CODE, "everyone knows this login: it is the one of the manual")
-            .help("choose another password, in a Secret"),
+            .warning(CODE, "the RocketMQ Dashboard uses the default credentials")
+            .help("change the password, and store it in a Secret"),
     )
 }
 
 /// Checks one user of a `plain_acl.yml`. Called by `acl-file-unreadable`, which parses the file.
 pub(super) fn check_acl_user(user: &str, password: &str) -> Option<Diagnostic> {
     (EXAMPLE_USERS.contains(&user) && password == EXAMPLE_PASSWORD).then(|| {
-        let message = msg!("everybody knows the password of `{}`: it is that of RocketMQ's example", user);
-        Diagnostic::error(CODE, message).help("choose another one")
+        let message = msg!("ACL user `{}` has the publicly known password from RocketMQ's example file", user);
+        Diagnostic::error(CODE, message).help("choose a different value")
     })
 }
 
 /// Reports a broker that enables ACL but mounts no ACL file at all. Called by `config-not-read`.
 pub(super) fn example_acl_file_finding(server: &Server<'_>) -> Option<Diagnostic> {
     let message =
-        "everybody knows the accounts of this broker: without a file of your own, they are those of RocketMQ's example";
+        "no ACL file is mounted: this broker uses the publicly known credentials from RocketMQ's example file";
     Some(Diagnostic::error(CODE, message).at(server.config.get("aclEnable")?.value.location))
 }

@@ -16,10 +16,7 @@ pub(crate) const CODE: Code = Code { number: 304, name: "derived-broker-key" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(
-        check_values,
-        "nothing is derived in manifests: whoever wrote them says what each key is",
-    )),
+    model: Some(ModelCheck::Values(check_values, "manifests have no derived keys: their author sets every key")),
     manifests: &[],
     suppresses: &[],
 };
@@ -32,7 +29,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 }
 
 fn derived_key_problem(key: &str, mode: Mode) -> Option<(Message, &'static str)> {
-    let derived = || msg!("`{}` is not yours to set: `rmq` derives it from other values", key);
+    let derived = || msg!("`{}` cannot be set directly: `rmq` derives it from other values", key);
     if let Some((_, help)) = DERIVED_KEYS.iter().find(|(known, _)| *known == key) {
         return Some((derived(), help));
     }
@@ -45,7 +42,11 @@ fn derived_key_problem(key: &str, mode: Mode) -> Option<(Message, &'static str)>
     if key == "haListenPort" {
         return None;
     }
-    let message =
-        msg!("`{}` belongs to `mode: {}`, and this is `mode: {}`", key, modes.first()?.as_str(), mode.as_str());
-    Some((message, "take it out, or choose the other mode before there is any data"))
+    let message = msg!(
+        "`{}` applies to `mode: {}`, but the cluster uses `mode: {}`",
+        key,
+        modes.first()?.as_str(),
+        mode.as_str()
+    );
+    Some((message, "remove the key, or switch modes before the cluster stores any data"))
 }

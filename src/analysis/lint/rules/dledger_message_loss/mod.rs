@@ -24,12 +24,15 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         let message = msg!("{} loses acknowledged messages on RocketMQ {}", subject, version.value);
         diagnostics.push(
             version
-            .finding(data_loss_severity(model), CODE, message)
-            .note("after a broker was killed, restarted and elected again, its consume queue is cut short, and no consumer can read the messages behind the cut (measured: 933 of 12,374 on 5.5.0, none on 4.9.7)")
-            .help(model.road.select_message(
-                "take `mode: dledger` out for a new cluster; one that exists stays on `version: 4.9.7`",
-                "stay on 4.9.x, or build a cluster in controller mode and move to it",
-            )),
+                .finding(data_loss_severity(model), CODE, message)
+                .note(
+                    "when a killed broker is re-elected, its consume queue is truncated, and later messages cannot be \
+                 consumed (measured: 933 of 12,374 on 5.5.0, none on 4.9.7)",
+                )
+                .help(model.road.select_message(
+                    "remove `mode: dledger` for a new cluster; keep an existing cluster on `version: 4.9.7`",
+                    "stay on 4.9.x, or migrate to a new cluster in controller mode",
+                )),
         );
     }
 }

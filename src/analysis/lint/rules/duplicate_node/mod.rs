@@ -22,9 +22,9 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         diagnostics.push(
             node.name
                 .error(CODE, msg!("node `{}` is listed twice", *node.name))
-                .label(first.name.location, "first here")
-                .note("member i of every group belongs to node i, and no two members of a group share a node")
-                .help("list each node once, by the value of its label kubernetes.io/hostname"),
+                .label(first.name.location, "first listed here")
+                .note("replica i of each group runs on node i, and replicas of a group must not share a node")
+                .help("list each node once, using the value of its kubernetes.io/hostname label"),
         );
     }
 }

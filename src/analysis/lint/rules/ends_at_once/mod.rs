@@ -49,10 +49,10 @@ fn check_sub_path_in_file_volume(_: &LintContext<'_>, server: &Server<'_>, mount
         mount.sub_path.is_some() && matches!(server.host_path_type(&mount.volume), Some("File" | "FileOrCreate"));
     is_single_file.then(|| {
         let message = msg!(
-            "the container cannot be made: the volume `{}` is a single file, and `subPath` looks for one in it",
+            "volume `{}` is a single file, so `subPath` is invalid: the container cannot be created",
             mount.volume
         );
-        Diagnostic::error(CODE, message).at(mount.location).help("take `subPath` out")
+        Diagnostic::error(CODE, message).at(mount.location).help("remove `subPath`")
     })
 }
 
@@ -66,24 +66,23 @@ fn check_initial_heap(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     let explicit = java_size(variable.text(), "-Xms");
     let initial_heap = explicit.or(uses_script_default.then_some(if has_larger_default { 2 * GIB } else { GIB }))?;
     let message = if explicit.is_some() {
-        msg!("the JVM does not start: `-Xms` is {} MiB, and `-Xmx` only {} MiB", initial_heap >> 20, max_heap >> 20)
+        msg!("the JVM fails to start: `-Xms` ({} MiB) exceeds `-Xmx` ({} MiB)", initial_heap >> 20, max_heap >> 20)
     } else {
         msg!(
-            "the JVM does not start: the start script sets `-Xms` to {} MiB or more, and `-Xmx` is {} MiB",
+            "the JVM fails to start: the start script sets `-Xms` to at least {} MiB, but `-Xmx` is {} MiB",
             initial_heap >> 20,
             max_heap >> 20
         )
     };
-    (initial_heap > max_heap).then(|| {
-        Diagnostic::error(CODE, message).at(variable.location).help("write `-Xms` with the same size as `-Xmx`")
-    })
+    (initial_heap > max_heap)
+        .then(|| Diagnostic::error(CODE, message).at(variable.location).help("set `-Xms` to the same size as `-Xmx`"))
 }
 
 fn check_mount_over_install_dir(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
     let home = server.rocketmq_home()?;
     let rest = home.strip_prefix(&mount.path)?;
-    let message = "the container ends at once: this volume hides the programs of its image";
-    let help = "mount it at the folder of the store, such as `/home/rocketmq/store`";
+    let message = "this volume hides the RocketMQ installation: the container exits at startup";
+    let help = "mount the volume at the store directory, such as `/home/rocketmq/store`";
     (rest.is_empty() || rest.starts_with('/')).then(|| Diagnostic::error(CODE, message).at(mount.location).help(help))
 }
 
@@ -91,10 +90,10 @@ fn check_program_path(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     let (home, program) = (rocketmq_home(server)?, server.program().filter(|program| program.word.starts_with("mq"))?);
     let args = server.container_spec.command_line();
     let message = msg!(
-        "the container ends at once: its image has no program `{}`",
+        "`{}` does not exist in the image: the container exits at startup",
         find_wrong_program_path(server, &home, &program.word, server.shell_script(), args)?
     );
-    let help = msg!("write `sh {}`: containers start in `{}/bin`", program.word, home.replace('?', "VERSION"));
+    let help = msg!("use `sh {}`: the working directory is `{}/bin`", program.word, home.replace('?', "VERSION"));
     Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
 }
 
@@ -107,15 +106,19 @@ fn check_missing_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     let is_bare_shell = matches!(environment.words.as_slice(), [only] if is_shell(only));
     let help = "set the command, such as `[sh, mqnamesrv]` or `[sh, mqbroker, -c, FILE]`";
     (server.container.start.is_idle || is_bare_shell || (needs_command && environment.words.is_empty())).then(|| {
-        error_finding(msg!("no {} runs here: nothing starts it", server.role.as_str()), server.command_location(), help)
+        error_finding(
+            msg!("the {} never starts: no command in this container runs it", server.role.as_str()),
+            server.command_location(),
+            help,
+        )
     })
 }
 
 fn check_backgrounded_server(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     shell::read(server.shell_script()?).commands.last().filter(|command| command.end == Terminator::Background)?;
     let name = server.program().map_or("it", |program| program.word.as_str());
-    let message = msg!("the container ends as soon as `{}` has begun, again and again: nothing waits for it", name);
-    Some(error_finding(message, server.command_location(), "take the `&` at the end away"))
+    let message = msg!("`{}` runs in the background, so the container exits at startup", name);
+    Some(error_finding(message, server.command_location(), "remove the trailing `&`"))
 }
 
 /// Reports a server that never starts, because the script first runs another server in the foreground.
@@ -124,8 +127,12 @@ fn check_blocked_by_other_server(_: &LintContext<'_>, server: &Server<'_>) -> Op
     let first =
         start.programs.first().filter(|first| first.range.start < program.range.start && first.role != program.role)?;
     let line = start.line.as_ref().filter(|line| line.is_plain && !line.has_background)?;
-    let message = msg!("no {} runs here: `{}` stands before it and never ends", server.role.as_str(), first.word);
-    Some(error_finding(message, server.argument_location(&line.text), "give each server a container of its own"))
+    let message = msg!(
+        "the {} never starts: `{}` runs first in the foreground and never exits",
+        server.role.as_str(),
+        first.word
+    );
+    Some(error_finding(message, server.argument_location(&line.text), "run each server in its own container"))
 }
 
 /// Reports a whole command line in one `command` item. Only `sh -c` splits a string into arguments.
@@ -135,13 +142,9 @@ fn check_unsplit_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
         return None;
     }
     let program = args.iter().find(|arg| !is_shell(arg))?;
-    let message = "the container exits at startup: a whole command line is used as the name of the program";
+    let message = "a whole command line is used as the executable name: the container exits at startup";
     (program.trim().contains(' ') && !program.starts_with('-')).then(|| {
-        error_finding(
-            message,
-            program.location,
-            "write each word as an item of the list, or put `sh` and `-c` in front",
-        )
+        error_finding(message, program.location, "make each argument a separate list item, or prepend `sh` and `-c`")
     })
 }
 
@@ -166,13 +169,13 @@ fn check_cli_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnos
     let is_printing = PRINT_AND_EXIT_OPTIONS.iter().any(|option| matches_option(option, arg))
         && role_options(program.role).iter().any(|option| matches_option(option, arg));
     let message = if is_printing || matches_option(&COMMON_OPTIONS[0], arg) {
-        msg!("the container ends at once: with `{}`, `{}` only prints something", arg, program.word)
+        msg!("option `{}` makes `{}` only print information: the container exits at startup", arg, program.word)
     } else {
         // Print only the option's name, because its value may be a password.
         let option = arg.split('=').next().unwrap_or_default();
-        msg!("the container ends at once: `{}` has no option `{}`", program.word, option)
+        msg!("`{}` has no option `{}`: the container exits at startup", program.word, option)
     };
-    Some(error_finding(message, server.argument_location(arg), "take it out"))
+    Some(error_finding(message, server.argument_location(arg), "remove it"))
 }
 
 fn matches_option((short, long, _): &CliOption, arg: &str) -> bool {

@@ -24,7 +24,12 @@ fn check_server_image(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
 }
 
 fn check_tag(image: &Fact<Image>) -> Option<Diagnostic> {
-    let help = if image.is_official() { "name a version, such as `apache/rocketmq:5.5.0`" } else { "name a version" };
-    (matches!(image.tag.as_deref(), None | Some("latest")) && !image.reference.contains('@'))
-        .then(|| image.warning(CODE, "the next start can bring another version: this tag moves").help(help))
+    let help = if image.is_official() {
+        "pin a version, such as `apache/rocketmq:5.5.0`"
+    } else {
+        "pin the image to a version"
+    };
+    (matches!(image.tag.as_deref(), None | Some("latest")) && !image.reference.contains('@')).then(|| {
+        image.warning(CODE, "the image tag is `latest` or unset: a restart can pull a different version").help(help)
+    })
 }

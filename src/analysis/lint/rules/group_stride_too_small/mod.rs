@@ -12,7 +12,7 @@ pub(crate) const CODE: Code = Code { number: 505, name: "group-stride-too-small"
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "the ports of groups that will come stand in no manifest")),
+    model: Some(ModelCheck::Values(check_values, "manifests do not contain the ports of future broker groups")),
     manifests: &[],
     suppresses: &[],
 };
@@ -31,9 +31,16 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
             stride
                 .error(
                     CODE,
-                    msg!("a group of {} takes {} ports, but the next group begins {} ports further on", *brokers.replicas, needed, **stride),
+                    msg!(
+                        "a broker group of size {} needs {} ports, but groups are only {} ports apart",
+                        *brokers.replicas,
+                        needed,
+                        **stride
+                    ),
                 )
-                .note("ports never move when groups or members are added, so every group needs its room from the first install")
+                .note(
+                    "ports stay fixed when you add groups or replicas, so each range is reserved at the first install",
+                )
                 .help(msg!("set `broker.groupPortStride: {}` or more before the first install", needed)),
         );
     }

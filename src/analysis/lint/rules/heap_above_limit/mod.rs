@@ -34,26 +34,28 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         // Only findings for values name the container. For manifests, the location identifies it, and identical
         // messages can be grouped in the report.
         let (severity, message) = if *limit < minimum_usage(jvm) {
-            let named = msg!("the Java process of `{}` needs more memory than its limit", name);
-            (
-                Severity::Error,
-                model.road.select_message(named, "the JVM needs more memory than the limit of its container"),
-            )
+            let named = msg!("the `{}` JVM needs more memory than its container's limit", name);
+            (Severity::Error, model.road.select_message(named, "the JVM needs more memory than its container's limit"))
         } else {
-            let named = msg!("the Java process of `{}` can need more memory than its limit", name);
+            let named = msg!("the `{}` JVM may need more memory than its container's limit", name);
             (
                 Severity::Warning,
-                model.road.select_message(named, "the JVM can need more memory than the limit of its container"),
+                model.road.select_message(named, "the JVM may need more memory than its container's limit"),
             )
         };
         diagnostics.push(
             jvm.heap
                 .finding(severity, CODE, message)
                 .label(limit.location, msg!("the limit is {}", format_mebibytes(*limit)))
-                .note(msg!("{} what Java itself takes come to {}, the limit is {}; the kernel kills a container that reaches its limit", sum, format_mebibytes(expected_usage(jvm)), format_mebibytes(*limit)))
+                .note(msg!(
+                    "{} JVM overhead total {}, but the limit is {}; a container that reaches its limit is OOMKilled",
+                    sum,
+                    format_mebibytes(expected_usage(jvm)),
+                    format_mebibytes(*limit)
+                ))
                 .help(model.road.select_message(
                     msg!("raise `{}` or lower `{}.jvm.heap`", limit.field, name),
-                    "raise the memory limit of the container, or lower `-Xmx`",
+                    "raise the container's memory limit, or lower `-Xmx`",
                 )),
         );
     }
@@ -83,12 +85,14 @@ fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) ->
         }
         let mebibytes = size.div_ceil(1 << 20);
         let message = msg!(
-            "the broker exits at startup: `transientStorePoolEnable` needs {} MiB of direct memory, and the JVM allows {} MiB",
+            "the broker exits at startup: `transientStorePoolEnable` needs {} MiB of direct memory, but the JVM \
+             allows {} MiB",
             mebibytes,
             direct >> 20
         );
         let help = msg!(
-            "remove `transientStorePoolEnable`, or raise `-XX:MaxDirectMemorySize` above {} MiB and the memory limit with it",
+            "remove `transientStorePoolEnable`, or raise `-XX:MaxDirectMemorySize` above {} MiB, and the memory limit \
+             to match",
             mebibytes
         );
         Some(pool.value.error(CODE, message).help(help))

@@ -32,8 +32,8 @@ pub(super) fn check_probe(
         shell_script(args.iter().filter_map(Node::as_str)),
         args.iter(),
     )?;
-    let message = msg!("{}: `{}` is not in this image", probe_failure_effect(probe_name), call);
-    Some(Diagnostic::error(CODE, message).at(exec.location).help("ask the port instead, with `tcpSocket`"))
+    let message = msg!("{}: `{}` does not exist in this image", probe_failure_effect(probe_name), call);
+    Some(Diagnostic::error(CODE, message).at(exec.location).help("use a `tcpSocket` probe instead"))
 }
 
 fn check_pre_stop_hook(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
@@ -45,11 +45,11 @@ fn check_pre_stop_hook(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagn
         shell_script(pre_stop_command(&server.container_spec)),
         exec.items("command").iter(),
     )?;
-    let message = msg!("the hook fails, and the server is killed: `{}` is not in this image", call);
+    let message = msg!("`{}` does not exist in this image: the `preStop` hook fails, and the server is killed", call);
     Some(
         Diagnostic::warning(CODE, message)
             .at(exec.location)
-            .help("write `sh mqshutdown`: hooks start in the folder of the programs"),
+            .help("use `sh mqshutdown`: hooks run in RocketMQ's `bin` directory"),
     )
 }
 

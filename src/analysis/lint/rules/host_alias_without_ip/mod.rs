@@ -15,7 +15,7 @@ pub(crate) const CODE: Code = Code { number: 507, name: "host-alias-without-ip" 
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "the API server refuses the Pod itself")),
+    model: Some(ModelCheck::Values(check_values, "the API server already rejects such a Pod")),
     manifests: &[],
     suppresses: &[],
 };
@@ -31,9 +31,15 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         if node.address.parse::<Ipv4Addr>().is_err() {
             diagnostics.push(
                 node.address
-                    .error(CODE, msg!("node `{}` has a DNS name as its address where an IP address is needed", *node.name))
-                    .note("a broker must resolve its own name in `external.domain` when it starts, so its Pod gets hostAliases, which take only IP addresses")
-                    .help("write the IP address of the node, or take `external.domain` out"),
+                    .error(
+                        CODE,
+                        msg!("the address of node `{}` is a DNS name, but an IP address is required", *node.name),
+                    )
+                    .note(
+                        "a broker must resolve its own name in `external.domain` at startup, so its Pod uses \
+                         hostAliases, which accept only IP addresses",
+                    )
+                    .help("use the node's IP address, or remove `external.domain`"),
             );
         }
     }

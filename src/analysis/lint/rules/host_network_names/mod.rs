@@ -29,7 +29,7 @@ fn check_dns_policy(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
     };
     let needs_cluster_dns = name_server_list(server)?.list.split([';', ',']).map(str::trim).any(is_cluster_name);
     let uses_cluster_dns = server.pod.get("dnsPolicy").and_then(Node::as_str) == Some("ClusterFirstWithHostNet");
-    let message = "no name of a Service is known here: in the network of its node a Pod asks the DNS of the node";
+    let message = "this Pod cannot resolve Service names: with `hostNetwork`, it uses the node's DNS";
     (needs_cluster_dns && !uses_cluster_dns)
         .then(|| Diagnostic::warning(CODE, message).at(host.location).help("set `dnsPolicy: ClusterFirstWithHostNet`"))
 }

@@ -19,10 +19,13 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for store in stores.filter(|store| ***store == PersistenceType::HostPath) {
         diagnostics.push(
             store
-                .warning(CODE, "a host path does not follow its Pod to another node")
-                .note("on another node the broker starts with an empty store; Pod Security `baseline` forbids host paths, and the folder must be given to uid 3000 on each node")
+                .warning(CODE, "data on a `hostPath` volume does not move with its Pod to another node")
+                .note(
+                    "on another node, the broker starts with an empty store; Pod Security `baseline` forbids \
+                     `hostPath`, and uid 3000 must own the directory on each node",
+                )
                 .help(model.road.select_message(
-                    "set `broker.persistence.type: local` and list `nodes`: it pins each broker to its node",
+                    "set `broker.persistence.type: local` and list `nodes` to pin each broker to its node",
                     "use local volumes, which pin each broker to its node",
                 )),
         );
@@ -30,7 +33,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     // In values, one field sets the storage of brokers and controllers, so the broker finding already covers both.
     let stores = model.controllers.iter().filter_map(|controllers| controllers.store.as_ref().ok());
     for store in stores.filter(|store| model.road == ModelSource::Manifests && ***store == PersistenceType::HostPath) {
-        let message = "on another node, a controller has forgotten which brokers have every message: a host path does not follow its Pod";
-        diagnostics.push(store.warning(CODE, message).help("use local volumes, or claims"));
+        let message = "controller state is on a `hostPath` volume: on another node, the controller no longer knows \
+             which replicas are in sync";
+        diagnostics.push(store.warning(CODE, message).help("use local volumes or PVCs"));
     }
 }

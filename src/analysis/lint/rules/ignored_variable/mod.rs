@@ -26,7 +26,8 @@ const JVM_KEYWORDS: [&str; 6] = ["HEAP", "JAVA_OPT", "JAVA_MEM", "JVM", "XMX", "
 const ROCKETMQ_KEYWORDS: [&str; 6] = ["BROKER", "NAMESRV", "NAME_SERVER", "NAMESERVER", "ROCKETMQ", "DLEDGER"];
 
 /// The environment variables that the JVM or the start scripts of official images read.
-const KNOWN_VARIABLES: &str = "NAMESRV_ADDR JAVA_OPT JAVA_OPT_EXT ROCKETMQ_HOME ROCKETMQ_VERSION JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS";
+const KNOWN_VARIABLES: &str = "NAMESRV_ADDR JAVA_OPT JAVA_OPT_EXT ROCKETMQ_HOME ROCKETMQ_VERSION JDK_JAVA_OPTIONS \
+     JAVA_TOOL_OPTIONS _JAVA_OPTIONS";
 
 fn check_server_variable(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> {
     let (name, upper) = (variable.name.as_str(), variable.name.to_ascii_uppercase());
@@ -43,9 +44,9 @@ fn check_server_variable(server: &Server<'_>, variable: &Variable) -> Option<Dia
     let help = if JVM_KEYWORDS.iter().any(|keyword| upper.contains(keyword))
         || variable.text().trim_start().starts_with("-X")
     {
-        "options of Java belong into `JAVA_OPT_EXT`"
+        "put JVM options in `JAVA_OPT_EXT`"
     } else if ROCKETMQ_KEYWORDS.iter().any(|keyword| upper.contains(keyword)) || is_config_key(name) {
-        "write it into the config file, and name that with `-c`"
+        "set this in a config file, and pass it with `-c`"
     } else {
         return None;
     };
@@ -55,7 +56,7 @@ fn check_server_variable(server: &Server<'_>, variable: &Variable) -> Option<Dia
     if is_read_by_script || server.environment.uses(name) {
         return None;
     }
-    let message = msg!("`{}` does nothing: no script of this image reads it", name);
+    let message = msg!("`{}` has no effect: no script in this image reads it", name);
     Some(Diagnostic::warning(CODE, message).at(variable.location).help(help))
 }
 
@@ -67,7 +68,7 @@ fn check_dashboard_variable(server: &Server<'_>, variable: &Variable) -> Option<
         server.environment.get("JAVA_OPTS").or_else(|| server.environment.get("NAMESRV_ADDR")).is_some();
     let message = "the dashboard finds no name server: its image reads `JAVA_OPTS`, not `JAVA_OPT`";
     (sets_name_servers && !is_configured && !server.container.start.has_command)
-        .then(|| Diagnostic::error(CODE, message).at(variable.location).help("name the variable `JAVA_OPTS`"))
+        .then(|| Diagnostic::error(CODE, message).at(variable.location).help("rename the variable to `JAVA_OPTS`"))
 }
 
 /// Returns true if a variable is named after a config key, such as `DELETE_WHEN` or `deleteWhen`.

@@ -31,7 +31,9 @@ fn check_shell_arguments(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     args.nth(1)?;
     let message = "`sh -c` runs only its first argument: the other arguments are ignored";
     Some(
-        Diagnostic::error(CODE, message).at(server.command_location()).help("put the whole command into that one text"),
+        Diagnostic::error(CODE, message)
+            .at(server.command_location())
+            .help("put the whole command in the first argument after `-c`"),
     )
 }
 
@@ -59,6 +61,6 @@ fn check_unexpanded_variables(_: &LintContext<'_>, server: &Server<'_>) -> Optio
         let mut args = program.arguments.iter().filter(|arg| !arg.contains("$("));
         Some((args.find(|arg| refers_to(arg, &variable.name))?, &variable.name))
     })?;
-    let message = msg!("nothing fills in `{}`: no shell reads this command", arg);
-    Some(Diagnostic::error(CODE, message).at(server.argument_location(arg)).help(msg!("write `$({})`", name)))
+    let message = msg!("`{}` is not expanded: this command does not run in a shell", arg);
+    Some(Diagnostic::error(CODE, message).at(server.argument_location(arg)).help(msg!("use `$({})`", name)))
 }

@@ -33,12 +33,12 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             // A cluster works without the dashboard, but not without these roles.
             let is_essential = matches!(container.role, Role::NameServer | Role::Broker | Role::Controller);
             let finding = if name == "cpu" && is_request && is_essential && amount.units() > MAX_SCHEDULABLE_CPUS {
-                amount.error(CODE, message).note("no node has so many, so the Pod stays Pending")
+                amount.error(CODE, message).note("no node has this many CPUs, so the Pod stays Pending")
             } else {
                 amount.warning(CODE, message)
             };
             diagnostics
-                .push(finding.note("Kubernetes counts processors and bytes unless a suffix says otherwise").help(help));
+                .push(finding.note("without a suffix, Kubernetes reads CPU as cores and memory as bytes").help(help));
         }
     }
 }
@@ -49,10 +49,10 @@ fn describe_implausible_amount(name: &str, amount: &Fact<Quantity>) -> Option<(M
         "cpu" if number > MAX_PLAUSIBLE_CPUS => {
             // `500M` is a typo for `500m`.
             let millicores = amount.value.as_str().trim_end_matches('M').parse().unwrap_or(number);
-            Some((msg!("{} processors", number), msg!("write `{}m` for thousandths of a processor", millicores)))
+            Some((msg!("{} CPU cores", number), msg!("use `{}m` for millicores", millicores)))
         }
         "memory" if number < MIN_PLAUSIBLE_MEMORY_BYTES => {
-            Some((msg!("{} bytes", number), msg!("write a suffix, such as `{}Mi`", number)))
+            Some((msg!("{} bytes", number), msg!("add a unit suffix, such as `{}Mi`", number)))
         }
         _ => None,
     }

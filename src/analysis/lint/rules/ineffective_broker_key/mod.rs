@@ -21,10 +21,10 @@ pub(super) const RULE: Rule = Rule {
 };
 
 const KEYS_IGNORED_BY_DLEDGER: &[(&str, &str)] = &[
-    ("flushDiskType", "a message is acknowledged when a majority has it, and each member flushes every 10 ms"),
-    ("haListenPort", "members replicate through the Raft port"),
-    ("transientStorePoolEnable", "only the commit log of the other modes uses it"),
-    ("warmMapedFileEnable", "only the commit log of the other modes uses it"),
+    ("flushDiskType", "a message is acknowledged when a quorum has it, and each replica flushes every 10 ms"),
+    ("haListenPort", "replication uses the Raft port"),
+    ("transientStorePoolEnable", "only the commit log in non-DLedger modes uses this key"),
+    ("warmMapedFileEnable", "only the commit log in non-DLedger modes uses this key"),
 ];
 
 const FLUSH_TYPE_WITH_DLEDGER: HarmfulSetting = HarmfulSetting {
@@ -33,7 +33,7 @@ const FLUSH_TYPE_WITH_DLEDGER: HarmfulSetting = HarmfulSetting {
     severity: Severity::Info,
     code: CODE,
     message: "`flushDiskType` has no effect in DLedger mode",
-    help: "take it out, so that nobody relies on it",
+    help: "remove the key to avoid confusion",
 };
 
 const INTERVAL_WITH_SYNC_FLUSH: HarmfulSetting = HarmfulSetting {
@@ -41,8 +41,8 @@ const INTERVAL_WITH_SYNC_FLUSH: HarmfulSetting = HarmfulSetting {
     is_harmful: |file| file.value("flushDiskType") == Some("SYNC_FLUSH"),
     severity: Severity::Info,
     code: CODE,
-    message: "`flushIntervalCommitLog` has no effect with `SYNC_FLUSH`: each message is written at once",
-    help: "take it out, so that nobody relies on it",
+    message: "`flushIntervalCommitLog` has no effect with `SYNC_FLUSH`: each message is flushed immediately",
+    help: "remove the key to avoid confusion",
 };
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
@@ -56,7 +56,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
                 .key
                 .info(CODE, msg!("`{}` has no effect in DLedger mode", key))
                 .note(*reason)
-                .help("take it out, so that nobody relies on it"),
+                .help("remove the key to avoid confusion"),
         );
     }
 }

@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
 /// Reports the `hostPort` of a broker that has no `brokerIP1`. The `broker-address` rule calls this for brokers that
 /// are not on the host network.
 pub(super) fn check_host_port(server: &Server<'_>) -> Option<Diagnostic> {
-    let message = "no client outside reaches the broker at this port: name servers tell them the address of its Pod";
+    let message = "the broker advertises its Pod IP: external clients cannot reach it through this `hostPort`";
     Some(Diagnostic::error(CODE, message).at(server.host_port()?.location).help(broker_address::NODE_ADDRESS_HELP))
 }
 
@@ -30,10 +30,11 @@ fn check_broker_service<'a>(context: &LintContext<'a>, service: &'a Service) -> 
     let (port, listen_port) = broker_service_port(context, server, service)?;
     if let Some((address, severity)) = describe_internal_address(context, server) {
         let message =
-            msg!("no client outside reaches the broker: name servers tell them {}, and port {}", address, listen_port);
+            msg!("the broker advertises {} and port {}, which external clients cannot reach", address, listen_port);
         let help = match exposure.as_str() {
             "NodePort" => {
-                "set `brokerIP1` to the address of the node, and `listenPort`, `port`, `targetPort` and `nodePort` to one number"
+                "set `brokerIP1` to the node's address, and use the same number for `listenPort`, `port`, \
+                 `targetPort` and `nodePort`"
             }
             "LoadBalancer" => "set `brokerIP1` to the address of the load balancer",
             _ => "set `brokerIP1` to this address",
@@ -63,8 +64,9 @@ fn check_name_server_service<'a>(context: &LintContext<'a>, service: &'a Service
     let addresses: Vec<(Message, Severity)> =
         brokers.iter().map(|broker| describe_internal_address(context, broker)).collect::<Option<_>>()?;
     let message =
-        msg!("clients outside reach the name server, and then no broker: they are told {}", addresses.first()?.0);
-    let help = "open each broker too, and set `brokerIP1` to its address outside; if all clients are inside, close this Service";
+        msg!("external clients can reach the name server but no broker: a broker advertises {}", addresses.first()?.0);
+    let help = "expose each broker too, and set `brokerIP1` to its external address; if all clients are in-cluster, \
+         stop exposing this Service";
     Some(exposure.warning(CODE, message).help(help))
 }
 
@@ -87,7 +89,7 @@ fn broker_service_port<'s>(
 fn describe_internal_address(context: &LintContext<'_>, server: &Server<'_>) -> Option<(Message, Severity)> {
     match server.config.value("brokerIP1") {
         _ if server.workload.is_on_host_network => None,
-        _ if server.config.lacks_key("brokerIP1") => Some(("the address of its Pod".into(), Severity::Error)),
+        _ if server.config.lacks_key("brokerIP1") => Some(("its Pod IP".into(), Severity::Error)),
         Some(name) if name.contains(".svc") => Some((format!("`{name}`").into(), Severity::Error)),
         // External clients may have the name of the Service in their hosts files.
         Some(name) if context.service(None, name).is_some() && !server.is_rendered_by_rmq() => {

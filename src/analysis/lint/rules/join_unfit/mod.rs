@@ -16,7 +16,7 @@ pub(crate) const CODE: Code = Code { number: 202, name: "join-unfit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "manifests do not say which name servers are of another cluster")),
+    model: Some(ModelCheck::Values(check_values, "manifests do not say which name servers belong to another cluster")),
     manifests: &[],
     suppresses: &[],
 };
@@ -27,15 +27,15 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         if !seen.insert(address.as_str()) {
             diagnostics.push(
                 address
-                    .error(CODE, msg!("`{}` stands twice in `namesrv.join`", **address))
-                    .help("take one of them out"),
+                    .error(CODE, msg!("`{}` is listed twice in `namesrv.join`", **address))
+                    .help("remove one of them"),
             );
         } else if is_own_name_server(cluster, address) {
             diagnostics.push(
                 address
-                    .error(CODE, msg!("`{}` is a name server of this cluster", **address))
-                    .note("its brokers register there in any case")
-                    .help("write what the clients of the other cluster are configured with"),
+                    .error(CODE, msg!("`{}` is one of this cluster's own name servers", **address))
+                    .note("this cluster's brokers already register with it")
+                    .help("use the name server addresses that the other cluster's clients use"),
             );
         }
     }
@@ -65,9 +65,9 @@ fn check_tls(cluster: &Cluster) -> Option<Diagnostic> {
     }
     let first = cluster.name_servers.joined.first()?;
     let finding = first
-        .warning(CODE, "clients and name servers of the other cluster must speak TLS, too")
-        .note("brokers use it wherever they register, and refuse whoever comes without it")
-        .help("set `tls.mode: offered` until everything has moved");
+        .warning(CODE, "the other cluster's clients and name servers must also use TLS")
+        .note("brokers use TLS with every name server, and reject plaintext connections")
+        .help("set `tls.mode: offered` until the migration is complete");
     Some(finding)
 }
 
@@ -79,11 +79,8 @@ fn check_reachability(cluster: &Cluster) -> Option<Diagnostic> {
     let first = cluster.name_servers.joined.first()?;
     let broker = cluster.groups.first()?.members.first()?;
     let finding = first
-        .info(
-            CODE,
-            "clients of the other cluster that run outside of this Kubernetes cluster will not reach the new brokers",
-        )
-        .note(msg!("they are told to connect to `{}:{}`", broker.advertised, broker.port))
-        .help("if there are any, set `external.type`");
+        .info(CODE, "the other cluster's clients cannot reach the new brokers from outside this Kubernetes cluster")
+        .note(msg!("the new brokers advertise internal addresses, such as `{}:{}`", broker.advertised, broker.port))
+        .help("if you have external clients, set `external.type`");
     Some(finding)
 }

@@ -24,11 +24,15 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for advertised in advertised_addresses.filter(|advertised| ***advertised == Advertised::Service) {
         diagnostics.push(
             advertised
-                .warning(CODE, "clients outside cannot come in yet: brokers do not know the addresses of their load balancers")
-                .note("until then they tell clients names that only the DNS of this Kubernetes cluster knows")
+                .warning(
+                    CODE,
+                    "external clients cannot connect yet: the brokers do not know their load balancer addresses",
+                )
+                .note("until then, the brokers advertise names that only the cluster DNS resolves")
                 .help(model.road.select_message(
-                    "apply, and write the addresses that Kubernetes shows into `external.loadBalancer.addresses`; or set `external.domain`, if ExternalDNS runs",
-                    "set `brokerIP1` of each broker to the address of its load balancer",
+                    "apply the manifests, then copy the assigned addresses to `external.loadBalancer.addresses`; with \
+                     ExternalDNS, set `external.domain` instead",
+                    "set each broker's `brokerIP1` to the address of its load balancer",
                 )),
         );
     }

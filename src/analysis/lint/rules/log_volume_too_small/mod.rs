@@ -18,11 +18,11 @@ const MIN_LOG_VOLUME_BYTES: u64 = 64 << 20;
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for size in model.log_volumes.iter().filter(|size| ***size < MIN_LOG_VOLUME_BYTES) {
         diagnostics.push(
-            size.error(CODE, msg!("a log volume of {} has no room for its log files", format_mebibytes(**size)))
-                .note("log files are kept up to half of it, and above it the kubelet evicts the Pod")
+            size.error(CODE, msg!("a log volume of {} is too small for the log files", format_mebibytes(**size)))
+                .note("logs use up to half of the volume; the kubelet evicts the Pod if it exceeds the limit")
                 .help(model.road.select_message(
                     "set `logs.sizeLimit: 64Mi` or more",
-                    "give it 64Mi or more, and bound the files in the logback configuration",
+                    "use at least 64Mi, and cap the log size in the logback configuration",
                 )),
         );
     }

@@ -21,17 +21,18 @@ fn check_broker_ip(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnos
     }
     let address = entry.value.trim();
     if entry.key.value == "brokerIP2" && is_loopback(address) {
-        let message = msg!("no replica copies from this broker: each is told `{}`, and asks itself", address);
-        return Some(entry.value.error(CODE, message).help("take `brokerIP2` out: it is the address of the Pod then"));
+        let message =
+            msg!("`brokerIP2` is the loopback address `{}`: replicas cannot replicate from this broker", address);
+        return Some(entry.value.error(CODE, message).help("remove `brokerIP2`, so that it defaults to the Pod IP"));
     }
     let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
     let has_port = !host.contains(':') && !is_placeholder(host) && port.parse::<u16>().is_ok();
     let message = match () {
         () if entry.key.value != "brokerIP1" => return None,
         () if is_loopback(address) || (has_port && is_loopback(host)) => {
-            msg!("every client is told `{}`, and connects to itself", address)
+            msg!("the broker advertises `{}`: every client connects to its own host", address)
         }
-        () if has_port => msg!("no client finds the broker: RocketMQ puts its port behind `{}` once more", address),
+        () if has_port => msg!("`{}` includes a port: RocketMQ appends another, so clients cannot connect", address),
         () => return broker_address::check_placeholder(config, entry),
     };
     Some(entry.value.error(CODE, message).help(broker_address::BROKER_IP_HELP))

@@ -22,11 +22,11 @@ fn check_missing_controllers(config: &ServerConfig) -> Option<Diagnostic> {
         return None;
     }
     let mode = config.enabled_entry("enableControllerMode")?;
-    let message = "this broker never takes a message: it waits for controllers, and `controllerAddr` names none";
+    let message = "controller mode is on without `controllerAddr`: this broker never accepts messages";
     (config.lacks_key("controllerAddr") && config.version.is_none_or(Version::is_v5)).then(|| {
         mode.value
             .error(CODE, message)
-            .help("add `controllerAddr` with `HOST:PORT` of each controller, and `;` between them")
+            .help("set `controllerAddr` to the `HOST:PORT` of each controller, separated by `;`")
     })
 }
 
@@ -47,13 +47,13 @@ fn check_addresses<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option
             return (!may_be_local).then(|| {
                 (
                     Severity::Error,
-                    msg!("`{}` is each Pod itself", host),
-                    "write the name of each Pod, as `POD.SERVICE`".into(),
+                    msg!("`{}` is a loopback address", host),
+                    "use each Pod's DNS name, `POD.SERVICE`".into(),
                 )
             });
         }
         pod_name_problem(context, server, host).or_else(|| service_name_problem(context, server, host))
     })?;
-    let message = msg!("a member of `{}` is never reached: {}", list.key.value, reason);
+    let message = msg!("an address in `{}` is unreachable: {}", list.key.value, reason);
     Some(list.value.finding(severity, CODE, message).help(help))
 }

@@ -22,8 +22,7 @@ fn check_bind_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     } else {
         address.contains('.') && !address.contains(".svc") && !is_pod_name
     };
-    let message =
-        "the broker ends when it starts: it opens the port for metrics at `brokerIP1`, which its Pod does not have";
+    let message = "the metrics exporter binds to `brokerIP1`, which the Pod does not have: the broker exits at startup";
     (is_external
         && version_may_be_at_least(file, Version::new(5, 1, 0))
         && file.lacks_key("metricsPromExporterHost")

@@ -22,6 +22,6 @@ const CONTROLLER_MODE_WITH_DLEDGER: HarmfulSetting = HarmfulSetting {
     is_harmful: |file| version_may_be_at_least(file, V5) && file.is_on("enableDLegerCommitLog"),
     severity: Severity::Error,
     code: CODE,
-    message: "the broker ends when it starts: `enableControllerMode` and `enableDLegerCommitLog` exclude each other",
-    help: "take one of them out",
+    message: "`enableControllerMode` and `enableDLegerCommitLog` are mutually exclusive: the broker exits at startup",
+    help: "remove one of them",
 };

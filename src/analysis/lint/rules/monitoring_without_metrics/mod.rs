@@ -11,7 +11,7 @@ pub(crate) const CODE: Code = Code { number: 409, name: "monitoring-without-metr
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "what watches a cluster can stand in other manifests")),
+    model: Some(ModelCheck::Values(check_values, "monitoring may be defined in other manifests")),
     manifests: &[],
     suppresses: &[],
 };
@@ -19,20 +19,24 @@ pub(super) const RULE: Rule = Rule {
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let monitoring = &cluster.monitoring;
     let (pod_monitor, alerts, dashboard) = (&monitoring.pod_monitor, &monitoring.alerts, &monitoring.dashboard);
-    let consumers = [(alerts.with(alerts.enabled), "alerts"), (dashboard.with(dashboard.enabled), "the dashboard")];
+    let consumers =
+        [(alerts.with(alerts.enabled), "alerts"), (dashboard.with(dashboard.enabled), "the Grafana dashboard")];
     for (is_enabled, subject) in consumers.into_iter().filter(|(is_enabled, _)| is_enabled.value) {
         if let Some((reason, help)) = missing_series_problem(cluster) {
             diagnostics.push(
                 is_enabled
-                    .error(CODE, msg!("{} would ask for metrics that are not there", subject))
+                    .error(CODE, msg!("{} would query metrics that are not available", subject))
                     .note(reason)
                     .help(help),
             );
         } else if !cluster.version.names_units_in_metrics() {
             diagnostics.push(
                 is_enabled
-                    .warning(CODE, msg!("without RocketMQ 5.1.4 or later, {} will not be rendered", subject))
-                    .note("before 5.1.4 most metrics have other names, so some alerts would fire for ever, and others never")
+                    .warning(CODE, msg!("{} will not be rendered: RocketMQ 5.1.4 or later is required", subject))
+                    .note(
+                        "most metrics have different names before 5.1.4, so some alerts would always fire and \
+                         others never",
+                    )
                     .help("set `version: 5.5.0`"),
             );
         }
@@ -41,9 +45,9 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     if *is_scraped && matches!(cluster.metrics, Metrics::None) {
         diagnostics.push(
             is_scraped
-                .error(CODE, "there is nothing for Prometheus to scrape")
-                .note("no Pod of this cluster serves metrics")
-                .help("set `metrics.enabled: true`; on RocketMQ 4.9 set `metrics.exporter.image`, too"),
+                .error(CODE, "the PodMonitor has no metrics to scrape")
+                .note("no Pod in this cluster exposes metrics")
+                .help("set `metrics.enabled: true`; on RocketMQ 4.9, also set `metrics.exporter.image`"),
         );
     }
 }
@@ -52,14 +56,14 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 fn missing_series_problem(cluster: &Cluster) -> Option<(&'static str, &'static str)> {
     if !cluster.version.has_builtin_metrics() {
         return Some((
-            "they know the metrics that RocketMQ has from 5.1 on; the exporter of 4.9 has others",
-            "take them out, or set `version: 5.5.0` for a new cluster",
+            "the queries use the built-in metrics of RocketMQ 5.1+, not those of the 4.9 exporter",
+            "disable this option, or set `version: 5.5.0` for a new cluster",
         ));
     }
     match cluster.metrics {
         Metrics::None => Some(("`metrics.enabled` is false", "set `metrics.enabled: true`")),
         _ if !cluster.monitoring.pod_monitor.enabled => Some((
-            "they know the series by the labels that the PodMonitor gives them",
+            "the queries select series by labels that the PodMonitor adds",
             "set `metrics.podMonitor.enabled: true`",
         )),
         _ => None,

@@ -51,7 +51,7 @@ fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<
                 && matches!(server.config.completeness, Completeness::Complete | Completeness::PerPod)
                 && !server.config.is_on("fetchNamesrvAddrByAddressServer") =>
         {
-            "no client finds this broker: it is told no name server"
+            "this broker has no name server address: clients cannot discover it"
         }
         Role::Console
             if !context.pod_has_role(server, Role::NameServer)
@@ -59,11 +59,11 @@ fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<
                 && !server.container.start.has_command
                 && !server.is_operator_console() =>
         {
-            "the dashboard finds no name server: without an address it asks its own Pod"
+            "the dashboard has no name server address, so it queries its own Pod and fails"
         }
         _ => return None,
     };
-    let help = "add the variable `NAMESRV_ADDR` with `HOST:9876` of each name server, and `;` between them";
+    let help = "set the env variable `NAMESRV_ADDR` to each name server's `HOST:9876`, separated by `;`";
     Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
 }
 
@@ -110,19 +110,19 @@ fn split_addresses(list: &str) -> impl Iterator<Item = &str> {
 }
 
 fn syntax_problem(role: Role, address_list: &str) -> Option<AddressProblem> {
-    let (address_list, help) = (address_list.trim(), "write `HOST:9876` for each, with `;` between them");
+    let (address_list, help) = (address_list.trim(), "list each name server as `HOST:9876`, separated by `;`");
     if address_list.contains('$') {
         return None;
     }
     if address_list.contains(',') && role != Role::Console {
         return Some(address_error(
-            msg!("no name server is found: `{}` is one address for RocketMQ, which parts them at `;`", address_list),
+            msg!("name server list `{}` is read as one invalid address: the separator must be `;`", address_list),
             help,
         ));
     }
     if address_list.contains("://") || address_list.starts_with(['"', '\'']) {
         return Some(address_error(
-            "the list of name servers contains a URL scheme or quotes, so no name server is reached",
+            "the name server list contains a URL scheme or quotes: no name server is reachable",
             help,
         ));
     }
@@ -130,15 +130,16 @@ fn syntax_problem(role: Role, address_list: &str) -> Option<AddressProblem> {
     address_list.split([';', ',']).map(str::trim).filter(|address| !address.is_empty()).find_map(
         |address| match address.rsplit_once(':') {
             _ if is_placeholder(address.split(':').next()?) => {
-                Some(address_error(msg!("no name server is found: `{}` is no address", address), help))
+                Some(address_error(msg!("`{}` is not a valid name server address", address), help))
             }
-            None if role == Role::Broker => {
-                Some(address_error(msg!("the broker ends when it starts: `{}` has no port", address), help))
-            }
+            None if role == Role::Broker => Some(address_error(
+                msg!("name server address `{}` has no port: the broker exits at startup", address),
+                help,
+            )),
             _ if !seen.insert(address) => Some((
                 Severity::Warning,
-                msg!("`{}` stands twice in the list of name servers", address),
-                "name each name server once".into(),
+                msg!("name server `{}` is listed twice", address),
+                "list each name server once".into(),
             )),
             _ => None,
         },
@@ -162,12 +163,12 @@ fn incomplete_list_problem(context: &LintContext<'_>, server: &Server<'_>, list:
 /// Reports a broker that registers with only `listed_count` of `total_count` name servers.
 fn partial_registration_problem(listed_count: u32, total_count: u32) -> Option<AddressProblem> {
     let message = msg!(
-        "the broker is known to {} of {} name servers only, and clients that ask another find nothing",
+        "the broker registers with only {} of {} name servers: the others have no route to it",
         listed_count,
         total_count
     );
     (listed_count < total_count)
-        .then(|| address_error(message, "list each name server by its own name, with `;` between them"))
+        .then(|| address_error(message, "list each name server by its own DNS name, separated by `;`"))
 }
 
 fn address_problem<'a>(
@@ -187,12 +188,12 @@ fn address_problem<'a>(
         let is_on_node =
             server.workload.is_on_host_network && (name_servers.is_empty() || name_servers.iter().any(may_share_node));
         let is_local = context.pod_has_role(server, Role::NameServer) || is_on_node;
-        let message = msg!("no name server answers at `{}`: none runs in this Pod", host);
-        return (!is_local).then(|| address_error(message, "write the name of the Service of the name servers"));
+        let message = msg!("`{}` is a loopback address, but no name server runs in this Pod", host);
+        return (!is_local).then(|| address_error(message, "use the name of the name server Service"));
     }
     let name = DnsName::parse(context, server.namespace(), host)?;
     if let Some((severity, reason, help)) = pod_name_problem(context, server, host) {
-        return Some((severity, msg!("a name server is never reached: {}", reason), help));
+        return Some((severity, msg!("a name server is unreachable: {}", reason), help));
     }
     let service = context.service(name.namespace, name.service);
     let selects_name_server =
@@ -215,7 +216,7 @@ fn service_problem(
     {
         return Some(address_error(
             msg!("the Service `{}` has no port {}", service.identity.name, port),
-            "write the port of the Service behind its name",
+            "append the Service's port to its name",
         ));
     }
     let (name_servers, others): (Vec<_>, Vec<_>) =
@@ -225,11 +226,11 @@ fn service_problem(
         && name.pod.is_none()
     {
         let message = msg!(
-            "some questions find no name server: `{}` also leads to Pods of {}",
+            "the Service `{}` also selects Pods of {}: some name server requests fail",
             service.identity.name,
             other.workload.identity
         );
-        return Some(address_error(message, "select by a label that only one of them has"));
+        return Some(address_error(message, "add a selector label that matches only one of the workloads"));
     }
     let selected =
         name_servers.iter().filter(|other| other.role == Role::NameServer && service.ordinal(other.workload).is_none());
@@ -278,15 +279,15 @@ fn missing_service_problem<'a>(
             return None;
         }
         if context.backends(service).next().is_none() {
-            let message = msg!("no name server answers at `{}`: the selector of this Service fits no Pod", host);
-            return Some(address_error(message, "repeat the labels of the Pods of the name servers there"));
+            let message = msg!("name server `{}` is unreachable: its Service selects no Pod", host);
+            return Some(address_error(message, "set the Service's selector to the labels of the name server Pods"));
         }
     }
     let correct = same_name_service.or_else(|| context.inventory.services_of(local?.workload).next());
     match (correct, local) {
         (Some(correct), _) => Some(address_error(
-            msg!("`{}` leads to no name server of these manifests", host),
-            msg!("the Service of the name servers is `{}`", correct.identity),
+            msg!("`{}` does not resolve to any name server in these manifests", host),
+            msg!("use the name server Service `{}`", correct.identity),
         )),
         // Even if the input has no Services, the `serviceName` of a StatefulSet identifies its headless Service.
         (None, Some(name_server))
@@ -298,8 +299,8 @@ fn missing_service_problem<'a>(
             partial_registration_problem(1, name_server.workload.count())
         }
         (None, Some(_)) if !context.inventory.services.is_empty() && named.is_none() => Some(address_error(
-            msg!("no name server answers at `{}`: there is no Service of this name", host),
-            "add a Service in front of the name servers, and call it so",
+            msg!("name server `{}` does not resolve: no such Service", host),
+            "add a Service with this name that selects the name servers",
         )),
         _ => None,
     }

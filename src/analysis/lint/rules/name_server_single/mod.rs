@@ -18,7 +18,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         diagnostics.push(
             replicas
                 .warning(CODE, "there is only one name server")
-                .note("while it restarts, new clients find no route, and running ones keep the routes that they know")
+                .note("while it restarts, new clients cannot look up routes, and running clients use cached routes")
                 .help(model.road.select_message(
                     "set `namesrv.replicas: 3`",
                     "run three name servers, and list all of them in `namesrvAddr`",

@@ -44,11 +44,11 @@ fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
         if limit > default_gib * GIB {
             return None;
         }
-        msg!("no heap size is set: this image uses {} GiB, and the memory limit is {} MiB", default_gib, limit >> 20)
+        msg!("no heap size is set: this image uses {} GiB, but the memory limit is {} MiB", default_gib, limit >> 20)
     } else {
-        "no heap is set: this image takes up to half of the memory of its node, whatever its container may have".into()
+        "no heap size is set: this image uses up to half of the node's memory, regardless of the container's limit"
+            .into()
     };
-    let help =
-        "add the variable `JAVA_OPT_EXT` with `-Xms` and `-Xmx`, for a broker with `-XX:MaxDirectMemorySize` too";
+    let help = "set `-Xms` and `-Xmx` in `JAVA_OPT_EXT`; for a broker, also set `-XX:MaxDirectMemorySize`";
     Some(Diagnostic::warning(CODE, message).at(server.container_spec.get("image")?.location).help(help))
 }

@@ -24,7 +24,10 @@ fn check_ingress(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagn
         return None;
     }
     let service = context.inventory.ingress_to(server.workload)?;
-    let message = msg!("no client gets through: an Ingress speaks HTTP, and the {} does not", server.role.as_str());
+    let message = msg!(
+        "an Ingress forwards only HTTP, which the {} does not serve: clients cannot connect",
+        server.role.as_str()
+    );
     Some(
         service
             .error(CODE, message)

@@ -33,11 +33,11 @@ pub(super) fn check_probe(
     let (message, help) = match server.container.named_port(&port_text).or_else(|| port_text.parse().ok()) {
         None if has_named_port(server, &port_text) => return None,
         None => (
-            msg!("{}: no port of it is called `{}`", probe_failure_effect(probe_name), port_text),
-            "write the number of the port".into(),
+            msg!("{}: the container has no port named `{}`", probe_failure_effect(probe_name), port_text),
+            "use the port number".into(),
         ),
         Some(number) if !is_listening(context, server, number)? => (
-            msg!("{}: nobody listens at port {}", probe_failure_effect(probe_name), number),
+            msg!("{}: no process listens on port {}", probe_failure_effect(probe_name), number),
             listening_ports_help(context, server),
         ),
         // Apart from the dashboard, RocketMQ servers serve HTTP only on the metrics port.
@@ -45,8 +45,8 @@ pub(super) fn check_probe(
             if probe.get("httpGet").is_some() && server.role != Role::Console && !is_metrics_port(server, number) =>
         {
             (
-                msg!("the probe fails for ever: nobody speaks HTTP at port {}", number),
-                "write `tcpSocket` in place of `httpGet`".into(),
+                msg!("port {} does not serve HTTP: the probe always fails", number),
+                "replace `httpGet` with `tcpSocket`".into(),
             )
         }
         Some(_) => return None,
@@ -62,7 +62,7 @@ fn check_container_ports(context: &LintContext<'_>, server: &Server<'_>) -> Opti
         |service: &Service| service.ports.iter().any(|port| server.target_port(port) == Some(first.value));
     let is_reported_at_service =
         context.inventory.services_of(server.workload).any(|service| !service.is_headless && targets_port(service));
-    let message = msg!("whoever trusts this port is refused: nobody listens at port {}", first.value);
+    let message = msg!("no process listens on container port {}: connections to it are refused", first.value);
     (!is_reported_at_service && server.container.ports.iter().all(|(_, port)| !open.contains(port)))
         .then(|| first.warning(CODE, message).help(listening_ports_help(context, server)))
 }
@@ -76,12 +76,12 @@ fn check_service_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
     let (message, help) = match &port.target {
         TargetPort::Name(name) if !context.backends(service).any(|server| has_named_port(server, name)) => (
             msg!(
-                "every connection to port {} is refused: no port of {} is called `{}`",
+                "connections to port {} are refused: {} has no port named `{}`",
                 port.port,
                 first.workload.identity,
                 name
             ),
-            "write the number of the port".into(),
+            "use the port number".into(),
         ),
         _ if context.backends(service).all(|server| {
             server.target_port(port).and_then(|target| is_listening(context, server, target)) == Some(false)
@@ -89,7 +89,7 @@ fn check_service_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
         {
             (
                 msg!(
-                    "every connection to port {} is refused: nobody listens at port {} of the Pod",
+                    "connections to port {} are refused: no process listens on target port {}",
                     port.port,
                     first.target_port(port)?
                 ),
@@ -113,8 +113,11 @@ fn has_named_port(server: &Server<'_>, name: &str) -> bool {
 
 fn listening_ports_help(context: &LintContext<'_>, server: &Server<'_>) -> Message {
     match pod_listening_ports(context, server) {
-        Some(open) => msg!("it listens at {}", open.iter().map(u16::to_string).collect::<Vec<_>>().join(", ")),
-        None => "write the port on which its server listens".into(),
+        Some(open) => msg!(
+            "use a port that the Pod listens on: {}",
+            open.iter().map(u16::to_string).collect::<Vec<_>>().join(", ")
+        ),
+        None => "use the port that the server listens on".into(),
     }
 }
 

@@ -23,17 +23,21 @@ pub(super) fn check_exposed_port(
     if exposed == Some(listen_port) || node_port == Some(listen_port) {
         return None;
     }
-    let exposed: Message = exposed.map_or_else(|| "one that Kubernetes chooses".into(), |port| port.to_string().into());
+    let exposed: Message = exposed.map_or_else(|| "a random port".into(), |port| port.to_string().into());
     let message = if is_node_port {
-        msg!("no client outside reaches the broker: they are told port {}, and the nodes open {}", listen_port, exposed)
+        msg!(
+            "external clients cannot reach the broker: it advertises port {}, but the nodes expose {}",
+            listen_port,
+            exposed
+        )
     } else {
         msg!(
-            "no client outside reaches the broker: they are told port {}, and this Service opens {}",
+            "external clients cannot reach the broker: it advertises port {}, but this Service exposes {}",
             listen_port,
             exposed
         )
     };
     let location = context.port_location(service, port, if is_node_port { "nodePort" } else { "port" });
-    let help = "set `listenPort`, `port`, `targetPort` and `nodePort` to one number";
+    let help = "set `listenPort`, `port`, `targetPort` and `nodePort` to the same value";
     Some(Diagnostic::error(CODE, message).at(location).help(help))
 }

@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: Some(ModelCheck::Values(
         check_values,
-        "the API server refuses the Service itself, and only it knows its range",
+        "only the API server knows its range, and it rejects the Service itself",
     )),
     manifests: &[],
     suppresses: &[],
@@ -31,11 +31,24 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         reported.push(port.port.field.clone());
         diagnostics.push(
             port.port
-                .error(CODE, msg!("node port {} of `{}` is outside the range {}-{}", port.port.value, port.owner, range.first, range.last))
-                .label(range.location, "the range")
+                .error(
+                    CODE,
+                    msg!(
+                        "node port {} of `{}` is outside the range {}-{}",
+                        port.port.value,
+                        port.owner,
+                        range.first,
+                        range.last
+                    ),
+                )
+                .label(range.location, "the allowed range")
                 .note(port.formula)
-                .note("the API server gives out and accepts only node ports of its own range, 30000-32767 by default")
-                .help(msg!("choose a port inside it, or, if kube-apiserver runs with another --service-node-port-range, set `{}` to that", range.field)),
+                .note("the API server accepts only node ports in its configured range, 30000-32767 by default")
+                .help(msg!(
+                    "use a port in the range; if kube-apiserver has a different --service-node-port-range, set \
+                     `{}` to match",
+                    range.field
+                )),
         );
     }
 }
@@ -45,10 +58,10 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 pub(super) fn check_default_range(node_port: &Fact<u16>) -> Option<Diagnostic> {
     let range = DEFAULT_NODE_PORT_RANGE;
     let message = msg!(
-        "Kubernetes refuses this Service: node ports are {} to {}, unless the API server has another range",
+        "Kubernetes rejects this Service: the node port is outside {}-{}, unless the API server has a custom range",
         range.first,
         range.last
     );
-    let help = "choose one of these, and the same as `listenPort` for a broker";
+    let help = "use a port in this range; for a broker, it must equal `listenPort`";
     (!range.contains(node_port.value)).then(|| Diagnostic::error(CODE, message).at(node_port.location).help(help))
 }

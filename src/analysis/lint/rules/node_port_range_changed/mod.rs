@@ -13,7 +13,7 @@ pub(crate) const CODE: Code = Code { number: 506, name: "node-port-range-changed
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "the range of the API server stands in no manifest")),
+    model: Some(ModelCheck::Values(check_values, "manifests do not show the API server's node port range")),
     manifests: &[],
     suppresses: &[],
 };
@@ -28,10 +28,8 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                     CODE,
                     msg!("kube-apiserver must run with --service-node-port-range={}-{}", range.first, range.last),
                 )
-                .note(msg!("with its default range {}-{} it refuses Services with other node ports", first, last))
-                .help(
-                    "change the flag on every control plane node first, or choose node ports inside the default range",
-                ),
+                .note(msg!("by default, it rejects Services with node ports outside {}-{}", first, last))
+                .help("set the flag on every control plane node first, or use node ports in the default range"),
         );
     }
 }

@@ -84,7 +84,7 @@ fn check_namespace(object: &Node) -> Option<Diagnostic> {
 }
 
 fn check_container_name(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let message = "the API server rejects this object: the name of the container is invalid";
+    let message = "the API server rejects this object: the container name is invalid";
     check_name(server.container_spec.get("name")?, is_dns_label, message, DNS_LABEL_HELP)
 }
 
@@ -140,11 +140,11 @@ fn check_mount_has_volume(_: &LintContext<'_>, server: &Server<'_>, mount: &Moun
             .object
             .get("spec")
             .is_some_and(|spec| spec.get("volumes").is_some() && !server.is_kind(WorkloadKind::Pod));
-    let message = msg!("Kubernetes makes no Pod of this: it has no volume `{}`", mount.volume);
+    let message = msg!("Kubernetes rejects this Pod: the mounted volume `{}` is not defined", mount.volume);
     (server.volume(mount).is_none() && !is_misplaced && server.pod.get("volumeClaimTemplates").is_none()).then(|| {
         Diagnostic::error(CODE, message)
             .at(mount.location)
-            .help("add it under `volumes`, or write the name of one that is there")
+            .help("define it under `volumes`, or mount an existing volume")
     })
 }
 
@@ -158,8 +158,8 @@ fn check_port_names(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
         .iter()
         .filter_map(|port| port.get("name"))
         .find(|name| name.as_str().is_some_and(|name| !is_name(name)))?;
-    let message = "Kubernetes makes no Pod of this: the name of a port has up to 15 lower-case letters, digits and `-`";
-    Some(Diagnostic::error(CODE, message).at(name.location).help("choose another one"))
+    let message = "Kubernetes rejects this Pod: a port name must be at most 15 lower-case letters, digits and `-`";
+    Some(Diagnostic::error(CODE, message).at(name.location).help("choose a different value"))
 }
 
 fn check_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
@@ -171,19 +171,19 @@ fn check_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<
     let node_port = service.ports.iter().find_map(|port| port.node_port.as_ref()).filter(|port| port.value > 0);
     let (message, location, help) = match (unnamed, node_port) {
         (Some(port), _) => (
-            "Kubernetes refuses this Service: each of several ports needs a name of its own",
+            "Kubernetes rejects this Service: multiple ports must have unique names",
             context.port_location(service, port, "name"),
-            "give each port another `name`",
+            "set a unique `name` on each port",
         ),
         (_, Some(port)) if service.kind.as_str() == "ClusterIP" => (
-            "Kubernetes refuses this Service: it has a node port, but not the type for it",
+            "Kubernetes rejects this Service: type `ClusterIP` does not allow `nodePort`",
             port.location,
             "set `type: NodePort`",
         ),
         _ if service.is_external() && service.is_headless => (
-            "Kubernetes refuses this Service: a headless one cannot be opened to the outside",
+            "Kubernetes rejects this Service: a NodePort or LoadBalancer Service cannot be headless",
             service.kind.location,
-            "take `clusterIP: None` out",
+            "remove `clusterIP: None`",
         ),
         _ => return None,
     };

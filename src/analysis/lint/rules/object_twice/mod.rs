@@ -11,8 +11,8 @@ pub(super) const RULE: Rule = Rule { code: CODE, model: None, manifests: &[], su
 /// Returns the finding for a workload that a later definition in the same file overrides.
 pub fn duplicate_workload_finding(workload: &Workload) -> Diagnostic {
     let message = msg!(
-        "nothing comes of this object: {} stands once more below, and Kubernetes keeps the last",
+        "duplicate object: {} is defined again below, and only the last definition takes effect",
         workload.identity
     );
-    Diagnostic::error(CODE, message).at(workload.location).help("give them two names, or take one out")
+    Diagnostic::error(CODE, message).at(workload.location).help("rename or remove one of them")
 }

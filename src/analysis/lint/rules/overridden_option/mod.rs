@@ -21,10 +21,10 @@ fn check_java_opt(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic
         return None;
     }
     let variable = with_heap("JAVA_OPT")?;
-    let message = "this heap does not count: the script of RocketMQ sets its own behind it";
+    let message = "this heap size is overridden by RocketMQ's start script";
     Some(
         Diagnostic::warning(CODE, message)
             .at(variable.location)
-            .help("name the variable `JAVA_OPT_EXT`, which comes last"),
+            .help("rename the variable to `JAVA_OPT_EXT`, which takes precedence"),
     )
 }

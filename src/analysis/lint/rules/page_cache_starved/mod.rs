@@ -25,12 +25,17 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         }
         let message = model.road.select_message(
             msg!("the memory limit of `{}` leaves little room for the page cache", container.name),
-            "the memory limit of the broker leaves little room for the page cache",
+            "the broker's memory limit leaves little room for the page cache",
         );
         diagnostics.push(
             limit
                 .warning(CODE, message)
-                .note(msg!("Java takes {} of {}; messages are read and written through the page cache, which counts against the same limit", format_mebibytes(required), format_mebibytes(*limit)))
+                .note(msg!(
+                    "the JVM uses {} of {}; message reads and writes use the page cache, which counts against \
+                     the same limit",
+                    format_mebibytes(required),
+                    format_mebibytes(*limit)
+                ))
                 .help(msg!("set `{}` to {} or more", limit.field, format_mebibytes(required / 4 * 5))),
         );
     }

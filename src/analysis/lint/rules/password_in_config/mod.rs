@@ -41,19 +41,22 @@ fn check_unchecked_config(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 fn check_entry(source: ModelSource, entry: &ConfigEntry) -> Option<Diagnostic> {
     let key = entry.key.escape_debug();
     let help = match source {
-        ModelSource::Manifests => "keep the whole file in a Secret, and mount that instead of the ConfigMap",
+        ModelSource::Manifests => "move the whole file to a Secret, and mount it instead of the ConfigMap",
         ModelSource::Values if ACL_KEYS.contains(&entry.key.as_str()) => {
-            "take it out, and set `acl.enabled: true` and `acl.adminSecret`: the password then comes from a Secret"
+            "remove the key, and set `acl.enabled: true` and `acl.adminSecret` to read the password from a Secret"
         }
         ModelSource::Values => {
-            "write this line into the key `broker.conf` of a Secret, and set `broker.configSecret` to its name"
+            "move this line to the `broker.conf` key of a Secret, and set `broker.configSecret` to the Secret's name"
         }
     };
     is_secret(&entry.key, &entry.value).then(|| {
         entry
             .key
-            .warning(CODE, msg!("`{}` holds a password in plain text", key))
-            .note("it lies in a ConfigMap, which more people may read than Secrets, and in Git if the manifests do")
+            .warning(CODE, msg!("`{}` contains a plain-text password", key))
+            .note(
+                "it is stored in a ConfigMap, which is more widely readable than a Secret, and in Git if you commit \
+                 the manifests",
+            )
             .help(help)
     })
 }
@@ -86,8 +89,8 @@ fn check_config_maps(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) 
         let is_login =
             file.key == "users.properties" && file.settings().iter().any(|user| !has_placeholder(&user.value));
         if is_login || has_secret_key(&file.text) || (file.key == SECRET_KEY_VARIABLE && !file.text.trim().is_empty()) {
-            let message = msg!("`{}` holds a password in plain text", file.key);
-            findings.push(file.text.warning(CODE, message).help("keep it in a Secret, and take it from there"));
+            let message = msg!("`{}` contains a plain-text password", file.key);
+            findings.push(file.text.warning(CODE, message).help("move the password to a Secret"));
         }
     }
     let proxies = context.servers_with_role(Role::Proxy).map(|server| &server.config);

@@ -22,11 +22,15 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         let Some((severity, problem)) = peer_list_problem(peers, members) else { continue };
         diagnostics.push(
             peers
-                .finding(severity, CODE, msg!("the peers of {} do not fit its members: {}", label, problem))
-                .note("every member starts with the same list and finds itself in it by its id")
+                .finding(
+                    severity,
+                    CODE,
+                    msg!("the Raft peer list of {} does not match its replicas: {}", label, problem),
+                )
+                .note("all replicas share one peer list, and each finds its own entry by ID")
                 .help(model.road.select_message(
-                    "take `peers` out: the names of the Pods are worked out",
-                    "list each member once in `dLegerPeers`, by its `dLegerSelfId`",
+                    "remove `peers`: `rmq` generates the list from the Pod names",
+                    "list each replica once in `dLegerPeers`, by its `dLegerSelfId`",
                 )),
         );
     }
@@ -47,7 +51,7 @@ fn peer_list_problem(peers: &str, members: &[Member]) -> Option<(Severity, Messa
         let listed = peers.iter().find_map(|peer| peer.strip_prefix(&member.id)?.strip_prefix('-'));
         match listed.and_then(|address| address.rsplit_once(':')) {
             Some((host, port)) => address_problem(member, host, port),
-            None => Some((Severity::Error, msg!("none of them is `{}-HOST:PORT`", member.id))),
+            None => Some((Severity::Error, msg!("the entry `{}-HOST:PORT` is missing", member.id))),
         }
     })
 }
@@ -58,7 +62,7 @@ fn address_problem(member: &Member, host: &str, port: &str) -> Option<(Severity,
     if port.parse() != Ok(*actual_port) {
         return Some((
             Severity::Error,
-            msg!("`{}` is to listen on {}, but {} is opened", member.id, port, actual_port),
+            msg!("`{}` is listed with port {}, but the exposed port is {}", member.id, port, actual_port),
         ));
     }
     let pod = actual_host.split('.').next().unwrap_or_default();
@@ -67,7 +71,7 @@ fn address_problem(member: &Member, host: &str, port: &str) -> Option<(Severity,
     match host {
         _ if is_match => None,
         // The per-Pod Service, which has the name of the Pod, exposes only the client ports and not the Raft port.
-        _ if host == pod => Some((Severity::Error, msg!("no Service `{}` opens port {}", host, port))),
-        _ => Some((Severity::Warning, msg!("nothing that `rmq` renders leads `{}` to `{}`", host, pod))),
+        _ if host == pod => Some((Severity::Error, msg!("the Service `{}` does not expose port {}", host, port))),
+        _ => Some((Severity::Warning, msg!("no object that `rmq` renders resolves `{}` to Pod `{}`", host, pod))),
     }
 }

@@ -18,7 +18,7 @@ pub(crate) const CODE: Code = Code { number: 504, name: "port-clash" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "the API server refuses the second Service itself")),
+    model: Some(ModelCheck::Values(check_values, "the API server itself rejects the second Service")),
     manifests: &[Check::Global(check_services)],
     suppresses: &[],
 };
@@ -54,7 +54,7 @@ fn check_name_server_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let port = &cluster.name_servers.port;
     if cluster.has_embedded_controllers() && **port == ports::CONTROLLER {
         diagnostics.push(
-            port.error(CODE, msg!("the name server takes {} of the controller inside it", **port))
+            port.error(CODE, msg!("name server port {} conflicts with the embedded controller's port", **port))
                 .help(msg!("set `namesrv.port` to another port, such as {}", ports::NAME_SERVER)),
         );
     }
@@ -73,8 +73,11 @@ fn check_metrics_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
     if let Some((_, owner)) = used.into_iter().find(|(used, _)| *used == **port) {
         diagnostics.push(
-            port.error(CODE, msg!("the metrics of {} would take {}, its own port", owner, **port))
-                .help(msg!("set `metrics.port` to another port, such as {}", ports::METRICS)),
+            port.error(
+                CODE,
+                msg!("the metrics port conflicts with another port: {} already listens on {}", owner, **port),
+            )
+            .help(msg!("set `metrics.port` to another port, such as {}", ports::METRICS)),
         );
     }
 }
@@ -87,8 +90,15 @@ fn check_broker_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         if member.port <= 2 {
             diagnostics.push(
                 first_port
-                    .error(CODE, msg!("there is no port two below {}, the port of `{}`", member.port, member.pod))
-                    .note("a broker also listens there, and stops at start when it cannot")
+                    .error(
+                        CODE,
+                        msg!(
+                            "port {} of `{}` is too low: the VIP channel port (port - 2) is invalid",
+                            member.port,
+                            member.pod
+                        ),
+                    )
+                    .note("a broker exits at startup if it cannot listen on the VIP channel port")
                     .help("set `broker.port` to 1024 or more"),
             );
             return;
@@ -99,8 +109,8 @@ fn check_broker_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         };
         diagnostics.push(
             first_port
-                .error(CODE, msg!("the broker in `{}` takes {} {} of its own Pod", member.pod, purpose, port))
-                .note(msg!("a broker listens on its port, here {}, and on the port two below it", member.port))
+                .error(CODE, msg!("a broker port in Pod `{}` conflicts with {} {}", member.pod, purpose, port))
+                .note(msg!("the broker listens on port {} and on that port minus 2 (VIP channel)", member.port))
                 .help("change `broker.port`"),
         );
         return;
@@ -120,13 +130,13 @@ fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<
     let brokers = &cluster.brokers;
     if first.port.field != second.port.field {
         let help =
-            msg!("change `{}` or `{}` so that the two rows of ports do not meet", first.port.field, second.port.field);
+            msg!("change `{}` or `{}` so that the port ranges do not overlap", first.port.field, second.port.field);
         return (second.port.with(()), help);
     }
     if *brokers.replicas > 1 && *brokers.port_step < MIN_PORT_STEP {
         return (brokers.port_step.with(()), msg!("set `broker.portStep: {}` or more", MIN_PORT_STEP));
     }
-    let help = "raise `broker.groupPortStride` so that a group has room for all its members";
+    let help = "increase `broker.groupPortStride` to fit the ports of all replicas in a group";
     (brokers.group_port_stride.with(()), help.into())
 }
 
@@ -164,8 +174,8 @@ fn check_service_port(
         context.inventory.node_ports.get(number).filter(|owner| is_duplicate || **owner != service.identity)
     {
         let message =
-            msg!("Kubernetes refuses this Service: node port {} belongs to `{}` already", number.value, owner);
-        return Some(Diagnostic::error(CODE, message).at(number.location).help("choose another one"));
+            msg!("Kubernetes rejects this Service: node port {} is already used by `{}`", number.value, owner);
+        return Some(Diagnostic::error(CODE, message).at(number.location).help("choose a different value"));
     }
     node_port_out_of_range::check_default_range(number)
 }

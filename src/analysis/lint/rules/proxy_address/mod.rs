@@ -39,17 +39,18 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
     let (message, help) = if is_target("grpcServerPort", ports::PROXY_GRPC) && !is_same_port && ignores_request_port {
         (
             msg!(
-                "clients outside that speak gRPC lose the proxy after their first question: it sends them to port {}",
+                "the proxy advertises port {}, which external gRPC clients cannot reach: they fail after the route \
+                 query",
                 target
             ),
-            "set `\"useEndpointPortFromRequest\": true` in the file of the proxy",
+            "set `\"useEndpointPortFromRequest\": true` in the proxy config",
         )
     } else if is_target("remotingListenPort", ports::PROXY_REMOTING)
         && (!is_same_port || uses_image_config(server) || file.lacks_key("remotingAccessAddr"))
     {
         (
-            msg!("clients outside that speak remoting are sent to port {} of the Pod, which they do not reach", target),
-            "set `remotingAccessAddr` to the address outside, and `remotingListenPort` to the port that is open there",
+            msg!("the proxy advertises Pod port {}, which external remoting clients cannot reach", target),
+            "set `remotingAccessAddr` to the external address, and `remotingListenPort` to the external port",
         )
     } else {
         return None;

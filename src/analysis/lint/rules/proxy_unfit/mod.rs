@@ -29,9 +29,9 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             diagnostics.push(
                 entry
                     .key
-                    .error(CODE, "clients that come in through the proxies get no message")
-                    .note("with `timerWheelEnable: false` brokers refuse to hand out messages to them")
-                    .help("take `timerWheelEnable` out"),
+                    .error(CODE, "consumers that connect through a proxy receive no messages")
+                    .note("with `timerWheelEnable: false`, brokers reject the proxies' consume (POP) requests")
+                    .help("remove `timerWheelEnable`"),
             );
         }
     }
@@ -44,12 +44,14 @@ fn check_version(source: ModelSource, brokers: &Brokers, diagnostics: &mut Diagn
             version
                 .error(
                     CODE,
-                    msg!("`proxy` needs RocketMQ {} or later, and this is {}", MIN_PROXY_VERSION, version.value),
+                    msg!(
+                        "`proxy` requires RocketMQ {} or later, but the version is {}",
+                        MIN_PROXY_VERSION,
+                        version.value
+                    ),
                 )
-                .note(
-                    "RocketMQ 4 has no proxy, and when an older one restarts, consumers get nothing for half a minute",
-                )
-                .help("set `version: 5.5.0`, or take `proxy.enabled` out"),
+                .note("RocketMQ 4 has no proxy; on early 5.x versions, a proxy restart stalls consumers for 30 s")
+                .help("set `version: 5.5.0`, or remove `proxy.enabled`"),
         );
     }
 }

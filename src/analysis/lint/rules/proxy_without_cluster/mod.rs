@@ -25,14 +25,14 @@ fn check_cluster_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Opt
         return None;
     }
     let first = clusters.first()?;
-    let message = msg!("the proxy finds no broker: no cluster is called `{}`", name);
+    let message = msg!("the proxy finds no brokers: no broker belongs to cluster `{}`", name);
     let (location, help) = match configured {
         Some(configured) => {
-            (configured.value.location, msg!("write the `brokerClusterName` of the brokers: `{}`", first))
+            (configured.value.location, msg!("set it to the brokers' `brokerClusterName`: `{}`", first))
         }
         None => (
             server.command_location(),
-            msg!("give it a file with `\"rocketMQClusterName\": \"{}\"`, and name that with `-pc`", first),
+            msg!("add a config file with `\"rocketMQClusterName\": \"{}\"`, and pass it with `-pc`", first),
         ),
     };
     Some(Diagnostic::error(CODE, message).at(location).help(help))

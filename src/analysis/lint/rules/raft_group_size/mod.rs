@@ -23,7 +23,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// The help text for manifests, where the config of each replica must list all Raft peers.
-const THREE_PEERS_HELP: &str = "give the group three members, each with all three in `dLegerPeers`";
+const THREE_PEERS_HELP: &str = "run three replicas, and list all three in each one's `dLegerPeers`";
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     // Several one-replica controller workloads may form one Raft group, so do not report each as a single controller.
@@ -55,22 +55,25 @@ fn may_have_more_peers(brokers: &Brokers) -> bool {
 fn check_broker_count(source: ModelSource, replicas: &Fact<u32>) -> Option<Diagnostic> {
     let finding = match **replicas {
         1 => replicas
-            .warning(CODE, "a Raft group of one member survives no failure")
-            .note("while that broker is down, the group takes and gives out no messages")
+            .warning(CODE, "a Raft group with one replica tolerates no failure")
+            .note("while that broker is down, the group cannot accept or deliver messages")
             .help(source.select_message("set `broker.replicas: 3`", THREE_PEERS_HELP)),
         2 => replicas
-            .error(CODE, "a Raft group of two members stops when either of them fails")
-            .note("two are a majority only together, so they fail more often than a single broker")
+            .error(CODE, "a Raft group with two replicas loses its quorum if either fails")
+            .note("the quorum needs both replicas, so the group is less available than a single broker")
             .help(source.select_message(
-                "set `broker.replicas: 3`, or 1 for a test; capacity grows with `broker.groups`",
+                "set `broker.replicas: 3`, or 1 for testing; to add capacity, increase `broker.groups`",
                 THREE_PEERS_HELP,
             )),
         even if even % 2 == 0 => replicas
-            .warning(CODE, msg!("a Raft group of {} members survives no more failures than one of {}", even, even - 1))
-            .note("the majority of an even number needs one member more")
+            .warning(
+                CODE,
+                msg!("a Raft group with {} replicas tolerates no more failures than one with {}", even, even - 1),
+            )
+            .note("the extra replica also increases the quorum by one")
             .help(source.select_message(
-                msg!("set `broker.replicas: {}`; capacity grows with `broker.groups`", even - 1),
-                msg!("give the group {} members; capacity grows with further groups", even - 1),
+                msg!("set `broker.replicas: {}`; to add capacity, increase `broker.groups`", even - 1),
+                msg!("run {} replicas; to add capacity, add broker groups", even - 1),
             )),
         _ => return None,
     };
@@ -79,18 +82,20 @@ fn check_broker_count(source: ModelSource, replicas: &Fact<u32>) -> Option<Diagn
 
 /// Reports one controller or an even number of controllers. They form a Raft group, and need a quorum for failover.
 fn check_controller_count(source: ModelSource, count: &Fact<u32>) -> Option<Diagnostic> {
-    let help =
-        source.select_message(msg!("set `{}: 3`", count.field), "run three controllers, each with all three as peers");
+    let help = source.select_message(
+        msg!("set `{}: 3`", count.field),
+        "run three controllers, and list all three in each one's peer list",
+    );
     let finding = match **count {
         1 => count
             .warning(CODE, "there is only one controller")
-            .note("while it is down, no broker that fails is replaced, and none that restarts comes back"),
+            .note("while it is down, there is no failover, and restarted brokers cannot rejoin"),
         2 => count
-            .error(CODE, "two controllers stop when either of them fails")
-            .note("two are a majority only together, so they fail more often than a single one"),
+            .error(CODE, "two controllers lose their quorum if either fails")
+            .note("the quorum needs both, so two controllers are less available than one"),
         even if even % 2 == 0 => count
-            .warning(CODE, msg!("{} controllers survive no more failures than {}", even, even - 1))
-            .note("the majority of an even number needs one more"),
+            .warning(CODE, msg!("{} controllers tolerate no more failures than {}", even, even - 1))
+            .note("the extra controller also increases the quorum by one"),
         _ => return None,
     };
     Some(finding.help(help))
@@ -101,7 +106,7 @@ fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diag
     let mut seen = BTreeSet::new();
     let lists = context.unreferenced_configs().filter_map(peer_list);
     for (_, peers) in lists.filter(|(_, peers)| split_peers(peers).count() == 2 && seen.insert(peers.value.as_str())) {
-        let message = "a Raft group of two members stops when either of them fails";
-        findings.push(peers.value.error(CODE, message).help("list three members"));
+        let message = "a Raft group with two replicas loses its quorum if either fails";
+        findings.push(peers.value.error(CODE, message).help("list three peers"));
     }
 }

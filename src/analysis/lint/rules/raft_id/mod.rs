@@ -35,23 +35,23 @@ fn check_unlisted_id(config: &ServerConfig) -> Option<Diagnostic> {
     let id = config
         .get(id_key)
         .filter(|id| !has_placeholder(&id.value) && split_peers(peers).all(|(name, _)| name != id.value.trim()))?;
-    let message = msg!("this member ends when it starts: `{}` is not in `{}`", id.value.trim(), peers.key.value);
-    Some(id.value.error(CODE, message).help("write the id under which the list has this member"))
+    let message = msg!("this Raft peer exits at startup: its ID `{}` is not in `{}`", id.value.trim(), peers.key.value);
+    Some(id.value.error(CODE, message).help("use this peer's ID from the peer list"))
 }
 
 fn check_duplicate_address(config: &ServerConfig) -> Option<Diagnostic> {
     let (mut seen, (_, peers)) = (BTreeSet::new(), peer_list(config)?);
     let (_, address) = split_peers(peers).find(|(_, address)| !seen.insert(*address))?;
-    let message = msg!("a member is never reached: two of this list have the address `{}`", address);
-    Some(peers.value.error(CODE, message).help("give each member its own address"))
+    let message = msg!("two Raft peers have the same address `{}`, so one is unreachable", address);
+    Some(peers.value.error(CODE, message).help("use a unique address for each peer"))
 }
 
 fn check_missing_id(config: &ServerConfig) -> Option<Diagnostic> {
     let group = config.enabled_entry("enableDLegerCommitLog")?;
-    let message = "the broker ends when it starts: `dLegerSelfId` is missing";
+    let message = "the broker exits at startup: `dLegerSelfId` is missing";
     config
         .lacks_key("dLegerSelfId")
-        .then(|| group.value.error(CODE, message).help("add the id of this member, such as `dLegerSelfId=n0`"))
+        .then(|| group.value.error(CODE, message).help("add this peer's ID, such as `dLegerSelfId=n0`"))
 }
 
 fn check_peer_count(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
@@ -60,8 +60,9 @@ fn check_peer_count(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
     }
     let (_, peers) = peer_list(&server.config)?;
     let (listed, count) = (split_peers(peers).count(), server.workload.count());
-    let message = msg!("only {} of {} members stand in this list: the others end when they start", listed, count);
-    (listed < count as usize).then(|| peers.value.error(CODE, message).help("list every member, as `n0-HOST:PORT`"))
+    let message = msg!("the peer list has only {} of {} replicas: the others exit at startup", listed, count);
+    (listed < count as usize)
+        .then(|| peers.value.error(CODE, message).help("list every replica in the form `n0-HOST:PORT`"))
 }
 
 /// Reports a Raft ID in a config file that several Pods share. Each peer needs its own ID.
@@ -69,16 +70,17 @@ fn check_shared_id(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnosti
     let (file, count) = (&server.config, server.workload.count());
     let id_key = peer_list(file).map_or("jRaftServerId", |(id_key, _)| id_key);
     let id = file.get(id_key).filter(|id| count > 1 && !has_placeholder(&id.value) && !id.value.contains('_'))?;
-    let message = msg!("all {} members start as `{}`, and no majority ever forms", count, id.value.trim());
-    let help = "give each Pod a file of its own, such as `-c /etc/rocketmq/$(POD_NAME).conf`";
+    let message = msg!("all {} replicas have the Raft ID `{}`, so they never form a quorum", count, id.value.trim());
+    let help = "use a separate config file for each Pod, such as `-c /etc/rocketmq/$(POD_NAME).conf`";
     matches!(file.completeness, Completeness::Complete | Completeness::Scripted(Some(_)))
         .then(|| id.value.error(CODE, message).help(help))
 }
 
 /// Reports a controller without a config file, which therefore has no Raft ID and no peer list.
 fn check_controller_config(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let message = "the controller ends when it starts: it has no config file, and so no `controllerDLegerPeers`";
-    let help = "write a file with `controllerDLegerGroup`, `controllerDLegerPeers` and `controllerDLegerSelfId`, and name it with `-c`";
+    let message = "the controller exits at startup: it has no config file to set `controllerDLegerPeers`";
+    let help = "add a config file with `controllerDLegerGroup`, `controllerDLegerPeers` and `controllerDLegerSelfId`, \
+         and pass it with `-c`";
     (server.component.config == Config::None && server.component.mounted.is_empty() && server.program().is_some())
         .then(|| Diagnostic::error(CODE, message).at(server.command_location()).help(help))
 }

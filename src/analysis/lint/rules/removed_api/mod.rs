@@ -40,11 +40,16 @@ fn check_api_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>)
             continue;
         };
         let (removed_in, help) = if identity.kind == "Ingress" {
-            ("1.22", "write `networking.k8s.io/v1`, where `backend` has `service.name` and `service.port`, and each path a `pathType`".into())
+            (
+                "1.22",
+                "use `networking.k8s.io/v1`, with `service.name` and `service.port` in each `backend` and a \
+                 `pathType` on each path"
+                    .into(),
+            )
         } else {
-            (*removed_in, msg!("write `{}`", replacement))
+            (*removed_in, msg!("use `{}`", replacement))
         };
-        let message = msg!("Kubernetes refuses this object from {} on: `{}` is gone", removed_in, name);
+        let message = msg!("Kubernetes {} and later reject this object: `{}` was removed", removed_in, name);
         findings.push(version.error(CODE, message).help(help));
     }
 }
@@ -53,8 +58,8 @@ fn check_api_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>)
 pub fn check_missing_api_version(object: &Object<'_>) -> Option<Diagnostic> {
     let identity = &object.identity;
     let lacks_version = identity.api_version.is_empty() && !identity.kind.is_empty() && !identity.name.is_empty();
-    let message = msg!("Kubernetes refuses {}: it has no `apiVersion`", identity);
+    let message = msg!("Kubernetes rejects {}: it has no `apiVersion`", identity);
     let location = object.node.get("kind").and_then(|kind| kind.location);
     lacks_version
-        .then(|| Diagnostic::error(CODE, message).at(location).help("write it in the first line of the object"))
+        .then(|| Diagnostic::error(CODE, message).at(location).help("add `apiVersion` at the top of the object"))
 }

@@ -18,12 +18,12 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             let Some(limit) = resources.limits.get(name).filter(|limit| limit.milli() < request.milli()) else {
                 continue;
             };
-            let message = msg!("the {} request {} is above the {} limit {}", name, request.value, name, limit.value);
+            let message = msg!("the {} request {} exceeds the {} limit {}", name, request.value, name, limit.value);
             diagnostics.push(
                 request
                     .error(CODE, message)
                     .label(limit.location, "the limit")
-                    .note("the API server refuses every Pod with such a container")
+                    .note("the API server rejects Pods with this container")
                     .help(msg!("lower `{}` or raise `{}`", request.field, limit.field)),
             );
         }

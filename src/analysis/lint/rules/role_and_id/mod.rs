@@ -25,13 +25,16 @@ fn check_role_and_id(config: &ServerConfig) -> Option<Diagnostic> {
     ) {
         (..=0, "SLAVE") => Some(
             value
-                .error(CODE, "the broker ends when it starts: a slave needs a `brokerId` above 0")
+                .error(CODE, "the broker exits at startup: a slave needs a `brokerId` greater than 0")
                 .help("set `brokerId=1`"),
         ),
         (1.., "ASYNC_MASTER" | "SYNC_MASTER") => Some(
             value
-                .warning(CODE, "this broker is a second master, not a copy: `brokerRole` decides, and its id becomes 0")
-                .help("set `brokerRole=SLAVE` if it is to copy, or `brokerId=0`"),
+                .warning(
+                    CODE,
+                    "this broker starts as a master, not a slave: a master `brokerRole` resets `brokerId` to 0",
+                )
+                .help("set `brokerRole=SLAVE` for a slave, or `brokerId=0` for a master"),
         ),
         _ => None,
     }

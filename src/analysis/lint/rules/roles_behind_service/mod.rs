@@ -28,12 +28,16 @@ fn check_mixed_backends<'a>(context: &LintContext<'a>, service: &'a Service) -> 
         Some((port.port, &find_backend(true)?.workload.identity, &find_backend(false)?.workload.identity))
     })?;
     let message = msg!(
-        "some connections to port {} fail: behind this Service stand Pods of {} and of {}",
+        "some connections to port {} fail: this Service selects both {} and {}, which does not listen on it",
         port,
         listening,
         not_listening
     );
-    Some(Diagnostic::error(CODE, message).at(service.selector_at).help("select by a label that only one of them has"))
+    Some(
+        Diagnostic::error(CODE, message)
+            .at(service.selector_at)
+            .help("add a selector label that matches only one of the workloads"),
+    )
 }
 
 /// Reports a Service whose selector matches no server, although its name matches a workload or its `serviceName`.
@@ -53,8 +57,8 @@ fn check_selector_without_pods(context: &LintContext<'_>, findings: &mut Vec<Dia
             && !server.is_operator_console()
         {
             let message =
-                msg!("nobody is behind this Service: its selector does not fit the Pods of {}", workload.identity);
-            let help = "repeat the labels of the Pod template there";
+                msg!("this Service has no endpoints: its selector does not match the Pods of {}", workload.identity);
+            let help = "set the selector to the Pod template's labels";
             findings.push(Diagnostic::error(CODE, message).at(service.selector_at).help(help));
         }
     }

@@ -27,15 +27,15 @@ fn check_colocated_roles(context: &LintContext<'_>, broker: &Server<'_>) -> Opti
     };
     let (message, help) = if context.pod_has_role(broker, Role::NameServer) {
         let message = if name_server_count() == 1 {
-            "each restart of this broker takes the name server along: no client finds anything meanwhile"
+            "the broker shares a Pod with the only name server: route lookups fail whenever the Pod restarts"
         } else {
-            "each restart of this broker takes a name server along"
+            "the broker shares a Pod with a name server: restarting the Pod stops both"
         };
-        (message, "run name servers in Pods of their own")
+        (message, "run name servers in separate Pods")
     } else if context.pod_has_role(broker, Role::Controller) {
         (
-            "each restart of this broker takes a controller along, just when one is needed",
-            "run controllers in Pods of their own",
+            "the broker shares a Pod with a controller: a Pod restart stops the controller when failover needs it",
+            "run controllers in separate Pods",
         )
     } else {
         return None;
@@ -53,8 +53,8 @@ fn check_colocated_replicas(context: &LintContext<'_>, broker: &Server<'_>) -> O
         !other.runs_in(broker.container_spec) && other.is_broker() && other.config.value("brokerName") == Some(name)
     };
     (broker.config.value("brokerRole") != Some("SLAVE") && context.servers_in_pod(broker).any(is_replica)).then(|| {
-        Diagnostic::warning(CODE, "this broker and its copies are in one Pod, and end together")
+        Diagnostic::warning(CODE, "replicas of one broker group share a Pod, so they fail together")
             .at(broker.container_spec.get("name").unwrap_or(&broker.container_spec).location)
-            .help("give each copy a Pod of its own, on another node")
+            .help("run each replica in its own Pod, on a different node")
     })
 }

@@ -20,9 +20,9 @@ fn check_rollout(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic>
     let is_pinned = workload.node.is_some()
         || server.config.value("brokerIP1").is_some_and(|address| address.parse::<std::net::IpAddr>().is_ok());
     let message = if is_pinned && (workload.is_on_host_network || server.host_port().is_some()) {
-        "a rollout never ends: the next Pod waits for the ports that the old one has on this node"
+        "rolling updates never finish: the new Pod needs host ports that the old Pod holds on the same node"
     } else if workload.node.is_some() && workload.has_anti_affinity(workload) {
-        "a rollout never ends: the next Pod may run only on this node, and not beside the old one"
+        "rolling updates never finish: the new Pod is pinned to the old Pod's node, where anti-affinity blocks it"
     } else {
         return None;
     };

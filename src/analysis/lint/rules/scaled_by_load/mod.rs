@@ -12,12 +12,18 @@ pub(super) const RULE: Rule =
 
 fn check_autoscaler(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let message = match server.role {
-        Role::NameServer => "an autoscaler takes name servers away that clients and brokers have in their lists",
-        Role::Controller => {
-            "an autoscaler adds controllers that stand in no list of members, and elections end when it takes too many away"
+        Role::NameServer => {
+            "a HorizontalPodAutoscaler targets the name servers: scaling down removes addresses that clients and \
+             brokers use"
         }
-        Role::Broker => "an autoscaler takes brokers away with the messages that nobody has read",
+        Role::Controller => {
+            "a HorizontalPodAutoscaler targets the controllers: new Pods are not Raft peers, and scaling down can \
+             lose the quorum"
+        }
+        Role::Broker => {
+            "a HorizontalPodAutoscaler targets the brokers: scaling down makes their unconsumed messages unavailable"
+        }
         _ => return None,
     };
-    Some(Diagnostic::warning(CODE, message).at(server.workload.scaler?).help("take the autoscaler out"))
+    Some(Diagnostic::warning(CODE, message).at(server.workload.scaler?).help("remove the HorizontalPodAutoscaler"))
 }

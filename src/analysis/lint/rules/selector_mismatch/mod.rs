@@ -18,13 +18,9 @@ fn check_selector(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Op
     }
     let message = match workload.selector.as_ref().map(|selector| selector.matches(&workload.labels)) {
         Some(true) => return None,
-        Some(false) => "Kubernetes refuses this object: its selector does not fit the labels of its own Pods",
-        None => "Kubernetes refuses this object: it has no `selector`",
+        Some(false) => "Kubernetes rejects this object: its selector does not match its Pod template's labels",
+        None => "Kubernetes rejects this object: it has no `selector`",
     };
     let location = object.get("spec").and_then(|spec| spec.get("selector")?.location).or(workload.location);
-    Some(
-        Diagnostic::error(CODE, message)
-            .at(location)
-            .help("repeat the labels of the Pod template under `selector.matchLabels`"),
-    )
+    Some(Diagnostic::error(CODE, message).at(location).help("set `selector.matchLabels` to the Pod template's labels"))
 }

@@ -33,9 +33,11 @@ fn check_service_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Opt
         () => Severity::Info,
     };
     let help = match headless {
-        Some(headless) => msg!("write `{}`, or add a headless Service of this name", headless.identity.name),
-        None => "add a headless Service of this name".into(),
+        Some(headless) => {
+            msg!("set `serviceName` to `{}`, or add a headless Service with this name", headless.identity.name)
+        }
+        None => "add a headless Service with this name".into(),
     };
-    let message = msg!("its Pods have no names in the DNS: there is no Service `{}`", name.value);
+    let message = msg!("the StatefulSet's Pods have no DNS names: Service `{}` does not exist", name.value);
     Some(name.finding(severity, CODE, message).help(help))
 }

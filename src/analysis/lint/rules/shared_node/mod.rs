@@ -32,15 +32,16 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         }
         diagnostics.push(
             anti_affinity
-                .warning(CODE, "members of one broker group may run on the same node")
+                .warning(CODE, "replicas of one broker group may run on the same node")
                 .note(if brokers.has_mode(Mode::Dledger) || brokers.has_mode(Mode::Controller) {
-                    "when that node dies, the group can lose its majority and stops taking messages"
+                    "if that node fails, the group can lose its quorum and stop accepting messages"
                 } else {
-                    "when that node dies, several copies of a message are gone at once"
+                    "if that node fails, several replicas are lost at once"
                 })
                 .help(model.road.select_message(
                     anti_affinity_help(model.nodes.len() >= **replicas as usize),
-                    "with a node for each, add a required pod anti-affinity on kubernetes.io/hostname; `rmq post-render --harden` adds it unless the Pods are pinned to one node",
+                    "if there is a node for each replica, add a required Pod anti-affinity on kubernetes.io/hostname; \
+                     `rmq post-render --harden` adds it unless the Pods are pinned to one node",
                 )),
         );
     }
@@ -51,7 +52,7 @@ fn anti_affinity_help(has_enough_nodes: bool) -> &'static str {
     if has_enough_nodes {
         "set `broker.antiAffinity: required`"
     } else {
-        "with a node for each member, set `broker.antiAffinity: required`"
+        "if each replica can have its own node, set `broker.antiAffinity: required`"
     }
 }
 
@@ -60,8 +61,8 @@ fn check_operator_brokers(_: &LintContext<'_>, workload: &Workload, object: &Nod
     let spec = object.get("spec")?;
     let is_spread =
         workload.is_on_host_network || spec.get("affinity").is_some_and(|rules| rules.get("podAntiAffinity").is_some());
-    let finding = Diagnostic::warning(CODE, "members of one broker group may run on the same node");
-    let help = "add `affinity.podAntiAffinity` on `kubernetes.io/hostname`, for Pods with the label `app: broker`";
+    let finding = Diagnostic::warning(CODE, "replicas of one broker group may run on the same node");
+    let help = "add `affinity.podAntiAffinity` on `kubernetes.io/hostname` for Pods labelled `app: broker`";
     (!is_spread).then(|| Some(finding.at(spec.get("replicaPerGroup")?.location).help(help)))?
 }
 
@@ -72,6 +73,6 @@ fn check_controllers(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnos
         || server.pod.get("topologySpreadConstraints").is_some();
     let count =
         workload.replicas.as_ref().filter(|count| count.value > 2 && !is_spread && !server.is_rendered_by_rmq())?;
-    let message = "one node can take most controllers along, and then no master is elected: nothing keeps them apart";
-    Some(count.warning(CODE, message).help("add a pod anti-affinity on `kubernetes.io/hostname`"))
+    let message = "controllers have no Pod anti-affinity: one node failure can lose the quorum and block failover";
+    Some(count.warning(CODE, message).help("add a Pod anti-affinity on `kubernetes.io/hostname`"))
 }

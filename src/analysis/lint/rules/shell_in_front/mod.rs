@@ -24,14 +24,12 @@ fn check_shell_outlives_server(_: &LintContext<'_>, server: &Server<'_>) -> Opti
     }
     let commands = shell::read(server.shell_script()?).commands;
     commands.last()?.words.first().filter(|word| matches!(word.as_str(), "tail" | "sleep"))?;
-    let message = msg!(
-        "nobody starts this {} again when it ends: its Pod keeps running for the shell beside it",
-        server.role.as_str()
-    );
+    let message =
+        msg!("the {} is not restarted when it exits: the shell keeps the container running", server.role.as_str());
     Some(
         Diagnostic::warning(CODE, message)
             .at(server.command_location())
-            .help("make the server the last command, with nothing behind it"),
+            .help("run the server in the foreground, as the script's last command"),
     )
 }
 
@@ -63,9 +61,8 @@ fn check_signal_forwarding(context: &LintContext<'_>, server: &Server<'_>) -> Op
     if pre_stop_command(&server.container_spec).any(|arg| arg.contains(".sh")) {
         return None;
     }
-    let message = "every stop kills the broker: its shell keeps SIGTERM from Java, so its store is never closed, and each \
-                   start begins with a recovery";
-    let help =
-        "add a `preStop` hook that runs `sh mqshutdown broker` and waits, or let `rmq post-render --harden` do it";
+    let message =
+        "the shell does not forward SIGTERM to the JVM: the broker gets SIGKILL and runs crash recovery at every start";
+    let help = "add a `preStop` hook that runs `sh mqshutdown broker` and waits, or use `rmq post-render --harden`";
     Some(Diagnostic::warning(CODE, message).at(server.command_location()).help(help))
 }

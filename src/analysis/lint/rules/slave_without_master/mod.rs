@@ -39,9 +39,9 @@ fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diag
 
 fn check_slave_has_master(slave: &ServerConfig, configs: &[&ServerConfig]) -> Option<Diagnostic> {
     let Some(name) = slave.get("brokerName") else {
-        let message = "this slave copies from nobody: without `brokerName` it is called like its own Pod";
+        let message = "this slave has no master: `brokerName` is unset and defaults to the Pod name";
         let role = slave.get("brokerRole")?;
-        return Some(role.value.error(CODE, message).help("write the `brokerName` of its master"));
+        return Some(role.value.error(CODE, message).help("set `brokerName` to that of its master"));
     };
     let masters: BTreeSet<&str> =
         configs.iter().filter(|file| !is_slave(file)).filter_map(|file| file.value("brokerName")).collect_set();
@@ -49,6 +49,6 @@ fn check_slave_has_master(slave: &ServerConfig, configs: &[&ServerConfig]) -> Op
         return None;
     }
     let master = masters.first()?;
-    let message = msg!("this slave copies from nobody: no master is called `{}`", name.value.trim());
-    Some(name.value.error(CODE, message).help(msg!("give it the name of its master, such as `{}`", master)))
+    let message = msg!("this slave replicates nothing: no master has the `brokerName` `{}`", name.value.trim());
+    Some(name.value.error(CODE, message).help(msg!("use its master's `brokerName`, such as `{}`", master)))
 }

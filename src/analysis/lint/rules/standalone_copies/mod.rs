@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: Some(ModelCheck::Values(
         check_values,
-        "manifests do not tell what was meant: each Pod is a broker of its own",
+        "manifests do not show the intended mode: each Pod is an independent broker",
     )),
     manifests: &[],
     suppresses: &[],
@@ -25,13 +25,13 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     if *cluster.mode == Mode::Standalone && **replicas > 1 {
         diagnostics.push(
             replicas
-                .error(CODE, msg!("`mode: standalone` keeps no copies, but a group has {} members", **replicas))
-                .label(cluster.mode.location, "the mode")
+                .error(CODE, msg!("`mode: standalone` has no replication, but each group has {} replicas", **replicas))
+                .label(cluster.mode.location, "mode set here")
                 .note(
-                    "nothing would copy messages between them, and name servers would keep only one of their addresses",
+                    "the brokers would not replicate messages, and name servers would keep only one address per group",
                 )
                 .help(msg!(
-                    "set `broker.groups: {}` for as many brokers, or `mode: controller` for copies",
+                    "set `broker.groups: {}` for independent brokers, or `mode: controller` for replication",
                     cluster.brokers.groups.value.saturating_mul(**replicas)
                 )),
         );

@@ -32,37 +32,40 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             msg!("the store is deleted with its Pod: {}", lost),
         );
         let note = if is_raft {
-            "a member that forgets its vote can vote twice in one term, and a drained node takes its messages away"
+            "a node drain deletes the replica's messages, and a replica that loses its vote record can vote twice in \
+             one term"
         } else if has_controllers {
-            "a drained node takes the messages away, and controllers that forget their brokers let none of them back in"
+            "a node drain deletes the messages, and controllers that lose their metadata let no broker rejoin"
         } else {
-            "a drained node, and every new version of the Pod, takes the messages away"
+            "every node drain and rolling update deletes the messages"
         };
         if let Some((volume, directory)) = &brokers.misplaced {
-            let help = msg!("mount `{}` at `{}`: there the broker writes", volume.value, directory);
+            let help = msg!("mount volume `{}` at `{}`, where the broker writes its data", volume.value, directory);
             let has_root = brokers.config.iter().flatten().any(|entry| entry.key.value == "storePathRootDir");
             let is_old = has_root && brokers.version.as_ref().is_ok_and(|version| !version.keeps_messages_below_root());
             let help = if is_old {
-                msg!("{}; before 4.9.4, `storePathRootDir` does not move messages, but `storePathCommitLog` does", help)
+                msg!(
+                    "{}; before 4.9.4, `storePathRootDir` does not affect the commit log path, so use \
+                     `storePathCommitLog`",
+                    help
+                )
             } else {
                 help
             };
             diagnostics.push(volume.finding(data_loss_severity(model), CODE, message).note(note).help(help));
             continue;
         }
-        diagnostics.push(
-            store
-            .finding(data_loss_severity(model), CODE, message)
-            .note(note)
-            .help(model.road.select_message(
-                "set `broker.persistence.type` to `claim` or `local`; for a cluster that may lose messages, set `acceptKnownDataLoss: true`",
+        diagnostics.push(store.finding(data_loss_severity(model), CODE, message).note(note).help(
+            model.road.select_message(
+                "set `broker.persistence.type` to `claim` or `local`; if message loss is acceptable, set \
+                 `acceptKnownDataLoss: true`",
                 if store.field == "spec.storageMode" {
-                    "set `storageMode: StorageClass`, with the claim under `volumeClaimTemplates`"
+                    "set `storageMode: StorageClass`, and define the PVC in `volumeClaimTemplates`"
                 } else {
-                    "keep the store in a claim; a StatefulSet makes one for each Pod out of `volumeClaimTemplates`"
+                    "store the data on a PVC: use a StatefulSet with `volumeClaimTemplates`"
                 },
-            )),
-        );
+            ),
+        ));
     }
     // In values, one field sets the storage of brokers and controllers, so the broker finding already covers both.
     if model.road == ModelSource::Manifests {
@@ -73,12 +76,12 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 fn check_controllers(model: &Model, diagnostics: &mut Diagnostics) {
     let stores = model.controllers.iter().filter_map(|controllers| controllers.store.as_ref().ok());
     for store in stores.filter(|store| store.value == PersistenceType::EmptyDir) {
-        let message = "an emptyDir is deleted with its Pod: controllers forget which brokers have every message";
+        let message = "an emptyDir is deleted with its Pod: controllers lose track of which brokers are in sync";
         diagnostics.push(
             store
                 .finding(data_loss_severity(model), CODE, message)
-                .note("when most of them have forgotten it, no broker is let back in, and nothing can be sent")
-                .help("keep the store in a claim; a StatefulSet makes one for each Pod out of `volumeClaimTemplates`"),
+                .note("if a majority of controllers lose this metadata, no broker can rejoin and all sends fail")
+                .help("store the data on a PVC: use a StatefulSet with `volumeClaimTemplates`"),
         );
     }
 }
@@ -95,7 +98,7 @@ fn check_scripted_store_path(context: &LintContext<'_>, server: &Server<'_>) -> 
     }
     let (mount, directory) = context.inventory.misplaced_volume(server.component)?;
     let message = msg!("the store is deleted with its Pod: {}", msg!("its messages are lost"));
-    let help = msg!("mount `{}` at `{}`: there the broker writes", mount.volume, directory);
+    let help = msg!("mount volume `{}` at `{}`, where the broker writes its data", mount.volume, directory);
     (is_known("storePathRootDir") && is_known("storePathCommitLog"))
         .then(|| Diagnostic::error(CODE, message).at(mount.location).help(help))
 }

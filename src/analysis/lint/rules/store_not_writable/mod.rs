@@ -66,13 +66,13 @@ fn check_store(context: &LintContext<'_>, storage: &StorageIndex<'_>, server: &S
         if server.pod.security_context("fsGroup").and_then(Node::scalar_to_string).is_some() {
             return None;
         }
-        "set `securityContext: {fsGroup: 3000}` for the Pod".into()
+        "set `securityContext: {fsGroup: 3000}` on the Pod".into()
     };
     let is_template = volume.source == VolumeSource::Claim(None);
     let is_certain = !server.has_init_containers()
         && (cause == RootOwnershipCause::HostPath || (cause == RootOwnershipCause::BlockStorageClass && is_template));
     let (severity, message) = if is_certain {
-        (Severity::Error, msg!("the {} exits at startup: its volume belongs to root", server.role.as_str()))
+        (Severity::Error, msg!("the {} exits at startup: its volume is owned by root", server.role.as_str()))
     } else {
         // Skip workloads that `rmq` rendered: it omits `fsGroup` only where the platform assigns one. Also skip
         // workloads with a ready Pod, which proves that the volume is writable.
@@ -80,8 +80,10 @@ fn check_store(context: &LintContext<'_>, storage: &StorageIndex<'_>, server: &S
         if server.is_rendered_by_rmq() || ready.is_some_and(|count| count != "0") {
             return None;
         }
-        let message =
-            msg!("the {} exits at startup if this volume belongs to root, as new cloud disks do", server.role.as_str());
+        let message = msg!(
+            "the {} exits at startup if this volume is owned by root, as new cloud disks are",
+            server.role.as_str()
+        );
         (Severity::Warning, message)
     };
     Some(Diagnostic::new(severity, CODE, message).at(volume.location).help(help))

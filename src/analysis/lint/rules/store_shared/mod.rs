@@ -30,23 +30,21 @@ fn check_within_workload(context: &LintContext<'_>, server: &Server<'_>) -> Opti
     }
     let (message, location) = match workload.replicas.as_ref().filter(|count| count.value > 1) {
         Some(count) => (
-            msg!(
-                "{} brokers write into one store: all but the first end, or they spoil each other's messages",
-                count.value
-            ),
+            msg!("{} brokers share one store: all but the first exit, or they corrupt the store", count.value),
             count.location,
         ),
         None if server.has_overlapping_rollout() => (
-            "a rollout starts the next broker while the old one still writes: it waits for the store, or both spoil it"
+            "old and new Pods share one volume during a rolling update: the new broker blocks, or the store is \
+             corrupted"
                 .into(),
             workload.location,
         ),
         None => return None,
     };
     let help = if workload.is_stateful() {
-        "give each Pod a claim of its own, with `volumeClaimTemplates`"
+        "use `volumeClaimTemplates` to create one PVC per Pod"
     } else {
-        "make it a StatefulSet with `volumeClaimTemplates`, or set `strategy: {type: Recreate}` and `replicas: 1`"
+        "use a StatefulSet with `volumeClaimTemplates`, or set `strategy: {type: Recreate}` and `replicas: 1`"
     };
     Some(Diagnostic::error(CODE, message).at(location).help(help))
 }
@@ -63,8 +61,8 @@ fn check_across_workloads(context: &LintContext<'_>, findings: &mut Vec<Diagnost
         let root = server.config.value("storePathRootDir").and_then(|root| root.strip_prefix(&mount.path));
         let store = format!("{volume_key} {:?} {}", mount.sub_path, root.unwrap_or_default().trim_matches('/'));
         if let Some(first) = owners.insert(store, &server.workload.identity) {
-            let message = msg!("this broker ends with `Lock failed`: that of {} writes into the same store", first);
-            let help = "give each broker a volume of its own, or its own `subPath`";
+            let message = msg!("this broker exits with `Lock failed`: the broker in {} uses the same store", first);
+            let help = "use a separate volume or `subPath` for each broker";
             findings.push(Diagnostic::error(CODE, message).at(volume.location).help(help));
         }
     }

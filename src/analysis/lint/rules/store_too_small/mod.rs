@@ -46,15 +46,18 @@ fn check_size(source: ModelSource, size: &Fact<u64>, config: &[ConfigEntry]) -> 
     }
     let (formatted, minimum) = (format_size(**size), format_size(minimum.max(1 << 20)));
     Some(
-        size.warning(CODE, msg!("a broker fills a volume of {} and then takes no more messages", formatted))
-            .note(msg!(
-                "RocketMQ never deletes its current commit log file, which grows to {}, so a full volume stays full",
-                format_size(commit_log_file_size(config))
-            ))
-            .help(source.select_message(
-                msg!("set `broker.persistence.size: {}` or more", minimum),
-                msg!("ask for {} or more; enlarge claims that exist first", minimum),
-            )),
+        size.warning(
+            CODE,
+            msg!("a {} volume is too small: the broker fills it and then rejects new messages", formatted),
+        )
+        .note(msg!(
+            "RocketMQ never deletes its current commit log file, which grows to {}, so a full volume stays full",
+            format_size(commit_log_file_size(config))
+        ))
+        .help(source.select_message(
+            msg!("set `broker.persistence.size: {}` or more", minimum),
+            msg!("request {} or more; expand existing PVCs first", minimum),
+        )),
     )
 }
 

@@ -30,7 +30,8 @@ const SYNC_MASTER_ON_V5: HarmfulSetting = HarmfulSetting {
     },
     severity: Severity::Warning,
     code: CODE,
-    message: "`SYNC_MASTER` waits for no slave on RocketMQ 5: a message counts as stored when only the master has it",
+    message: "`SYNC_MASTER` alone does not wait for a slave on RocketMQ 5: messages are acknowledged before they are \
+         replicated",
     help: "add `inSyncReplicas=2`",
 };
 
@@ -44,11 +45,11 @@ fn check_missing_slave<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Op
         return None;
     }
     let message = match config.version.map(Version::is_v5) {
-        Some(false) => "each send is answered with `SLAVE_NOT_AVAILABLE`: no slave copies from this master",
+        Some(false) => "every send returns `SLAVE_NOT_AVAILABLE`: this master has no slave",
         _ if config.number("inSyncReplicas") > Some(1) => {
-            "every send fails: this master waits for a slave, and it has none"
+            "every send fails: this master waits for a slave, but has none"
         }
-        None => "no message has a copy, although this is `SYNC_MASTER`: no slave copies from this master",
+        None => "messages are not replicated despite `SYNC_MASTER`: this master has no slave",
         Some(true) => return None,
     };
     let help = "add a slave with the same `brokerName`, or set `brokerRole=ASYNC_MASTER`";
@@ -65,7 +66,7 @@ fn check_controller_acknowledgement(_: &LintContext<'_>, server: &Server<'_>) ->
     let mode = file.enabled_entry("enableControllerMode")?;
     let is_default =
         |key, default| file.value_or(key, default).is_some_and(|value| value.eq_ignore_ascii_case(default));
-    let message = "a failover loses acknowledged messages: they count as stored when only the master has them";
+    let message = "a failover can lose acknowledged messages: the master acknowledges them before they are replicated";
     (version_may_be_at_least(file, V5)
         && is_default("allAckInSyncStateSet", "false")
         && is_default("inSyncReplicas", "1")

@@ -26,13 +26,17 @@ fn check_grace_period(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     let message = match sleep {
         Some(sleep) if sleep >= grace_period => {
             msg!(
-                "the broker is killed before its `preStop` hook is over: that sleeps for {} s, and the Pod has {} s",
+                "the broker is killed before its `preStop` hook finishes: the hook sleeps for {} s, and the grace \
+                 period is {} s",
                 sleep,
                 grace_period
             )
         }
         _ if grace_period < DEFAULT_GRACE_SECONDS => {
-            msg!("the broker is killed while it closes its store: {} s are too few", grace_period)
+            msg!(
+                "a termination grace period of {} s is too short: the broker can be killed while it closes its store",
+                grace_period
+            )
         }
         _ => return None,
     };

@@ -31,7 +31,10 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     diagnostics.push(
         version
             .warning(CODE, message)
-            .note("retries of gRPC consumers are timer messages too; delay levels are not affected")
-            .help("upgrade to RocketMQ 5.3.3 or later; if you use neither timer messages nor proxies, set `broker.config.timerWheelEnable: false`"),
+            .note("gRPC consumer retries also use timer messages; delay levels are not affected")
+            .help(
+                "upgrade to RocketMQ 5.3.3 or later; if you use neither timer messages nor proxies, set \
+                 `broker.config.timerWheelEnable: false`",
+            ),
     );
 }

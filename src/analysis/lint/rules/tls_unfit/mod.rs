@@ -15,7 +15,7 @@ pub(crate) const CODE: Code = Code { number: 412, name: "tls-unfit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "options of Java do not say who renews a certificate")),
+    model: Some(ModelCheck::Values(check_values, "JVM options do not show how a certificate is renewed")),
     manifests: &[],
     suppresses: &[],
 };
@@ -26,15 +26,15 @@ const MIN_TLS_VERSION: Version = Version::new(5, 4, 0);
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let Some(tls) = &cluster.tls else { return };
     let finding = if cluster.version.value < MIN_TLS_VERSION {
-        tls.error(CODE, msg!("`tls` needs RocketMQ {} or later, and this is {}", MIN_TLS_VERSION, *cluster.version))
-            .note(
-                "older proxies never reload a renewed certificate, so clients refuse them once the old one has expired",
-            )
+        tls.error(
+            CODE,
+            msg!("`tls` requires RocketMQ {} or later, but the version is {}", MIN_TLS_VERSION, *cluster.version),
+        )
+        .note("older proxies do not reload a renewed certificate, so clients reject them after the old one expires")
     } else if *cluster.mode == Mode::Dledger {
-        tls.error(CODE, "`tls` does not work with `mode: dledger`")
-            .note("the members of a Raft group connect to each other without TLS")
+        tls.error(CODE, "`tls` does not work with `mode: dledger`").note("Raft peers connect to each other without TLS")
     } else {
         return;
     };
-    diagnostics.push(finding.help("use `mode: controller` with `version: 5.5.0`, or take `tls.enabled` out"));
+    diagnostics.push(finding.help("use `mode: controller` with `version: 5.5.0`, or remove `tls.enabled`"));
 }

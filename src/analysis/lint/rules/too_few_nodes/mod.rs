@@ -24,7 +24,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let (replicas, nodes) = (*cluster.brokers.replicas, cluster.nodes.len());
     let (replicas, subject) = match controllers {
         Some(controllers) if controllers > replicas => (controllers as usize, "controller"),
-        _ => (replicas as usize, "member of a broker group"),
+        _ => (replicas as usize, "replica of a broker group"),
     };
     if nodes >= replicas {
         return;
@@ -33,10 +33,10 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         Some((reason, location)) => diagnostics.push(
             cluster
                 .nodes
-                .error(CODE, msg!("expected {} nodes, one for each {}, found {}", replicas, subject, nodes))
+                .error(CODE, msg!("expected {} nodes (one per {}), found {}", replicas, subject, nodes))
                 .at(cluster.nodes.location.or(location))
                 .note(reason)
-                .help(msg!("list {} entries with name and address under `nodes`", replicas)),
+                .help(msg!("list {} entries under `nodes`, each with a name and an address", replicas)),
         ),
         None if nodes > 0 && *cluster.brokers.anti_affinity == AntiAffinity::Required => {
             report_pending_pods(cluster, nodes, diagnostics);
@@ -51,11 +51,11 @@ fn pinning_reason(cluster: &Cluster) -> Option<(&'static str, Option<Location>)>
     let is_exposed_on_nodes = external.exposure.uses_node_addresses();
     let reason = match (persistence.r#type, *external.advertise) {
         (PersistenceType::Local, _) => {
-            return Some(("a local volume lies on the node of its member", persistence.location));
+            return Some(("each local volume is tied to one node", persistence.location));
         }
-        (_, Advertised::Address) if is_exposed_on_nodes => "each broker is advertised at the address of its node",
+        (_, Advertised::Address) if is_exposed_on_nodes => "each broker advertises the address of its node",
         (_, Advertised::Name) if is_exposed_on_nodes => {
-            "clients outside resolve the name of each broker to the address of its node"
+            "external clients resolve each broker's name to the address of its node"
         }
         _ => return None,
     };
@@ -78,9 +78,14 @@ fn report_pending_pods(cluster: &Cluster, node_count: usize, diagnostics: &mut D
             .nodes
             .warning(
                 CODE,
-                msg!("expected {} nodes, found {}: {} cannot start", *cluster.brokers.replicas, node_count, names),
+                msg!(
+                    "expected {} nodes, found {}: {} cannot be scheduled",
+                    *cluster.brokers.replicas,
+                    node_count,
+                    names
+                ),
             )
-            .note("no two members of a group share a node, so those Pods stay Pending")
+            .note("required anti-affinity allows one replica of a group per node, so these Pods stay Pending")
             .help("add nodes, lower `broker.replicas`, or set `broker.antiAffinity: preferred`"),
     );
 }

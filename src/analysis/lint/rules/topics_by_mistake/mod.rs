@@ -14,6 +14,6 @@ const AUTO_CREATE_TOPICS: HarmfulSetting = HarmfulSetting {
     is_harmful: |_| true,
     severity: Severity::Info,
     code: CODE,
-    message: "whoever misspells a topic makes a new one, on one broker only",
-    help: "set `autoCreateTopicEnable=false`, and make topics with `mqadmin updateTopic`",
+    message: "`autoCreateTopicEnable` is on: a misspelt topic name creates a topic, on one broker only",
+    help: "set `autoCreateTopicEnable=false`, and create topics with `mqadmin updateTopic`",
 };

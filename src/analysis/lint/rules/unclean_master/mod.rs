@@ -14,6 +14,6 @@ const UNCLEAN_ELECTION: HarmfulSetting = HarmfulSetting {
     is_harmful: |_| true,
     severity: Severity::Warning,
     code: CODE,
-    message: "acknowledged messages are lost: a broker that lacks them may become the master",
-    help: "take `enableElectUncleanMaster` out",
+    message: "acknowledged messages can be lost: an out-of-sync replica may be elected master",
+    help: "remove `enableElectUncleanMaster`",
 };

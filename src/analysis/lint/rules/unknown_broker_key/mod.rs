@@ -60,7 +60,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 
 fn base_finding(severity: Severity, keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
     let (key, table) = (redacted_key(&entry.key, &entry.value), keys.table.version());
-    let message = msg!("`{}` is no broker key of RocketMQ {}", key, table);
+    let message = msg!("`{}` is not a broker config key in RocketMQ {}", key, table);
     if keys.exact {
         return entry.key.finding(severity, CODE, message);
     }
@@ -68,14 +68,13 @@ fn base_finding(severity: Severity, keys: KnownKeys, version: Version, entry: &C
 }
 
 fn finding_for_values(keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
-    let finding = base_finding(Severity::Error, keys, version, entry)
-        .note("RocketMQ ignores keys that it does not know, without a word in its log");
+    let finding = base_finding(Severity::Error, keys, version, entry).note("RocketMQ silently ignores unknown keys");
     finding.help(match (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key)) {
         (Some(absence), None) => {
-            msg!("`{}` {}: take it out, or change `version`", entry.key.value, describe_key_absence(absence))
+            msg!("`{}` {}: remove it, or change `version`", entry.key.value, describe_key_absence(absence))
         }
         (_, Some(name)) => Message::suggestion(name),
-        (None, None) => "take it out; a key of a custom image goes into `broker.configUnchecked`".into(),
+        (None, None) => "remove the key; if a custom image reads it, move it to `broker.configUnchecked`".into(),
     })
 }
 
@@ -109,8 +108,8 @@ fn has_legacy_maped_spelling(key: &str) -> bool {
 /// Returns a phrase such as "is gone since 5.0.0" that explains why a RocketMQ version does not read a key.
 pub(crate) fn describe_key_absence(absence: Absence) -> Message {
     match absence {
-        Absence::Until(version) => msg!("exists from {} on", version),
-        Absence::Since(version) => msg!("is gone since {}", version),
+        Absence::Until(version) => msg!("was added in {}", version),
+        Absence::Since(version) => msg!("was removed in {}", version),
     }
 }
 
@@ -187,12 +186,13 @@ fn check_renamed(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnosti
         true if key == rename.old => {
             (msg!("`{}` is ignored: RocketMQ {} renamed it to `{}`", key, rename.since, rename.new), rename.new)
         }
-        false if key == rename.new => {
-            (msg!("`{}` is ignored: before RocketMQ {} its name is `{}`", key, rename.since, rename.old), rename.old)
-        }
+        false if key == rename.new => (
+            msg!("`{}` is ignored: before RocketMQ {}, the key is named `{}`", key, rename.since, rename.old),
+            rename.old,
+        ),
         _ => return None,
     };
-    let help = if config.get(name).is_some() { REMOVE_KEY_HELP.into() } else { msg!("write `{}`", name) };
+    let help = if config.get(name).is_some() { REMOVE_KEY_HELP.into() } else { msg!("use `{}`", name) };
     Some(entry.key.warning(CODE, message).help(help))
 }
 
@@ -228,7 +228,7 @@ fn check_key_version_support(config: &ServerConfig, entry: &ConfigEntry) -> Opti
 fn wrong_case_finding(config: &ServerConfig, entry: &ConfigEntry, correct_key: &str) -> Diagnostic {
     let severity = ignored_key_severity(config.file_kind(), Some(correct_key), entry, config);
     let message = msg!("`{}` is ignored: keys are case-sensitive", entry.key.value);
-    entry.key.finding(severity, CODE, message).help(msg!("write `{}`", correct_key))
+    entry.key.finding(severity, CODE, message).help(msg!("use `{}`", correct_key))
 }
 
 /// Reports a key that no version reads from this file.
@@ -245,13 +245,13 @@ fn unknown_key_finding(config: &ServerConfig, entry: &ConfigEntry) -> Diagnostic
         let is_copy = *other == ConfigFile::Broker && matches!(config.role, Role::NameServer | Role::Controller);
         let severity = ignored_key_severity(*other, (!is_copy).then_some(key), entry, config);
         let message = msg!("`{}` is ignored here: only the {} reads it", key, Message::from(*server_name));
-        return entry.key.finding(severity, CODE, message).help("move it to the config file of that server");
+        return entry.key.finding(severity, CODE, message).help("move it to that component's config file");
     }
     let redacted = redacted_key(key, &entry.value);
     let message = if key_prefix(key) == key {
         msg!("`{}` is ignored: RocketMQ 4.9 and later have no such key", redacted)
     } else {
-        msg!("`{}` is ignored: it contains a character that no key has", redacted)
+        msg!("`{}` is ignored: the key contains an invalid character", redacted)
     };
     let finding = entry.key.finding(ignored_key_severity(file, intended, entry, config), CODE, message);
     finding.help(intended.map_or_else(|| REMOVE_KEY_HELP.into(), Message::suggestion))

@@ -15,14 +15,14 @@ pub(super) const RULE: Rule = Rule {
     code: CODE,
     model: Some(ModelCheck::Values(
         check_values,
-        "a volume can bind a Pod to its node, and it stands in no manifest of the Pod",
+        "a volume can pin a Pod to a node, which the Pod's manifest does not show",
     )),
     manifests: &[],
     suppresses: &[],
 };
 
 const UNPINNED_ADDRESS_MESSAGE: &str =
-    "brokers can move to other nodes, and clients are still sent to the old addresses";
+    "brokers can be rescheduled to other nodes, but keep advertising the old node's address";
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let pinned = cluster.brokers.persistence.r#type == PersistenceType::Local;
@@ -34,8 +34,11 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                 .external
                 .exposure
                 .error(CODE, UNPINNED_ADDRESS_MESSAGE)
-                .note("with `external.type: hostNetwork` only what runs on a node answers at its address")
-                .help("set `broker.persistence.type: local`, so that a broker stays on the node of its address"),
+                .note(
+                    "with `external.type: hostNetwork`, a broker is reachable only at the address of the node it \
+                     runs on",
+                )
+                .help("set `broker.persistence.type: local` to pin each broker to its node"),
         );
     } else if at_nodes && !pinned && !has_floating_address(cluster) {
         diagnostics.push(
@@ -43,8 +46,11 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                 .external
                 .advertise
                 .warning(CODE, UNPINNED_ADDRESS_MESSAGE)
-                .note("when a node dies, clients outside lose its broker, even if Kubernetes starts it again on another node")
-                .help("set `broker.persistence.type: local`, so that each broker stays on the node of its address, or give all `nodes` one address that moves to a live node"),
+                .note("if a node fails, external clients cannot reach its broker, even after it is rescheduled")
+                .help(
+                    "set `broker.persistence.type: local` to pin each broker to its node, or use one floating IP as \
+                     the address of all `nodes`",
+                ),
         );
     }
 }

@@ -29,50 +29,51 @@ const RISKY_SETTINGS: &[RiskySetting] = &[
         key: "asyncLearner",
         matches_value: is_on,
         severity: Severity::Error,
-        message: "`{}: {}` makes brokers that never take over",
-        note: "a learner copies messages, but never counts as complete",
+        message: "`{}: {}` prevents brokers from being elected master",
+        note: "a learner replicates messages, but never joins the SyncStateSet",
     },
     RiskySetting {
         key: "duplicationEnable",
         matches_value: is_on,
         severity: Severity::Error,
-        message: "`{}: {}` acknowledges messages that no other broker has",
-        note: "the master then waits for nobody, and what it alone has is lost with it",
+        message: "`{}: {}` acknowledges messages before they are replicated",
+        note: "the master does not wait for replicas, so unreplicated messages are lost if it fails",
     },
     RiskySetting {
         key: "syncFromLastFile",
         matches_value: is_on,
         severity: Severity::Error,
-        message: "`{}: {}` makes replicas without older messages",
-        note: "a new replica copies the last file only, and the older messages are gone when it becomes master",
+        message: "`{}: {}` makes new replicas skip older messages",
+        note: "a new replica copies only the last commit log file, so older messages are lost if it becomes master",
     },
     RiskySetting {
         key: "messageStorePlugIn",
         matches_value: |value| value.contains("Tiered"),
         severity: Severity::Warning,
-        message: "`{}: {}` was never tried on a group with copies",
-        note: "replicas write to the tiered storage too, as if they were the master (apache/rocketmq issue 8066)",
+        message: "`{}: {}` is untested with replication",
+        note: "slaves also write to tiered storage, as if they were the master (apache/rocketmq issue 8066)",
     },
     RiskySetting {
         key: "popConsumerKVServiceEnable",
         matches_value: is_on,
         severity: Severity::Warning,
-        message: "`{}: {}` keeps what consumers are working on in one broker only",
-        note: "it is not copied, so after a change of master these messages come again or late (apache/rocketmq issue 9957)",
+        message: "`{}: {}` stores the state of in-flight messages on one broker only",
+        note: "this state is not replicated, so a failover duplicates or delays these messages (apache/rocketmq issue \
+             9957)",
     },
     RiskySetting {
         key: "rocksdbCQDoubleWriteEnable",
         matches_value: is_on,
         severity: Severity::Warning,
-        message: "`{}: {}` was never tried on a group with copies",
-        note: "queues in RocksDB were not looked at after a change of master",
+        message: "`{}: {}` is untested with replication",
+        note: "failover is untested with RocksDB consume queues",
     },
     RiskySetting {
         key: "storeType",
         matches_value: |value| value.contains("RocksDB"),
         severity: Severity::Warning,
-        message: "`{}: {}` was never tried on a group with copies",
-        note: "queues in RocksDB were not looked at after a change of master",
+        message: "`{}: {}` is untested with replication",
+        note: "failover is untested with RocksDB consume queues",
     },
 ];
 
@@ -88,7 +89,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         let args = [risk.key, entry.value.as_str()].map(|text| MessageArg::Text(text.to_owned()));
         let message = Message::new(risk.message, args.into());
         let finding = entry.key.finding(risk.severity, CODE, message).note(risk.note);
-        diagnostics.push(finding.help("take it out, or try a change of master with it first"));
+        diagnostics.push(finding.help("remove the key, or test a failover with it first"));
     }
 }
 

@@ -41,49 +41,56 @@ fn check_address_length(model: &Model, brokers: &Brokers, mode: Mode, version: &
             .finding(
                 data_loss_severity(model),
                 CODE,
-                msg!("replicas of RocketMQ {} never copy a message here", **version),
+                msg!("replication does not work on RocketMQ {} with Pod DNS names", **version),
             )
-            .note("before 5.1.1 they must tell the master their address in 50 bytes, and the name of a Pod is longer")
+            .note("before 5.1.1, a replica's address is limited to 50 bytes, and a Pod's DNS name is longer")
             .help("set `version: 5.5.0`")
     })
 }
 
 fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<Diagnostic> {
     let (is_values, version_number) = (model.road == ModelSource::Values, version.value);
-    let subject = if is_values { format!("`mode: {}`", mode.as_str()) } else { "a group with copies".to_owned() };
+    let subject = if is_values { format!("`mode: {}`", mode.as_str()) } else { "a replicated broker group".to_owned() };
     if !version_number.is_v5() {
         // Third-party manifests may use the master-slave replication of 4.9, which is valid.
         return is_values.then(|| {
             version
-                .error(CODE, msg!("{} needs RocketMQ 5, and this is {}", subject, version_number))
-                .note("in 4.9 it is `mode: dledger` that elects another leader")
+                .error(CODE, msg!("{} requires RocketMQ 5, but the version is {}", subject, version_number))
+                .note("on 4.9, only `mode: dledger` provides automatic failover")
                 .help("set `mode: dledger`, or `version: 5.5.0` for a new cluster")
         });
     }
     if mode == Mode::Controller && !version_number.starts_under_controllers() {
         return Some(
             version
-                .error(CODE, msg!("brokers of RocketMQ {} do not start under controllers", version_number))
-                .note("they end with a NullPointerException (apache/rocketmq issue 6926)")
-                .help(model.road.select_message("set `version: 5.5.0`", "take RocketMQ 5.5.0 or later")),
+                .error(CODE, msg!("brokers on RocketMQ {} do not start in controller mode", version_number))
+                .note("they exit with a NullPointerException (apache/rocketmq issue 6926)")
+                .help(model.road.select_message("set `version: 5.5.0`", "use RocketMQ 5.5.0 or later")),
         );
     }
     if version_number.replicas_lose_topics() {
         return Some(
             version
-                .finding(data_loss_severity(model), CODE, msg!("{} loses topics on RocketMQ {}", subject, version_number))
-                .note("replicas of 5.3.2 to 5.4.0 delete all topics and consumer groups each time they copy them, and one that becomes master just then has none")
+                .finding(
+                    data_loss_severity(model),
+                    CODE,
+                    msg!("{} can lose topics on RocketMQ {}", subject, version_number),
+                )
+                .note(
+                    "on 5.3.2 to 5.4.0, a slave deletes all topics and consumer groups during each metadata sync, \
+                     so a failover at that moment loses them",
+                )
                 .help(model.road.select_message(
-                    "set `version: 5.5.0`; for a cluster that may lose topics, set `acceptKnownDataLoss: true`",
-                    "take RocketMQ 5.5.0 or later",
+                    "set `version: 5.5.0`; if losing topics is acceptable, set `acceptKnownDataLoss: true`",
+                    "use RocketMQ 5.5.0 or later",
                 )),
         );
     }
     // Warn about an untested version only for values: a cluster from existing manifests may already run well on it.
     (is_values && version_number < Version::new(5, 5, 0)).then(|| {
         version
-            .warning(CODE, msg!("{} was never tried on RocketMQ {}", subject, version_number))
-            .note("from 5.5.0 on, masters were killed under load and nothing that was acknowledged was lost")
+            .warning(CODE, msg!("{} is untested on RocketMQ {}", subject, version_number))
+            .note("on 5.5.0 and later, tests that kill the master under load lost no acknowledged message")
             .help("set `version: 5.5.0`")
     })
 }

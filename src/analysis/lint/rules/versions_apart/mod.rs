@@ -18,23 +18,23 @@ fn check_versions<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<
     let has_proxy = server.role == Role::Proxy || server.program().is_some_and(Program::is_broker_with_proxy);
     let (severity, message) = match server.role {
         Role::Proxy | Role::Broker if !version.is_v5() && image.is_official() && has_proxy => {
-            (Severity::Error, msg!("the container ends at once: RocketMQ {} has no proxy", version))
+            (Severity::Error, msg!("the container exits at startup: RocketMQ {} has no proxy", version))
         }
         Role::Controller if !version.is_v5() && image.is_official() => {
-            (Severity::Error, msg!("the container ends at once: RocketMQ {} has no controller", version))
+            (Severity::Error, msg!("the container exits at startup: RocketMQ {} has no controller", version))
         }
         Role::Proxy if version.is_v5() && broker_version(false).is_some() => (
             Severity::Error,
-            "no client that speaks gRPC gets messages: brokers of RocketMQ 4 do not know what proxies ask".into(),
+            "gRPC clients receive no messages: RocketMQ 4 brokers do not support the proxy's requests".into(),
         ),
         Role::Console if version.major < 2 && image.name.contains("dashboard") && broker_version(true).is_some() => (
             Severity::Warning,
-            msg!("dashboard {} knows no brokers of RocketMQ 5: some of its pages stay empty", version),
+            msg!("RocketMQ Dashboard {} does not support RocketMQ 5 brokers: some pages stay empty", version),
         ),
         Role::NameServer if image.is_official() => (
             Severity::Warning,
             msg!(
-                "name servers of RocketMQ {} and brokers of {} were never made for each other",
+                "name servers on RocketMQ {} and brokers on {} have different major versions",
                 version,
                 broker_version(!version.is_v5())?
             ),
@@ -42,9 +42,9 @@ fn check_versions<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<
         _ => return None,
     };
     let help = match server.role {
-        Role::Console => "take dashboard 2.1.0 or later",
-        _ if has_proxy || server.role == Role::Controller => "take RocketMQ 5 for all servers",
-        _ => "take the version of the brokers",
+        Role::Console => "use RocketMQ Dashboard 2.1.0 or later",
+        _ if has_proxy || server.role == Role::Controller => "use RocketMQ 5 for all components",
+        _ => "use the same version as the brokers",
     };
     Some(image.finding(severity, CODE, message).help(help))
 }

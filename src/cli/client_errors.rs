@@ -1,0 +1,55 @@
+//! Finds the section of docs/client-errors.md that describes an error of a RocketMQ client.
+//!
+//! The page is the only table: the first line of each section lists its error texts in backticks.
+
+use crate::i18n::Language;
+
+const PAGES: [&str; 2] = [include_str!("../../docs/client-errors.md"), include_str!("../../docs/zh/client-errors.md")];
+
+/// Returns the section for an error message, or for a whole log line that contains one.
+///
+/// The longest matching text wins, because one response code can have several causes.
+pub(crate) fn section(error: &str, language: Language) -> Option<String> {
+    let error = normalize(error);
+    let longest_match = |section: &str| {
+        error_texts(section).map(normalize).filter(|text| error.contains(text)).map(|text| text.len()).max()
+    };
+    let matches = sections(language).filter_map(|section| Some((longest_match(section)?, section)));
+    let (_, section) = matches.max_by_key(|(length, _)| *length)?;
+    Some(format!("{}\n", section.trim_end()))
+}
+
+fn sections(language: Language) -> impl Iterator<Item = &'static str> {
+    let [english, chinese] = PAGES;
+    language.pick(english, chinese).split("\n## ").skip(1)
+}
+
+fn error_texts(section: &str) -> impl Iterator<Item = &str> {
+    let first_line = section.lines().skip(1).find(|line| !line.is_empty());
+    first_line.unwrap_or_default().split('`').skip(1).step_by(2)
+}
+
+/// Returns the words in lower case, each between spaces, so that `code=14` matches `CODE: 14` but `CODE: 140` does not.
+fn normalize(text: &str) -> String {
+    let words = text.split(|ch: char| !ch.is_alphanumeric()).filter(|word| !word.is_empty());
+    format!(" {} ", words.collect::<Vec<_>>().join(" ").to_lowercase())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_listed_error_leads_to_its_own_section_in_both_languages() {
+        let texts = |language| sections(language).map(|text| error_texts(text).collect()).collect::<Vec<Vec<_>>>();
+        assert_eq!(texts(Language::English), texts(Language::Chinese));
+        for language in [Language::English, Language::Chinese] {
+            for expected in sections(language) {
+                assert!(error_texts(expected).count() > 0, "{expected}");
+                for text in error_texts(expected) {
+                    assert_eq!(section(text, language).unwrap().trim_end(), expected.trim_end(), "{text}");
+                }
+            }
+        }
+    }
+}
