@@ -1,8 +1,8 @@
 //! Queries on [`Inventory`] for the objects related to a workload.
 
-use super::{InventoryIndex, SelectedPods, file_key, lookup_keys, namespace_of};
+use super::{InventoryIndex, SelectedPodIndexes, SelectedPods, file_key, label_key, lookup_keys, namespace_of};
 use crate::analysis::discovery::by_namespace::ByNamespace;
-use crate::analysis::discovery::labels::Selector;
+use crate::analysis::discovery::labels::{POD_NAME, Selector};
 use crate::analysis::discovery::large_group::LargeGroups;
 use crate::analysis::discovery::{
     ConfigMap, DiscoveredComponent, DisruptionBudget, FileId, Inventory, ObjectPath, Role, Service, Workload,
