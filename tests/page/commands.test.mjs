@@ -93,11 +93,11 @@ export const tests = {
     await panel.locator(".cm-deletedChunk", { hasText: "# old" }).waitFor();
     await page.getByRole("button", { name: "Use the current values as baseline" }).click();
     await replaceEditorText(page, "Values as YAML", "broker: {groups: 1}\n");
-    await panel.getByText(/^Brokers are removed, and their unconsumed messages stay/).waitFor();
+    await panel.getByText(/^Brokers are removed; their unconsumed messages remain/).waitFor();
     await chooseFromMenu(page, '[data-example="standalone"]');
-    await panel.getByText("Nothing changes.").waitFor();
+    await panel.getByText("No changes.").waitFor();
     await panel.locator('input[type="file"]').setInputFiles({ name: "web.yaml", mimeType: "text/yaml", buffer: Buffer.from("apiVersion: v1\nkind: Service\nmetadata: {name: web}\n") });
-    await panel.getByText("These two do not describe the same cluster").waitFor();
+    await panel.getByText("The old and new inputs do not describe the same RocketMQ cluster").waitFor();
     await panel.getByText("Baseline: web.yaml").waitFor();
   },
 

@@ -78,7 +78,7 @@ export const tests = {
     assert.deepEqual([await readValues(page), await page.getByLabel("Namespace", { exact: true }).inputValue()], [state.values, "shop"]);
     await openTab(page, "Plan");
     await page.getByText("Baseline: the values in the link").waitFor();
-    await page.locator("#panel").getByText("Nothing changes.").waitFor();
+    await page.locator("#panel").getByText("No changes.").waitFor();
     await page.getByRole("button", { name: "Your manifests" }).click();
     assert.deepEqual([await editorText(page, "Manifests as YAML"), await page.getByLabel("Harden").isChecked()], [state.stream, false]);
   },

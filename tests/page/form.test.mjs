@@ -60,7 +60,7 @@ export const tests = {
     await fieldLocator(page, "acceptKnownDataLoss").getByRole("combobox").selectOption("true");
     await waitForLines(page, "\nacceptKnownDataLoss: true\n");
     await fieldLocator(page, "acceptKnownDataLoss").getByRole("combobox").selectOption("");
-    await fieldLocator(page, "timezone").getByRole("button", { name: "Take out" }).or(fieldLocator(page, "timezone").locator(".reset")).first().click();
+    await fieldLocator(page, "timezone").getByRole("button", { name: "Reset to default" }).or(fieldLocator(page, "timezone").locator(".reset")).first().click();
     await page.waitForFunction(() => document.querySelector('.field[data-path="timezone"] .reset')?.hidden);
     assert.equal(await readValues(page), INITIAL_VALUES.replace("groups: 2\n", "groups: 3\nmode: dledger\n"));
   },
@@ -137,7 +137,7 @@ export const tests = {
     const page = await openForm(fixtures);
     await expandSection(page, "broker");
     await fieldLocator(page, "broker.replicas").getByRole("spinbutton").fill("2");
-    await fieldLocator(page, "broker.replicas").locator(".error").filter({ hasText: /member/ }).waitFor();
+    await fieldLocator(page, "broker.replicas").locator(".error").filter({ hasText: /two replicas loses its quorum/ }).waitFor();
     assert.equal(await fieldLocator(page, "broker.replicas").getByRole("spinbutton").getAttribute("aria-invalid"), "true");
     await page.getByLabel("Find a field").fill("direct memory");
     await fieldLocator(page, "broker.jvm.direct").waitFor();

@@ -68,8 +68,8 @@ export const tests = {
     });
     await node.click();
     await page.locator(".off").getByText("node 2 is down. Producers resume within 20 s").waitFor();
-    await page.locator(".map [data-from=same-namespace]").getByText("goes on after 6 s, at most 20").waitFor();
-    assert.deepEqual(await page.locator(".map :is(.won, .lost)").allTextContents(), ["new master", "was master"]);
+    await page.locator(".map [data-from=same-namespace]").getByText("resumes in 6 s, at most 20 s").waitFor();
+    assert.deepEqual(await page.locator(".map :is(.won, .lost)").allTextContents(), ["new master", "old master"]);
     assert.deepEqual([...new Set(await page.evaluate(() => window.moved))].sort(), ["good back", "won"]);
     assert.deepEqual(await page.locator("#panel").evaluate(redElements), []);
     await screenshot(page, "map-without-any");

@@ -62,7 +62,7 @@ async function runTour({ page }, { rmq, open, out, screenshot }, title) {
 
   // A manifest shows the reason for a setting below the setting's line.
   await page.getByRole("button", { name: "StatefulSet rocketmq-controller", exact: true }).click();
-  const reason = page.locator("#panel .note").filter({ hasText: "more than half of the controllers" });
+  const reason = page.locator("#panel .note").filter({ hasText: "a quorum of controllers" });
   await reason.waitFor();
   const above = await reason.evaluate((element) => element.closest(".block").previousElementSibling?.textContent);
   assert.match(above, /^ *replicas: /);

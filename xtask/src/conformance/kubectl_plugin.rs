@@ -177,8 +177,8 @@ fn check_errors_and_help(fixture: &Fixture) -> Result<()> {
         (&["render", "--set", "broker.replicas=1"][..], "RMQ404"),
         (&["render", "-f", "nowhere.yaml"], "RMQ007"),
         (&["rendre"], "kubectl rmq"),
-        (&["render", "--context", "a"], "never contacts a cluster"),
-        (&["render", "--kubeconfig=a"], "never contacts a cluster"),
+        (&["render", "--context", "a"], "never connects to a cluster"),
+        (&["render", "--kubeconfig=a"], "never connects to a cluster"),
     ] {
         let actual = fixture.run_kubectl(&[&["rmq"], args].concat(), no_input)?;
         let stderr = String::from_utf8_lossy(&actual.stderr);

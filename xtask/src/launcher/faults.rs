@@ -19,7 +19,7 @@ const SMALL_DISK_SCRIPT: &str =
 const FAULT_SCRIPTS: &[(&str, &[&str])] = &[
     (
         "fill; rmq init -q disk/new.yaml; ls -A disk; rm disk/zeros; rmq init -q disk/new.yaml; ls -A disk",
-        &["`disk/new.yaml`: the disk is full", "\nzeros\nnew.yaml\n"],
+        &["`disk/new.yaml`: no space left on device", "\nzeros\nnew.yaml\n"],
     ),
     (
         "rmq init -q disk/a.yaml; cp disk/a.yaml old; fill; rmq init -q disk/a.yaml --force --name new; cmp old disk/a.yaml && ls -A disk",
@@ -33,14 +33,14 @@ const FAULT_SCRIPTS: &[(&str, &[&str])] = &[
     (
         "rmq render -n old --output-dir out; held=out/Service-rocketmq-console.yaml; cp $held held; mount --bind held $held
          rmq render -n new --output-dir out; grep -L 'namespace: new' out/Service*; ls -A out | grep -c part",
-        &["cannot replace `out/Service-rocketmq-console.yaml`: it is in use", "old file is untouched", "\nout/Service-rocketmq-console.yaml\n0\n"],
+        &["cannot replace `out/Service-rocketmq-console.yaml`: the file is busy", "this file is unchanged", "\nout/Service-rocketmq-console.yaml\n0\n"],
     ),
     (
         // Falls back to a bind mount, because not every file system supports `chattr +i`.
         "rmq render -n old --output-dir out; held=out/Service-rocketmq-console.yaml
          chattr +i $held 2> /dev/null || mount --bind $held $held
          rmq render -n new --output-dir out | sed 's/: .*//'; chattr -i $held 2> /dev/null; grep -L 'namespace: new' out/Service*",
-        &["old file is untouched", "\nout/Service-rocketmq-console.yaml\n"],
+        &["this file is unchanged", "\nout/Service-rocketmq-console.yaml\n"],
     ),
     (
         "touch held report; mount --bind held report; rmq init -q --force report; cmp held <(rmq init -q | sed s/values.yaml/report/) && ls -A",
@@ -50,7 +50,7 @@ const FAULT_SCRIPTS: &[(&str, &[&str])] = &[
         "mkdir closed; touch held closed/report; mount --bind closed closed; mount -o remount,bind,ro closed
          mount --bind held closed/report; rmq init -q --force closed/report; cmp held <(rmq init -q | sed s,values.yaml,closed/report,)
          rmq init -q closed/new; rmq render --output-dir closed/out; ls -A closed",
-        &["cannot write `closed/new`: nothing can be written there", "cannot write `closed/out`: nothing can be", "\nreport\n"],
+        &["cannot write `closed/new`: read-only file system", "cannot write `closed/out`: read-only file system", "\nreport\n"],
     ),
     ("touch a; chown 7:8 a; chmod 640 a; rmq init -q --force a; stat -c '%u %g %a' a", &["7 8 640"]),
 ];

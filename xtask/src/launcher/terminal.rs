@@ -22,7 +22,7 @@ const TERMINAL_CASES: &[(&str, &str, &str)] = &[
     ("render -f -", "", "stdin is a terminal"),
     ("post-render", "", "stdin is a terminal"),
     ("init", "\nnode1=192.168.1.300\nnode1=192.168.1.176\n\nr:5000\nlocal\n/data\n\u{4}", "expected an IPv4 address"),
-    ("init", "\nnode1=192.168.1.176\n\u{4}", "the answers end before the questions do"),
+    ("init", "\nnode1=192.168.1.176\n\u{4}", "the input ended before all prompts were answered"),
 ];
 
 /// Runs every session with both programs.

@@ -27,13 +27,13 @@ fn corruption_and_truncation_are_detected() {
     for offset in [0, 1, 100_000, intact.len() - FOOTER_LENGTH - 1, intact.len() - 9, intact.len() - 1] {
         let mut bytes = intact.clone();
         bytes[offset] ^= 1;
-        assert!(validation_error("flipped", &bytes).starts_with("is damaged"), "byte {offset}");
+        assert!(validation_error("flipped", &bytes).starts_with("is corrupt"), "byte {offset}");
     }
     for length in [0, 1, FOOTER_LENGTH - 1, FOOTER_LENGTH, intact.len() / 2, intact.len() - 1] {
         assert!(validation_error("cut", &intact[..length]).starts_with("is truncated"), "{length} bytes");
     }
-    assert!(validation_error("middle", &[&intact[..1000], &intact[2000..]].concat()).starts_with("is damaged"));
-    assert!(validation_error("longer", &[b"x", &intact[..]].concat()).starts_with("is damaged"));
+    assert!(validation_error("middle", &[&intact[..1000], &intact[2000..]].concat()).starts_with("is corrupt"));
+    assert!(validation_error("longer", &[b"x", &intact[..]].concat()).starts_with("is corrupt"));
 }
 
 #[test]

@@ -45,9 +45,9 @@ const FILE_ACCESS_CASES: &[(&str, &[&str])] = &[
 
 /// Actions that exceed a limit or trap, each with the expected error.
 const GUEST_ABORT_CASES: &[(&str, &str)] = &[
-    ("swell", "the work needs more than 1024 MiB"),
+    ("swell", "the command exceeded the sandbox memory limit of 1024 MiB"),
     ("sink", "the input is nested too deeply for the sandbox"),
-    ("break", "the program has broken down"),
+    ("break", "rmq crashed, which is a bug"),
 ];
 
 /// Runs all cases with the launcher in the directory `launcher_dir`, and `module` as its guest.
@@ -139,7 +139,10 @@ impl Fixture {
         let limits = Limits { cpu_seconds: 1, ..Limits::default() };
         let outcome = rmq_launcher::run(&engine, &module, &Invocation { args, environment: Vec::new() }, limits);
         let text = outcome.err().map(|error| error.to_string()).unwrap_or_default();
-        ensure!(text.starts_with("the work takes more than 1 s"), "an infinite loop in the guest failed with `{text}`");
+        ensure!(
+            text.starts_with("the command exceeded the sandbox CPU time limit of 1 s"),
+            "an infinite loop in the guest failed with `{text}`"
+        );
         Ok(())
     }
 }

@@ -44,7 +44,7 @@ fn invalid_module_cases(valid: &[u8]) -> Result<Vec<InvalidModuleCase>> {
         ("half a file".to_owned(), Some(valid[..valid.len() / 2].to_vec()), "is truncated"),
         ("a file without its last byte".to_owned(), Some(valid[..valid.len() - 1].to_vec()), "is truncated"),
         ("an extra byte".to_owned(), Some([valid, b"\n"].concat()), "is truncated"),
-        ("a zeroed page".to_owned(), Some(with_zeroed_page(valid)), "is damaged"),
+        ("a zeroed page".to_owned(), Some(with_zeroed_page(valid)), "is corrupt"),
         ("another program".to_owned(), Some(fs::read("/bin/sh")?), "is truncated or is not an rmq module"),
     ];
     let code_length = valid.len() - 88;
@@ -61,26 +61,26 @@ fn invalid_module_cases(valid: &[u8]) -> Result<Vec<InvalidModuleCase>> {
     ] {
         let mut bytes = valid.to_vec();
         bytes[offset] ^= 1 << (offset % 8);
-        cases.push((format!("byte {offset} flipped"), Some(bytes), "is damaged"));
+        cases.push((format!("byte {offset} flipped"), Some(bytes), "is corrupt"));
     }
     let (version, platform) = (artifact::VERSION, artifact::platform());
     let with_footer =
         |code: &[u8], version: &str, platform: &str| Some(artifact::append_footer(code.to_vec(), version, platform));
-    cases.push(("another rmq".to_owned(), with_footer(&valid[..code_length], "0.0.9", &platform), "is rmq 0.0.9"));
+    cases.push(("another rmq".to_owned(), with_footer(&valid[..code_length], "0.0.9", &platform), "is from rmq 0.0.9"));
     cases.push((
         "another machine".to_owned(),
         with_footer(&valid[..code_length], version, "s390x-linux"),
-        "is made for s390x-linux",
+        "was built for s390x-linux",
     ));
     cases.push((
         "another wasmtime".to_owned(),
         with_footer(&compile_as_other_wasmtime()?, version, &platform),
-        "does not fit",
+        "is incompatible with this launcher",
     ));
     cases.push((
         "other settings".to_owned(),
         with_footer(&compile_without_time_limit()?, version, &platform),
-        "does not fit",
+        "is incompatible with this launcher",
     ));
     Ok(cases)
 }

@@ -119,7 +119,8 @@ fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
 
 fn check_help_and_completion(helm: &Helm) -> Result<()> {
     let text = helm.run(&["rmq-wasm", "render", "--help"])?.expect_success("helm rmq-wasm render --help")?;
-    for message in ["Usage: helm rmq-wasm render", "helm rmq-wasm render mq -f - < values.yaml -n mq", "no files"] {
+    for message in ["Usage: helm rmq-wasm render", "helm rmq-wasm render mq -f - < values.yaml -n mq", "no file access"]
+    {
         ensure!(text.contains(message), "the help does not say {message:?}:\n{text}");
     }
     let commands = helm.run(&["__complete", "rmq-wasm", "ren"])?.expect_success("helm __complete")?;
