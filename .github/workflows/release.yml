@@ -90,7 +90,7 @@ jobs:
       env:
         GH_TOKEN: ${{ github.token }}
 
-  # GitHub rejects this job until the environment github-pages allows the tags v*: see docs/releases.md.
+  # GitHub rejects this job until the environment github-pages allows the tags v*: see docs/contributing/releasing.md.
   page:
     needs: publish
     runs-on: ubuntu-24.04
