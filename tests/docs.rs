@@ -122,8 +122,7 @@ fn user_pages_exist_in_both_languages() {
     let docs = project_root().join("docs");
     for page in ["docs", "docs/guides"].map(pages_in).concat() {
         let page = page.strip_prefix(&docs).unwrap();
-        let is_for_developers = ["ARCHITECTURE.md", "recipes.md"].iter().any(|name| page.ends_with(name));
-        assert!(is_for_developers || docs.join("zh").join(page).is_file(), "{}", page.display());
+        assert!(page.ends_with("ARCHITECTURE.md") || docs.join("zh").join(page).is_file(), "{}", page.display());
     }
 }
 
@@ -195,9 +194,10 @@ fn links_to_files_resolve() {
     }
 }
 
-/// Returns the top-level Markdown files and every page of the manual.
+/// Returns the top-level Markdown files and every page of the manual, including the pages for contributors.
 fn all_pages() -> Vec<PathBuf> {
-    [".", "docs", "docs/guides", "docs/rules", "docs/zh", "docs/zh/guides", "docs/zh/rules"].map(pages_in).concat()
+    let english = [".", "docs", "docs/contributing", "docs/guides", "docs/rules"];
+    english.into_iter().chain(["docs/zh", "docs/zh/guides", "docs/zh/rules"]).flat_map(pages_in).collect()
 }
 
 #[test]

@@ -133,7 +133,8 @@ fn only_compatibility_tests_use_legacy_modules() {
 
 #[test]
 fn paths_in_contributor_docs_exist() {
-    for page in ["CONTRIBUTING.md", "docs/ARCHITECTURE.md", "docs/recipes.md"] {
+    let pages = ["CONTRIBUTING.md", "docs/ARCHITECTURE.md", "docs/contributing/e2e.md", "docs/contributing/recipes.md"];
+    for page in pages {
         let is_path =
             |name: &String| ["src/", "tests/", "edges/", "xtask/", "www/"].iter().any(|top| name.starts_with(top));
         for path in read(page).lines().flat_map(backticked_names).filter(|name| is_path(name) && !name.contains('<')) {

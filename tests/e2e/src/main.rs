@@ -1,6 +1,6 @@
 //! End-to-end tests: the manifests of `rmq` run on a real control plane with real RocketMQ processes.
 //!
-//! `cargo xtask e2e` builds the required tools and starts this program. docs/e2e.md describes what it tests and how.
+//! `cargo xtask e2e` builds the required tools and starts this program. See docs/contributing/e2e.md.
 //!
 //! Flow: [`sandbox`] isolates the run in Linux namespaces. [`testbed`] starts the [`control_plane`], the [`network`]
 //! and the nodes, simulated ([`kubelet`]) or real ([`node`]). A [`scenario`] applies a [`release`], injects faults, and

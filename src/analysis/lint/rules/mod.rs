@@ -1,7 +1,7 @@
 //! The lint rules. Each rule is a directory with its checks (`mod.rs`) and its documentation (`doc.md`, `doc.zh.md`).
 //!
 //! A rule with a model check also has values that violate it (`bad*.yaml`) and values that satisfy it (`good.yaml`).
-//! To add a rule, follow `docs/recipes.md`.
+//! To add a rule, follow `docs/contributing/recipes.md`.
 
 use super::context::LintContext;
 use super::manifests::Check;

@@ -265,28 +265,18 @@ pub fn run_all(scenarios: &[&Scenario], harness: &mut Harness) -> Report {
 
 #[cfg(test)]
 mod tests {
-    use std::path::Path;
-
     use super::*;
-
-    /// Returns the text between two markers in a page of docs/.
-    fn section(page: &str, marker: &str) -> String {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs").join(page);
-        let text = std::fs::read_to_string(&path).unwrap();
-        let (_, rest) = text.split_once(&format!("<!-- {marker} -->\n")).unwrap();
-        rest.split_once(&format!("<!-- /{marker} -->")).unwrap().0.to_owned()
-    }
 
     #[test]
     fn docs_list_every_scenario_once() {
         let mut expected: Vec<&str> = ALL.iter().map(|scenario| scenario.name).collect();
         expected.sort_unstable();
-        for page in ["e2e.md", "zh/e2e.md"] {
-            let table = section(page, "scenarios");
-            let mut named: Vec<&str> = table.split('`').skip(1).step_by(2).collect();
-            named.sort_unstable();
-            assert_eq!(named, expected, "docs/{page}");
-        }
+        let page = include_str!("../../../../docs/contributing/e2e.md");
+        let (_, rest) = page.split_once("<!-- scenarios -->\n").unwrap();
+        let (table, _) = rest.split_once("<!-- /scenarios -->").unwrap();
+        let mut named: Vec<&str> = table.split('`').skip(1).step_by(2).collect();
+        named.sort_unstable();
+        assert_eq!(named, expected, "the scenarios of docs/contributing/e2e.md");
     }
 
     #[test]

@@ -141,11 +141,10 @@ mod tests {
     fn docs_list_every_omitted_pass() {
         let rows: Vec<String> =
             PASS_ASSERTIONS.iter().map(|(pass, assertion)| format!("| {pass} | `{assertion}` |")).collect();
-        for page in [include_str!("../../../../../docs/e2e.md"), include_str!("../../../../../docs/zh/e2e.md")] {
-            let (_, rest) = page.split_once("<!-- without -->\n").unwrap();
-            let (table, _) = rest.split_once("<!-- /without -->").unwrap();
-            let actual: Vec<&str> = table.lines().skip(2).collect();
-            assert_eq!(actual, rows);
-        }
+        let page = include_str!("../../../../../docs/contributing/e2e.md");
+        let (_, rest) = page.split_once("<!-- without -->\n").unwrap();
+        let (table, _) = rest.split_once("<!-- /without -->").unwrap();
+        let actual: Vec<&str> = table.lines().skip(2).collect();
+        assert_eq!(actual, rows);
     }
 }

@@ -219,13 +219,12 @@ mod tests {
     fn docs_list_every_mutant_with_its_assertion() {
         let mut expected: Vec<_> = MUTANTS.iter().map(|mutant| (mutant.name, mutant.assertion.to_string())).collect();
         expected.sort();
-        for page in [include_str!("../../../../../docs/e2e.md"), include_str!("../../../../../docs/zh/e2e.md")] {
-            let (_, rest) = page.split_once("<!-- mutants -->\n").unwrap();
-            let (table, _) = rest.split_once("<!-- /mutants -->").unwrap();
-            let mut actual: Vec<_> = table.lines().skip(2).flat_map(parse_table_row).collect();
-            actual.sort();
-            assert_eq!(actual, expected, "the mutants of docs/e2e.md and docs/zh/e2e.md");
-        }
+        let page = include_str!("../../../../../docs/contributing/e2e.md");
+        let (_, rest) = page.split_once("<!-- mutants -->\n").unwrap();
+        let (table, _) = rest.split_once("<!-- /mutants -->").unwrap();
+        let mut actual: Vec<_> = table.lines().skip(2).flat_map(parse_table_row).collect();
+        actual.sort();
+        assert_eq!(actual, expected, "the mutants of docs/contributing/e2e.md");
     }
 
     #[test]
