@@ -2,6 +2,8 @@
 
 use serde::Serialize;
 
+use crate::diagnostic::{Message, msg};
+
 macro_rules! roles {
     ($($(#[doc = $doc:literal])+ $role:ident = $name:literal, $label:literal, $section:literal;)+) => {
         /// The role of a component in a RocketMQ cluster.
@@ -50,4 +52,23 @@ roles! {
     SmokeTest = "smoke test", "smoke-test", "smokeTest";
     /// The Job that creates topics and consumer groups.
     Topics = "topics job", "topics", "topicsJob";
+}
+
+impl Role {
+    /// Returns the role's name with its article, as a translatable message argument.
+    ///
+    /// A catalogue entry for a bare name such as `broker` would also translate user input with the same text.
+    pub(crate) fn noun_phrase(self) -> Message {
+        match self {
+            Self::NameServer => msg!("the name server"),
+            Self::Broker => msg!("the broker"),
+            Self::Controller => msg!("the controller"),
+            Self::Proxy => msg!("the proxy"),
+            Self::Console => msg!("the console"),
+            Self::Exporter => msg!("the exporter"),
+            Self::Toolbox => msg!("the toolbox"),
+            Self::SmokeTest => msg!("the smoke test"),
+            Self::Topics => msg!("the topics job"),
+        }
+    }
 }

@@ -29,6 +29,11 @@ const NOT_COMPARED: Localized = Localized(
     "以下类型在现有对象中没有出现，因此未比较：{}。它们的新状态无害。",
 );
 const GUIDE_LINK: Localized = Localized("Guide: docs/guides/{}", "操作指南：docs/zh/guides/{}");
+const CHANGE_WITH_REASON: Localized = Localized("{} ({})", "{}（{}）");
+
+/// The first words of the labels `topic NAME`, `group NAME` and `user NAME`.
+const RESOURCE_KINDS: [Localized; 3] =
+    [Localized("topic", "主题"), Localized("group", "消费组"), Localized("user", "ACL 用户")];
 
 /// The maximum number of objects or changes under one heading in text and Markdown. JSON lists all of them.
 const MAX_LISTED: usize = 10;
@@ -37,6 +42,17 @@ const MAX_NOT_ASSESSED: usize = 50;
 fn translate_line(message: &Message, language: Language) -> String {
     let text = (language == Language::Chinese).then(|| chinese::translate(message)).flatten();
     one_line(text.as_deref().unwrap_or(message))
+}
+
+/// Formats an object or a change as one line, and translates the kind in a label such as `+ topic NAME`.
+fn translate_label(text: &str, language: Language) -> String {
+    let sign = ["+ ", "- ", "~ "].into_iter().find(|sign| text.starts_with(sign)).unwrap_or_default();
+    let label = text.strip_prefix(sign).and_then(|label| label.split_once(' '));
+    let translated = label.filter(|(_, name)| !name.contains(' ')).and_then(|(word, name)| {
+        let kind = RESOURCE_KINDS.iter().find(|kind| kind.text(Language::English) == word)?;
+        Some(format!("{sign}{} {name}", kind.text(language)))
+    });
+    one_line(translated.as_deref().unwrap_or(text))
 }
 
 /// Translates a message and ends it with a period.
@@ -103,13 +119,13 @@ fn effect_detail_lines(effect: &Effect, language: Language) -> Vec<String> {
         .objects
         .iter()
         .take(MAX_LISTED)
-        .map(|object| one_line(object))
+        .map(|object| translate_label(object, language))
         .chain(overflow_note(effect.objects.len()));
     let changes = effect
         .changes
         .iter()
         .take(MAX_LISTED)
-        .map(|change| one_line(change))
+        .map(|change| translate_label(change, language))
         .chain(overflow_note(effect.changes.len()));
     let mut lines = vec![objects.collect::<Vec<_>>().join(", ")];
     lines.retain(|line| !line.is_empty());
@@ -124,15 +140,18 @@ fn not_assessed_lines(notes: &[ChangeNote], language: Language) -> Vec<String> {
     let (mut lines, mut object) = (Vec::new(), "");
     for note in notes.iter().take(MAX_NOT_ASSESSED) {
         if note.object != object && !note.object.is_empty() {
-            lines.push(one_line(&note.object));
+            lines.push(translate_label(&note.object, language));
         }
         object = &note.object;
         let indent = if object.is_empty() { "" } else { "  " };
-        match (one_line(&note.change), note.reason.as_ref().map(|reason| translate_line(reason, language))) {
+        let reason = note.reason.as_ref().map(|reason| translate_line(reason, language));
+        match (translate_label(&note.change, language), reason) {
             (change, None) if change.is_empty() => {}
             (change, Some(reason)) if change.is_empty() => lines.push(format!("{indent}{reason}")),
             (change, None) => lines.push(format!("{indent}{change}")),
-            (change, Some(reason)) => lines.push(format!("{indent}{change} ({reason})")),
+            (change, Some(reason)) => {
+                lines.push(format!("{indent}{}", CHANGE_WITH_REASON.format(language, &[&change, &reason])));
+            }
         }
     }
     lines.extend(notes.len().checked_sub(MAX_NOT_ASSESSED).filter(|rest| *rest > 0).map(|rest| format!("… +{rest}")));

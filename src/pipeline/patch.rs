@@ -116,9 +116,9 @@ fn check_target_exists(cluster: &Cluster, patch: &Patch, objects: &[Rendered]) -
     }
     let Target { kind, name, component } = &patch.target;
     let fields = [("kind", kind), ("name", name), ("component", component)];
-    let given: Vec<String> =
-        fields.iter().filter_map(|(key, value)| Some(format!("{key} `{}`", value.as_ref()?))).collect();
-    let message = msg!("the patch target matches nothing: no rendered object has {}", given.join(" and "));
+    let given = fields.iter().filter_map(|(key, value)| Some(Message::from(format!("{key} `{}`", value.as_ref()?))));
+    let given = given.reduce(|all, next| msg!("{} and {}", all, next)).unwrap_or_default();
+    let message = msg!("the patch target matches nothing: no rendered object has {}", given);
     let field = format!("{}.target", patch.path);
     let help =
         did_you_mean(&patch.target, objects).unwrap_or_else(|| "list the objects with `rmq render -o name`".into());

@@ -40,7 +40,10 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
                 let reason = msg!("the broker advertises {} instead of its Pod IP", address);
                 steps.set_because(path, append_keys(text, &missing, &address), effect, reason);
             }
-            Err(reason) => steps.skip(msg!("`{}` is left without {}: {}", key, missing.join(" and "), reason)),
+            Err(reason) => {
+                let keys = missing.iter().copied().map(Message::from).reduce(|all, next| msg!("{} and {}", all, next));
+                steps.skip(msg!("`{}` is left without {}: {}", key, keys.unwrap_or_default(), reason));
+            }
         }
     }
 }

@@ -114,7 +114,7 @@ fn identify_reader(inventory: &Inventory, file: FileId) -> FileReader {
 fn classify_unread_file(inventory: &Inventory, file: FileId) -> FileReader {
     match inventory.first_mounting_component(file).map(|component| (component.role, &component.config)) {
         Some((role, Config::Unknown(reason))) => {
-            FileReader::Unknown(msg!("the {} may read a different config file: {}", role.as_str(), reason))
+            FileReader::Unknown(msg!("{} may read a different config file: {}", role.noun_phrase(), reason))
         }
         _ => FileReader::NoServer,
     }

@@ -164,7 +164,7 @@ impl ExternalService<'_> {
             ));
         }
         let path = FieldPath::from(["spec", "ports"]).index(port.index).key("nodePort");
-        let reason = msg!("clients connect to port {}, which the {} advertises", container_port, broker.role.as_str());
+        let reason = msg!("clients connect to port {}, which {} advertises", container_port, broker.role.noun_phrase());
         steps.set_because(path, i64::from(container_port), Effect::None, reason);
     }
 }
@@ -196,7 +196,7 @@ fn remove_service_ports(
     }
     // Removal runs from the end, so that earlier indexes stay valid.
     for (index, listener) in internal_ports.into_iter().rev() {
-        let reason = format!("the {} is internal to the broker group", listener.as_str());
+        let reason = msg!("the {} is internal to the broker group", listener.as_str());
         steps.remove_because(list.clone().index(index), Effect::None, reason);
     }
 }

@@ -178,7 +178,7 @@ impl TargetContainer<'_> {
                     .extend(files.iter().flat_map(|file| store_directories(|key| inventory.setting(*file, key))));
             }
             (Role::Broker, Config::None) => directories.extend(store_directories(|_| None)),
-            _ => return Some(msg!("the paths that the {} writes to are unknown", component.role.as_str())),
+            _ => return Some(msg!("the paths that {} writes to are unknown", component.role.noun_phrase())),
         }
         let moves_logs = |entry: &Node| {
             let text = entry.get("value").and_then(Node::as_str).unwrap_or_default();

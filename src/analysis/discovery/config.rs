@@ -65,8 +65,12 @@ pub struct FileId {
 static IMAGE_BROKER_CONF: LazyLock<ConfigText> = LazyLock::new(|| {
     let value = "brokerClusterName = DefaultCluster\nbrokerName = broker-a\nbrokerId = 0\ndeleteWhen = 04\n\
                  fileReservedTime = 48\nbrokerRole = ASYNC_MASTER\nflushDiskType = ASYNC_FLUSH\n";
-    let text =
-        Fact { value: value.to_owned(), field: "the image's broker.conf".to_owned(), location: None, section: None };
+    let text = Fact {
+        value: value.to_owned(),
+        field: "$ROCKETMQ_HOME/conf/broker.conf".to_owned(),
+        location: None,
+        section: None,
+    };
     ConfigText::new("broker.conf", text)
 });
 

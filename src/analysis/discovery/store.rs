@@ -109,8 +109,8 @@ impl Inventory {
             (_, reason) => store.common_ephemeral_type(workload).ok_or_else(|| match reason {
                 Some(reason) => msg!("the config file that sets the store path is unknown: {}", reason),
                 None => {
-                    "`storePathRootDir` does not determine the store path, and the user's home directory is unknown"
-                        .into()
+                    let key = if store.is_controller { "controllerStorePath" } else { "storePathRootDir" };
+                    msg!("`{}` does not determine the store path, and the user's home directory is unknown", key)
                 }
             }),
         }

@@ -24,7 +24,7 @@ pub(crate) const TEXT_LIMITS: InputLimits = InputLimits {
     too_large_help: "check that you passed the correct file",
     terminal_error: (
         "`-` reads from stdin, but stdin is a terminal",
-        "pipe the values to stdin, or omit `-f -` to use the defaults",
+        "pipe the input to stdin, or specify a file instead of `-`",
     ),
 };
 
@@ -35,7 +35,7 @@ pub(crate) const MANIFEST_LIMITS: InputLimits = InputLimits {
     too_large_help: "split the input into smaller files, and pass them separately",
     terminal_error: (
         "expected manifests on stdin, but stdin is a terminal",
-        "specify a file, or pipe manifests to stdin: `helm template mq ./chart | rmq post-render`",
+        "specify a file, or pipe the manifests to stdin",
     ),
 };
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{ResolveInput, resolve_process};
 use crate::cluster::{Cluster, Image, Role, Topics};
-use crate::diagnostic::{Diagnostics, code, msg, nearest};
+use crate::diagnostic::{Diagnostics, Message, code, msg, nearest};
 use crate::values::Topic;
 
 pub(super) fn topics(input: &ResolveInput<'_>, image: &Image) -> Option<Topics> {
@@ -32,9 +32,8 @@ pub(super) fn check_topics_and_groups(input: &ResolveInput<'_>, cluster: &Cluste
             let error = input.invalid_value(&field, msg!("duplicate topic `{}` in `topics`", name));
             diagnostics.push(error.help("remove one of them"));
         }
-        if let Some(reserved_by) = reserved_topic_owner(cluster, name) {
+        if let Some(note) = reserved_topic_note(cluster, name) {
             let error = input.invalid_value(&field, msg!("topic name `{}` is reserved by RocketMQ", name));
-            let note = msg!("RocketMQ creates a system topic named after each {}", reserved_by);
             diagnostics.push(error.note(note).help("use a different topic name"));
         }
     }
@@ -63,10 +62,11 @@ fn check_acl_topics(input: &ResolveInput<'_>, cluster: &Cluster, topics: &[Topic
     }
 }
 
-/// Returns "cluster" or "broker group" if RocketMQ creates a topic with this name for one of those.
-fn reserved_topic_owner(cluster: &Cluster, topic: &str) -> Option<&'static str> {
+/// Returns why a name is reserved, if RocketMQ creates a topic with this name for the cluster or a broker group.
+fn reserved_topic_note(cluster: &Cluster, topic: &str) -> Option<Message> {
     if topic.strip_suffix("_REPLY_TOPIC").unwrap_or(topic) == cluster.cluster_name {
-        return Some("cluster");
+        return Some(msg!("RocketMQ creates a system topic named after each cluster"));
     }
-    cluster.groups.iter().any(|group| *group.broker_name == topic).then_some("broker group")
+    let is_group_name = cluster.groups.iter().any(|group| *group.broker_name == topic);
+    is_group_name.then(|| msg!("RocketMQ creates a system topic named after each broker group"))
 }

@@ -4,6 +4,7 @@ use std::fmt;
 
 use serde::Serialize;
 
+use crate::diagnostic::{Message, msg};
 use crate::yaml::{FieldPath, Node};
 
 /// The fields that identify an object to the API server.
@@ -80,6 +81,18 @@ impl Identity {
     /// Returns the API group; empty for the core group.
     pub fn group(&self) -> &str {
         self.api_version.split_once('/').map_or("", |(group, _)| group)
+    }
+}
+
+impl Identity {
+    /// Returns the same text as `Display`, as a translatable message.
+    pub(crate) fn to_message(&self) -> Message {
+        match &self.namespace {
+            _ if !self.kind.is_empty() => self.to_string().into(),
+            Some(namespace) => msg!("object without a kind {}", format!("{namespace}/{}", self.name)),
+            None if self.name.is_empty() => msg!("object without a kind"),
+            None => msg!("object without a kind {}", self.name),
+        }
     }
 }
 

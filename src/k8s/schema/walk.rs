@@ -97,7 +97,9 @@ impl<'a> Validator<'a> {
             (actual, _) => msg!("`{}` is {}, but {} is expected", path, actual.type_name(), expected),
         };
         let finding = Diagnostic::error(code::WRONG_FIELD_TYPE, message).at(node.location);
-        self.report(finding, type_error_help(&node.value, type_name).map(Message::from));
+        // Only a Secret has base64 values under `data`.
+        let is_in_data = matches!(self.steps.first(), Some(Step::Key("data")));
+        self.report(finding, type_error_help(&node.value, type_name, is_in_data).map(Message::from));
     }
 
     fn report(&mut self, finding: Diagnostic, help: Option<Message>) {
@@ -131,7 +133,7 @@ fn describe_type(type_name: &str) -> &'static str {
     }
 }
 
-fn type_error_help(value: &Value, type_name: &str) -> Option<&'static str> {
+fn type_error_help(value: &Value, type_name: &str, is_in_data: bool) -> Option<&'static str> {
     Some(match (value, type_name) {
         (Value::Bool(_) | Value::Int(_) | Value::Uint(_) | Value::Float(_), "string" | "time") => "quote the value",
         (Value::String(text), "int32" | "int64") if text.parse::<i64>().is_ok() => {
@@ -139,7 +141,8 @@ fn type_error_help(value: &Value, type_name: &str) -> Option<&'static str> {
         }
         (Value::String(text), "boolean") if text == "true" || text == "false" => "remove the quotes",
         (Value::Mapping(_), "[]") => "start each item with `- `",
-        (Value::String(_), "bytes") => "encode the value as base64, or move it to `stringData`",
+        (Value::String(_), "bytes") if is_in_data => "encode the value as base64, or move it to `stringData`",
+        (Value::String(_), "bytes") => "encode the value as base64",
         _ => return None,
     })
 }

@@ -55,7 +55,7 @@ pub(super) fn report_blocking_policies(inventory: &Inventory, trees: &[Node]) ->
         if let Some(blocked) = policies.get_mut(&closed_port.policy.key()) {
             blocked.add(
                 closed_port.port,
-                msg!("no client can reach the {} on port {}", closed_port.role.as_str(), closed_port.port),
+                msg!("no client can reach {} on port {}", closed_port.role.noun_phrase(), closed_port.port),
             );
         }
     }
@@ -65,12 +65,12 @@ pub(super) fn report_blocking_policies(inventory: &Inventory, trees: &[Node]) ->
 fn describe_connection(connection: &BlockedConnection) -> Message {
     let BlockedConnection { from_role, to_role, port, .. } = *connection;
     match (from_role, to_role) {
-        _ if port == DNS_PORT => msg!("the {} cannot send DNS queries to port {}", from_role.as_str(), port),
+        _ if port == DNS_PORT => msg!("{} cannot send DNS queries to port {}", from_role.noun_phrase(), port),
         (Role::Broker, Role::Broker) => msg!("the replicas of a broker group cannot reach each other on port {}", port),
         (Role::Controller | Role::NameServer, Role::Controller) => {
             msg!("the controllers cannot reach each other on port {}", port)
         }
-        _ => msg!("the {} cannot reach the {} on port {}", from_role.as_str(), to_role.as_str(), port),
+        _ => msg!("{} cannot reach {} on port {}", from_role.noun_phrase(), to_role.noun_phrase(), port),
     }
 }
 

@@ -69,7 +69,7 @@ fn is_empty(data: Option<&Node>) -> bool {
 }
 
 fn wrong_config_kind_error(node: &Node, identity: &Identity) -> Diagnostic {
-    let message = msg!("`rmq` does not support this functionConfig: {}", identity);
+    let message = msg!("`rmq` does not support this functionConfig: {}", identity.to_message());
     let location = node.get("kind").and_then(|kind| kind.location).or(node.location);
     Diagnostic::error(code::WRONG_KIND, message).at(location).path("functionConfig").help(msg!(
         "use kind `{}` or `{}` with apiVersion `{}`",

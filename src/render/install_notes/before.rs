@@ -2,10 +2,10 @@
 
 use std::fmt::Write;
 
-use super::{NodeCommands, Phase, Step, step};
+use super::{EVERY_NODE, NodeCommands, Phase, Step, step};
 use crate::cluster::node_ports;
 use crate::cluster::{Cluster, Login, certificate_command, naming, password_command, secret_command};
-use crate::i18n::Localized;
+use crate::i18n::{Language, Localized};
 use crate::render::{UID, shell_quote};
 use crate::values::PersistenceType;
 
@@ -93,7 +93,7 @@ fn store_directories_step(cluster: &Cluster) -> Option<Step> {
         let directory = shell_quote(&naming::node_directory(&persistence.path, &cluster.release.namespace, &pod));
         let command = format!("mkdir -p {directory} && chown {uid}:{uid} {directory}\n");
         // Writing to a String cannot fail.
-        let _ = write!(text, "{}: {command}", node.as_deref().unwrap_or("every node"));
+        let _ = write!(text, "{}: {command}", node.as_deref().unwrap_or(EVERY_NODE.text(Language::English)));
         match machines.iter_mut().find(|commands| commands.node == node) {
             Some(commands) => commands.text += &command,
             None => machines.push(NodeCommands { node, text: command }),

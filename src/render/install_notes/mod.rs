@@ -38,6 +38,9 @@ string_enum! {
     }
 }
 
+/// The prefix of a command in `Step::text` that must run on every node.
+const EVERY_NODE: Localized = Localized("every node", "每个节点");
+
 /// One installation step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]

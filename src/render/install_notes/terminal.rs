@@ -1,6 +1,6 @@
 //! Formats the installation steps for a terminal, followed by the addresses for clients.
 
-use super::{Phase, Step, after, before, step};
+use super::{EVERY_NODE, Phase, Step, after, before, step};
 use crate::cluster::reach::{Access, Position};
 use crate::cluster::{Advertised, Cluster, Role};
 use crate::i18n::{Language, Localized};
@@ -50,7 +50,11 @@ pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Langu
 }
 
 fn format_numbered_step(number: usize, step: &Step, language: Language) -> String {
-    let lines: String = step.text.lines().flat_map(|line| ["\n   ", line]).collect();
+    let format_line = |line| match str::strip_prefix(line, EVERY_NODE.text(Language::English)) {
+        Some(command) => ["\n   ", EVERY_NODE.text(language), command],
+        None => ["\n   ", "", line],
+    };
+    let lines: String = step.text.lines().flat_map(format_line).collect();
     let colon = if lines.is_empty() { "" } else { Localized(":", "：").text(language) };
     format!("\n{number}. {}{colon}{lines}\n", language.pick(&step.about, &step.about_zh))
 }

@@ -13,7 +13,7 @@ section! {
     "adminSecret" admin_secret: String = Kind::optional_text(&format::SECRET_NAME),
         "The Secret with the ACL administrator's `username` and `password`. The cluster's components also \
          authenticate to each other as this user.",
-        "保存管理员 `username` 和 `password` 的 Secret。集群各组件之间也使用此账号。";
+        "保存管理员 `username` 和 `password` 的 Secret。集群各组件之间也使用此 ACL 用户。";
     "users" users: Vec<User> = Kind::Rows(&[User::FIELDS]),
         "ACL users for clients. Brokers create missing users at startup, but never update existing ones.",
         "客户端使用的 ACL 用户。Broker 启动时创建缺少的用户，但不会修改已有的用户。";

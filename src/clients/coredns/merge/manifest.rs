@@ -98,7 +98,11 @@ fn select_corefile(mut candidates: Vec<(Identity, CorefileInput<'_>)>) -> Result
         candidates.retain(|(identity, _)| is_default(identity));
     }
     let names: Vec<String> = candidates.iter().map(|(identity, _)| identity.to_string()).collect();
-    let message = msg!("the input contains {} Corefiles: {}", names.len(), not_found::join_truncated(&names));
+    let message = msg!(
+        "the input contains {} Corefiles: {}",
+        names.len(),
+        not_found::join_truncated(names.iter().map(Into::into))
+    );
     let error =
         Diagnostic::error(code::NO_COREFILE, message).help("pass only the Corefile that serves the Pods' DNS queries");
     match (candidates.pop(), names.as_slice()) {

@@ -3,7 +3,7 @@
 use super::source_map::SourceMap;
 use crate::clients::coredns::plugins;
 use crate::diagnostic::source::{Location, SourceId, Span};
-use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents::{self, Identity};
 use crate::yaml::Node;
 
@@ -42,7 +42,7 @@ pub(super) fn no_corefile_in_manifests_error(source: SourceId, input: &str) -> R
             descriptions.push(describe_object(&object.identity, object.node));
         }
     }
-    let message = msg!("no ConfigMap has the key `Corefile`; found: {}", join_truncated(&descriptions));
+    let message = msg!("no ConfigMap has the key `Corefile`; found: {}", join_truncated(descriptions.into_iter()));
     Ok(Diagnostic::error(code::NO_COREFILE, message).at(location).help(help))
 }
 
@@ -68,20 +68,20 @@ pub(super) fn not_a_corefile_error(text: &str, source_map: &SourceMap) -> Option
 }
 
 /// Describes an object by its identity and, for a ConfigMap, its keys.
-fn describe_object(identity: &Identity, node: &Node) -> String {
+fn describe_object(identity: &Identity, node: &Node) -> Message {
     let data = if identity.kind == "ConfigMap" { node.get("data").and_then(Node::as_mapping) } else { None };
     let keys: Vec<&str> =
         data.into_iter().flat_map(|data| data.iter()).map(|entry| entry.key.as_str()).take(5).collect();
-    if keys.is_empty() { identity.to_string() } else { format!("{identity} (data: {})", keys.join(", ")) }
+    if keys.is_empty() { identity.to_message() } else { msg!("{} (data: {})", identity, keys.join(", ")) }
 }
 
 /// Lists the first few items, and the number of remaining ones.
-pub(super) fn join_truncated(items: &[String]) -> String {
+pub(super) fn join_truncated(items: impl ExactSizeIterator<Item = Message>) -> Message {
     const MAX_LISTED: usize = 5;
-    let listed = items.get(..MAX_LISTED.min(items.len())).unwrap_or_default().join("; ");
-    match items.len() {
-        0 => "nothing".to_owned(),
-        count if count > MAX_LISTED => format!("{listed}; and {} more", count - MAX_LISTED),
-        _ => listed,
+    let unlisted = items.len().saturating_sub(MAX_LISTED);
+    match items.take(MAX_LISTED).reduce(|listed, item| msg!("{}; {}", listed, item)) {
+        None => msg!("nothing"),
+        Some(listed) if unlisted > 0 => msg!("{}; and {} more", listed, unlisted),
+        Some(listed) => listed,
     }
 }

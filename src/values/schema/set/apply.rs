@@ -50,8 +50,8 @@ fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result
             other => (other.is_some(), *step_location),
         };
         let (empty, expected) = match step {
-            Step::Key(_) => (Value::Mapping(Mapping::new()), "mapping"),
-            Step::Index(_) => (Value::Sequence(Vec::new()), "list"),
+            Step::Key(_) => (Value::Mapping(Mapping::new()), "a mapping"),
+            Step::Index(_) => (Value::Sequence(Vec::new()), "a list"),
         };
         // As in Helm, a key also replaces a list item that is not a mapping.
         if node.value == Value::Null || (is_item && matches!(step, Step::Key(_)) && node.as_mapping().is_none()) {
@@ -72,7 +72,7 @@ fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result
             _ => None,
         };
         node = child.ok_or_else(|| {
-            let message = msg!("the path expects a {} here, but the existing value is {}", expected, actual);
+            let message = msg!("the path expects {} here, but the existing value is {}", expected, actual);
             let help = "replace the whole value with `--set-json`, or edit the file that sets it";
             Diagnostic::error(code::INVALID_SET, message).at(location).help(help)
         })?;

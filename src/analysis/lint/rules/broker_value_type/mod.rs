@@ -37,8 +37,12 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 pub(super) fn check_config_value(key: &Key, value: &Fact<String>, version: Option<Version>) -> Option<Diagnostic> {
     let is_trimmed = key.is_string_or_enum() && version.is_none_or(Version::trims_text_values);
     let problem = check_value(key, if is_trimmed { value.trim() } else { value }).err()?;
-    let severity = if matches!(problem, ValueProblem::BoolCase(_)) { Severity::Warning } else { Severity::Error };
-    let message = msg!("`{}` has an invalid value: {}", key.name, describe_expected_value(problem));
+    let (severity, message) = match problem {
+        ValueProblem::BoolCase(flag) => {
+            (Severity::Warning, msg!("the value of `{}` is not in lower case: expected `{}`", key.name, flag))
+        }
+        _ => (Severity::Error, msg!("`{}` has an invalid value: {}", key.name, describe_expected_value(problem))),
+    };
     Some(value.finding(severity, CODE, message).note(describe_consequence(problem)).help(help_for_problem(problem)))
 }
 

@@ -46,8 +46,8 @@ fn check_hidden_conf_directory(context: &LintContext<'_>, server: &Server<'_>, m
         return None;
     }
     let message = msg!(
-        "the {} exits at startup: this volume hides the required file `{}` in `conf`",
-        server.role.as_str(),
+        "{} exits at startup: this volume hides the required file `{}` in `conf`",
+        server.role.noun_phrase(),
         required_file
     );
     let help = "mount only the file: add `subPath`, and append the file name to `mountPath`";

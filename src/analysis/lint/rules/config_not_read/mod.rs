@@ -67,7 +67,7 @@ fn check_config_argument(context: &LintContext<'_>, server: &Server<'_>) -> Opti
         server.program().is_some_and(|program| program.config_path().is_none()) && !server.has_custom_scripts();
     let (message, help) = match (&server.component.config, mounted, missing_config_path(context, server)) {
         (_, mounted, Some(path)) => (
-            msg!("the {} exits at startup: `{}` does not exist in its container", server.role.as_str(), path),
+            msg!("{} exits at startup: `{}` does not exist in its container", server.role.noun_phrase(), path),
             mounted.map_or_else(
                 || "mount the config file at that path".into(),
                 |path| msg!("use `{} {}`, or mount the file at the expected path", option, path),

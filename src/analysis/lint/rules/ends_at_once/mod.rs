@@ -107,7 +107,7 @@ fn check_missing_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     let help = "set the command, such as `[sh, mqnamesrv]` or `[sh, mqbroker, -c, FILE]`";
     (server.container.start.is_idle || is_bare_shell || (needs_command && environment.words.is_empty())).then(|| {
         error_finding(
-            msg!("the {} never starts: no command in this container runs it", server.role.as_str()),
+            msg!("{} never starts: no command in this container runs it", server.role.noun_phrase()),
             server.command_location(),
             help,
         )
@@ -116,8 +116,7 @@ fn check_missing_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
 
 fn check_backgrounded_server(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     shell::read(server.shell_script()?).commands.last().filter(|command| command.end == Terminator::Background)?;
-    let name = server.program().map_or("it", |program| program.word.as_str());
-    let message = msg!("`{}` runs in the background, so the container exits at startup", name);
+    let message = msg!("{} runs in the background, so the container exits at startup", server.role.noun_phrase());
     Some(error_finding(message, server.command_location(), "remove the trailing `&`"))
 }
 
@@ -128,8 +127,8 @@ fn check_blocked_by_other_server(_: &LintContext<'_>, server: &Server<'_>) -> Op
         start.programs.first().filter(|first| first.range.start < program.range.start && first.role != program.role)?;
     let line = start.line.as_ref().filter(|line| line.is_plain && !line.has_background)?;
     let message = msg!(
-        "the {} never starts: `{}` runs first in the foreground and never exits",
-        server.role.as_str(),
+        "{} never starts: `{}` runs first in the foreground and never exits",
+        server.role.noun_phrase(),
         first.word
     );
     Some(error_finding(message, server.argument_location(&line.text), "run each server in its own container"))

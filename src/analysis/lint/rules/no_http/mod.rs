@@ -25,8 +25,8 @@ fn check_ingress(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagn
     }
     let service = context.inventory.ingress_to(server.workload)?;
     let message = msg!(
-        "an Ingress forwards only HTTP, which the {} does not serve: clients cannot connect",
-        server.role.as_str()
+        "an Ingress forwards only HTTP, which {} does not serve: clients cannot connect",
+        server.role.noun_phrase()
     );
     Some(
         service

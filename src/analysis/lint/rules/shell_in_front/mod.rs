@@ -25,7 +25,7 @@ fn check_shell_outlives_server(_: &LintContext<'_>, server: &Server<'_>) -> Opti
     let commands = shell::read(server.shell_script()?).commands;
     commands.last()?.words.first().filter(|word| matches!(word.as_str(), "tail" | "sleep"))?;
     let message =
-        msg!("the {} is not restarted when it exits: the shell keeps the container running", server.role.as_str());
+        msg!("{} is not restarted when it exits: the shell keeps the container running", server.role.noun_phrase());
     Some(
         Diagnostic::warning(CODE, message)
             .at(server.command_location())

@@ -72,7 +72,7 @@ fn check_store(context: &LintContext<'_>, storage: &StorageIndex<'_>, server: &S
     let is_certain = !server.has_init_containers()
         && (cause == RootOwnershipCause::HostPath || (cause == RootOwnershipCause::BlockStorageClass && is_template));
     let (severity, message) = if is_certain {
-        (Severity::Error, msg!("the {} exits at startup: its volume is owned by root", server.role.as_str()))
+        (Severity::Error, msg!("{} exits at startup: its volume is owned by root", server.role.noun_phrase()))
     } else {
         // Skip workloads that `rmq` rendered: it omits `fsGroup` only where the platform assigns one. Also skip
         // workloads with a ready Pod, which proves that the volume is writable.
@@ -81,8 +81,8 @@ fn check_store(context: &LintContext<'_>, storage: &StorageIndex<'_>, server: &S
             return None;
         }
         let message = msg!(
-            "the {} exits at startup if this volume is owned by root, as new cloud disks are",
-            server.role.as_str()
+            "{} exits at startup if this volume is owned by root, as new cloud disks are",
+            server.role.noun_phrase()
         );
         (Severity::Warning, message)
     };

@@ -22,9 +22,9 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let is_local = cluster.brokers.persistence.r#type == PersistenceType::Local;
     let controllers = cluster.controllers.iter().filter(|_| is_local).map(|controllers| *controllers.replicas).max();
     let (replicas, nodes) = (*cluster.brokers.replicas, cluster.nodes.len());
-    let (replicas, subject) = match controllers {
-        Some(controllers) if controllers > replicas => (controllers as usize, "controller"),
-        _ => (replicas as usize, "replica of a broker group"),
+    let (replicas, ratio) = match controllers {
+        Some(controllers) if controllers > replicas => (controllers as usize, msg!("one per controller")),
+        _ => (replicas as usize, msg!("one per replica of a broker group")),
     };
     if nodes >= replicas {
         return;
@@ -33,7 +33,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         Some((reason, location)) => diagnostics.push(
             cluster
                 .nodes
-                .error(CODE, msg!("expected {} nodes (one per {}), found {}", replicas, subject, nodes))
+                .error(CODE, msg!("expected {} nodes ({}), found {}", replicas, ratio, nodes))
                 .at(cluster.nodes.location.or(location))
                 .note(reason)
                 .help(msg!("list {} entries under `nodes`, each with a name and an address", replicas)),
@@ -70,8 +70,8 @@ fn report_pending_pods(cluster: &Cluster, node_count: usize, diagnostics: &mut D
         .map(|member| member.pod.as_str())
         .collect();
     let names = match pods.as_slice() {
-        [a, b, c, rest @ ..] if !rest.is_empty() => format!("{a}, {b}, {c} and {} more", rest.len()),
-        _ => pods.join(", "),
+        [a, b, c, rest @ ..] if !rest.is_empty() => msg!("{} and {} more", format!("{a}, {b}, {c}"), rest.len()),
+        _ => pods.join(", ").into(),
     };
     diagnostics.push(
         cluster

@@ -27,11 +27,11 @@ pub(super) const RULE: Rule = Rule {
 /// The maximum number of unknown keys to report per config, because each one is compared with all known keys.
 const MAX_FINDINGS: usize = 1000;
 
-const CONFIG_FILES: [(ConfigFile, &str); 4] = [
-    (ConfigFile::Broker, "broker"),
-    (ConfigFile::NameServer, "name server"),
-    (ConfigFile::Controller, "controller"),
-    (ConfigFile::Proxy, "proxy"),
+const CONFIG_FILES: [(ConfigFile, Role); 4] = [
+    (ConfigFile::Broker, Role::Broker),
+    (ConfigFile::NameServer, Role::NameServer),
+    (ConfigFile::Controller, Role::Controller),
+    (ConfigFile::Proxy, Role::Proxy),
 ];
 
 /// The version that renamed `mapedFileSize…` to `mappedFileSize…`. No other key was removed between 4.2.0 and the
@@ -238,13 +238,11 @@ fn unknown_key_finding(config: &ServerConfig, entry: &ConfigEntry) -> Diagnostic
     if let Some(name) = intended.filter(|name| name.eq_ignore_ascii_case(key)) {
         return wrong_case_finding(config, entry, name);
     }
-    if let Some((other, server_name)) =
-        CONFIG_FILES.iter().find(|(other, _)| newest_key_definition(*other, key).is_some())
-    {
+    if let Some((other, reader)) = CONFIG_FILES.iter().find(|(other, _)| newest_key_definition(*other, key).is_some()) {
         // Name servers and controllers often get a copy of the broker's config file.
         let is_copy = *other == ConfigFile::Broker && matches!(config.role, Role::NameServer | Role::Controller);
         let severity = ignored_key_severity(*other, (!is_copy).then_some(key), entry, config);
-        let message = msg!("`{}` is ignored here: only the {} reads it", key, Message::from(*server_name));
+        let message = msg!("`{}` is ignored here: only {} reads it", key, reader.noun_phrase());
         return entry.key.finding(severity, CODE, message).help("move it to that component's config file");
     }
     let redacted = redacted_key(key, &entry.value);
