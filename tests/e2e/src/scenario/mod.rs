@@ -66,6 +66,7 @@ mod shell;
 mod standalone;
 mod store_emptied;
 mod survives;
+mod tasks;
 mod throughput;
 mod tls_switched;
 mod topics;
@@ -221,6 +222,7 @@ pub const ALL: &[&Scenario] = &[
     &node_replaced::SCENARIO,
     &disks_grown::SCENARIO,
     &disk_lost::SCENARIO,
+    &tasks::SCENARIO,
     &doc_commands::README_SCENARIO,
     &doc_commands::SCENARIO,
 ];
