@@ -164,30 +164,30 @@ pub struct ArgWrapper<T>(pub T);
 #[doc(hidden)]
 pub trait MessageToArg {
     /// Returns the argument as a nested message.
-    fn to_arg(&self) -> MessageArg;
+    fn gap(&self) -> MessageArg;
 }
 
 /// Converts a `msg!` argument that implements `Display`.
 #[doc(hidden)]
 pub trait DisplayToArg {
     /// Returns the argument as formatted text.
-    fn to_arg(&self) -> MessageArg;
+    fn gap(&self) -> MessageArg;
 }
 
 impl MessageToArg for ArgWrapper<&Message> {
-    fn to_arg(&self) -> MessageArg {
+    fn gap(&self) -> MessageArg {
         MessageArg::Sentence(self.0.clone())
     }
 }
 
 impl MessageToArg for ArgWrapper<&&Message> {
-    fn to_arg(&self) -> MessageArg {
+    fn gap(&self) -> MessageArg {
         MessageArg::Sentence((*self.0).clone())
     }
 }
 
 impl<T: fmt::Display> DisplayToArg for &ArgWrapper<&T> {
-    fn to_arg(&self) -> MessageArg {
+    fn gap(&self) -> MessageArg {
         MessageArg::Text(self.0.to_string())
     }
 }
@@ -200,7 +200,7 @@ macro_rules! msg {
         $crate::diagnostic::Message::new($template, vec![$({
             #[allow(unused_imports, reason = "each argument uses only one of the two traits")]
             use $crate::diagnostic::message::{MessageToArg as _, DisplayToArg as _};
-            (&$crate::diagnostic::message::ArgWrapper(&$arg)).to_arg()
+            (&$crate::diagnostic::message::ArgWrapper(&$arg)).gap()
         }),*])
     };
 }

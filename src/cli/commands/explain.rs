@@ -14,10 +14,11 @@ use crate::rocketmq::keys::{self, ConfigFile, DefaultValue, Key, KeyType, Table}
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "explain",
-    about: "Explain an error code or a RocketMQ config key",
+    about: "Explain an error code, a RocketMQ config key or a client error",
     examples: "\
 Examples:
   {program} explain RMQ601
+  {program} explain \"CODE: 14\"
   {program} explain brokerIP1
   {program} explain broker.conf haListenPort --version 4.9.7",
     define,
@@ -36,7 +37,8 @@ fn define(command: Command) -> Command {
     let arguments = Arg::new("word").value_name("CODE|KEY|ERROR").num_args(1..).required(true);
     let version = "RocketMQ version; default: the latest supported version";
     command.args([
-        arguments.help("A code such as RMQ601, a rule name, or a config key, optionally preceded by its file name"),
+        arguments
+            .help("A code such as RMQ601, a rule name, a client error, or a config key with an optional file name"),
         flags::option("version", "VERSION", version),
     ])
 }
@@ -48,14 +50,25 @@ fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
             .and_then(|file| explain_key(&[file], key, parse_version_flag(matches)?, language)),
         [name] => match pages::documentation(name, language) {
             Some(page) => Ok(page),
+            None if key_name(name).contains(' ') || key_name(name).eq_ignore_ascii_case("code") => {
+                Err(unknown_client_error())
+            }
             None => explain_key(&CONFIG_FILES, name, parse_version_flag(matches)?, language),
         },
-        _ => Err(Diagnostic::error(code::INVALID_VALUE, msg!("the arguments are not a known client error"))
-            .help(usage_help())
-            .into()),
+        _ => Err(unknown_client_error()),
     };
     let client_error = || client_errors::section(&arguments.join(" "), language);
     io::write_stdout(&text.or_else(|error| client_error().ok_or(error))?)
+}
+
+/// The message does not repeat the arguments, because a pasted log line can contain credentials.
+fn unknown_client_error() -> Diagnostics {
+    Diagnostic::error(code::INVALID_VALUE, msg!("`rmq` does not know this client error")).help(usage_help()).into()
+}
+
+/// Returns the key of a pasted `key=value` line.
+fn key_name(line: &str) -> &str {
+    line.split(['=', ':']).next().unwrap_or_default().trim_matches([' ', '"', '`'])
 }
 
 fn usage_help() -> Message {
@@ -88,8 +101,7 @@ fn explain_key(
     version: Option<Version>,
     language: Language,
 ) -> Result<String, Diagnostics> {
-    // The user may have pasted a whole `key=value` line, so keep only the key.
-    let name = name.split(['=', ':']).next().unwrap_or_default().trim_matches([' ', '"', '`']);
+    let name = key_name(name);
     let newest = Table::all().last();
     let table = version.map_or(newest, |version| keys::for_version(version).table()).or(newest);
     let mut out = String::new();

@@ -3,7 +3,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-smoke-test-72ef9e
+  name: rocketmq-smoke-test-18f9b3
   namespace: default
   labels:
     app.kubernetes.io/component: smoke-test
@@ -46,21 +46,21 @@ spec:
         - "-c"
         args:
         - |
-          # Puts what only Secrets hold into the files that RocketMQ reads, in a volume that lies in memory.
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
           set -eu
           umask 077
 
-          # Prints the FILE of a Secret, if RocketMQ can read it where it goes.
+          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
           secret() {
             local text
             text=$(cat "/secrets/$1")
             case $text in
             '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret of $1 must hold 1 to 64 ASCII characters without blanks, quotes and backslashes." >&2
+              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
               exit 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret of $1 is longer than 64 characters." >&2 && exit 1; }
+            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
           }
 
@@ -77,7 +77,7 @@ spec:
               printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
-            # It ends with a brace on a line of its own.
+            # The last line of the file is the closing brace.
             { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
@@ -113,7 +113,7 @@ spec:
         - "-c"
         args:
         - |
-          # Sends a message of its own and reads it back. mqadmin ends with 0 even when it fails, so only its words count.
+          # Sends a test message and reads it back. mqadmin exits with 0 even on failure, so the script checks its output.
           mqadmin() {
             in_time || return
             java -Xms64m -Xmx256m -XX:-UsePerfData -Duser.home=/home/rocketmq -Drocketmq.client.logUseSlf4j=true \
@@ -141,7 +141,7 @@ spec:
             fi
             sleep 3
           done
-          if [ -n "$message" ]; then echo "FAILED: $message was sent, but not read back"; else echo "FAILED: no message was taken"; fi
+          if [ -n "$message" ]; then echo "FAILED: $message was sent, but not read back"; else echo "FAILED: no message could be sent"; fi
           grep -hv -e '^[[:space:]]*at ' -e '^[[:space:]]*\.\.\. ' /tmp/answer /tmp/errors
           exit 1
         env:

@@ -30,9 +30,9 @@ spec:
     kind: ClusterIssuer
     name: company
   privateKey:
-    # RocketMQ reads no other form.
+    # RocketMQ supports only this key encoding.
     encoding: PKCS8
-    # It takes a new certificate only together with a new key.
+    # RocketMQ reloads a certificate only if the private key changes too.
     rotationPolicy: Always
   usages:
   - digital signature
@@ -112,7 +112,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: namesrv
@@ -144,7 +144,7 @@ spec:
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
   selector:
     matchLabels:
@@ -263,7 +263,7 @@ spec:
       - name: config
         configMap:
           name: rocketmq-namesrv-config
-      # Only key-value settings of the name server itself: routes are registered anew.
+      # Holds only the name server's KV config. Brokers register their routes again after a restart.
       - name: data
         emptyDir:
           sizeLimit: 64Mi
@@ -403,7 +403,7 @@ metadata:
     argocd.argoproj.io/sync-wave: "1"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: controller
@@ -432,15 +432,15 @@ metadata:
 spec:
   serviceName: rocketmq-controller-headless
   replicas: 3
-  # Controllers elect a leader together: one that waited for another to be ready would wait forever.
+  # Start Pods in parallel: controllers need a quorum to become ready, so an ordered start would deadlock.
   podManagementPolicy: Parallel
   minReadySeconds: 15
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
-  # Brokers are refused by controllers that have forgotten them.
+  # Keep the PVCs: controllers that lose their state reject the existing brokers.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -843,7 +843,7 @@ metadata:
     argocd.argoproj.io/sync-wave: "2"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -884,9 +884,9 @@ spec:
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
-  # Messages outlive the StatefulSet.
+  # Keep the PVCs, and their messages, when the StatefulSet is deleted or scaled down.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -940,21 +940,21 @@ spec:
         - "-c"
         args:
         - |
-          # Puts what only Secrets hold into the files that RocketMQ reads, in a volume that lies in memory.
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
           set -eu
           umask 077
 
-          # Prints the FILE of a Secret, if RocketMQ can read it where it goes.
+          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
           secret() {
             local text
             text=$(cat "/secrets/$1")
             case $text in
             '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret of $1 must hold 1 to 64 ASCII characters without blanks, quotes and backslashes." >&2
+              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
               exit 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret of $1 is longer than 64 characters." >&2 && exit 1; }
+            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
           }
 
@@ -971,7 +971,7 @@ spec:
               printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
-            # It ends with a brace on a line of its own.
+            # The last line of the file is the closing brace.
             { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
@@ -1350,7 +1350,7 @@ spec:
     targetPort: 8081
     nodePort: 30081
     protocol: TCP
-  # One number everywhere: clients are sent to the port that the proxies listen on.
+  # The port numbers must match: the proxies advertise the port that they listen on.
   - name: remoting
     port: 30080
     targetPort: 30080
@@ -1424,21 +1424,21 @@ spec:
         - "-c"
         args:
         - |
-          # Puts what only Secrets hold into the files that RocketMQ reads, in a volume that lies in memory.
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
           set -eu
           umask 077
 
-          # Prints the FILE of a Secret, if RocketMQ can read it where it goes.
+          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
           secret() {
             local text
             text=$(cat "/secrets/$1")
             case $text in
             '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret of $1 must hold 1 to 64 ASCII characters without blanks, quotes and backslashes." >&2
+              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
               exit 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret of $1 is longer than 64 characters." >&2 && exit 1; }
+            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
           }
 
@@ -1455,7 +1455,7 @@ spec:
               printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
-            # It ends with a brace on a line of its own.
+            # The last line of the file is the closing brace.
             { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
@@ -1879,21 +1879,21 @@ spec:
         - "-c"
         args:
         - |
-          # Puts what only Secrets hold into the files that RocketMQ reads, in a volume that lies in memory.
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
           set -eu
           umask 077
 
-          # Prints the FILE of a Secret, if RocketMQ can read it where it goes.
+          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
           secret() {
             local text
             text=$(cat "/secrets/$1")
             case $text in
             '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret of $1 must hold 1 to 64 ASCII characters without blanks, quotes and backslashes." >&2
+              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
               exit 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret of $1 is longer than 64 characters." >&2 && exit 1; }
+            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
           }
 
@@ -1910,7 +1910,7 @@ spec:
               printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
-            # It ends with a brace on a line of its own.
+            # The last line of the file is the closing brace.
             { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi
@@ -1938,7 +1938,7 @@ spec:
         - name: credentials
           mountPath: /run/rocketmq
       containers:
-      # For `kubectl exec`: no tool starts a second Java process in the Pod of a broker.
+      # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
       - name: toolbox
         image: apache/rocketmq:5.5.0
         imagePullPolicy: IfNotPresent
@@ -2041,21 +2041,21 @@ spec:
         - "-c"
         args:
         - |
-          # Puts what only Secrets hold into the files that RocketMQ reads, in a volume that lies in memory.
+          # Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
           set -eu
           umask 077
 
-          # Prints the FILE of a Secret, if RocketMQ can read it where it goes.
+          # Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
           secret() {
             local text
             text=$(cat "/secrets/$1")
             case $text in
             '' | *[!!-~]* | *['"'\\]*)
-              echo "The Secret of $1 must hold 1 to 64 ASCII characters without blanks, quotes and backslashes." >&2
+              echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
               exit 1
               ;;
             esac
-            [ ${#text} -le 64 ] || { echo "The Secret of $1 is longer than 64 characters." >&2 && exit 1; }
+            [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
             printf %s "$text"
           }
 
@@ -2072,7 +2072,7 @@ spec:
               printf '%s\n' "$line"
             done < /etc/rocketmq/users.yml > users.yml
           elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
-            # It ends with a brace on a line of its own.
+            # The last line of the file is the closing brace.
             { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
               "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
           fi

@@ -3,7 +3,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rocketmq-smoke-test-9b527a
+  name: rocketmq-smoke-test-cf15fb
   namespace: default
   labels:
     app.kubernetes.io/component: smoke-test
@@ -46,7 +46,7 @@ spec:
         - "-c"
         args:
         - |
-          # Sends a message of its own and reads it back. mqadmin ends with 0 even when it fails, so only its words count.
+          # Sends a test message and reads it back. mqadmin exits with 0 even on failure, so the script checks its output.
           mqadmin() {
             in_time || return
             java -Xms64m -Xmx256m -XX:-UsePerfData -Duser.home=/home/rocketmq -Drocketmq.client.logUseSlf4j=true \
@@ -74,7 +74,7 @@ spec:
             fi
             sleep 3
           done
-          if [ -n "$message" ]; then echo "FAILED: $message was sent, but not read back"; else echo "FAILED: no message was taken"; fi
+          if [ -n "$message" ]; then echo "FAILED: $message was sent, but not read back"; else echo "FAILED: no message could be sent"; fi
           grep -hv -e '^[[:space:]]*at ' -e '^[[:space:]]*\.\.\. ' /tmp/answer /tmp/errors
           exit 1
         env:

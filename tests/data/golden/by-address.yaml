@@ -76,7 +76,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: namesrv
@@ -102,8 +102,8 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 spec:
   type: NodePort
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: namesrv
@@ -131,8 +131,8 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 spec:
   type: NodePort
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: namesrv
@@ -160,8 +160,8 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 spec:
   type: NodePort
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: namesrv
@@ -195,7 +195,7 @@ spec:
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
   selector:
     matchLabels:
@@ -307,7 +307,7 @@ spec:
       - name: config
         configMap:
           name: rocketmq-namesrv-config
-      # Only key-value settings of the name server itself: routes are registered anew.
+      # Holds only the name server's KV config. Brokers register their routes again after a restart.
       - name: data
         emptyDir:
           sizeLimit: 64Mi
@@ -444,7 +444,7 @@ metadata:
     argocd.argoproj.io/sync-wave: "1"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: controller
@@ -476,7 +476,7 @@ spec:
   - ReadWriteOnce
   persistentVolumeReclaimPolicy: Retain
   volumeMode: Filesystem
-  # Reserved for the claim of one Pod, which the scheduler then places on this node.
+  # Reserved for one Pod's PVC, so the scheduler places that Pod on this node.
   claimRef:
     apiVersion: v1
     kind: PersistentVolumeClaim
@@ -513,7 +513,7 @@ spec:
   - ReadWriteOnce
   persistentVolumeReclaimPolicy: Retain
   volumeMode: Filesystem
-  # Reserved for the claim of one Pod, which the scheduler then places on this node.
+  # Reserved for one Pod's PVC, so the scheduler places that Pod on this node.
   claimRef:
     apiVersion: v1
     kind: PersistentVolumeClaim
@@ -550,7 +550,7 @@ spec:
   - ReadWriteOnce
   persistentVolumeReclaimPolicy: Retain
   volumeMode: Filesystem
-  # Reserved for the claim of one Pod, which the scheduler then places on this node.
+  # Reserved for one Pod's PVC, so the scheduler places that Pod on this node.
   claimRef:
     apiVersion: v1
     kind: PersistentVolumeClaim
@@ -584,15 +584,15 @@ metadata:
 spec:
   serviceName: rocketmq-controller-headless
   replicas: 3
-  # Controllers elect a leader together: one that waited for another to be ready would wait forever.
+  # Start Pods in parallel: controllers need a quorum to become ready, so an ordered start would deadlock.
   podManagementPolicy: Parallel
   minReadySeconds: 15
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
-  # Brokers are refused by controllers that have forgotten them.
+  # Keep the PVCs: controllers that lose their state reject the existing brokers.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -959,7 +959,7 @@ metadata:
     argocd.argoproj.io/sync-wave: "2"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -989,8 +989,8 @@ metadata:
     argocd.argoproj.io/sync-wave: "2"
 spec:
   type: NodePort
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -999,13 +999,13 @@ spec:
     rmq.dev/group: "0"
     statefulset.kubernetes.io/pod-name: rocketmq-broker-0
   ports:
-  # One number everywhere: clients are given the port that the broker listens on.
+  # The port numbers must match: the broker advertises the port that it listens on.
   - name: broker
     port: 30011
     targetPort: 30011
     nodePort: 30011
     protocol: TCP
-  # The other brokers of its group copy topics over this port, two below the one for clients.
+  # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 30009
     targetPort: 30009
@@ -1029,8 +1029,8 @@ metadata:
     argocd.argoproj.io/sync-wave: "2"
 spec:
   type: NodePort
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -1039,13 +1039,13 @@ spec:
     rmq.dev/group: "0"
     statefulset.kubernetes.io/pod-name: rocketmq-broker-1
   ports:
-  # One number everywhere: clients are given the port that the broker listens on.
+  # The port numbers must match: the broker advertises the port that it listens on.
   - name: broker
     port: 30015
     targetPort: 30015
     nodePort: 30015
     protocol: TCP
-  # The other brokers of its group copy topics over this port, two below the one for clients.
+  # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 30013
     targetPort: 30013
@@ -1069,8 +1069,8 @@ metadata:
     argocd.argoproj.io/sync-wave: "2"
 spec:
   type: NodePort
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -1079,13 +1079,13 @@ spec:
     rmq.dev/group: "0"
     statefulset.kubernetes.io/pod-name: rocketmq-broker-2
   ports:
-  # One number everywhere: clients are given the port that the broker listens on.
+  # The port numbers must match: the broker advertises the port that it listens on.
   - name: broker
     port: 30019
     targetPort: 30019
     nodePort: 30019
     protocol: TCP
-  # The other brokers of its group copy topics over this port, two below the one for clients.
+  # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 30017
     targetPort: 30017
@@ -1113,7 +1113,7 @@ spec:
   - ReadWriteOnce
   persistentVolumeReclaimPolicy: Retain
   volumeMode: Filesystem
-  # Reserved for the claim of one Pod, which the scheduler then places on this node.
+  # Reserved for one Pod's PVC, so the scheduler places that Pod on this node.
   claimRef:
     apiVersion: v1
     kind: PersistentVolumeClaim
@@ -1151,7 +1151,7 @@ spec:
   - ReadWriteOnce
   persistentVolumeReclaimPolicy: Retain
   volumeMode: Filesystem
-  # Reserved for the claim of one Pod, which the scheduler then places on this node.
+  # Reserved for one Pod's PVC, so the scheduler places that Pod on this node.
   claimRef:
     apiVersion: v1
     kind: PersistentVolumeClaim
@@ -1189,7 +1189,7 @@ spec:
   - ReadWriteOnce
   persistentVolumeReclaimPolicy: Retain
   volumeMode: Filesystem
-  # Reserved for the claim of one Pod, which the scheduler then places on this node.
+  # Reserved for one Pod's PVC, so the scheduler places that Pod on this node.
   claimRef:
     apiVersion: v1
     kind: PersistentVolumeClaim
@@ -1230,9 +1230,9 @@ spec:
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
-  # Messages outlive the StatefulSet.
+  # Keep the PVCs, and their messages, when the StatefulSet is deleted or scaled down.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -1391,7 +1391,7 @@ spec:
         - name: config
           mountPath: /etc/rocketmq
           readOnly: true
-        # What Java has read: the folder shows a change before the Pod is replaced.
+        # The config that the broker started with. A subPath mount does not follow ConfigMap updates.
         - name: config
           mountPath: /run/broker.conf
           subPathExpr: $(POD_NAME).conf
@@ -1722,7 +1722,7 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       containers:
-      # For `kubectl exec`: no tool starts a second Java process in the Pod of a broker.
+      # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
       - name: toolbox
         image: apache/rocketmq:5.5.0
         imagePullPolicy: IfNotPresent

@@ -76,7 +76,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: namesrv
@@ -108,7 +108,7 @@ spec:
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
   selector:
     matchLabels:
@@ -220,7 +220,7 @@ spec:
       - name: config
         configMap:
           name: rocketmq-namesrv-config
-      # Only key-value settings of the name server itself: routes are registered anew.
+      # Holds only the name server's KV config. Brokers register their routes again after a restart.
       - name: data
         emptyDir:
           sizeLimit: 64Mi
@@ -357,7 +357,7 @@ metadata:
     argocd.argoproj.io/sync-wave: "1"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: controller
@@ -386,15 +386,15 @@ metadata:
 spec:
   serviceName: rocketmq-controller-headless
   replicas: 3
-  # Controllers elect a leader together: one that waited for another to be ready would wait forever.
+  # Start Pods in parallel: controllers need a quorum to become ready, so an ordered start would deadlock.
   podManagementPolicy: Parallel
   minReadySeconds: 15
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
-  # Brokers are refused by controllers that have forgotten them.
+  # Keep the PVCs: controllers that lose their state reject the existing brokers.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -760,7 +760,7 @@ metadata:
     argocd.argoproj.io/sync-wave: "2"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -801,9 +801,9 @@ spec:
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
-  # Messages outlive the StatefulSet.
+  # Keep the PVCs, and their messages, when the StatefulSet is deleted or scaled down.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -947,7 +947,7 @@ spec:
         - name: config
           mountPath: /etc/rocketmq
           readOnly: true
-        # What Java has read: the folder shows a change before the Pod is replaced.
+        # The config that the broker started with. A subPath mount does not follow ConfigMap updates.
         - name: config
           mountPath: /run/broker.conf
           subPathExpr: $(POD_NAME).conf
@@ -1323,7 +1323,7 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       containers:
-      # For `kubectl exec`: no tool starts a second Java process in the Pod of a broker.
+      # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
       - name: toolbox
         image: apache/rocketmq:5.5.0
         imagePullPolicy: IfNotPresent

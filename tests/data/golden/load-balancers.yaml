@@ -76,7 +76,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: namesrv
@@ -110,7 +110,7 @@ spec:
     app.kubernetes.io/instance: rocketmq
     app.kubernetes.io/name: rocketmq
   ports:
-  # Each of them knows every broker: any may answer.
+  # Every name server has all routes, so any of them can serve a request.
   - name: namesrv
     port: 9876
     targetPort: 9876
@@ -136,7 +136,7 @@ spec:
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
   selector:
     matchLabels:
@@ -248,7 +248,7 @@ spec:
       - name: config
         configMap:
           name: rocketmq-namesrv-config
-      # Only key-value settings of the name server itself: routes are registered anew.
+      # Holds only the name server's KV config. Brokers register their routes again after a restart.
       - name: data
         emptyDir:
           sizeLimit: 64Mi
@@ -385,7 +385,7 @@ metadata:
     argocd.argoproj.io/sync-wave: "1"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: controller
@@ -414,15 +414,15 @@ metadata:
 spec:
   serviceName: rocketmq-controller-headless
   replicas: 3
-  # Controllers elect a leader together: one that waited for another to be ready would wait forever.
+  # Start Pods in parallel: controllers need a quorum to become ready, so an ordered start would deadlock.
   podManagementPolicy: Parallel
   minReadySeconds: 15
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
-  # Brokers are refused by controllers that have forgotten them.
+  # Keep the PVCs: controllers that lose their state reject the existing brokers.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -788,7 +788,7 @@ metadata:
     argocd.argoproj.io/sync-wave: "2"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -819,8 +819,8 @@ metadata:
 spec:
   type: LoadBalancer
   loadBalancerIP: "192.168.1.209"
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -829,12 +829,12 @@ spec:
     rmq.dev/group: "0"
     statefulset.kubernetes.io/pod-name: rocketmq-broker-0
   ports:
-  # One number everywhere: clients are given the port that the broker listens on.
+  # The port numbers must match: the broker advertises the port that it listens on.
   - name: broker
     port: 10911
     targetPort: 10911
     protocol: TCP
-  # The other brokers of its group copy topics over this port, two below the one for clients.
+  # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 10909
     targetPort: 10909
@@ -858,8 +858,8 @@ metadata:
 spec:
   type: LoadBalancer
   loadBalancerIP: "192.168.1.210"
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -868,12 +868,12 @@ spec:
     rmq.dev/group: "0"
     statefulset.kubernetes.io/pod-name: rocketmq-broker-1
   ports:
-  # One number everywhere: clients are given the port that the broker listens on.
+  # The port numbers must match: the broker advertises the port that it listens on.
   - name: broker
     port: 10915
     targetPort: 10915
     protocol: TCP
-  # The other brokers of its group copy topics over this port, two below the one for clients.
+  # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 10913
     targetPort: 10913
@@ -897,8 +897,8 @@ metadata:
 spec:
   type: LoadBalancer
   loadBalancerIP: "192.168.1.211"
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -907,12 +907,12 @@ spec:
     rmq.dev/group: "0"
     statefulset.kubernetes.io/pod-name: rocketmq-broker-2
   ports:
-  # One number everywhere: clients are given the port that the broker listens on.
+  # The port numbers must match: the broker advertises the port that it listens on.
   - name: broker
     port: 10919
     targetPort: 10919
     protocol: TCP
-  # The other brokers of its group copy topics over this port, two below the one for clients.
+  # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 10917
     targetPort: 10917
@@ -942,9 +942,9 @@ spec:
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
-  # Messages outlive the StatefulSet.
+  # Keep the PVCs, and their messages, when the StatefulSet is deleted or scaled down.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -1103,7 +1103,7 @@ spec:
         - name: config
           mountPath: /etc/rocketmq
           readOnly: true
-        # What Java has read: the folder shows a change before the Pod is replaced.
+        # The config that the broker started with. A subPath mount does not follow ConfigMap updates.
         - name: config
           mountPath: /run/broker.conf
           subPathExpr: $(POD_NAME).conf
@@ -1312,7 +1312,7 @@ spec:
     port: 8081
     targetPort: 8081
     protocol: TCP
-  # One number everywhere: clients are sent to the port that the proxies listen on.
+  # The port numbers must match: the proxies advertise the port that they listen on.
   - name: remoting
     port: 8080
     targetPort: 8080
@@ -1719,7 +1719,7 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       containers:
-      # For `kubectl exec`: no tool starts a second Java process in the Pod of a broker.
+      # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
       - name: toolbox
         image: apache/rocketmq:5.5.0
         imagePullPolicy: IfNotPresent

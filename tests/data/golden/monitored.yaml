@@ -76,7 +76,7 @@ metadata:
     app.kubernetes.io/version: "5.5.0"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: namesrv
@@ -108,7 +108,7 @@ spec:
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
   selector:
     matchLabels:
@@ -220,7 +220,7 @@ spec:
       - name: config
         configMap:
           name: rocketmq-namesrv-config
-      # Only key-value settings of the name server itself: routes are registered anew.
+      # Holds only the name server's KV config. Brokers register their routes again after a restart.
       - name: data
         emptyDir:
           sizeLimit: 64Mi
@@ -357,7 +357,7 @@ metadata:
     argocd.argoproj.io/sync-wave: "1"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: controller
@@ -386,15 +386,15 @@ metadata:
 spec:
   serviceName: rocketmq-controller-headless
   replicas: 3
-  # Controllers elect a leader together: one that waited for another to be ready would wait forever.
+  # Start Pods in parallel: controllers need a quorum to become ready, so an ordered start would deadlock.
   podManagementPolicy: Parallel
   minReadySeconds: 15
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
-  # Brokers are refused by controllers that have forgotten them.
+  # Keep the PVCs: controllers that lose their state reject the existing brokers.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -760,7 +760,7 @@ metadata:
     argocd.argoproj.io/sync-wave: "2"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -801,9 +801,9 @@ spec:
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
-  # Messages outlive the StatefulSet.
+  # Keep the PVCs, and their messages, when the StatefulSet is deleted or scaled down.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -947,7 +947,7 @@ spec:
         - name: config
           mountPath: /etc/rocketmq
           readOnly: true
-        # What Java has read: the folder shows a change before the Pod is replaced.
+        # The config that the broker started with. A subPath mount does not follow ConfigMap updates.
         - name: config
           mountPath: /run/broker.conf
           subPathExpr: $(POD_NAME).conf
@@ -1155,7 +1155,7 @@ spec:
     port: 8081
     targetPort: 8081
     protocol: TCP
-  # One number everywhere: clients are sent to the port that the proxies listen on.
+  # The port numbers must match: the proxies advertise the port that they listen on.
   - name: remoting
     port: 8080
     targetPort: 8080
@@ -1545,12 +1545,12 @@ spec:
   - port: metrics
     interval: 30s
     relabelings:
-    # `up` says whether a Pod is ready. A broker is while it has every message that its group has acknowledged.
+    # Adds Pod readiness to `up` as a label. In controller mode, a replica that is out of sync is not ready.
     - sourceLabels:
       - __meta_kubernetes_pod_ready
       targetLabel: ready
     metricRelabelings:
-    # On other series it would begin a new one at every change.
+    # Drop the label from other metrics, where each readiness change would start a new series.
     - action: labeldrop
       regex: ready
 ---
@@ -1582,7 +1582,7 @@ spec:
         namespace: default
         rocketmq: rocketmq
       annotations:
-        summary: "Prometheus gets no metrics of this cluster: it is down, or nobody watches it."
+        summary: "Prometheus has no metrics from this RocketMQ cluster: it is down or is not being scraped."
         summary_zh: "Prometheus 取不到该集群的任何指标：集群已停止，或处于无监控状态。"
         command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
         runbook: "docs/metrics.md, RocketMQNotScraped"
@@ -1597,8 +1597,8 @@ spec:
         rocketmq: rocketmq
         broker_group: rocketmq-broker
       annotations:
-        summary: "Broker group rocketmq-broker has no master: nobody can send messages to it."
-        summary_zh: "Broker 组 rocketmq-broker 没有主节点：无法向它发送消息。"
+        summary: "Broker group rocketmq-broker has no master: producers cannot send to it."
+        summary_zh: "Broker 组 rocketmq-broker 没有主 Broker：生产者无法向它发送消息。"
         command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
         runbook: "docs/metrics.md, RocketMQNoMaster"
     - alert: RocketMQCopyMissing
@@ -1612,8 +1612,8 @@ spec:
         rocketmq: rocketmq
         broker_group: rocketmq-broker
       annotations:
-        summary: "At most one broker of group rocketmq-broker has all messages: if it fails, they are lost."
-        summary_zh: "Broker 组 rocketmq-broker 最多只剩一份完整副本：再坏一个就会丢失消息。"
+        summary: "Broker group rocketmq-broker has at most one in-sync replica: messages are lost if that replica fails."
+        summary_zh: "Broker 组 rocketmq-broker 最多只剩一个同步副本：该副本再故障就会丢失消息。"
         command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
         runbook: "docs/metrics.md, RocketMQCopyMissing"
     - alert: RocketMQCopyMissing
@@ -1627,8 +1627,8 @@ spec:
         rocketmq: rocketmq
         broker_group: rocketmq-broker
       annotations:
-        summary: "Only {{ $value }} of 3 brokers of group rocketmq-broker have all messages."
-        summary_zh: "Broker 组 rocketmq-broker 的 3 个副本中只有 {{ $value }} 个完整。"
+        summary: "Only {{ $value }} of 3 replicas in broker group rocketmq-broker are in sync."
+        summary_zh: "Broker 组 rocketmq-broker 的 3 个副本中只有 {{ $value }} 个处于同步状态。"
         command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
         runbook: "docs/metrics.md, RocketMQCopyMissing"
     - alert: RocketMQSendsRefused
@@ -1642,8 +1642,8 @@ spec:
         namespace: default
         rocketmq: rocketmq
       annotations:
-        summary: "Broker group {{ $labels.node_id }} refuses or does not confirm {{ $value | humanizePercentage }} of all messages."
-        summary_zh: "Broker 组 {{ $labels.node_id }} 拒绝或未能确认 {{ $value | humanizePercentage }} 的消息。"
+        summary: "Broker group {{ $labels.node_id }} rejects or fails to acknowledge {{ $value | humanizePercentage }} of send requests."
+        summary_zh: "Broker 组 {{ $labels.node_id }} 拒绝或未能确认 {{ $value | humanizePercentage }} 的发送请求。"
         command: "kubectl -n default logs --tail=50 --prefix -l app.kubernetes.io/instance=rocketmq,app.kubernetes.io/component=broker"
         runbook: "docs/metrics.md, RocketMQSendsRefused"
     - alert: RocketMQDiskAlmostFull
@@ -1657,7 +1657,7 @@ spec:
         namespace: default
         rocketmq: rocketmq
       annotations:
-        summary: "{{ $value | humanizePercentage }} of {{ $labels.persistentvolumeclaim }} is used: at 90% the broker takes no more messages."
+        summary: "PVC {{ $labels.persistentvolumeclaim }} is {{ $value | humanizePercentage }} full: the broker rejects messages at 90%."
         summary_zh: "{{ $labels.persistentvolumeclaim }} 已用 {{ $value | humanizePercentage }}：达到 90% 时 Broker 不再接收消息。"
         command: "kubectl -n default exec rocketmq-broker-0 -- df -h /home/rocketmq/store"
         runbook: "docs/metrics.md, RocketMQDiskAlmostFull"
@@ -1674,8 +1674,8 @@ spec:
         namespace: default
         rocketmq: rocketmq
       annotations:
-        summary: "Messages of {{ $labels.topic }} wait for consumer group {{ $labels.consumer_group }}, the oldest for {{ $value | humanizeDuration }}."
-        summary_zh: "主题 {{ $labels.topic }} 的消息在等待消费组 {{ $labels.consumer_group }}，最久的已等待 {{ $value | humanizeDuration }}。"
+        summary: "Consumer group {{ $labels.consumer_group }} is lagging on topic {{ $labels.topic }}: the oldest unconsumed message is {{ $value | humanizeDuration }} old."
+        summary_zh: "消费组 {{ $labels.consumer_group }} 在主题 {{ $labels.topic }} 上有消息堆积，最早的未消费消息已等待 {{ $value | humanizeDuration }}。"
         command: "kubectl -n default exec deploy/rocketmq-toolbox -- sh mqadmin consumerProgress"
         runbook: "docs/metrics.md, RocketMQConsumersBehind"
     - alert: RocketMQConsumersGone
@@ -1688,8 +1688,8 @@ spec:
         namespace: default
         rocketmq: rocketmq
       annotations:
-        summary: "Consumer group {{ $labels.consumer_group }} has no consumer left: nobody reads {{ $labels.topic }}."
-        summary_zh: "消费组 {{ $labels.consumer_group }} 已没有消费者：主题 {{ $labels.topic }} 无人消费。"
+        summary: "Consumer group {{ $labels.consumer_group }} has no connected consumers: it is not consuming topic {{ $labels.topic }}."
+        summary_zh: "消费组 {{ $labels.consumer_group }} 没有在线的消费者：已停止消费主题 {{ $labels.topic }}。"
         command: "kubectl -n default exec deploy/rocketmq-toolbox -- sh mqadmin consumerProgress"
         runbook: "docs/metrics.md, RocketMQConsumersGone"
     - alert: RocketMQProxyFailing
@@ -1702,7 +1702,7 @@ spec:
         namespace: default
         rocketmq: rocketmq
       annotations:
-        summary: "{{ $value }} of 2 proxies serve clients; the others are down or find no broker."
+        summary: "Only {{ $value }} of 2 proxies are ready; the others are down or cannot find a broker."
         summary_zh: "2 个 Proxy 中只有 {{ $value }} 个可用，其余已停止或找不到 Broker。"
         command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
         runbook: "docs/metrics.md, RocketMQProxyFailing"
@@ -1716,8 +1716,8 @@ spec:
         namespace: default
         rocketmq: rocketmq
       annotations:
-        summary: "{{ $value }} of 3 controllers answer: without a majority no new master is elected."
-        summary_zh: "3 个控制器中只有 {{ $value }} 个应答：失去多数派后无法选出新的主节点。"
+        summary: "Only {{ $value }} of 3 controllers are up: without a quorum, no new master can be elected."
+        summary_zh: "3 个控制器中只有 {{ $value }} 个在线：失去多数派后无法选出新的主 Broker。"
         command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
         runbook: "docs/metrics.md, RocketMQControllerMissing"
 ---
@@ -1767,7 +1767,7 @@ data:
               "refId": "A"
             }
           ],
-          "title": "Masters / 主节点",
+          "title": "Masters / 主 Broker",
           "type": "stat"
         },
         {
@@ -1796,7 +1796,7 @@ data:
               "refId": "A"
             }
           ],
-          "title": "Brokers with all messages / 数据完整的 Broker",
+          "title": "In-sync brokers / 已同步的 Broker",
           "type": "stat"
         },
         {
@@ -1825,7 +1825,7 @@ data:
               "refId": "A"
             }
           ],
-          "title": "Messages taken / 写入消息",
+          "title": "Messages produced / 生产消息",
           "type": "stat"
         },
         {
@@ -1854,7 +1854,7 @@ data:
               "refId": "A"
             }
           ],
-          "title": "Messages handed out / 投递消息",
+          "title": "Messages consumed / 消费消息",
           "type": "stat"
         },
         {
@@ -1883,7 +1883,7 @@ data:
               "refId": "A"
             }
           ],
-          "title": "Taken, by topic / 写入，按主题",
+          "title": "Messages produced, by topic / 生产消息，按主题",
           "type": "timeseries"
         },
         {
@@ -1912,7 +1912,7 @@ data:
               "refId": "A"
             }
           ],
-          "title": "Handed out, by consumer group / 投递，按消费组",
+          "title": "Messages consumed, by consumer group / 消费消息，按消费组",
           "type": "timeseries"
         },
         {
@@ -1941,7 +1941,7 @@ data:
               "refId": "A"
             }
           ],
-          "title": "How long the oldest message waits / 最早未消费消息的等待时间",
+          "title": "Consumer lag (time) / 消费延迟",
           "type": "timeseries"
         },
         {
@@ -1970,7 +1970,7 @@ data:
               "refId": "A"
             }
           ],
-          "title": "Messages that wait / 未消费的消息数",
+          "title": "Consumer lag (messages) / 消息堆积量",
           "type": "timeseries"
         },
         {
@@ -1999,7 +1999,7 @@ data:
               "refId": "A"
             }
           ],
-          "title": "Answers to producers / 对生产者的应答",
+          "title": "Send responses, by code / 发送响应，按响应码",
           "type": "timeseries"
         },
         {
@@ -2028,7 +2028,7 @@ data:
               "refId": "A"
             }
           ],
-          "title": "Time to take a message, 99 of 100 / 写入耗时，第 99 百分位",
+          "title": "Send latency, p99 / 发送耗时，P99",
           "type": "timeseries"
         },
         {
@@ -2057,7 +2057,7 @@ data:
               "refId": "A"
             }
           ],
-          "title": "Requests in queues / 排队的请求",
+          "title": "Queued requests / 排队的请求",
           "type": "timeseries"
         },
         {
@@ -2115,7 +2115,7 @@ data:
               "refId": "A"
             }
           ],
-          "title": "Disk used / 磁盘使用率",
+          "title": "Disk usage / 磁盘使用率",
           "type": "timeseries"
         }
       ],
@@ -2183,7 +2183,7 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       containers:
-      # For `kubectl exec`: no tool starts a second Java process in the Pod of a broker.
+      # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
       - name: toolbox
         image: apache/rocketmq:5.5.0
         imagePullPolicy: IfNotPresent

@@ -69,7 +69,7 @@ metadata:
     app.kubernetes.io/version: "4.9.7"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: namesrv
@@ -95,8 +95,8 @@ metadata:
     app.kubernetes.io/version: "4.9.7"
 spec:
   type: NodePort
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: namesrv
@@ -124,8 +124,8 @@ metadata:
     app.kubernetes.io/version: "4.9.7"
 spec:
   type: NodePort
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: namesrv
@@ -153,8 +153,8 @@ metadata:
     app.kubernetes.io/version: "4.9.7"
 spec:
   type: NodePort
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: namesrv
@@ -188,7 +188,7 @@ spec:
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
   selector:
     matchLabels:
@@ -304,7 +304,7 @@ spec:
       - name: config
         configMap:
           name: rocketmq-namesrv-config
-      # Only key-value settings of the name server itself: routes are registered anew.
+      # Holds only the name server's KV config. Brokers register their routes again after a restart.
       - name: data
         emptyDir:
           sizeLimit: 64Mi
@@ -473,7 +473,7 @@ metadata:
     argocd.argoproj.io/sync-wave: "2"
 spec:
   clusterIP: None
-  # Pods find each other by name before any of them is ready.
+  # Pods must resolve each other's names before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -503,8 +503,8 @@ metadata:
     argocd.argoproj.io/sync-wave: "2"
 spec:
   type: NodePort
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -513,13 +513,13 @@ spec:
     rmq.dev/group: "0"
     statefulset.kubernetes.io/pod-name: rocketmq-broker-0
   ports:
-  # One number everywhere: clients are given the port that the broker listens on.
+  # The port numbers must match: the broker advertises the port that it listens on.
   - name: broker
     port: 30011
     targetPort: 30011
     nodePort: 30011
     protocol: TCP
-  # The other brokers of its group copy topics over this port, two below the one for clients.
+  # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 30009
     targetPort: 30009
@@ -543,8 +543,8 @@ metadata:
     argocd.argoproj.io/sync-wave: "2"
 spec:
   type: NodePort
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -553,13 +553,13 @@ spec:
     rmq.dev/group: "0"
     statefulset.kubernetes.io/pod-name: rocketmq-broker-1
   ports:
-  # One number everywhere: clients are given the port that the broker listens on.
+  # The port numbers must match: the broker advertises the port that it listens on.
   - name: broker
     port: 30015
     targetPort: 30015
     nodePort: 30015
     protocol: TCP
-  # The other brokers of its group copy topics over this port, two below the one for clients.
+  # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 30013
     targetPort: 30013
@@ -583,8 +583,8 @@ metadata:
     argocd.argoproj.io/sync-wave: "2"
 spec:
   type: NodePort
-  # Clients ask for this one Pod. Nobody can stand in for it, and on a node that the API server has lost from sight it
-  # still does its work while it is called not ready.
+  # Clients need this specific Pod. If its node loses contact with the API server, the Pod is marked not ready
+  # but can still serve them.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: broker
@@ -593,13 +593,13 @@ spec:
     rmq.dev/group: "0"
     statefulset.kubernetes.io/pod-name: rocketmq-broker-2
   ports:
-  # One number everywhere: clients are given the port that the broker listens on.
+  # The port numbers must match: the broker advertises the port that it listens on.
   - name: broker
     port: 30019
     targetPort: 30019
     nodePort: 30019
     protocol: TCP
-  # The other brokers of its group copy topics over this port, two below the one for clients.
+  # The VIP channel (client port - 2). The other brokers in the group sync topics over it.
   - name: vip
     port: 30017
     targetPort: 30017
@@ -625,15 +625,15 @@ metadata:
 spec:
   serviceName: rocketmq-broker-headless
   replicas: 3
-  # Raft members elect a leader together: one that waited for another to be ready would wait forever.
+  # Start Pods in parallel: Raft peers need a quorum to become ready, so an ordered start would deadlock.
   podManagementPolicy: Parallel
   minReadySeconds: 10
   updateStrategy:
     type: RollingUpdate
     rollingUpdate:
-      # Without it Kubernetes 1.37 creates a broken Pod anew in its old form, deletes it, and so on.
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
       partition: 0
-  # Messages outlive the StatefulSet.
+  # Keep the PVCs, and their messages, when the StatefulSet is deleted or scaled down.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -1024,7 +1024,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "3"
 spec:
-  # One is enough: each exporter reports the metrics of the whole cluster.
+  # One replica is enough: each exporter reports metrics for the whole cluster.
   replicas: 1
   selector:
     matchLabels:
@@ -1146,7 +1146,7 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       containers:
-      # For `kubectl exec`: no tool starts a second Java process in the Pod of a broker.
+      # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
       - name: toolbox
         image: apache/rocketmq:4.9.7
         imagePullPolicy: IfNotPresent
