@@ -17,12 +17,12 @@ fn table_rows<'a>(table: &'a str, title: &str) -> Vec<Vec<&'a str>> {
 fn address_table_lists_every_port_once() {
     let table = run_addresses(&[]);
     assert!(table.starts_with("In-cluster addresses (all names end in .mq.svc.cluster.local):\n"), "{table}");
-    let inside = table_rows(&table, "Inside");
+    let inside = table_rows(&table, "In-cluster addresses");
     // Three name servers; three ports for each of three brokers; console and metrics.
     assert_eq!(inside.len(), 3 + 9 + 2, "{table}");
     assert!(inside.iter().all(|row| row.len() == 4), "{table}");
     assert_eq!(inside.iter().filter(|row| row[1].ends_with(":40911")).count(), 3, "{table}");
-    let outside = table_rows(&table, "Outside");
+    let outside = table_rows(&table, "External addresses");
     assert_eq!(outside.len(), 3 + 3 + 1, "{table}");
     assert!(outside.iter().all(|row| row.len() == 5 && !row[2].ends_with(":40911")), "{table}");
     assert!(table.lines().all(|line| line.len() <= 120), "{table}");
@@ -44,9 +44,7 @@ fn connection_tests_cover_only_the_addresses_of_external_clients() {
             "192.168.1.176 28080",
         ]
     );
-    assert!(
-        rmq(["addresses"]).run().success().ends_with("\nClients outside of the Kubernetes cluster cannot connect.\n")
-    );
+    assert!(rmq(["addresses"]).run().success().ends_with("\nExternal clients cannot connect.\n"));
 }
 
 #[test]
@@ -60,7 +58,7 @@ fn csv_and_json_list_the_same_addresses() {
         assert!(line.starts_with(&head.join(",")), "{line}");
         assert!(line.ends_with(address["test"].as_str().unwrap()), "{line}");
     }
-    assert!(csv.contains(",\"clients, brokers, console\","), "{csv}");
+    assert!(csv.contains(",\"clients, brokers, Dashboard\","), "{csv}");
 }
 
 /// Brokers connect to each other through the advertised node addresses, so the VIP port is opened on the nodes too.
@@ -77,18 +75,19 @@ fn firewalld_opens_the_ports_in_use_on_each_node() {
     assert_eq!(ports(&by_address), with_vip);
     let nodes: Vec<&str> = by_address.lines().filter(|line| line.starts_with("# on ")).collect();
     assert_eq!(nodes, ["# on node1 (192.168.1.176)", "# on node2 (192.168.1.177)", "# on node3 (192.168.1.178)"]);
-    assert!(rmq(["addresses", "-o", "firewalld"]).run().success().starts_with("# no node has a port"));
+    assert!(rmq(["addresses", "-o", "firewalld"]).run().success().starts_with("# no node ports"));
 }
 
 #[test]
 fn from_flag_prints_the_requirements_for_that_client_location() {
     let outside = run_addresses(&["--from", "outside"]);
-    assert!(outside.starts_with("Clients outside: works once the names resolve\n"), "{outside}");
+    assert!(outside.starts_with("External clients: works once the names resolve\n"), "{outside}");
     assert!(outside.contains("\n  192.168.1.176:29870;192.168.1.177:29871;192.168.1.178:29872\n"), "{outside}");
-    assert!(outside.contains("  rocketmq-broker-2 -> 192.168.1.178, by the hosts file"), "{outside}");
+    assert!(outside.contains("  rocketmq-broker-2 -> 192.168.1.178, via the client's hosts file"), "{outside}");
     let unreachable = rmq(["addresses", "--from", "outside"]).run().success();
     assert!(
-        unreachable.starts_with("Clients outside: cannot work\n") && unreachable.contains("external.type: nodePort"),
+        unreachable.starts_with("External clients: cannot connect\n")
+            && unreachable.contains("external.type: nodePort"),
         "{unreachable}"
     );
     rmq(BASE_ARGS.iter().chain(&["--from", "outside", "-o", "csv"])).run().failure();
@@ -102,9 +101,9 @@ fn load_balancers_are_not_treated_as_nodes() {
     let run = |extra_args: &[&str]| rmq(example.iter().chain(extra_args)).run().success();
     assert_eq!(run(&["--from", "outside"]).matches("192.168.1.241:9876").count(), 2);
     assert_eq!(run(&[]).matches("192.168.1.241 9876").count(), 1);
-    assert!(run(&["-o", "firewalld"]).starts_with("# no node has a port to open"));
+    assert!(run(&["-o", "firewalld"]).starts_with("# no node ports to open"));
     let unknown = rmq(["addresses", "--set", "external.type=loadBalancer", "--from", "outside"]).run().success();
-    assert!(unknown.starts_with("Clients outside: cannot work\n"), "{unknown}");
+    assert!(unknown.starts_with("External clients: cannot connect\n"), "{unknown}");
 }
 
 /// With the host network, replication traffic goes from node to node, so the firewall must allow the HA port.

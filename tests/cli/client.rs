@@ -51,7 +51,7 @@ fn each_client_location_gets_its_name_server_addresses() {
     assert!(inside.contains(fqdn) && other.contains(fqdn), "{inside}");
     assert!(outside.contains("//   192.168.1.177 rocketmq-broker-1\n") && outside.contains("rmq hosts"), "{outside}");
     assert!(other.contains("rmq coredns merge") && !inside.contains("must resolve"), "{other}");
-    assert!(inside.contains("\"TopicTest\"") && !inside.contains("The topic must be there"), "{inside}");
+    assert!(inside.contains("\"TopicTest\"") && !inside.contains("Create the topic first"), "{inside}");
     let minimal = "client -f examples/minimal.yaml -n mq --lang go --from same-namespace --file main.go";
     let without_topics = rmq(minimal.split(' ')).run().success();
     assert!(without_topics.contains("updateTopic -c DefaultCluster -t my-topic"), "{without_topics}");
@@ -94,7 +94,7 @@ fn output_dir_is_idempotent_and_never_overwrites_a_changed_file() {
     std::fs::write(path.join("main.go"), "package main\n").unwrap();
     std::fs::remove_file(path.join("go.sum")).unwrap();
     let stderr = client_command(&args).run().failure();
-    assert!(stderr.contains("main.go") && stderr.contains("differs"), "{stderr}");
+    assert!(stderr.contains("main.go") && stderr.contains("has different content"), "{stderr}");
     assert!(!path.join("go.sum").exists(), "all files are written, or none");
     assert_eq!(std::fs::read_to_string(path.join("main.go")).unwrap(), "package main\n");
 }

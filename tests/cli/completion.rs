@@ -28,7 +28,7 @@ fn completion_for_kubectl_uses_the_cobra_protocol() {
     ");
     assert_snapshot!(run_completion(&["render", "--set"]), @r"
     --set	Set one or more values
-    --set-string	Set a value as text, even if it looks like a number
+    --set-string	Set a value as a string, even if it looks like a number
     --set-json	Set a value as JSON
     --set-file	Set a value to the content of a file
     :4

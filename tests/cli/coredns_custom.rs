@@ -102,11 +102,11 @@ fn the_output_is_valid_yaml_and_contains_valid_corefiles() {
 #[test]
 fn an_unsupported_strategy_is_rejected_with_the_alternatives() {
     for (distribution, strategy, help) in [
-        ("k3s", "hosts", "take `--strategy zone` or `--strategy rewrite`"),
-        ("kubespray", "zone", "take `--strategy hosts` or `--strategy rewrite`"),
-        ("kubekey", "zone", "take `--strategy hosts` or `--strategy rewrite`"),
-        ("ack", "hosts", "take `--strategy zone`"),
-        ("ack", "rewrite", "take `--strategy zone`"),
+        ("k3s", "hosts", "use `--strategy zone` or `--strategy rewrite`"),
+        ("kubespray", "zone", "use `--strategy hosts` or `--strategy rewrite`"),
+        ("kubekey", "zone", "use `--strategy hosts` or `--strategy rewrite`"),
+        ("ack", "hosts", "use `--strategy zone`"),
+        ("ack", "rewrite", "use `--strategy zone`"),
     ] {
         for output in [
             run_custom(distribution, &["--strategy", strategy]),
@@ -214,5 +214,5 @@ mq.example.com:53 {
     assert_eq!(merge(&["--nodelocaldns", "-"]).stdin(merged.stdout.as_str()).run().success(), merged.stdout);
     assert_eq!(merge(&["--remove", "-"]).stdin(merged.stdout.as_str()).run().success(), NODE_LOCAL_COREFILE);
     let other = merge(&["--nodelocaldns", "-"]).stdin(".:53 {\n    forward . /etc/resolv.conf\n}\n").run().failure();
-    assert!(other.contains("RMQ038") && other.contains("not the Corefile of NodeLocal DNSCache"), "{other}");
+    assert!(other.contains("RMQ038") && other.contains("not a NodeLocal DNSCache Corefile"), "{other}");
 }

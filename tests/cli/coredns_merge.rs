@@ -58,15 +58,15 @@ fn a_missing_space_before_a_brace_is_reported() {
         ".:53 {\n    hosts example.org{\n        ttl 30\n        fallthrough\n    }\n    forward . 192.0.2.53\n}\n";
     let run = |text: &str| merge_command(&fixture_dir(), &["--message-format", "concise", "-"]).stdin(text).run();
     let error = run(corefile).failure();
-    assert!(error.contains("<stdin>:2:11: error[RMQ031] there is no space before this `{`"), "{error}");
-    assert!(!run(&corefile.replace("org{", "org {")).transcript().contains("no space"));
+    assert!(error.contains("<stdin>:2:11: error[RMQ031] missing space before `{`"), "{error}");
+    assert!(!run(&corefile.replace("org{", "org {")).transcript().contains("missing space"));
 }
 
 #[test]
 fn diff_prints_only_the_changes() {
     let dir = fixture_dir();
     let diff = merge_command(&dir, &["--diff", "Corefile"]).run().success();
-    assert!(diff.starts_with("--- Corefile (as it is)\n+++ Corefile (merged)\n@@ -2,6 +2,14 @@\n"), "{diff}");
+    assert!(diff.starts_with("--- Corefile (current)\n+++ Corefile (merged)\n@@ -2,6 +2,14 @@\n"), "{diff}");
     let added: String = diff
         .lines()
         .filter_map(|line| line.strip_prefix("+        "))
@@ -112,7 +112,7 @@ fn invalid_arguments_are_rejected() {
     let twice = rmq(["coredns", "merge", "-f", "-", "-"]).current_dir(dir.path()).run().failure();
     assert!(twice.contains("stdin can be read only once"), "{twice}");
     let none = rmq(["coredns", "merge", "-f", "values.yaml"]).current_dir(dir.path()).run().failure();
-    assert!(none.contains("a FILE is missing"), "{none}");
+    assert!(none.contains("missing FILE argument"), "{none}");
     let both = merge_command(&dir, &["--remove", "--strategy", "zone", "Corefile"]).run().failure();
     assert!(both.contains("--strategy"), "{both}");
     let nameless = rmq(["coredns", "merge", "Corefile"]).current_dir(dir.path()).run().failure();

@@ -143,10 +143,10 @@ fn truncated_or_unsupported_encodings_are_rejected_with_a_location() {
     let text = BOM_ENCODERS[1](&format!("{CLUSTER_DOCUMENT}# 中"));
     let utf32 = |text: &str| text.chars().flat_map(|ch| u32::from(ch).to_le_bytes()).collect::<Vec<u8>>();
     for (bytes, expected) in [
-        ([text.clone(), vec![b'\n']].concat(), ":4:4 are not UTF-16"),
-        ([text.clone(), lone_surrogate].concat(), ":4:4 are not UTF-16"),
-        (utf32("\u{feff}a: b\n"), "it looks like UTF-32"),
-        ([CLUSTER_DOCUMENT.as_bytes(), b"# \xd6\xd0\n"].concat(), ":4:3 are not UTF-8"),
+        ([text.clone(), vec![b'\n']].concat(), ":4:4 are not valid UTF-16"),
+        ([text.clone(), lone_surrogate].concat(), ":4:4 are not valid UTF-16"),
+        (utf32("\u{feff}a: b\n"), "the file appears to be UTF-32"),
+        ([CLUSTER_DOCUMENT.as_bytes(), b"# \xd6\xd0\n"].concat(), ":4:3 are not valid UTF-8"),
     ] {
         let dir = TempDir::new().with_file("file", &bytes);
         for args in [&["render", "-f", "file"][..], &["lint", "file"], &["post-render", "--config", "file"]] {
@@ -158,13 +158,21 @@ fn truncated_or_unsupported_encodings_are_rejected_with_a_location() {
     let appended = |first: &str, then: &str| [first.as_bytes(), &utf16_le(then)].concat();
     let double_encoded: String = "ÿþ".chars().chain(CLUSTER_DOCUMENT.chars().flat_map(|ch| [ch, '\0'])).collect();
     for (args, bytes, expected) in [
-        (&["render", "-f", "-"][..], appended("broker: {groups: 2}\n", "mode: controller\n"), ":2:1 are not UTF-8"),
-        (&["post-render"], appended(UNRELATED_CONFIG_MAP, &format!("---\n{CLUSTER_DOCUMENT}")), ":5:1 are not UTF-8"),
-        (&["post-render"], BOM_ENCODERS[1](&double_encoded), ":1:3 are not UTF-8"),
+        (
+            &["render", "-f", "-"][..],
+            appended("broker: {groups: 2}\n", "mode: controller\n"),
+            ":2:1 are not valid UTF-8",
+        ),
+        (
+            &["post-render"],
+            appended(UNRELATED_CONFIG_MAP, &format!("---\n{CLUSTER_DOCUMENT}")),
+            ":5:1 are not valid UTF-8",
+        ),
+        (&["post-render"], BOM_ENCODERS[1](&double_encoded), ":1:3 are not valid UTF-8"),
         (&["hosts", "-f", "examples/three-nodes.yaml", "--apply", "-"], appended("::1 a\n", "::1 b\n"), ":2:1 are"),
     ] {
         let stderr = rmq(args).stdin(bytes).run().failure();
-        assert!(stderr.contains(expected) && stderr.contains("as PowerShell appends it"), "{args:?}: {stderr}");
+        assert!(stderr.contains(expected) && stderr.contains("as written by `>>` in PowerShell"), "{args:?}: {stderr}");
     }
     // A truncated stream without RocketMQ objects passes through unchanged.
     let third_party = [BOM_ENCODERS[1](UNRELATED_CONFIG_MAP), vec![b'\n']].concat();

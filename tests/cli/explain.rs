@@ -13,6 +13,30 @@ fn a_client_error_leads_to_its_section_however_it_is_pasted() {
 }
 
 #[test]
+fn a_send_that_failed_after_retries_leads_to_the_section_of_its_root_cause() {
+    let section = |error: &str| rmq(["explain", error]).run().success();
+    let wrapper = "org.apache.rocketmq.client.exception.MQClientException: Send [3] times, still failed, cost [612]ms, \
+                   Topic: orders, BrokersSent: [broker-a, broker-b, broker-a]";
+    assert!(section(wrapper).starts_with("A send failed after its retries\n"), "{}", section(wrapper));
+    // The page does not list the second description of each code, so the code alone must select the section.
+    for (code, description, title) in [
+        (2, "[TIMEOUT_CLEAN_QUEUE]broker busy, start flow control for a while", "CODE: 2, broker busy\n"),
+        (2, "too many requests and system thread pool busy, RejectedExecutionException", "CODE: 2, broker busy\n"),
+        (1, "create mapped file failed, server is busy or broken.", "CODE: 1, system error\n"),
+        (1, "store putMessage return null", "CODE: 1, system error\n"),
+    ] {
+        for separator in [" ", "\n"] {
+            let error = format!(
+                "{wrapper}{separator}Caused by: org.apache.rocketmq.client.exception.MQBrokerException: \
+                 CODE: {code}  DESC: {description} BROKER: 10.0.0.1:10911"
+            );
+            let actual = section(&error);
+            assert!(actual.starts_with(title), "{error}\n{actual}");
+        }
+    }
+}
+
+#[test]
 fn an_unknown_client_error_gets_no_section() {
     for arguments in [&["CODE: 140"][..], &["CODE:", "140"], &["the", "broker", "is", "slow"], &[""]] {
         let output = rmq(["explain"].iter().chain(arguments)).run();

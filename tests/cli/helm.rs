@@ -41,14 +41,14 @@ fn the_helm_namespace_is_used_unless_another_is_specified() {
         match expected {
             Some(expected) => assert_eq!(namespaces(&output.success()), [expected], "{args:?} in {from_helm}"),
             None => insta::assert_snapshot!(output.failure(), @r"
-            error[RMQ015]: the namespace is `mq` for Helm, but `prod` in the document
+            error[RMQ015]: the namespace is `mq` in Helm, but `prod` in the document
              --> prod.yaml:3:23
               |
             3 | metadata: {namespace: prod}
               |                       ^^^^
               |
               = note: the field is `metadata.namespace`
-              = help: give the namespace of the document to Helm with `-n`, or leave it out of the document; without `-n` Helm takes HELM_NAMESPACE or the namespace of the kube context
+              = help: pass the document's namespace to Helm with `-n`, or remove it from the document; without `-n`, Helm uses HELM_NAMESPACE or the kube context's namespace
             "),
         }
     }

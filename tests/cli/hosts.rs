@@ -51,7 +51,7 @@ fn remove_flag_works_when_names_are_no_longer_advertised() {
     assert_eq!(rmq(by_address).stdin(applied.as_str()).run().success(), "x\n");
     let elsewhere = ["hosts", "-f", "examples/three-nodes.yaml", "-n", "other", "--apply", "-", "--remove"];
     let output = rmq(elsewhere).stdin(applied.as_str()).run();
-    assert!(output.stderr.contains("no line `# BEGIN rmq other/rocketmq`"), "{}", output.stderr);
+    assert!(output.stderr.contains("marker `# BEGIN rmq other/rocketmq` not found"), "{}", output.stderr);
     assert_eq!(output.success(), applied);
 }
 
@@ -72,7 +72,7 @@ fn values_without_advertised_names_or_node_ips_are_rejected() {
     let stderr = rmq(["hosts", "-f", "examples/by-address.yaml"]).run().failure();
     assert!(stderr.contains("RMQ029") && stderr.contains("examples/by-address.yaml:18:14"), "{stderr}");
     let stderr = hosts_command(&["--set", "nodes[1].address=node2.example.com"]).run().failure();
-    assert!(stderr.contains("RMQ030") && stderr.contains("node `node2` is given by the name"), "{stderr}");
+    assert!(stderr.contains("RMQ030") && stderr.contains("node `node2` is the host name"), "{stderr}");
 }
 
 #[test]

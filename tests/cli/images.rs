@@ -41,11 +41,11 @@ fn copy_targets_match_the_images_that_the_values_pull() {
 #[test]
 fn every_registry_option_rejects_an_invalid_registry_with_the_same_help() {
     for (registry, help) in [
-        ("https://r.example", "leave the scheme out"),
-        ("me@r.example", "leave the user and the password out"),
+        ("https://r.example", "remove the scheme"),
+        ("me@r.example", "remove the credentials"),
         ("r.example/a; rm -rf ~", "such as `registry.example:5000`"),
         ("r.example/$(id)", "such as `registry.example:5000`"),
-        ("mirror", "a bare name is taken for a user of Docker Hub"),
+        ("mirror", "a bare name is treated as a Docker Hub user"),
     ] {
         let dir = TempDir::new()
             .with_file("values.yaml", format!("image: {{registry: '{registry}'}}\n"))
@@ -68,7 +68,7 @@ fn an_invalid_image_reference_is_reported_and_not_copied() {
     let dir = TempDir::new().with_file("values.yaml", values);
     let args = ["images", "-f", "values.yaml", "--script", "ctr", "--to", "r.example"];
     let script = rmq(args).current_dir(dir.path()).run().success();
-    assert!(script.contains("\n# \"$(x)\\n'\" is no image that can be copied\n"), "{script}");
+    assert!(script.contains("\n# cannot copy \"$(x)\\n'\": invalid image reference\n"), "{script}");
 }
 
 #[test]

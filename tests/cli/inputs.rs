@@ -9,19 +9,19 @@ fn every_unreadable_file_is_reported() {
     let command =
         rmq(["render", "-f", "missing.yaml", "-f", ".", "-f", "file/below.yaml", "--set-file", "patches=gone"]);
     assert_snapshot!(command.current_dir(dir.path()).run().failure(), @r"
-    error[RMQ007]: cannot read `.`: it is a folder
+    error[RMQ007]: cannot read `.`: it is a directory
      |
-     = help: name a file in it
+     = help: specify a file in that directory
 
-    error[RMQ007]: cannot read `file/below.yaml`: a part of the path is a file, not a folder
-     |
-     = help: check the path
-
-    error[RMQ007]: cannot read `gone`: there is no such file
+    error[RMQ007]: cannot read `file/below.yaml`: a component of the path is not a directory
      |
      = help: check the path
 
-    error[RMQ007]: cannot read `missing.yaml`: there is no such file
+    error[RMQ007]: cannot read `gone`: no such file or directory
+     |
+     = help: check the path
+
+    error[RMQ007]: cannot read `missing.yaml`: no such file or directory
      |
      = help: check the path
     ");
@@ -32,8 +32,8 @@ fn binary_or_invalidly_encoded_input_is_rejected() {
     let dir = TempDir::new().with_file("latin1.yaml", b"a: 1\nb: caf\xe9\n").with_file("utf16.yaml", b"\xff\xfea\0:");
     let command = rmq(["render", "-f", "latin1.yaml", "-f", "utf16.yaml", "--message-format", "concise"]);
     assert_snapshot!(command.current_dir(dir.path()).run().failure(), @r"
-    rmq: error[RMQ006] the bytes at latin1.yaml:2:7 are not UTF-8
-    rmq: error[RMQ006] the bytes at utf16.yaml:1:2 are not UTF-16
+    rmq: error[RMQ006] the bytes at latin1.yaml:2:7 are not valid UTF-8
+    rmq: error[RMQ006] the bytes at utf16.yaml:1:2 are not valid UTF-16
     ");
     let stderr = rmq(["render", "-f", "-"]).stdin(b"\x1f\x8b\x08\0".to_vec()).run().failure();
     assert!(stderr.contains("the file appears to be gzip-compressed: decompress it"), "{stderr}");
@@ -73,7 +73,7 @@ fn empty_stdin_is_an_error_instead_of_the_default_cluster() {
 #[test]
 fn passing_stdin_twice_is_an_error() {
     let stderr = rmq(["render", "-f", "-", "-f", "-"]).run().failure();
-    assert!(stderr.contains("error[RMQ015]: `-f -` is given twice"), "{stderr}");
+    assert!(stderr.contains("error[RMQ015]: `-f -` is specified more than once"), "{stderr}");
 }
 
 #[test]

@@ -111,11 +111,12 @@ fn a_pipe_or_symlink_at_an_output_path_is_rejected_and_never_opened() {
     fs::rename(&occupied, dir.path().join("moved")).unwrap();
     let create_pipe = || assert!(Command::new("mkfifo").arg(&occupied).status().unwrap().success());
     let create_link = || std::os::unix::fs::symlink("../moved", &occupied).unwrap();
-    for (create, reason) in [(&create_pipe as &dyn Fn(), "is not a regular file"), (&create_link, "is a link")] {
+    for (create, reason) in [(&create_pipe as &dyn Fn(), "is not a regular file"), (&create_link, "is a symbolic link")]
+    {
         create();
         let stderr = rmq([&SECOND_RENDER_ARGS[..], &["out"]].concat()).current_dir(dir.path()).run().failure();
         assert!(
-            stderr.contains("StatefulSet-rocketmq-broker.yaml` is already there") && stderr.contains(reason),
+            stderr.contains("StatefulSet-rocketmq-broker.yaml` already exists") && stderr.contains(reason),
             "{stderr}"
         );
         // The scan for stale manifests, which rendering another cluster triggers, must not open the pipe or symlink.

@@ -71,8 +71,8 @@ fn a_directory_is_scanned_and_helm_templates_are_skipped() {
     assert_eq!((output.code, output.stdout.as_str()), (1, expected), "{}", output.stderr);
     assert!(output.stderr.starts_with("Skipped (Helm template; run `helm template CHART"), "{}", output.stderr);
     for (file, expected) in [
-        ("chart/templates/broker.yaml", "is a template of a chart"),
-        ("package.json", "holds neither manifests nor values"),
+        ("chart/templates/broker.yaml", "is a Helm template"),
+        ("package.json", "contains neither manifests nor `rmq` values"),
     ] {
         let output = rmq(["lint", file]).current_dir(dir.path()).run();
         assert!(output.code == 1 && output.stdout.contains(expected), "{file}: {}", output.stdout);
@@ -102,7 +102,10 @@ fn ignore_comments_and_the_ignore_flag_suppress_findings() {
         assert_eq!((&*output.stdout, &*output.stderr), ("", "Checked 1 file: no findings, 1 ignored.\n"), "{args}");
     }
     let output = rmq(["lint", "--ignore", "RMQ9999", "-"]).stdin(VALUES).run().success();
-    assert!(output.contains("warning[RMQ047]: `RMQ9999` is neither") && output.contains("RMQ201"), "{output}");
+    assert!(
+        output.contains("warning[RMQ047]: `RMQ9999` is not a code or rule name") && output.contains("RMQ201"),
+        "{output}"
+    );
 }
 
 #[test]
@@ -134,7 +137,7 @@ fn codes_and_keys_are_explained() {
         (&["loopback-address"], "127.0.0.1"),
         (&["brokerIP1=127.0.0.1"], "brokerIP1 (broker.conf)"),
         (&["RMQ028"], "empty-stream"),
-        (&["brokerIP1"], "The address that name servers tell clients"),
+        (&["brokerIP1"], "The address that the broker advertises to clients"),
         (&["broker.conf", "haListenPort", "--version", "5.5.0"], "versions: all supported versions"),
         (&["metricsExporterType"], "versions: 5.1.0 – "),
     ] {
@@ -165,7 +168,7 @@ fn skipped_checks_are_reported() {
         "{stderr}"
     );
     let chinese = rmq(["lint", "-"]).env("LANG", "zh_CN.UTF-8").stdin(stream.as_str()).run().stderr;
-    assert!(chinese.contains("配置键未检查") && !chinese.contains("entrypoint of"), "{chinese}");
+    assert!(chinese.contains("配置键未检查") && !chinese.contains("entrypoint selects"), "{chinese}");
     assert_eq!(rmq(["lint", "-q", "-"]).stdin(stream).run().stderr, "");
 }
 
@@ -222,12 +225,12 @@ fn client_addresses_are_derived_from_manifests() {
     let inside = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/lint/healthy.yaml");
     for (args, expected) in [
         (&["addresses", "-f", outside][..], "192.0.2.11:30911"),
-        (&["addresses", "-f", outside, "--from", "outside"], "Clients outside: works"),
+        (&["addresses", "-f", outside, "--from", "outside"], "External clients: works"),
         (
             &["addresses", "-f", inside, "--from", "same-namespace"],
             "mq-broker-0.mq-broker.shop.svc.cluster.local:10911",
         ),
-        (&["addresses", "-f", inside, "--from", "outside"], "only Pods of this Kubernetes cluster reach"),
+        (&["addresses", "-f", inside, "--from", "outside"], "only reachable inside this Kubernetes cluster"),
         (
             &["client", "-f", inside, "--lang", "java", "--from", "same-namespace"],
             "mq-namesrv-0.mq-namesrv.shop.svc.cluster.local:9876",
@@ -238,7 +241,7 @@ fn client_addresses_are_derived_from_manifests() {
     }
     let loopback = std::fs::read_to_string(inside).unwrap().replace("brokerId=0", "brokerIP1=127.0.0.1");
     let output = rmq(["addresses", "-f", "-"]).stdin(loopback).run();
-    assert!(output.code == 2 && output.stderr.contains("connects to itself"), "{}", output.stderr);
+    assert!(output.code == 2 && output.stderr.contains("connects to its own host"), "{}", output.stderr);
 }
 
 #[test]
@@ -265,16 +268,13 @@ fn an_external_client_needs_an_exposed_name_server_or_proxy() {
     );
     for (text, expected) in [
         (by_proxy, "192.0.2.11:30080 (mq-proxy)"),
-        (&unexposed, "cannot work\n  the name servers are not exposed on a fixed port"),
+        (&unexposed, "cannot connect\n  the name servers are not exposed on a fixed port"),
         (&exposed, "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
         (&host_network, "NODE:9876 (mq-namesrv)"),
-        (&host_network.replace("IP1=192.0.2.11", "IP1=mq-broker.shop.svc"), "leads to the proxies, not to brokers"),
-        (
-            &exposed.replace(", nodePort: 30876", ""),
-            "client:\n  NODE:PORT\n\nTCP connections that must be let through:\n  192.0.2.11",
-        ),
+        (&host_network.replace("IP1=192.0.2.11", "IP1=mq-broker.shop.svc"), "reaches the proxies, not the brokers"),
+        (&exposed.replace(", nodePort: 30876", ""), "client:\n  NODE:PORT\n\nTCP connections to allow:\n  192.0.2.11"),
         (&host_port(30911), "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
-        (&host_port(30912), "cannot work"),
+        (&host_port(30912), "cannot connect"),
         (&by_name, "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
     ] {
         let output = from_outside(text);
@@ -292,12 +292,16 @@ fn unknown_broker_addresses_never_give_a_positive_verdict() {
         "  type: NodePort\n  ports: [{port: 9876, nodePort: 30876}]",
     );
     let output = run(&without_proxy);
-    assert!(output.stdout.starts_with("Clients outside: may work\n"), "{}", output.stdout);
-    assert!(output.stderr.contains("RMQ063") && output.stderr.contains("starts no program"), "{}", output.stderr);
+    assert!(output.stdout.starts_with("External clients: may work\n"), "{}", output.stdout);
+    assert!(
+        output.stderr.contains("RMQ063") && output.stderr.contains("starts no recognized RocketMQ program"),
+        "{}",
+        output.stderr
+    );
     let unexposed =
         without_proxy.replace("  type: NodePort\n  selector: {app: mq-broker}", "  selector: {app: mq-broker}");
-    assert!(run(&unexposed).stdout.starts_with("Clients outside: cannot work\n"));
-    assert!(run(&by_script).stdout.contains("leads to the proxies"));
+    assert!(run(&unexposed).stdout.starts_with("External clients: cannot connect\n"));
+    assert!(run(&by_script).stdout.contains("reaches the proxies"));
 }
 
 #[test]
@@ -321,7 +325,7 @@ fn other_encodings_and_line_endings_hide_no_finding() {
     let dir = dir.with_file("mq.yaml", gbk(&healthy));
     let output = rmq(["lint", "."]).current_dir(dir.path()).run();
     assert!(
-        output.stdout.contains("mq.yaml:1:4 are not UTF-8") && output.stdout.contains("RMQ510"),
+        output.stdout.contains("mq.yaml:1:4 are not valid UTF-8") && output.stdout.contains("RMQ510"),
         "{}",
         output.stdout
     );

@@ -33,7 +33,7 @@ fn findings_are_grouped_by_cause_and_sorted_by_severity() {
 fn machine_readable_formats_list_every_location() {
     let run =
         |format| rmq(["lint", "-", "--message-format", format]).stdin(config_maps_with_findings(300)).run().stdout;
-    assert!(run("text").contains("and at 289 more"));
+    assert!(run("text").contains("and 289 more"));
     for format in ["concise", "json", "github"] {
         assert_eq!(run(format).lines().count(), 301, "{format}");
     }
