@@ -20,7 +20,7 @@ fn image_placeholders_are_left_unchanged_and_reported() {
     for image in ["auto", "\"\"", "\" \"", "\"{{ image }}\"", "\"$(IMAGE)\"", "PLACEHOLDER"] {
         let (output, report) = run_with_mirror(&pod_manifest(image));
         assert_eq!(output.success(), pod_manifest(image));
-        let reason = format!("`spec.containers[0].image` stays `{image}`: it is a placeholder");
+        let reason = format!("`spec.containers[0].image` remains `{image}`: the image is a placeholder");
         assert!(report.contains(&reason), "{report}");
     }
 }
@@ -48,7 +48,7 @@ fn unicode_line_breaks_do_not_hide_an_image() {
 fn an_unparsable_document_that_may_contain_images_is_an_error() {
     let broken = pod_manifest("nginx") + "    args: [a\n";
     let stderr = run_with_mirror(&broken).0.failure();
-    assert!(stderr.contains("error[RMQ001]") && stderr.contains("may hold images"), "{stderr}");
+    assert!(stderr.contains("error[RMQ001]") && stderr.contains("may contain image references"), "{stderr}");
     let other = "kind: ConfigMap\ndata: [a\n";
     assert_eq!(run_with_mirror(other).0.success(), other);
 }

@@ -69,7 +69,7 @@ fn an_empty_file_is_not_silently_treated_as_the_default_cluster() {
     }
     let client = ["client", "--lang", "go", "--from", "same-namespace", "-f"];
     for args in [&["addresses", "-f"][..], &client, &["survives", "-f"], &["plan", "values.yaml"]] {
-        let is_warned = |file| run(args, file).stderr.contains("is empty, so the default cluster");
+        let is_warned = |file| run(args, file).stderr.contains("is empty, so the output describes the default");
         assert!(is_warned("comments.yaml") && is_warned("null.yaml") && !is_warned("values.yaml"), "{args:?}");
         assert_eq!(is_warned("empty.yaml"), ["addresses", "client"].contains(&args[0]), "{args:?}");
     }
@@ -83,6 +83,6 @@ fn a_cluster_document_that_parses_as_a_string_is_an_error() {
     for space in ["", "\u{a0}"] {
         let cluster = format!("apiVersion:{space}rmq.dev/v1alpha1\nkind:{space}RocketMQCluster\n");
         let stderr = rmq(["post-render"]).stdin(format!("kind: Pod\n---\n{cluster}")).run().failure();
-        assert!(stderr.contains("the document is a string") && stderr.contains("behind each colon"), "{stderr}");
+        assert!(stderr.contains("the document is a string") && stderr.contains("after each colon"), "{stderr}");
     }
 }

@@ -40,7 +40,7 @@ fn stale_files_of_an_earlier_run_are_reported() {
     let dir = TempDir::new();
     render_to_dir(&dir, &["one"]).success();
     let second = render_to_dir(&dir, &["two"]);
-    assert!(second.stderr.starts_with("warning[RMQ021]: `out` still holds manifests"), "{}", second.stderr);
+    assert!(second.stderr.starts_with("warning[RMQ021]: `out` contains stale manifests"), "{}", second.stderr);
     assert!(
         second.stderr.contains("StatefulSet-one-broker.yaml") && !second.stderr.contains("-two-"),
         "{}",
@@ -56,7 +56,7 @@ fn an_unrelated_file_at_an_output_path_aborts_the_run() {
     fs::create_dir(dir.path().join("out")).expect("a directory");
     let dir = dir.with_file("out/StatefulSet-rocketmq-broker.yaml", "mine\n");
     let stderr = render_to_dir(&dir, &[]).failure();
-    assert!(stderr.contains("is already there, and was not written by `rmq`"), "{stderr}");
+    assert!(stderr.contains("already exists and was not written by `rmq`"), "{stderr}");
     assert_eq!(dir.list("out"), ["StatefulSet-rocketmq-broker.yaml"]);
     assert_eq!(dir.read("out/StatefulSet-rocketmq-broker.yaml"), "mine\n");
 }

@@ -31,10 +31,10 @@ fn terminal_paste_variants(text: &str) -> Vec<(String, &'static str)> {
         (format!("$ helm template mq . \\\n  -f a.yaml\n{text}").replace('\n', "\r\n"), "shell prompt"),
         (format!("{SHELL_PROMPT}{first}{SHELL_PROMPT}{second}"), "shell prompt"),
         (format!("{SHELL_PROMPT}{:#}[root@master ~]# ", json!({"kind": "List", "items": array})), "shell prompt"),
-        (format!("Warning: v1 Endpoints is deprecated in v1.33+\n{text}"), "log message"),
-        (format!("{HELM_OUTPUT_HEADER}{text}\nNOTES:\nThank you.\n---\nkind: b\n"), "Helm's report"),
+        (format!("Warning: v1 Endpoints is deprecated in v1.33+\n{text}"), "warning or log output"),
+        (format!("{HELM_OUTPUT_HEADER}{text}\nNOTES:\nThank you.\n---\nkind: b\n"), "Helm release output"),
         (format!("{array:#}\n"), "JSON array"),
-        (format!("# a comment\n{text}").replace('\n', "\r"), "CR only"),
+        (format!("# a comment\n{text}").replace('\n', "\r"), "CR-only"),
     ]
 }
 
@@ -69,16 +69,16 @@ fn lint_offsets_refer_to_the_original_pasted_text() {
 fn incomplete_input_is_an_error_in_every_command() {
     let dir = TempDir::new().with_file("clean.yaml", HEALTHY_MANIFESTS);
     for (text, expected) in [
-        (to_kubectl_lists(HEALTHY_MANIFESTS).concat(), "error[RMQ002]: two objects have no `---`"),
-        (HEALTHY_MANIFESTS.replacen("\n---\n", "\n", 2), "error[RMQ002]: two objects have no `---`"),
+        (to_kubectl_lists(HEALTHY_MANIFESTS).concat(), "error[RMQ002]: missing `---` between two objects"),
+        (HEALTHY_MANIFESTS.replacen("\n---\n", "\n", 2), "error[RMQ002]: missing `---` between two objects"),
         (
             format!("{HEALTHY_MANIFESTS}Error from server (Forbidden): pods is forbidden\n"),
-            "error[RMQ049]: this line is an error",
+            "error[RMQ049]: this line is a kubectl or Helm error",
         ),
-        ("NAME    READY\npod/rocketmq-0   1/1\n".to_owned(), "error[RMQ049]: this is a table"),
+        ("NAME    READY\npod/rocketmq-0   1/1\n".to_owned(), "error[RMQ049]: this is kubectl table"),
         (
             "Name:      mq\n\nData\n====\nbroker.conf:\n----\n".to_owned(),
-            "error[RMQ049]: this is a table or description",
+            "error[RMQ049]: this is kubectl table or `describe` output",
         ),
         (
             Value::from(HEALTHY_MANIFESTS).to_string(),

@@ -246,7 +246,7 @@ fn the_report_lists_discovered_components_with_their_evidence() {
     let text = call("text");
     let expected = "found broker: Pod a, container b, because its command runs `mqbroker` (line 7), its image is \
                 `apache/rocketmq:4.9.7` (line 6)\n<stdin>:2:18: error[RMQ601]";
-    assert!(text.starts_with(expected) && text.ends_with("\nnothing was changed\n"), "{text}");
+    assert!(text.starts_with(expected) && text.ends_with("\nno changes were made\n"), "{text}");
     let json = call("json");
     assert!(json.contains("\"version\": \"4.9.7\"") && json.contains("\"sign\": \"command\""), "{json}");
 }
@@ -270,8 +270,8 @@ fn two_clusters_cannot_share_a_name_or_a_node_port() {
     let ports = format!("{CLUSTER_DOCUMENT}  nodes: [{nodes}]\n  external: {{type: nodePort}}\n");
     let other = |text: &str| text.replace("name: mq", "name: b");
     for (first, second, message) in [
-        (CLUSTER_DOCUMENT.to_owned(), CLUSTER_DOCUMENT.to_owned(), "the ServiceAccount `mq`"),
-        (ports.clone(), other(&ports), "the node port 3"),
+        (CLUSTER_DOCUMENT.to_owned(), CLUSTER_DOCUMENT.to_owned(), "renders ServiceAccount `mq`"),
+        (ports.clone(), other(&ports), "uses node port 3"),
         (ports.clone(), other(&ports).replace("prod", "test"), "`namesrv.nodePort`"),
     ] {
         let stderr = rmq(["post-render"])
@@ -313,5 +313,5 @@ fn a_document_that_kubernetes_may_reject_is_not_silently_repaired() {
     let call = ["post-render", "--config", "config.yaml"];
     rmq(call).current_dir(dir.path()).stdin(stream.replace('\t', "")).run().success();
     let stderr = rmq(call).current_dir(dir.path()).stdin(stream).run().failure();
-    assert!(stderr.contains("RMQ001") && stderr.contains("a tab stands in place of blanks"), "{stderr}");
+    assert!(stderr.contains("RMQ001") && stderr.contains("a tab is used instead of spaces"), "{stderr}");
 }

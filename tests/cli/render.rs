@@ -22,7 +22,7 @@ fn an_error_in_values_prints_no_manifest() {
 #[test]
 fn help_distinguishes_a_wrong_type_from_a_missing_space() {
     let error = |values: &str| rmq(["render", "-f", "-"]).stdin(values).run().failure();
-    assert!(error("namesrv: {join: 'old-0:9876;old-1:9876'}").contains("help: write a list"));
+    assert!(error("namesrv: {join: 'old-0:9876;old-1:9876'}").contains("help: use a list"));
     assert!(error("namesrv:\n  replicas:3\n").contains("space"));
 }
 
@@ -84,7 +84,7 @@ fn a_broken_pipe_is_not_a_failure() {
 fn a_full_disk_is_a_failure() {
     let script = format!("exec {} render > /dev/full", env!("CARGO_BIN_EXE_rmq"));
     let stderr = support::Invocation::new("/bin/sh", ["-c", &script]).run().failure();
-    assert!(stderr.contains("cannot write `<stdout>`: the disk is full"), "{stderr}");
+    assert!(stderr.contains("cannot write `<stdout>`: no space left on device"), "{stderr}");
 }
 
 #[test]

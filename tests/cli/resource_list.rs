@@ -114,7 +114,10 @@ fn passes_follow_the_function_config_and_are_idempotent() {
         "{text}"
     );
     assert!(text.ends_with(FUNCTION_CONFIG) && text.contains("image: mirror.local/apache/rocketmq:"), "{text}");
-    let web = "- message: \"changed by the pass images: \\\"nginx:1.27\\\" -> \\\"mirror.local/nginx:1.27\\\"; rolling restart\"\n  severity: info\n  resourceRef:\n    apiVersion: apps/v1\n    kind: Deployment\n    name: web\n  field:\n    path: \"spec.template.spec.containers[0].image\"\n  file:\n    path: web.yaml\n    index: 1\n";
+    let web = "- message: \"changed by pass images: \\\"nginx:1.27\\\" -> \\\"mirror.local/nginx:1.27\\\"; \
+               rolling restart\"\n  severity: info\n  resourceRef:\n    apiVersion: apps/v1\n    \
+               kind: Deployment\n    name: web\n  field:\n    path: \"spec.template.spec.containers[0].image\"\n  \
+               file:\n    path: web.yaml\n    index: 1\n";
     assert!(results.ends_with(web), "{results}");
     let once = rmq(["post-render"]).stdin(resource_list(&[WEB_ITEM, CLUSTER_ITEM, FUNCTION_CONFIG])).run().success();
     assert_eq!(rmq(["post-render"]).stdin(once.as_str()).run().success(), once);
@@ -144,8 +147,8 @@ fn hardening_treats_list_items_like_documents() {
         assert_eq!(sorted_objects(&hardened), sorted_objects(&expected), "{name}");
         let reports =
             |text: &str| hardened.contains(text).then_some(()).ok_or_else(|| format!("{name}: {text}: {hardened}"));
-        reports("changed by the pass security").unwrap();
-        reports("left alone by the pass").unwrap();
+        reports("changed by pass security").unwrap();
+        reports("skipped by pass").unwrap();
         reports("PodDisruptionBudget").unwrap();
         let config = FUNCTION_CONFIG.replace("{images: {registry: mirror.local}}", "{harden: true}");
         let configured = rmq(["post-render"]).stdin(input.clone() + &config).run().success();
@@ -265,7 +268,7 @@ fn a_list_that_cannot_be_edited_in_place_is_reserialized_and_reported() {
     let (text, results) = post_render(&resource_list(&[&anchored, FUNCTION_CONFIG]));
     assert!(text.contains("image: mirror.local/nginx:1.27") && text.contains("image: nginx:1.27"), "{text}");
     assert!(
-        results.contains("written anew, without the comments inside it: the field uses a YAML anchor or alias"),
+        results.contains("reformatted and its comments are lost: the field uses a YAML anchor or alias"),
         "{results}"
     );
 }

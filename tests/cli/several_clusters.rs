@@ -17,7 +17,7 @@ fn survives_reports_the_worst_cluster() {
             let (code, text) = run_survives(&render_two_clusters(namespaces, values), "");
             assert_eq!(code, 1, "{text}");
             assert!(text.contains("producers cannot send until recovery"), "{text}");
-            assert!(text.contains(&format!("that of the cluster with {}/b-broker", namespaces[1])), "{text}");
+            assert!(text.contains(&format!("for the cluster that contains {}/b-broker", namespaces[1])), "{text}");
         }
     }
 }
@@ -42,7 +42,11 @@ fn addresses_describes_one_cluster_and_names_it() {
     let addresses = |args: &[&str]| rmq([&["addresses", "-f", "-"], args].concat()).stdin(input.as_str()).run();
     let first = addresses(&[]);
     assert!(first.stdout.contains("a-namesrv-0") && !first.stdout.contains("b-namesrv-0"), "{}", first.stdout);
-    assert!(first.stderr.contains("2 independent clusters: showing the one with one/a-broker"), "{}", first.stderr);
+    assert!(
+        first.stderr.contains("2 independent clusters; showing the one that includes one/a-broker"),
+        "{}",
+        first.stderr
+    );
     for selector in [&["-n", "two"][..], &["b"], &["b-broker"]] {
         let second = addresses(selector);
         assert!(second.stdout.contains("b-broker-g1-0") && !second.stdout.contains("a-namesrv"), "{}", second.stdout);
@@ -62,7 +66,7 @@ fn the_chosen_cluster_document_is_reported_if_there_are_several() {
         assert!(worst.code == 1 && worst.stderr.contains("showing RocketMQCluster b"), "{}", worst.transcript());
         assert_eq!(run(&["survives", "a"]).code, 0);
         assert_eq!(run(&["survives", "--without", "a-broker-0"]).code, 0);
-        assert!(run(&["addresses"]).stderr.contains("2 independent clusters: showing RocketMQCluster a"));
+        assert!(run(&["addresses"]).stderr.contains("2 independent clusters; showing RocketMQCluster a"));
         let second = run(&["addresses", "b"]);
         assert!(
             second.stdout.contains("b-broker-0") && !second.stderr.contains("independent"),

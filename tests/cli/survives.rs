@@ -87,7 +87,7 @@ fn colocated_or_unschedulable_pods_give_a_failing_verdict() {
         [&node_affinity("broker", "a, b"), "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}]"]
     {
         let (code, text) = run_survives(values, "");
-        assert!(code == 1 && text.contains("leaves no node for them: rocketmq-broker-2."), "{text}");
+        assert!(code == 1 && text.contains("anti-affinity, so treated as down: rocketmq-broker-2."), "{text}");
     }
 }
 
@@ -120,8 +120,8 @@ fn no_verdict_contradicts_a_finding_about_message_loss() {
         ("{mode: dledger, version: 5.5.0, acceptKnownDataLoss: true}", "RMQ301"),
         ("{version: 5.3.3, acceptKnownDataLoss: true}", "RMQ405"),
         ("{acceptKnownDataLoss: true, broker: {persistence: {type: emptyDir}}}", "RMQ601"),
-        ("{mode: standalone, broker: {groups: 2}}", "before it flushes"),
-        ("{mode: replicated, broker: {acknowledge: oneCopy}}", "before it flushes"),
+        ("{mode: standalone, broker: {groups: 2}}", "before flushing them"),
+        ("{mode: replicated, broker: {acknowledge: oneCopy}}", "before flushing them"),
     ] {
         let (code, text) = run_survives(values, "");
         assert!(code == 1 && text.contains("messages can be lost") && text.contains(cause), "{values}: {text}");

@@ -77,7 +77,12 @@ fn a_node_failure_takes_down_the_pods_on_that_node() {
 #[test]
 fn unready_pods_count_as_down() {
     let live = |nodes| append_list(MINIMAL_MANIFESTS, &[pod_items(nodes)]);
-    assert_report(&live(["abc", "abc", "abC"]), "", 1, &[OUTAGE_VERDICT, "counted as down: rocketmq-broker-2."]);
+    assert_report(
+        &live(["abc", "abc", "abC"]),
+        "",
+        1,
+        &[OUTAGE_VERDICT, "Not ready, so treated as down: rocketmq-broker-2."],
+    );
     assert_report(&live(["abc", "abc", "abC"]), "node-c", 0, &["producers continue"]);
     assert_report(&live(["abc", "Abc", "abc"]), "node-b", 1, &["no quorum"]);
     assert_report(&live(["Abc", "abc", "abc"]), "", 0, &["was not measured"]);
@@ -107,7 +112,7 @@ fn stateful_set_status_is_used_if_its_pods_are_not_listed() {
     // `kubectl create --dry-run` writes a status with zero replicas, which does not mean that Pods are down.
     assert_report(&live("{replicas: 0, availableReplicas: 0}"), "", 0, &[RESUME_VERDICT]);
     let missing = append_list(&live("{replicas: 2, readyReplicas: 2}"), &[pod_items(["abc", "abc", "ab"])]);
-    assert_report(&missing, "", 1, &["counted as down: rocketmq-broker-2."]);
+    assert_report(&missing, "", 1, &["Not ready, so treated as down: rocketmq-broker-2."]);
 }
 
 #[test]
@@ -135,5 +140,5 @@ fn the_pods_of_a_deployment_are_found_without_their_replica_set() {
         |second| append_list(&manifests, &[pod_items(["abc", "abc", "abc"]), proxy("x", "node-a"), proxy("y", second)]);
     assert_report(&live("node-b"), "", 0, &[&format!("{RESUME_VERDICT}\n")]);
     assert_report(&live("node-a"), "node-a", 1, &["No proxy remains"]);
-    assert_report(&live("node-b"), "rocketmq-proxy-7d9f-x", 0, &["producers continue", "Counted as Pods"]);
+    assert_report(&live("node-b"), "rocketmq-proxy-7d9f-x", 0, &["producers continue", "Treated as Pods"]);
 }

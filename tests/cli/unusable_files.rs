@@ -14,8 +14,8 @@ fn corefile_errors_name_the_file_and_line() {
         ("{$ZONE}\n.:53 {\n    errors\n}\n", "the Corefile has no server block", "1:1"),
         ("# nothing yet\n", "found nothing", "2:1"),
         ("", "found nothing", "1:1"),
-        (&comments, "larger than the 1 MiB", "1:1"),
-        (TWO_COREFILES, "there are 2 Corefiles", "10:18"),
+        (&comments, "exceeds the 1 MiB", "1:1"),
+        (TWO_COREFILES, "the input contains 2 Corefiles", "10:18"),
         ("kind: ConfigMap\ndata:\n  Corefile: |\n    .:53 {\n   }\n", "error[RMQ001]", "5:4"),
         ("kind: ConfigMap\ndata:\n  Corefile: |\n    .:53 {\n        errors }\n    }\n", "error[RMQ031]", "5:16"),
     ] {

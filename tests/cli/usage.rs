@@ -37,16 +37,16 @@ fn usage_errors_are_short_and_suggest_a_fix() {
 #[test]
 fn kubectl_connection_flags_are_rejected_with_the_reason() {
     assert_snapshot!(rmq(["render", "--context", "prod"]).run().failure(), @r"
-    error: `--context` has nothing to act on: rmq never contacts a cluster
+    error: `--context` is not supported: rmq never connects to a cluster
 
-      tip: give it to the command that does: kubectl apply --context VALUE -f -
+      tip: pass the flag to kubectl instead: kubectl apply --context VALUE -f -
 
     Usage: rmq render [OPTIONS] [NAME]
 
     For more information, try '--help'.
     ");
     let before = rmq(["--kubeconfig=x", "version"]).run().failure();
-    assert!(before.contains("`--kubeconfig` has nothing to act on"), "{before}");
+    assert!(before.contains("`--kubeconfig` is not supported"), "{before}");
 }
 
 #[test]
@@ -55,8 +55,8 @@ fn conflicting_flags_are_rejected() {
         (&["render", "--output-dir", "d", "-o", "json"][..], "`--output-dir` writes YAML"),
         (&["render", "--show-values", "--only", "broker"], "cannot be used with `--only`"),
         (&["render", "--show-values", "-o", "name"], "cannot be used with `-o`"),
-        (&["init", "--storage", "claim", "--path", "/d"], "`--path` has no effect"),
-        (&["init", "--storage-class", "c", "--path", "/d"], "belongs to claims"),
+        (&["init", "--storage", "claim", "--path", "/d"], "`--path` cannot be used with `--storage claim`"),
+        (&["init", "--storage-class", "c", "--path", "/d"], "(for PVCs) cannot be used with `--path`"),
         (&["images", "--to", "r"], "--script"),
     ] {
         let stderr = rmq(args).run().failure();
