@@ -161,7 +161,7 @@ fn prompts_and_hints_have_translations() {
         + written.lines().next().unwrap_or_default();
     let is_command = |text: &str| text.is_empty() || text == "image:" || text.starts_with("# skopeo");
     // The error and the help for an invalid answer share a line.
-    let is_translatable = |text: &str| is_translated(text) || text.split("; ").all(is_translated);
+    let is_translatable = |text: &str| is_translated(text) || text.splitn(2, "; ").all(is_translated);
     let texts = text.lines().map(|line| line.trim_end().rsplit("  ").next().unwrap_or_default());
     let unknown: Vec<&str> = texts.filter(|text| !is_command(text) && !is_translatable(text)).collect();
     assert!(text.lines().count() > 40 && unknown.is_empty(), "add them to cli.txt:\n{}", unknown.join("\n"));

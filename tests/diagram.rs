@@ -61,7 +61,7 @@ fn the_description_states_which_clients_can_connect() {
     let by_name = format!("{{{nodes}, external: {{type: nodePort, advertise: name}}}}");
     let by_address = format!("{{{nodes}, external: {{type: nodePort}}, broker: {{persistence: {{type: local}}}}}}");
     for (values, outside, inside) in [
-        ("", "Outside Kubernetes: closed", "In namespace default: works"),
+        ("", "Outside Kubernetes: unreachable", "In namespace default: works"),
         (&by_name, "Outside Kubernetes: works once 3 names resolve", "In other namespaces: works once 3 names resolve"),
         (&by_address, "Outside Kubernetes: works;", "In other namespaces: works"),
         ("proxy: {enabled: true, service: NodePort, address: 10.0.0.9}", "Outside Kubernetes: works;", "works"),
@@ -171,7 +171,7 @@ fn no_client_is_shown_as_working_if_the_manifests_have_errors() {
     assert!(manifests_svg(&unexposed).contains("name servers are not exposed"));
     let wrong_name_server =
         include_str!("data/lint/healthy-outside.yaml").replace("namesrvAddr=", "namesrvAddr=10.0.0.1:9876,");
-    assert!(manifests_svg(&wrong_name_server).contains("does not work: RMQ203"));
+    assert!(manifests_svg(&wrong_name_server).contains("unreachable: RMQ203"));
     assert!(!manifests_svg(include_str!("data/lint/grown.yaml")).contains("class=\"good\" data-from"));
 }
 
@@ -184,13 +184,13 @@ fn a_failed_node_is_shown_with_all_its_pods_down() {
     let pods = ["rocketmq-broker-1", "rocketmq-controller-1", "rocketmq-namesrv-1"];
     assert!(pods.iter().all(|pod| image.contains(&format!("class=\"gone\" data-pod=\"{pod}\""))), "{image}");
     assert_eq!(image.matches("class=\"gone\"").count(), 4);
-    assert!(["goes on after 6 s, at most 20", "was master", "new master"].iter().all(|text| image.contains(text)));
+    assert!(["resumes in 6 s, at most 20 s", "old master", "new master"].iter().all(|text| image.contains(text)));
 }
 
 #[test]
 fn failover_time_is_shown_only_for_measured_configurations() {
     for (values, pause) in [
-        ("", "goes on after 6 s, at most 20"),
+        ("", "resumes in 6 s, at most 20 s"),
         ("broker: {coordinator: {enabled: false}}", "resumes after a pause"),
         ("{mode: dledger, version: 4.9.7}", "resumes after a pause"),
     ] {

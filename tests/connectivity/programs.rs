@@ -48,7 +48,7 @@ fn each_assumption_gets_a_warning() {
         ),
         (
             apply_replacements(&qualified, &[("kind: ConfigMap", "kind: Secret")]),
-            &["ACL is off", "cluster domain", "may be unable"],
+            &["ACL is disabled", "cluster domain", "may be unable"],
         ),
         (qualified.clone() + deny, &["cannot connect"]),
     ];

@@ -169,7 +169,7 @@ fn a_restricted_verdict_names_the_allowed_clients_and_the_policy() {
     let rules = "[{from: [{podSelector: {}}, {namespaceSelector: {matchLabels: {team: a}}}]}]";
     let text = MANIFESTS.to_owned() + &network_policy("teams", &format!("{{podSelector: {{}}, ingress: {rules}}}"));
     let answer = analyze_connectivity(&text).answer(Position::OtherNamespace);
-    let expected = "Clients in other namespaces: works only from namespaces with `team=a`\n  \
+    let expected = "Clients in other namespaces: works only from namespaces matching `team=a`\n  \
                 a NetworkPolicy allows only these clients.\n  See NetworkPolicy teams.\n";
     assert!(answer_text(&answer, Language::English).starts_with(expected));
     assert!(answer_text(&answer, Language::Chinese).contains("仅以下来源可以连接：匹配 `team=a` 的命名空间"));

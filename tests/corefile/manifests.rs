@@ -134,14 +134,14 @@ fn a_missing_or_ambiguous_corefile_error_lists_the_objects_found() {
     for (stream, expected) in [
         (
             custom.to_owned(),
-            "no ConfigMap with the key `Corefile`; found: ConfigMap kube-system/coredns-custom with a.server",
+            "no ConfigMap has the key `Corefile`; found: ConfigMap kube-system/coredns-custom (data: a.server)",
         ),
         ("kind: Service\nmetadata: {name: x}\n".to_owned(), "found: Service x"),
         ("kind: Secret\ndata: {Corefile: LjojCg==}\n".to_owned(), "found: Secret"),
         ("kind: List\nitems: []\n".to_owned(), "found: nothing"),
         (
             format!("{other}---\n{}", other.replace("name: other", "name: third")),
-            "there are 2 Corefiles: ConfigMap kube-system/other; ConfigMap kube-system/third",
+            "the input contains 2 Corefiles: ConfigMap kube-system/other; ConfigMap kube-system/third",
         ),
         ("apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: |\n    a\n   b\n".to_owned(), ""),
     ] {

@@ -33,12 +33,12 @@ fn a_finding_is_on_the_line_where_coredns_fails() {
 fn findings_suggest_a_fix() {
     for (body, severity, message, help) in [
         ("rewirte name a b", Severity::Warning, "no plugin `rewirte`", "did you mean `rewrite`?"),
-        ("proxy . 10.0.0.1", Severity::Warning, "CoreDNS 1.5.0 and later", "write `forward`"),
+        ("proxy . 10.0.0.1", Severity::Warning, "CoreDNS 1.5.0 and later", "use `forward`"),
         ("kubernetes a {\n upstream\n}", Severity::Warning, "option `upstream` in `kubernetes`", "remove the line"),
         ("forward . a {\n max_fail 1\n}", Severity::Warning, "option `max_fail` in `forward`", "`max_fails`"),
         // External plugins, which some distributions compile into CoreDNS.
-        ("netbox {\n token x\n}", Severity::Info, "built with it", "leave it"),
-        ("kubernetai a {\n upstream\n}", Severity::Warning, "`kubernetai`", "Leave it only if"),
+        ("netbox {\n token x\n}", Severity::Info, "a custom build that includes it", "keep it"),
+        ("kubernetai a {\n upstream\n}", Severity::Warning, "`kubernetai`", "Ignore this if"),
     ] {
         let findings = syntax_findings(&server_block(&format!("{body}\n")));
         let [(_, finding)] = findings.as_slice() else { panic!("{body}: {findings:?}") };

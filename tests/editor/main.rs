@@ -105,11 +105,11 @@ fn an_edit_that_cannot_be_made_in_place_is_rejected_with_the_reason() {
     };
     assert_eq!(
         rejection("broker: [\n"),
-        "RMQ061 `broker.replicas` cannot be changed in place: the document cannot be parsed (line 1)"
+        "RMQ061 cannot edit `broker.replicas` in place: the document cannot be parsed (line 1)"
     );
     assert_eq!(
         rejection("a: &a {replicas: 3}\nbroker: *a\n"),
-        "RMQ061 `broker.replicas` cannot be changed in place: the field uses a YAML anchor or alias (line 1)"
+        "RMQ061 cannot edit `broker.replicas` in place: the field uses a YAML anchor or alias (line 1)"
     );
     for (text, reason) in [
         ("# 中\nbroker: !!map\n  replicas: 3\n", "the field's path has a YAML tag (line 3)"),
@@ -118,7 +118,7 @@ fn an_edit_that_cannot_be_made_in_place_is_rejected_with_the_reason() {
         ("mode: dledger\nbroker:\n  replicas: [\n", "the document cannot be parsed (line 3)"),
         ("mode: dledger\n--- broker\n", "the document cannot be parsed (line 2)"),
     ] {
-        assert_eq!(rejection(text), format!("RMQ061 `broker.replicas` cannot be changed in place: {reason}"), "{text}");
+        assert_eq!(rejection(text), format!("RMQ061 cannot edit `broker.replicas` in place: {reason}"), "{text}");
     }
 }
 

@@ -50,14 +50,14 @@ fn messages_include_the_numbers_from_the_input() {
         ),
         (
             &[(flush, "transientStorePoolEnable=true\n    transientStorePoolSize=3")],
-            "needs 3072 MiB of direct memory, and the JVM allows 1024 MiB",
+            "needs 3072 MiB of direct memory, but the JVM allows 1024 MiB",
         ),
         (&[(flush, "mappedFileSizeCommitLog=536870912"), ("50Gi", "1Gi")], "which grows to 512Mi"),
         (&[("sleep 20", "sleep 150")], "terminationGracePeriodSeconds: 210"),
-        (&[("-Xms2g -Xmx2g -Xmn1g", "-Xms3g -Xmx2g")], "`-Xms` is 3072 MiB, and `-Xmx` only 2048 MiB"),
+        (&[("-Xms2g -Xmx2g -Xmn1g", "-Xms3g -Xmx2g")], "`-Xms` (3072 MiB) exceeds `-Xmx` (2048 MiB)"),
         (
             &[("5.3.0", "5.3.1"), ("JAVA_OPT_EXT, value: \"", "OTHER, value: \"x "), ("memory: 6Gi", "memory: 2Gi")],
-            "uses 3 GiB, and the memory limit is 2048 MiB",
+            "uses 3 GiB, but the memory limit is 2048 MiB",
         ),
     ] {
         assert_findings("mq.yaml", &edit_fixture("healthy", edits), &[expected]);
@@ -67,7 +67,7 @@ fn messages_include_the_numbers_from_the_input() {
 #[test]
 fn each_renamed_key_on_one_line_is_reported_with_its_new_name() {
     let keys = r#""grpcTlsTestModeEnable": false, "grpcTlsKeyPath": "/k", "grpcTlsCertPath": "/c""#;
-    let expected = ["write `tlsCertPath`", "write `tlsKeyPath`", "write `tlsTestModeEnable`"];
+    let expected = ["use `tlsCertPath`", "use `tlsKeyPath`", "use `tlsTestModeEnable`"];
     assert_findings("proxy.json", &format!(r#"{{"rocketMQClusterName": "shop", {keys}}}"#), &expected);
     let with = |version: &str, keys: &str| {
         let cluster = format!("{keys}, \"rocketMQClusterName\"");
@@ -75,7 +75,7 @@ fn each_renamed_key_on_one_line_is_reported_with_its_new_name() {
         lint_findings(&[("mq.yaml", &text)]).into_iter().filter(|line| line.contains("ls")).collect::<String>()
     };
     assert!(!with("5.0.0", keys).contains("Tls"));
-    assert!(with("5.0.0", r#""tlsKeyPath": "/k""#).contains("its name is `grpcTlsKeyPath`"));
+    assert!(with("5.0.0", r#""tlsKeyPath": "/k""#).contains("the key is named `grpcTlsKeyPath`"));
 }
 
 #[test]

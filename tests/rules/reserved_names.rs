@@ -65,7 +65,7 @@ fn assert_names_are_rejected(role: Role, base: &str) {
         let set = format!("{field}.{list}=[{item}]");
         let outcome = render("base.yaml", base, Some(&set), &[]);
         let invalid = outcome.diagnostics.iter().find(|finding| finding.code == code::INVALID_VALUE);
-        assert!(invalid.is_some_and(|finding| finding.message.contains("`rmq` itself")), "{set}");
+        assert!(invalid.is_some_and(|finding| finding.message.contains("reserved by `rmq`")), "{set}");
     }
 }
 

@@ -166,7 +166,7 @@ fn the_store_volume_is_checked_for_custom_images() {
 
 #[test]
 fn a_pvc_size_without_a_suffix_is_reported_in_bytes() {
-    for (size, expected) in [("10", "a volume of 10 B "), ("1Mi", "a volume of 1Mi "), ("2Gi", "a volume of 2Gi ")] {
+    for (size, expected) in [("10", "a 10 B volume "), ("1Mi", "a 1Mi volume "), ("2Gi", "a 2Gi volume ")] {
         let manifests = format!(
             "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {{name: b}}\nspec:\n  template:\n    spec:\n      \
              containers:\n      - image: apache/rocketmq:5.5.0\n        command: [sh, mqbroker]\n        \

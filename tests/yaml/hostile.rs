@@ -20,7 +20,7 @@ fn parse(text: &str) -> Result<Node, String> {
 fn deep_nesting_is_rejected() {
     for text in ["[".repeat(300_000), "{a: ".repeat(100_000), "- ".repeat(100_000), "? ".repeat(100_000)] {
         let error = parse(&text).unwrap_err();
-        assert!(error.contains("nested more than 1,000 levels") || error.contains("not closed"), "{error}");
+        assert!(error.contains("nested more than 1,000 levels") || error.contains("unclosed bracket"), "{error}");
     }
     let block: String = (0..3000).map(|level| format!("{}a:\n", " ".repeat(level))).collect();
     assert!(parse(&block).unwrap_err().contains("1,000 levels"));
@@ -32,7 +32,7 @@ fn deep_nesting_is_rejected() {
 fn deep_nesting_through_aliases_is_rejected() {
     let chain: String = (1..5000).map(|number| format!("a{number}: &a{number} [*a{}]\n", number - 1)).collect();
     let error = parse(&format!("a0: &a0 x\n{chain}")).unwrap_err();
-    assert!(error.contains("1,000 levels") || error.contains("aliases"), "{error}");
+    assert!(error.contains("1,000 levels") || error.contains("excessive aliasing"), "{error}");
 }
 
 #[test]
@@ -70,7 +70,7 @@ fn syntax_errors_have_a_message_a_location_and_help() {
         ("a: b: c\n", "RMQ001 unexpected `: ` where a key is not allowed at 4"),
         ("a: b: “c”\n", "RMQ001 unexpected `: ` where a key is not allowed at 4"),
         ("a: “b”：c\n  d: e\n", "RMQ001 unexpected `: ` where a key is not allowed at 18"),
-        ("a: “b: c”\n", "RMQ001 `“` (U+201C) stands in the place of `\"` at 3"),
+        ("a: “b: c”\n", "RMQ001 found `“` (U+201C) instead of `\"` at 3"),
         ("a:\u{2003}b\nc: d\n", "RMQ001 found invisible character U+2003 instead of a space at 2"),
         ("a: {b: c，d: e}\n", "RMQ001 found `，` (U+FF0C) instead of `,` at 8"),
         ("a: [1\n", "RMQ001 unclosed bracket or brace at 3"),
