@@ -30,7 +30,7 @@ mod tests {
     fn a_change_is_shown_with_context_lines() {
         assert_eq!(unified("a", "same\n", "same\n"), "");
         let unified = unified("a", "1\n2\n3\n4\n5\n6", "1\n2\n3\n4\nx\n5\n6\n");
-        let expected = "--- a (as it is)\n+++ a (merged)\n@@ -2,5 +2,6 @@\n 2\n 3\n 4\n+x\n 5\n-6\n\\ No newline at end of file\n+6\n";
+        let expected = "--- a (current)\n+++ a (merged)\n@@ -2,5 +2,6 @@\n 2\n 3\n 4\n+x\n 5\n-6\n\\ No newline at end of file\n+6\n";
         assert_eq!(unified, expected);
     }
 }

@@ -110,7 +110,7 @@ mod tests {
     fn the_table_shows_which_images_are_pinned() {
         let images = [image("apache/rocketmq:4.9.7", "apache/rocketmq:4.9.7"), image("a@sha256:0", "a@sha256:0")];
         insta::assert_snapshot!(table(&images, |_| None), @r"
-        IMAGE                  BY      USED BY
+        IMAGE                  TYPE    USED BY
         apache/rocketmq:4.9.7  tag     broker
         a@sha256:0             digest  broker
         ");

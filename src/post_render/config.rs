@@ -182,6 +182,6 @@ mod tests {
             .map(|pass| format!("`{}`", pass.name))
             .collect();
         let (last, first) = names.split_last().expect("a pass");
-        assert_eq!(PASS_NAME_FORMAT.help, format!("take one of {} and {last}", first.join(", ")));
+        assert_eq!(PASS_NAME_FORMAT.help, format!("use one of {} or {last}", first.join(", ")));
     }
 }

@@ -85,6 +85,6 @@ mod tests {
         let context = Context { server_list: "s3cret".into(), ..Context::default() };
         let errors = render("main.go", "{{ nothing }}", &context).unwrap_err();
         let text = format!("{errors:?}");
-        assert!(text.contains("main.go:1 cannot be made") && !text.contains("s3cret"), "{text}");
+        assert!(text.contains("cannot generate main.go:1") && !text.contains("s3cret"), "{text}");
     }
 }

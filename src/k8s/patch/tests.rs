@@ -170,30 +170,30 @@ fn an_inapplicable_patch_is_rejected() {
         ),
         (
             "strategic: {spec: {template: {spec: {tolerations: [{$patch: delete}]}}}}",
-            "error RMQ026 the list `patches[0].strategic` cannot be applied to StatefulSet/a: `tolerations` has no \
+            "error RMQ026 `patches[0].strategic` cannot be applied to StatefulSet/a: the list `tolerations` has no \
              merge key, so its items cannot use `$patch`",
         ),
         (
             "json: [{op: replace, path: /spec/x, value: 1}]",
-            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: there is no `/spec/x`",
+            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: path `/spec/x` does not exist",
         ),
         (
             "json: [{op: add, path: /spec/x/y, value: 1}]",
-            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: there is no `/spec/x`",
+            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: path `/spec/x` does not exist",
         ),
         (
             "json: [{op: remove, path: /spec/template/spec/containers/2}]",
-            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: there is no \
-             `/spec/template/spec/containers/2`",
+            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: path \
+             `/spec/template/spec/containers/2` does not exist",
         ),
         (
             "json: [{op: add, path: /spec/template/spec/containers/01, value: 1}]",
-            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: there is no \
-             `/spec/template/spec/containers/01`",
+            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: path \
+             `/spec/template/spec/containers/01` does not exist",
         ),
         (
             "json: [{op: test, path: /spec/replicas, value: 4}]",
-            "error RMQ026 `test` failed: `patches[0].json[0]` cannot be applied to StatefulSet/a: `/spec/replicas` \
+            "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: `test` failed: `/spec/replicas` \
              has a different value",
         ),
         (
@@ -208,7 +208,7 @@ fn an_inapplicable_patch_is_rejected() {
             "json: [{op: copy, path: /spec/a}]",
             "error RMQ013 `patches[0].json[0]` is missing `from`, which `copy` requires",
         ),
-        ("merge: {}", "error RMQ013 `patches[0]` changes nothing"),
+        ("merge: {}", "error RMQ013 `patches[0]` contains no changes"),
         ("merge: {metadata: {name: b}}", "error RMQ027 `patches[0]` changes `metadata.name` of StatefulSet/a"),
         ("merge: {kind: Deployment}", "error RMQ027 `patches[0]` changes `kind` of StatefulSet/a"),
     ] {

@@ -141,7 +141,7 @@ fn collection_and_format_errors_are_reported() {
         ),
         (
             object("v1", "Secret", "data: {password: plain text}"),
-            "`data.password` is not base64 text",
+            "`data.password` is not valid base64",
             Some("encode the value as base64, or move it to `stringData`"),
         ),
     ]);

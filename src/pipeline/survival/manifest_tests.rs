@@ -176,7 +176,9 @@ fn brokers_named_by_a_script_are_grouped_by_broker_id() {
     assert_eq!(outcome_of(&both("2"), &named_failure(&["m-0"])), Ok((GoesOn, Wait, vec![(1, 2), (2, 2)])));
     let without_env = script_named_brokers_yaml("m", "2", "");
     let why = outcome_of(&without_env, &Failure::OneNode).unwrap_err();
-    assert!(why.contains("the config file that sets `brokerName` is unknown: its command starts no program"), "{why}");
+    let expected = "the config file that sets `brokerName` is unknown: the container command starts no recognized \
+                    RocketMQ program";
+    assert!(why.contains(expected), "{why}");
 }
 
 #[test]
@@ -214,5 +216,5 @@ fn messages_are_lost_if_store_is_not_on_a_volume() {
     let copy = misplaced.replace("apache/rocketmq:5.3.0", "registry.example/mq/rocketmq:5.3.0");
     let known = copy.replace("[sh, mqbroker]", "[sh, /home/rocketmq/rocketmq-5.3.0/bin/mqbroker]");
     assert_eq!(lost(&known), Ok(Messages::Lost));
-    assert!(lost(&copy).unwrap_err().contains("`storePathRootDir` does not say where its messages lie"));
+    assert!(lost(&copy).unwrap_err().contains("`storePathRootDir` does not determine the store path"));
 }

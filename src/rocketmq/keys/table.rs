@@ -279,10 +279,10 @@ mod tests {
     fn absence_reports_the_version_that_added_the_key() {
         let absence =
             |version, name| table(version).absence(ConfigFile::Broker, name).map(|absence| absence.to_string());
-        assert_eq!(absence("4.9.7", "metricsExporterType").as_deref(), Some("exists from 5.1.0 on"));
+        assert_eq!(absence("4.9.7", "metricsExporterType").as_deref(), Some("was added in 5.1.0"));
         assert_eq!(absence("5.1.0", "metricsExporterType"), None);
         assert_eq!(absence("5.1.0", "noSuchKey"), None);
-        assert_eq!(absence("5.0.0", "configBlackList").as_deref(), Some("exists from 5.2.0 on"));
+        assert_eq!(absence("5.0.0", "configBlackList").as_deref(), Some("was added in 5.2.0"));
     }
 
     #[test]

@@ -49,7 +49,7 @@ fn quoted_numbers_and_booleans_are_accepted() {
             "namesrv: {port: \"70000\"}",
             "RMQ012 1:17 `namesrv.port` is 70000, but must be between 1 and 65535 | use an integer from 1 to 65535",
         ),
-        ("--set broker.groups=010", "RMQ011 1:15 `broker.groups` is a string, but an integer is expected | write `10`"),
+        ("--set broker.groups=010", "RMQ011 1:15 `broker.groups` is a string, but an integer is expected | use `10`"),
     ]);
 }
 
@@ -89,12 +89,12 @@ fn octal_numbers_are_reported() {
 #[test]
 fn quoting_is_not_suggested_for_an_invalid_string() {
     assert_findings(&[
-        ("version: 5.5", "RMQ011 1:10 `version` is a number, but a string is expected | write `5.5.0`"),
+        ("version: 5.5", "RMQ011 1:10 `version` is a number, but a string is expected | use `5.5.0`"),
         (
             "version: \"5.5\"",
-            "RMQ013 1:10 `version` is `5.5`, but a `MAJOR.MINOR.PATCH` version is expected | write `5.5.0`",
+            "RMQ013 1:10 `version` is `5.5`, but a `MAJOR.MINOR.PATCH` version is expected | use `5.5.0`",
         ),
-        ("--set version=5", "RMQ011 1:9 `version` is an integer, but a string is expected | write `5.5.0`"),
+        ("--set version=5", "RMQ011 1:9 `version` is an integer, but a string is expected | use `5.5.0`"),
         (
             "timezone: 8",
             "RMQ011 1:11 `timezone` is an integer, but a string is expected | use a tz database name, such as `UTC` \
@@ -102,7 +102,7 @@ fn quoting_is_not_suggested_for_an_invalid_string() {
         ),
         (
             "image: {pullPolicy: on}",
-            "RMQ011 1:21 `image.pullPolicy` is a boolean, but a string is expected | write `Always`, `IfNotPresent` \
+            "RMQ011 1:21 `image.pullPolicy` is a boolean, but a string is expected | use `Always`, `IfNotPresent` \
              or `Never`",
         ),
     ]);
@@ -126,7 +126,7 @@ fn two_jvm_options_in_one_item_are_reported() {
 }
 
 const INVISIBLE_SPACE_MESSAGE: &str =
-    "stands in the place of a space | replace it with an ASCII space; at the end of a line, remove it";
+    "instead of a space | replace it with an ASCII space; at the end of a line, remove it";
 const ENGLISH_KEYBOARD_HELP: &str = "retype the character with an English keyboard layout";
 
 #[test]
@@ -134,19 +134,25 @@ fn lookalike_characters_are_reported_with_their_location() {
     for (text, want) in [
         (
             "broker:\n  groups: 2\u{a0}",
-            format!("RMQ011 2:12 an invisible character, U+00A0, {INVISIBLE_SPACE_MESSAGE}"),
+            format!("RMQ011 2:12 found invisible character U+00A0 {INVISIBLE_SPACE_MESSAGE}"),
         ),
-        ("broker:\n  groups:\u{a0}2", format!("RMQ011 2:10 an invisible character, U+00A0, {INVISIBLE_SPACE_MESSAGE}")),
+        (
+            "broker:\n  groups:\u{a0}2",
+            format!("RMQ011 2:10 found invisible character U+00A0 {INVISIBLE_SPACE_MESSAGE}"),
+        ),
         (
             "broker:\n  groups:\u{a0}2\n  replicas: 3",
-            format!("RMQ001 2:10 an invisible character, U+00A0, {INVISIBLE_SPACE_MESSAGE}"),
+            format!("RMQ001 2:10 found invisible character U+00A0 {INVISIBLE_SPACE_MESSAGE}"),
         ),
         (
             "timezone:\u{a0}UTC\nbroker:\n  groups: 2",
-            format!("RMQ001 1:10 an invisible character, U+00A0, {INVISIBLE_SPACE_MESSAGE}"),
+            format!("RMQ001 1:10 found invisible character U+00A0 {INVISIBLE_SPACE_MESSAGE}"),
         ),
-        ("timezone:\u{3000}UTC", format!("RMQ004 1:10 an invisible character, U+3000, {INVISIBLE_SPACE_MESSAGE}")),
-        ("broker:\n\u{3000}groups: 2", format!("RMQ010 2:1 an invisible character, U+3000, {INVISIBLE_SPACE_MESSAGE}")),
+        ("timezone:\u{3000}UTC", format!("RMQ004 1:10 found invisible character U+3000 {INVISIBLE_SPACE_MESSAGE}")),
+        (
+            "broker:\n\u{3000}groups: 2",
+            format!("RMQ010 2:1 found invisible character U+3000 {INVISIBLE_SPACE_MESSAGE}"),
+        ),
         ("timezone: UTC\u{200b}", "RMQ013 1:14 unexpected invisible character U+200B | remove it".to_owned()),
         ("mode: \u{feff}controller", "RMQ013 1:7 unexpected invisible character U+FEFF | remove it".to_owned()),
         ("broker:\n  \u{200b}groups: 2", "RMQ010 2:3 unexpected invisible character U+200B | remove it".to_owned()),
@@ -158,7 +164,7 @@ fn lookalike_characters_are_reported_with_their_location() {
             "broker:\n  groups：2",
             "RMQ011 2:9 `：` is not an ASCII colon | replace it with `: ` (a colon and a space)".to_owned(),
         ),
-        ("timezone: “UTC”", format!("RMQ013 1:11 `“` (U+201C) stands in the place of `\"` | {ENGLISH_KEYBOARD_HELP}")),
+        ("timezone: “UTC”", format!("RMQ013 1:11 found `“` (U+201C) instead of `\"` | {ENGLISH_KEYBOARD_HELP}")),
         (
             "nodes:\n- {name: a，address: b}",
             format!("RMQ001 2:11 found `，` (U+FF0C) instead of `,` | {ENGLISH_KEYBOARD_HELP}"),
@@ -170,11 +176,11 @@ fn lookalike_characters_are_reported_with_their_location() {
         ("broker: {groups: ２}", format!("RMQ011 1:18 found `２` (U+FF12) instead of `2` | {ENGLISH_KEYBOARD_HELP}")),
         (
             "timezone: \"UTC”\nmode: controller",
-            format!("RMQ001 1:15 `”` (U+201D) stands in the place of `\"` | {ENGLISH_KEYBOARD_HELP}"),
+            format!("RMQ001 1:15 found `”` (U+201D) instead of `\"` | {ENGLISH_KEYBOARD_HELP}"),
         ),
         (
             "broker:\n  groups: 2\u{a0}# two",
-            format!("RMQ011 2:12 an invisible character, U+00A0, {INVISIBLE_SPACE_MESSAGE}"),
+            format!("RMQ011 2:12 found invisible character U+00A0 {INVISIBLE_SPACE_MESSAGE}"),
         ),
         ("nodes:\n– name: a", format!("RMQ010 2:1 found `–` (U+2013) instead of `-` | {ENGLISH_KEYBOARD_HELP}")),
         (
@@ -211,7 +217,7 @@ fn strings_may_contain_lookalike_characters() {
     }
     assert_findings(&[(
         "broker: {annotations: {a: \"x\u{a0}\"}}",
-        &format!("RMQ013 1:29 an invisible character, U+00A0, {INVISIBLE_SPACE_MESSAGE}"),
+        &format!("RMQ013 1:29 found invisible character U+00A0 {INVISIBLE_SPACE_MESSAGE}"),
     )]);
     assert_eq!(
         load_valid_values("broker: {annotations: {a: \"x\u{a0}\"}}").values.broker.workload.annotations["a"],
@@ -232,7 +238,7 @@ fn an_empty_key_that_unsets_earlier_values_is_reported() {
 
 #[test]
 fn non_yaml_lines_are_reported() {
-    const CONFLICT: &str = "unresolved Git merge conflict | remove one of the two versions, and remove the lines with \
+    const CONFLICT: &str = "unresolved Git merge conflict | keep one of the two versions, and remove the lines with \
          `<<<<<<<`, `=======` and `>>>>>>>`";
     const FENCE: &str = "this line is a Markdown code fence, not YAML | remove the lines with three backticks";
     for (text, want) in [
@@ -257,8 +263,8 @@ fn help_suggests_a_typo_fix() {
             "broker: {config.fileReservedTime: 48}",
             "nest the keys: use `config:` with `fileReservedTime:` indented below it",
         ),
-        ("broker: {groups: 2#two}", "write `2`"),
-        ("broker: {groups: '2,'}", "write `2`"),
+        ("broker: {groups: 2#two}", "use `2`"),
+        ("broker: {groups: '2,'}", "use `2`"),
         ("mode: REPLICATED", "did you mean `replicated`?"),
     ] {
         let diagnostics = formatted_findings(text);

@@ -100,7 +100,7 @@ fn wrong_types_are_reported_with_help() {
     assert_findings(&[
         (
             "broker: {replicas: \"03\"}",
-            "RMQ011 1:20 `broker.replicas` is a string, but an integer is expected | write `3`",
+            "RMQ011 1:20 `broker.replicas` is a string, but an integer is expected | use `3`",
         ),
         (
             "broker: {replicas: 3.5}",
@@ -108,7 +108,7 @@ fn wrong_types_are_reported_with_help() {
         ),
         (
             "image: {tag: 4.90}",
-            "RMQ011 1:14 `image.tag` is a number, but a string is expected | put it in quotes: `tag: \"4.90\"`",
+            "RMQ011 1:14 `image.tag` is a number, but a string is expected | quote the value: `tag: \"4.90\"`",
         ),
         (
             "--set image.tag=123",
@@ -139,11 +139,11 @@ fn wrong_types_are_reported_with_help() {
         ),
         (
             "broker: {labels: {a: 1}}",
-            "RMQ011 1:22 `broker.labels.a` is an integer, but a string is expected | put it in quotes: `a: \"1\"`",
+            "RMQ011 1:22 `broker.labels.a` is an integer, but a string is expected | quote the value: `a: \"1\"`",
         ),
         (
             "broker: {config: {a: [1]}}",
-            "RMQ011 1:22 `broker.config.a` is a list, but a string is expected | write one text",
+            "RMQ011 1:22 `broker.config.a` is a list, but a string is expected | use a single string",
         ),
         (
             "broker: {sidecars: [a]}",
@@ -177,19 +177,22 @@ fn invalid_ranges_choices_and_formats_are_reported() {
         (
             "external: {type: proxy}",
             "RMQ013 1:18 `external.type` is `proxy`, but `none`, `nodePort`, `loadBalancer` or `hostNetwork` is expected | \
-             write `none`, `nodePort`, `loadBalancer` or `hostNetwork`",
+             use `none`, `nodePort`, `loadBalancer` or `hostNetwork`",
         ),
         (
             "external: {advertise: ip}",
             "RMQ013 1:23 `external.advertise` is `ip`, but `\"\"`, `service`, `address` or `name` is expected | \
-             write `\"\"`, `service`, `address` or `name`",
+             use `\"\"`, `service`, `address` or `name`",
         ),
         (
             "nodes: [{name: a, address: 999.1.1.1}]",
             "RMQ013 1:28 `nodes[0].address` is `999.1.1.1`, but an IPv4 address or a DNS name is expected | use an \
              IPv4 address such as `192.168.1.176`, or a lower-case DNS name",
         ),
-        ("nodes: [{address: 10.0.0.1}]", "RMQ013 1:9 `nodes[0]` has no `name` | add `name` to this item"),
+        (
+            "nodes: [{address: 10.0.0.1}]",
+            "RMQ013 1:9 `nodes[0]` is missing the required field `name` | add `name` to this item",
+        ),
         (
             "broker: {persistence: {size: 20GB}}",
             "RMQ013 1:30 `broker.persistence.size` is `20GB`, but a size of at least 1Mi is expected | remove the \
@@ -239,7 +242,7 @@ fn rocketmq_cluster_document_yields_metadata_and_values() {
     assert_eq!(loaded.labels.get("a").map(String::as_str), Some("b"));
     let diagnostics = formatted_findings(text);
     assert_eq!(diagnostics.len(), 1);
-    assert!(diagnostics[0].starts_with("RMQ017 7:3 `metadata.uid` is not used"), "{diagnostics:?}");
+    assert!(diagnostics[0].starts_with("RMQ017 7:3 `metadata.uid` is ignored"), "{diagnostics:?}");
     let wrong = formatted_findings(&text.replace("a: b", "a: 1"));
     assert!(wrong[0].starts_with("RMQ011 6:15 `metadata.labels[a]` is an integer"), "{wrong:?}");
 }

@@ -81,5 +81,5 @@ fn flags_skip_their_prompts() {
 #[test]
 fn early_end_of_input_is_an_error() {
     let (starter, _) = run_with_answers(&["--mode", "standalone", "--node", "a=b.example"], &[""]);
-    assert!(starter.expect_err("an error").iter().any(|error| error.message.contains("nothing is written")));
+    assert!(starter.expect_err("an error").iter().any(|error| error.message.contains("no file was written")));
 }

@@ -149,8 +149,8 @@ mod tests {
     fn help_mentions_upper_case_and_url_schemes() {
         for (format, text, want) in [
             (&SERVER_ADDRESS, "Old-NS.example.com:9876", Some("lower case")),
-            (&SERVER_ADDRESS, "http://10.0.0.1:9876", Some("without `http://`")),
-            (&SERVER_ADDRESS, "https://mq.example.com", Some("without `http://`")),
+            (&SERVER_ADDRESS, "http://10.0.0.1:9876", Some("without a scheme such as `http://`")),
+            (&SERVER_ADDRESS, "https://mq.example.com", Some("without a scheme such as `http://`")),
             (&SERVER_ADDRESS, "old_ns:9876", None),
             (&ADDRESS, "Node1", Some("lower case")),
             (&DOMAIN, "MQ.example.com", Some("lower case")),

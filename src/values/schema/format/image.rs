@@ -204,8 +204,8 @@ mod tests {
     #[test]
     fn a_registry_url_gets_specific_help() {
         for (text, expected) in [
-            ("https://registry.local", "leave the scheme out"),
-            ("user:word@registry.local", "leave the user"),
+            ("https://registry.local", "remove the scheme"),
+            ("user:word@registry.local", "remove the credentials"),
             ("registry", "a bare name"),
             ("registry/mirror", "a bare name"),
         ] {

@@ -189,7 +189,7 @@ mod tests {
     #[test]
     fn wrong_suffixes_get_specific_help() {
         for (text, expected) in
-            [("2GB", "leave the `B`"), ("2gi", "mind the case"), ("2 Gi", "without a space"), ("-1", "not negative")]
+            [("2GB", "remove the `B`"), ("2gi", "case-sensitive"), ("2 Gi", "remove the space"), ("-1", "non-negative")]
         {
             let Err(FormatError::Because(help)) = check_quantity(text) else { panic!("{text}") };
             assert!(help.contains(expected), "{text}: {help}");
