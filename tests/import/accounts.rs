@@ -48,10 +48,14 @@ fn inexpressible_permissions_are_narrowed_with_a_warning() {
         ("defaultGroupPerm: SUB, groupPerms: [g=DENY]", "", "`shop` (groupPerms: g=DENY)"),
         ("defaultGroupPerm: SUB, topicPerms: ['%RETRY%g=DENY']", "", "`shop` (groupPerms: g=DENY)"),
         ("defaultTopicPerm: SUB, topicPerms: ['%DLQ%g=DENY']", "", "`shop` (topicPerms: %DLQ%g=DENY)"),
-        ("topicPerms: ['%DLQ%g=SUB']", "", "resource name: `shop` (topicPerms: %DLQ%g=SUB)"),
-        ("defaultTopicPerm: SUB, topicPerms: [a=ANY]", "", "grant nothing: `shop` (topicPerms: a, 0:3)"),
-        ("defaultTopicPerm: \"SUB\\_\"", "", "grant nothing: `shop` (defaultTopicPerm, 0:3)"),
-        ("topicPerms: ['*=PUB']", "", "match nothing: `shop`"),
+        (
+            "topicPerms: ['%DLQ%g=SUB']",
+            "",
+            "resource name that the values do not support: `shop` (topicPerms: %DLQ%g=SUB)",
+        ),
+        ("defaultTopicPerm: SUB, topicPerms: [a=ANY]", "", "grant no access: `shop` (topicPerms: a, 0:3)"),
+        ("defaultTopicPerm: \"SUB\\_\"", "", "grant no access: `shop` (defaultTopicPerm, 0:3)"),
+        ("topicPerms: ['*=PUB']", "", "do not support wildcards: `shop`"),
         ("topicPerms: [a=PUB, a=SUB]", "topic:a=sub", "override an earlier rule"),
         ("defaultTopicPerm: SUB, topicPerms: [{a: DENY}]", "", "restrict: `shop` (topicPerms: a, 0:3)"),
         ("defaultGroupPerm: SUB, groupPerms: g=DENY", "", "restrict: `shop` (groupPerms: g…, 0:3)"),
@@ -70,7 +74,10 @@ fn a_narrowed_default_permission_still_covers_imported_topics() {
     let account = "- {accessKey: shop, secretKey: abcdefgh, defaultTopicPerm: PUB|SUB, topicPerms: [archive=DENY]}";
     let (values, warnings) = importer.import(&[&format!("{ADMIN_ACL_FILE}{account}"), &importer.read("metadata.json")]);
     assert_eq!(format_acl_rules(&values), "topic:fifo=pubSub topic:orders=pubSub");
-    assert!(warnings.contains("only the imported topics and groups: `shop` (topicPerms: archive=DENY)"), "{warnings}");
+    assert!(
+        warnings.contains("only on the imported topics and consumer groups: `shop` (topicPerms: archive=DENY)"),
+        "{warnings}"
+    );
 }
 
 #[test]
@@ -145,7 +152,7 @@ fn an_acl_file_without_usable_accounts_still_enables_acl() {
         ("accounts: {accessKey: shop}", "`accounts` (0:1)"),
         ("accounts:\n- shop", "`accounts` (0:2)"),
         ("accounts: [{accessKey: admin, secretKey: x}]", "`admin` (0:1)"),
-        ("accounts: [{accessKey: shop, secretKey: !vault x}]", "password is missing or unsupported: `shop`"),
+        ("accounts: [{accessKey: shop, secretKey: !vault x}]", "missing or unsupported password: `shop`"),
         ("accounts: [{accessKey: shop, secretKey: x}]\naccounts: []", "same key: `0` (accounts, 0:1)"),
         ("accounts: []\n...\naccounts: [{accessKey: shop, secretKey: x}]", "`0` (0:3)"),
     ] {

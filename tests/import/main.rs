@@ -76,7 +76,7 @@ fn warnings_are_translated_to_chinese() {
     let stderr = String::from_utf8(stderr).unwrap();
     let warnings: Vec<&str> = stderr.lines().filter(|line| line.contains("warning[")).collect();
     let english: Vec<&&str> = warnings.iter().filter(|line| !support::chinese::is_chinese(line)).collect();
-    assert!(!stderr.contains("every account"), "{stderr}");
+    assert!(!stderr.contains("every ACL user"), "{stderr}");
     assert!(warnings.len() > 4 && english.is_empty(), "{english:#?}");
 }
 
@@ -144,12 +144,12 @@ fn a_topic_without_a_number_of_queues_gets_the_default() {
 fn no_account_or_administrator_is_dropped_silently() {
     let importer = Importer::new("administrators");
     for (accounts, expected) in [
-        ("{accessKey: a, secretKey: 'b c', admin: true}", "this Secret is missing: `rocketmq-admin`"),
+        ("{accessKey: a, secretKey: 'b c', admin: true}", "this Secret was not generated: `rocketmq-admin`"),
         (
             "{accessKey: a, secretKey: x, admin: true}, {accessKey: b, secretKey: x, admin: true}",
-            "these accounts can only produce and consume: `b`",
+            "these ACL users can only produce and consume: `b`",
         ),
-        ("{secretKey: x}", "name is missing or unsupported: `accounts` (acl.yml:1)"),
+        ("{secretKey: x}", "missing or unsupported name: `accounts` (acl.yml:1)"),
     ] {
         importer.write("acl.yml", format!("accounts: [{accounts}]"));
         let (_, stderr) = importer.run_ok("import acl.yml --message-format concise");

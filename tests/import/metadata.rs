@@ -103,7 +103,7 @@ fn differences_and_repetitions_between_files_are_reported() {
     let (values, warnings) = importer.import(&[&read_only, &read_write]);
     assert_eq!(values, "topics:\n- name: t\n  queues: 8\n  allow: sub\n");
     assert!(warnings.contains("`t` (perm)"), "{warnings}");
-    assert!(importer.import(&[&read_write, &read_write]).1.contains("counted again: `1:1`"));
+    assert!(importer.import(&[&read_write, &read_write]).1.contains("counted more than once: `1:1`"));
     assert!(
         importer.import(&[&format!("{read_write}\n---\n\noffsetTable: {{a: 1}}\n")]).1.contains("(offsetTable, 0:4)")
     );
@@ -132,7 +132,12 @@ fn each_group_field_is_kept_or_reported() {
             "",
         ),
         (r#""retryQueueNums":2"#, "", true, "not imported: `g` (retryQueueNums: 2)"),
-        (r#""retryQueueNums":2"#, r#""exportTime":1"#, true, "another total: `g` (retryQueueNums: 2)"),
+        (
+            r#""retryQueueNums":2"#,
+            r#""exportTime":1"#,
+            true,
+            "differ from the total in the export: `g` (retryQueueNums: 2)",
+        ),
         (r#""groupRetryPolicy":{"type":"EXPONENTIAL"}"#, "", true, "`g` (groupRetryPolicy.type: EXPONENTIAL)"),
         (r#""groupSysFlag":1"#, "", true, "`g` (groupSysFlag: 1)"),
         (r#""attributes":{"a":"b"}"#, "", true, "`g` (a=b)"),

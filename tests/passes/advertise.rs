@@ -125,7 +125,9 @@ fn the_pass_is_skipped_if_the_dns_name_may_be_unreachable() {
             Case {
                 name: "a shared file",
                 stream: broker_manifests(MQ_NAMESPACE, 2, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS),
-                expected: Expected::Skipped("`broker.conf` gets no brokerIP1 and brokerIP2: several Pods read it"),
+                expected: Expected::Skipped(
+                    "`broker.conf` is left without brokerIP1 and brokerIP2: several Pods read the file",
+                ),
             },
             Case {
                 name: "no headless Service",
@@ -146,7 +148,7 @@ fn the_pass_is_skipped_if_the_dns_name_may_be_unreachable() {
             Case {
                 name: "external clients",
                 stream: outside,
-                expected: Expected::Skipped("Service mq/outside stands before it"),
+                expected: Expected::Skipped("external clients connect through Service mq/outside"),
             },
             Case {
                 name: "host network",
@@ -156,7 +158,7 @@ fn the_pass_is_skipped_if_the_dns_name_may_be_unreachable() {
             Case {
                 name: "another DNS",
                 stream: with("dnsPolicy: Default"),
-                expected: Expected::Skipped("its Pods do not use the DNS of the Kubernetes cluster"),
+                expected: Expected::Skipped("the Pods do not use the default cluster DNS settings"),
             },
             Case {
                 name: "a Deployment",
@@ -181,7 +183,8 @@ fn the_report_names_the_service_of_the_pod() {
     let each = broker_manifests(MQ_NAMESPACE, 2, "$(POD).conf", files, HEADLESS_SERVICE_FIELDS)
         + &pod_service(0)
         + &pod_service(1);
-    let expected = "`b-1.conf` gets no brokerIP1 and brokerIP2: Service mq/b-1 stands before it";
+    let expected =
+        "`b-1.conf` is left without brokerIP1 and brokerIP2: external clients connect through Service mq/b-1";
     check_pass(
         "advertise",
         vec![Case { name: "one external Service per Pod", stream: each, expected: Expected::Skipped(expected) }],

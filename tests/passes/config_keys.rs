@@ -104,33 +104,33 @@ fn values_with_side_effects_and_unverifiable_keys_are_unchanged() {
             "a name with a trailing space",
             IMAGE_V4,
             "brokerName=a ",
-            Expected::Skipped("`brokerName` keeps its blanks: it is currently part of the value"),
+            Expected::Skipped("whitespace in `brokerName` is kept: it is currently part of the value"),
         ),
         (
             "a store with a trailing space",
             IMAGE_V4,
             "storePathRootDir=/x ",
-            Expected::Skipped("`storePathRootDir` keeps its blanks"),
+            Expected::Skipped("whitespace in `storePathRootDir` is kept"),
         ),
         (
             "a port with a trailing space",
             IMAGE_V5,
             "listenPort=30911 ",
-            Expected::Skipped("`listenPort` keeps its blanks: it currently makes RocketMQ ignore the value"),
+            Expected::Skipped("whitespace in `listenPort` is kept: it currently makes RocketMQ ignore the value"),
         ),
         (
             "retention would shrink",
             IMAGE_V4,
             "fileReservedTime=24 ",
-            Expected::Skipped("once it counts, messages are deleted that are kept now"),
+            Expected::Skipped("would activate the value and delete messages that are now retained"),
         ),
-        ("a time to delete", IMAGE_V4, "deleteWhen=04 ", Expected::Skipped("`deleteWhen` keeps its blanks")),
+        ("a time to delete", IMAGE_V4, "deleteWhen=04 ", Expected::Skipped("whitespace in `deleteWhen` is kept")),
         ("a misspelt true", IMAGE_V4, "autoCreateTopicEnable=ture", Expected::Skipped("expected `true` or `false`")),
         (
             "no number",
             IMAGE_V4,
             "fileReservedTime=72 # hours",
-            Expected::Skipped("`fileReservedTime` is not read as it is written"),
+            Expected::Skipped("`fileReservedTime` has an invalid value:"),
         ),
         (
             "between two tables",
@@ -138,7 +138,12 @@ fn values_with_side_effects_and_unverifiable_keys_are_unchanged() {
             "noSuchKey=1",
             Expected::Skipped("rmq does not know whether RocketMQ 4.9.5 reads `noSuchKey`"),
         ),
-        ("too old", "apache/rocketmq:4.5.0", "noSuchKey=1", Expected::Skipped("rmq does not know the keys of 4.5.0")),
+        (
+            "too old",
+            "apache/rocketmq:4.5.0",
+            "noSuchKey=1",
+            Expected::Skipped("rmq has no config key list for RocketMQ 4.5.0"),
+        ),
         (
             "no version",
             "apache/rocketmq:latest",
@@ -149,7 +154,7 @@ fn values_with_side_effects_and_unverifiable_keys_are_unchanged() {
             "another image",
             "corp/rocketmq:4.9.7",
             "noSuchKey=1",
-            Expected::Skipped("`corp/rocketmq:4.9.7` is no official image"),
+            Expected::Skipped("`corp/rocketmq:4.9.7` is not an official image"),
         ),
     ];
     let case = |(name, image, conf, expected)| Case { name, stream: broker_manifests(image, conf), expected };
@@ -172,7 +177,7 @@ fn a_config_file_is_unchanged_unless_exactly_one_known_version_reads_it() {
             Case {
                 name: "another file is read",
                 stream: elsewhere,
-                expected: Expected::Skipped("it may be another file that the broker reads"),
+                expected: Expected::Skipped("the broker may read a different config file"),
             },
             Case {
                 name: "two versions",
@@ -197,7 +202,7 @@ fn lines_keep_their_order_indentation_and_comments() {
     let expected = "        # 第一\n        brokerName = a\n        # 第二\n\n          deleteWhen=04\n        fileReservedTime = 96\n---";
     let output = run_pass("config-keys", &stream);
     assert!(output.text.contains(expected), "{}\n{}", output.text, output.report);
-    let line = "data[broker.conf]: a text of 7 lines -> a text of 6 lines: line 4: 4.9.7 does not read `isolateLogs`, taken out, line 7: `fileReservedTime` now takes effect: whitespace made RocketMQ ignore it (config-keys; rolling restart)";
+    let line = "data[broker.conf]: text with 7 lines -> text with 6 lines: line 4: RocketMQ 4.9.7 does not read `isolateLogs`, so it is removed, line 7: `fileReservedTime` now takes effect: whitespace made RocketMQ ignore it (config-keys; rolling restart)";
     assert!(output.report.contains(line), "{}", output.report);
 }
 

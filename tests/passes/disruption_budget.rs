@@ -150,7 +150,7 @@ fn a_new_pdb_matches_the_helm_annotations_and_format_of_the_input() {
 fn no_pod_gets_two_pdbs() {
     let stream = namesrv_manifest("ns", 2, "", "{app: mq}") + &namesrv_manifest("other", 2, "", "{app: mq, role: x}");
     let output = run_pass("disruption-budget", &stream);
-    let reason = "left alone StatefulSet ns (mq/templates/ns.yaml): its selector counts Pods of StatefulSet other too";
+    let reason = "skipped StatefulSet ns (mq/templates/ns.yaml): its selector also matches Pods of StatefulSet other";
     assert!(output.report.contains(reason), "{}", output.report);
     assert!(output.text.contains("kind: PodDisruptionBudget\nmetadata:\n  name: other\n"), "{}", output.text);
     assert_eq!(output.text.matches("kind: PodDisruptionBudget").count(), 1, "{}", output.text);

@@ -134,14 +134,14 @@ fn a_container_that_stops_gracefully_is_unchanged() {
 fn a_command_that_cannot_be_rewritten_safely_is_skipped() {
     let script = "command: [sh, mqbroker]";
     let cases = [
-        ("no heap", IMAGE, script.to_owned(), "write -Xms and -Xmx into JAVA_OPT_EXT"),
+        ("no heap", IMAGE, script.to_owned(), "set -Xms and -Xmx in JAVA_OPT_EXT"),
         (
             "heap of a variable that only new images read",
             IMAGE,
             format!("{script}\n        env: [{{name: HEAP_OPTS, value: -Xmx1g}}]"),
-            "the script of the image chooses the heap",
+            "the image's start script sets the heap size",
         ),
-        ("another image", "corp/rocketmq:4.9.7", with_heap(script), "an image that is not the official one"),
+        ("another image", "corp/rocketmq:4.9.7", with_heap(script), "an unofficial image"),
         ("no version", "apache/rocketmq:latest", with_heap(script), "the image tag contains no version"),
         ("an entrypoint", IMAGE, with_heap("args: [broker]"), "the manifest does not show the start command"),
         (
@@ -169,7 +169,7 @@ fn a_command_that_cannot_be_rewritten_safely_is_skipped() {
             with_heap("command: [sh, -c, \"./watch & ./mqbroker\"]"),
             "the shell also runs a background process",
         ),
-        ("a pattern", IMAGE, with_heap("command: [sh, mqbroker, -c, /etc/mq/*.conf]"), "or takes it for a pattern"),
+        ("a pattern", IMAGE, with_heap("command: [sh, mqbroker, -c, /etc/mq/*.conf]"), "or glob-expand an argument"),
         (
             "a variable that the script splits",
             IMAGE,
@@ -177,13 +177,13 @@ fn a_command_that_cannot_be_rewritten_safely_is_skipped() {
                 "command: [sh, mqbroker, $(MORE)]\n        {}",
                 HEAP_ENV.replace("}]", "}, {name: MORE, value: -c /x}]")
             ),
-            "splits one of its arguments at blanks",
+            "start script would word-split",
         ),
         (
             "quotes that the script does not keep",
             IMAGE,
             with_heap("command: [sh, -c, \"./mqbroker '-c /etc/mq/broker.conf'\"]"),
-            "splits one of its arguments at blanks",
+            "start script would word-split",
         ),
         (
             "a pipe",
@@ -195,7 +195,7 @@ fn a_command_that_cannot_be_rewritten_safely_is_skipped() {
             "a condition",
             IMAGE,
             with_heap("command: [sh, -c, \"if true; then ./mqbroker; fi\"]"),
-            "more than plain commands",
+            "too complex to rewrite",
         ),
         (
             "a proxy in it",
@@ -210,13 +210,13 @@ fn a_command_that_cannot_be_rewritten_safely_is_skipped() {
                 "{}\n        volumeMounts: [{{name: s, mountPath: /home/rocketmq/rocketmq-4.9.7/bin/runbroker.sh}}]",
                 with_heap(script)
             ),
-            "a volume lies over the scripts",
+            "a volume is mounted over the image's scripts",
         ),
         (
             "another class path",
             IMAGE,
             format!("{script}\n        env: [{{name: JAVA_OPT_EXT, value: -Xmx1g}}, {{name: CLASSPATH, value: x}}]"),
-            "the variable `CLASSPATH` changes",
+            "the variable `CLASSPATH` affects",
         ),
     ];
     let case = |(name, image, container, reason): (_, &str, String, _)| Case {

@@ -180,7 +180,7 @@ fn workloads_that_are_not_known_to_be_a_group_are_skipped() {
             Case {
                 name: "no brokerName",
                 stream: broker_manifests("b", 2, "{app: b}", "brokerClusterName=c\nlistenPort=10911", ""),
-                expected: Expected::Skipped("its Pods do not share one `brokerName`"),
+                expected: Expected::Skipped("its Pods do not share a `brokerName`"),
             },
             Case {
                 name: "another file",
@@ -230,7 +230,7 @@ fn a_raft_group_with_a_generated_config_is_recognized_by_its_peers() {
     let output = run_pass("placement", &stream);
     assert!(output.text.contains("topologyKey"), "{}", output.report);
     let output = run_pass("placement", &stream.replace("replicas: 3", "replicas: 6"));
-    assert!(output.report.contains("is not known"), "{}", output.report);
+    assert!(output.report.contains("sets `brokerName` is unknown"), "{}", output.report);
 }
 
 #[test]
@@ -249,7 +249,7 @@ fn a_group_in_many_workloads_gets_one_term_on_a_shared_label() {
     for stream in [all("{set: b#}"), all("{part: broker, set: b#}") + &other_group] {
         let output = run_pass("placement", &stream);
         assert!(!output.text.contains("topologyKey"), "{}", output.text);
-        assert!(output.report.contains("its group has members in 21 workloads"), "{}", output.report);
+        assert!(output.report.contains("its broker group spans 21 workloads"), "{}", output.report);
     }
 }
 
@@ -279,7 +279,7 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
         "      volumes:\n",
         "      volumes:\n      - {name: logs, persistentVolumeClaim: {claimName: logs}}\n",
     );
-    let pinned = "pinned to the node `n1`";
+    let pinned = "pinned to node `n1`";
     let skipped = [
         ("nodeSelector", with("nodeSelector: {kubernetes.io/hostname: n1}"), pinned),
         ("nodeName", with("nodeName: n1"), pinned),

@@ -123,17 +123,17 @@ fn a_node_port_that_cannot_be_set_safely_is_unchanged() {
             Case {
                 name: "no node port",
                 stream: stream_with("listenPort=10911", "{port: 10911, nodePort: 30911}"),
-                expected: Expected::Skipped("clients are told 10911, which is no node port (30000 to 32767)"),
+                expected: Expected::Skipped("advertises 10911, outside the node port range (30000 to 32767)"),
             },
             Case {
                 name: "in use",
                 stream: in_use,
-                expected: Expected::Skipped("cannot be 30911 on the nodes, which Service web has"),
+                expected: Expected::Skipped("cannot use node port 30911: Service web already uses it"),
             },
             Case {
                 name: "several brokers",
                 stream: several,
-                expected: Expected::Skipped("several brokers stand behind one node port"),
+                expected: Expected::Skipped("several brokers share one node port"),
             },
             Case {
                 name: "another file",
@@ -164,12 +164,12 @@ fn replication_and_raft_ports_are_removed_from_external_services() {
             Case {
                 name: "Raft by this name",
                 stream: both("b-0"),
-                expected: Expected::Skipped("`dLegerPeers` names this Service"),
+                expected: Expected::Skipped("`dLegerPeers` refers to this Service"),
             },
             Case {
                 name: "Raft by its long name",
                 stream: both("b-0.mq.svc.cluster.local"),
-                expected: Expected::Skipped("`dLegerPeers` names this Service"),
+                expected: Expected::Skipped("`dLegerPeers` refers to this Service"),
             },
             Case {
                 name: "replication",
@@ -183,13 +183,13 @@ fn replication_and_raft_ports_are_removed_from_external_services() {
             Case {
                 name: "nothing else",
                 stream: broker_manifests(&conf("x"), "", &service_spec("NodePort", &[raft])),
-                expected: Expected::Skipped("all its ports are for members of the group only"),
+                expected: Expected::Skipped("all its ports are internal to the broker group"),
             },
             Case {
                 name: "another file",
                 stream: both("x").replace("-c, /etc", "-c, /tmp"),
                 expected: Expected::Skipped(
-                    "may be for members of the group only, but the config file of the broker is not known",
+                    "may be internal to the broker group, but the broker's config file is unknown",
                 ),
             },
             Case {
@@ -241,7 +241,7 @@ fn container_ports_without_a_listener_are_removed() {
                     ),
                     &cluster_ip,
                 ),
-                expected: Expected::Skipped("port 20911 stays"),
+                expected: Expected::Skipped("port 20911 has no listener but is kept"),
             },
             Case {
                 name: "an agent",
@@ -252,7 +252,7 @@ fn container_ports_without_a_listener_are_removed() {
                     ),
                     &cluster_ip,
                 ),
-                expected: Expected::Skipped("`-javaagent` can open some"),
+                expected: Expected::Skipped("`-javaagent` may open some"),
             },
             Case {
                 name: "another file",

@@ -95,16 +95,16 @@ fn find_document<'a>(stream: &'a str, kind: &str) -> &'a str {
 #[test]
 fn a_broker_that_would_lose_its_messages_is_not_restarted_by_any_pass() {
     let cases = [
-        ("", "/home/rocketmq/store/commitlog lies in no volume"),
-        ("        - {name: gone, mountPath: /home/rocketmq/store}\n", "lies in volume `gone`, which goes with"),
-        ("        - {name: bare, mountPath: /home/rocketmq/store}\n", "lies in volume `bare`, which goes with"),
-        ("        - {name: new, mountPath: /home/rocketmq}\n", "lies in volume `new`, which goes with"),
-        ("        - {name: disk, mountPath: /home/rocketmq/logs}\n", "commitlog lies in no volume"),
-        ("        - {name: disk, mountPath: /root}\n", "/home/rocketmq/store/commitlog lies in no volume"),
-        ("        - {name: node, mountPath: /home/rocketmq/store}\n", "the next Pod may get another"),
+        ("", "/home/rocketmq/store/commitlog is not on a volume"),
+        ("        - {name: gone, mountPath: /home/rocketmq/store}\n", "is on volume `gone`, which is deleted with"),
+        ("        - {name: bare, mountPath: /home/rocketmq/store}\n", "is on volume `bare`, which is deleted with"),
+        ("        - {name: new, mountPath: /home/rocketmq}\n", "is on volume `new`, which is deleted with"),
+        ("        - {name: disk, mountPath: /home/rocketmq/logs}\n", "commitlog is not on a volume"),
+        ("        - {name: disk, mountPath: /root}\n", "/home/rocketmq/store/commitlog is not on a volume"),
+        ("        - {name: node, mountPath: /home/rocketmq/store}\n", "a new Pod may run on another node"),
         (
             "        - {name: disk, mountPath: /home/rocketmq/store/commitlog}\n",
-            "/home/rocketmq/store/config lies in no volume",
+            "/home/rocketmq/store/config is not on a volume",
         ),
     ];
     for (container, reason) in cases {
@@ -112,7 +112,7 @@ fn a_broker_that_would_lose_its_messages_is_not_restarted_by_any_pass() {
         let output = harden(&stream);
         assert_eq!(find_document(&output.text, "StatefulSet"), find_document(&stream, "StatefulSet"), "{container}");
         assert!(
-            output.report.contains(reason) && !output.report.contains("restart one after"),
+            output.report.contains(reason) && !output.report.contains("rolling restart"),
             "{container}: {}",
             output.report
         );
@@ -159,19 +159,9 @@ fn a_controller_that_would_lose_its_state_is_not_restarted() {
     let embedded = format!("enableControllerInNamesrv=true\n{raft}");
     let other = format!("{raft}\ncontrollerStorePath=/data");
     for (script, conf, volume, reason) in [
-        (
-            "mqcontroller",
-            raft,
-            empty_dir,
-            "no broker could register again: /home/rocketmq/jRaftController lies in volume",
-        ),
-        ("mqcontroller", &other, pvc, "no broker could register again: /data lies in no volume"),
-        (
-            "mqnamesrv",
-            &embedded,
-            empty_dir,
-            "no broker could register again: /home/rocketmq/jRaftController lies in volume",
-        ),
+        ("mqcontroller", raft, empty_dir, "no broker can register: /home/rocketmq/jRaftController is on volume"),
+        ("mqcontroller", &other, pvc, "no broker can register: /data is not on a volume"),
+        ("mqnamesrv", &embedded, empty_dir, "no broker can register: /home/rocketmq/jRaftController is on volume"),
     ] {
         let stream = controller_manifests(script, conf, volume);
         let output = harden(&stream);
@@ -195,13 +185,15 @@ fn the_store_path_depends_on_the_version_and_the_user() {
         let container = "        - {name: disk, mountPath: /data}\n";
         harden(&Broker { image, conf, container, pod, ..Broker::default() }.to_yaml()).report
     };
-    let lost = "a restart can lose its messages";
+    let lost = "a restart can lose messages";
     let (old, new) = ("apache/rocketmq:4.9.3", "apache/rocketmq:4.9.4");
-    assert!(moved(old, "", "").contains("/home/rocketmq/store/commitlog lies in no volume"));
-    assert!(moved(old, "", "      securityContext: {runAsUser: 0}\n").contains("root/store/commitlog lies in no"));
+    assert!(moved(old, "", "").contains("/home/rocketmq/store/commitlog is not on a volume"));
+    assert!(
+        moved(old, "", "      securityContext: {runAsUser: 0}\n").contains("root/store/commitlog is not on a volume")
+    );
     assert!(!moved(old, "\nstorePathCommitLog=/data/log", "").contains(lost));
     assert!(!moved(new, "", "").contains(lost));
-    assert!(moved(new, "\nstorePathCommitLog=/data/log,/x/log", "").contains("/x/log lies in no volume"));
+    assert!(moved(new, "\nstorePathCommitLog=/data/log,/x/log", "").contains("/x/log is not on a volume"));
 }
 
 #[test]
@@ -214,7 +206,7 @@ fn a_broker_with_a_persistent_store_is_hardened() {
         ("        - {name: disk, mountPath: /home/rocketmq/store, subPathExpr: $(POD)}\n", ""),
     ] {
         let output = harden(&Broker { container, pod, ..Broker::default() }.to_yaml());
-        assert!(!output.report.contains("can cost its messages"), "{container}: {}", output.report);
+        assert!(!output.report.contains("can lose messages"), "{container}: {}", output.report);
         assert!(
             output.text.contains("exec java") && output.text.contains("seccompProfile"),
             "{container}: {}",
@@ -244,7 +236,7 @@ fn an_unknown_store_path_is_assumed_to_be_the_default() {
 fn a_sub_path_with_the_pod_name_is_not_persistent_in_a_deployment() {
     let container = "        - {name: share, mountPath: /home/rocketmq/store, subPathExpr: $(POD)}\n";
     let output = harden(&Broker { kind: "Deployment", container, ..Broker::default() }.to_yaml());
-    assert!(output.report.contains("is named like the Pod"), "{}", output.report);
+    assert!(output.report.contains("changes with the Pod name"), "{}", output.report);
     // The update strategy is unchanged too: `maxSurge` matters only for the Pod changes, which were skipped.
     assert!(!output.text.contains("maxSurge"), "{}", output.text);
 }
@@ -253,7 +245,7 @@ fn a_sub_path_with_the_pod_name_is_not_persistent_in_a_deployment() {
 fn a_config_map_is_skipped_if_editing_it_restarts_an_ephemeral_broker() {
     let conf = format!("{CONTROLLER_MODE_CONF}\nsendMessageThreadPoolNums=16 ");
     let output = run_pass("config-keys", &Broker { conf, ..Broker::default() }.to_yaml());
-    let reason = "left alone ConfigMap mq/b: StatefulSet mq/b mounts it, and a restart can lose its messages";
+    let reason = "skipped ConfigMap mq/b: StatefulSet mq/b mounts it, and a restart can lose messages";
     assert!(output.report.contains(reason), "{}", output.report);
     let output = run_pass("config-keys", &Broker::default().to_yaml());
     assert!(!output.text.contains("noSuchKey"), "nothing restarts: {}", output.report);
@@ -277,10 +269,10 @@ fn simultaneous_restarts_within_a_broker_group_get_a_warning() {
         ("brokerName=a\nbrokerId=0\nlistenPort=10911", "brokerName=a\nbrokerId=1\nbrokerRole=SLAVE");
     let output = harden(&(broker("m", master, STORE_MOUNT) + &broker("r", replica, STORE_MOUNT)));
     let warning =
-        "warning[RMQ110] StatefulSet mq/m and StatefulSet mq/r restart at the same time, and hold members of one";
+        "warning[RMQ110] StatefulSet mq/m and StatefulSet mq/r restart at the same time, and run replicas of the same";
     let command = "`kubectl -n mq patch statefulset r -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":1000}}}}'`";
     assert!(output.report.contains(warning) && output.report.contains(command), "{}", output.report);
-    assert!(!output.report.contains("one after another"), "{}", output.report);
+    assert!(!output.report.contains("rolling restart"), "{}", output.report);
     assert!(output.report.contains("security; Pods restart at the same time"), "{}", output.report);
 
     let one_skipped = harden(&(broker("m", master, STORE_MOUNT) + &broker("r", replica, "")));
@@ -298,9 +290,9 @@ fn the_broker_name_env_var_identifies_groups_for_the_restart_warning() {
         stream.replace("        command: [sh, mqbroker, -c, /etc/mq/broker.conf]\n", "").replace("env: [", &env)
     };
     let report = |first, second| harden(&(broker("m", first) + &broker("r", second))).report;
-    assert!(report("a", "a").contains("restart at the same time, and hold members"), "{}", report("a", "a"));
+    assert!(report("a", "a").contains("restart at the same time, and run replicas"), "{}", report("a", "a"));
     assert!(!report("a", "b").contains("RMQ110"), "{}", report("a", "b"));
-    assert!(report("''", "''").contains("restart at the same time, and may hold members"), "{}", report("''", "''"));
+    assert!(report("''", "''").contains("restart at the same time, and may run replicas"), "{}", report("''", "''"));
 }
 
 #[test]
@@ -311,15 +303,15 @@ fn the_report_states_the_number_of_nodes_needed() {
     };
     let six = run_placement(6, CONTROLLER_MODE_CONF);
     assert!(
-        six.report.contains("warning[RMQ111] `placement` needs 6 nodes: each Pod of StatefulSet mq/b"),
+        six.report.contains("warning[RMQ111] the `placement` pass requires 6 nodes: each Pod of StatefulSet mq/b"),
         "{}",
         six.report
     );
-    assert!(six.report.contains("uses up the disruption budget"), "{}", six.report);
+    assert!(six.report.contains("exhausts the PodDisruptionBudget"), "{}", six.report);
     // Six Pods with one `brokerId` are not replicas of each other, so they need no separate nodes.
     let same = run_placement(6, "brokerName=a\nbrokerId=0\nlistenPort=10911");
     assert!(!same.text.contains("podAntiAffinity") && !same.report.contains("RMQ111"), "{}", same.report);
-    assert!(same.report.contains("its Pods read one file with one `brokerId`"), "{}", same.report);
+    assert!(same.report.contains("its Pods share one config file and `brokerId`"), "{}", same.report);
 }
 
 #[test]
@@ -330,7 +322,7 @@ fn a_single_broker_deployment_stops_the_old_pod_before_starting_the_new_one() {
     for workload in ["", "  strategy: {type: RollingUpdate}\n"] {
         let output = run_pass("security", &broker(workload).to_yaml());
         assert!(output.text.contains("maxSurge") && output.text.contains("seccompProfile"), "{}", output.text);
-        assert!(output.report.contains("could wait for it for ever (security; nothing restarts)"), "{}", output.report);
+        assert!(output.report.contains("could otherwise block forever (security; no restart)"), "{}", output.report);
         assert_eq!(run_pass("security", &output.text).text, output.text);
     }
     for workload in [strategy, "  strategy: {type: Recreate}\n"] {
@@ -342,7 +334,11 @@ fn a_single_broker_deployment_stops_the_old_pod_before_starting_the_new_one() {
     let stream = broker("  strategy: {rollingUpdate: {maxSurge: 25%, maxUnavailable: 25%}}\n").to_yaml();
     let output = run_pass("security", &stream);
     assert_eq!(output.text, stream);
-    assert!(output.report.contains("both need one store; set spec.strategy.type to Recreate"), "{}", output.report);
+    assert!(
+        output.report.contains("both need the same store; set spec.strategy.type to Recreate"),
+        "{}",
+        output.report
+    );
 }
 
 #[test]

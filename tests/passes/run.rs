@@ -101,7 +101,7 @@ pub(crate) fn check_pass(pass_name: &str, cases: Vec<Case>) {
             }
             Expected::Unchanged => {
                 assert_eq!(output.text, stream, "{name}");
-                assert!(!output.report.contains("left alone"), "{name}: {}", output.report);
+                assert!(!output.report.contains("skipped "), "{name}: {}", output.report);
             }
             Expected::Skipped(reason) => {
                 assert_eq!(output.text, stream, "{name}");

@@ -146,7 +146,7 @@ fn root_privileged_and_unknown_users_are_skipped() {
     let adds = "        securityContext: {capabilities: {add: [SYS_NICE]}}\n";
     let output = run_pass("security", &broker_manifest(IMAGE, adds, "").replace("mqbroker", "mqnamesrv"));
     assert!(
-        output.report.contains("keeps its capabilities: it asks for some") && !output.text.contains("drop"),
+        output.report.contains("keeps its capabilities: it sets `capabilities.add`") && !output.text.contains("drop"),
         "{}",
         output.text
     );

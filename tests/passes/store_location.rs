@@ -47,8 +47,8 @@ const OFFICIAL_IMAGE: &str = "apache/rocketmq:5.3.0";
 
 #[test]
 fn a_broker_that_does_not_read_the_mounted_config_is_skipped() {
-    let in_no_volume = "/home/rocketmq/store/commitlog lies in no volume";
-    let unproven = "nothing says that its store lies in a volume";
+    let in_no_volume = "/home/rocketmq/store/commitlog is not on a volume";
+    let unproven = "the store may not be on a volume";
     let elsewhere =
         "        - {name: conf, mountPath: /home/rocketmq/rocketmq-4.9.7/conf/broker.conf, subPath: broker.conf}\n";
     for (image, command, extra_mounts, reason) in [

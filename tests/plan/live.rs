@@ -28,7 +28,7 @@ fn live_object(kind: &str, name: &str, extra_fields: &str) -> String {
 #[test]
 fn objects_from_a_real_api_server_equal_their_manifests() {
     let result = assess(&read("tests/data/plan/healthy.live.yaml"), &read("tests/data/lint/healthy.yaml"));
-    assert_eq!(plan_text(&result), "Nothing changes.\n");
+    assert_eq!(plan_text(&result), "No changes.\n");
 }
 
 #[test]
@@ -48,7 +48,7 @@ fn live_objects_that_apply_would_not_touch_are_ignored() {
         )],
     );
     for old in [render_as_live("", "") + &pvc, other + &render_as_live("", ""), restarted] {
-        assert_eq!(plan_text(&assess(&old, "")), "Nothing changes.\n");
+        assert_eq!(plan_text(&assess(&old, "")), "No changes.\n");
     }
     // The config checksums depend on the namespace, so a restart is allowed, but no added object.
     let result = assess(&by_helm, "");

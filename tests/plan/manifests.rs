@@ -181,7 +181,7 @@ fn service_changes_are_assessed_by_the_pods_they_select() {
                 &[("selector: {role: namesrv}", "selector: {role: nameserver}")],
                 Some(Stop),
                 false,
-                "no longer select the servers",
+                "no longer select their server Pods",
             ),
             (&[("{port: 9876}", "{port: 9876, targetPort: 9877}")], Some(Stop), false, "does not listen"),
             (
@@ -210,7 +210,7 @@ fn service_changes_are_assessed_by_the_pods_they_select() {
                 )],
                 Some(Stop),
                 false,
-                "NetworkPolicy denies",
+                "NetworkPolicy blocks",
             ),
         ],
     );
@@ -236,7 +236,7 @@ fn rollout_impact_depends_on_the_update_strategy() {
                 &[("chart: ns-1", "chart: ns-2"), ("# namesrv spec", "strategy: {type: Recreate}")],
                 Some(Restart),
                 true,
-                "No name server is up",
+                "No name server is available",
             ),
             (
                 &[("[sh, mqbroker, -c, /conf/slave.conf]", "[sh, -c, mqbroker -c /conf/slave.conf]")],
@@ -254,7 +254,7 @@ fn rollout_impact_depends_on_the_update_strategy() {
     );
     let unavailable = "patches: [{target: {kind: StatefulSet, component: broker}, strategic: {spec: {updateStrategy: {rollingUpdate: {maxUnavailable: 2}}}}}]";
     let result = assess(unavailable, &format!("{unavailable}\ntimezone: Asia/Shanghai"));
-    assert!(plan_text(&result).starts_with("Sending stops"), "{}", plan_text(&result));
+    assert!(plan_text(&result).starts_with("Producers cannot send"), "{}", plan_text(&result));
 }
 
 #[test]
@@ -266,7 +266,7 @@ fn removed_objects_are_assessed_by_their_dependents() {
     for (name, severity, expected) in [
         ("metadata: {name: slave}\nspec:\n", Restart, "replicas are removed"),
         ("metadata: {name: master}\nspec:\n", Stop, "The master is removed"),
-        ("metadata: {name: conf}", Stop, "Pods cannot start again"),
+        ("metadata: {name: conf}", Stop, "Pods cannot restart"),
         ("metadata: {name: master-store}", Loss, "data on this PVC is lost"),
     ] {
         let result = assess(CHART_MANIFESTS, &without(name));

@@ -88,7 +88,7 @@ fn adding_or_removing_the_operational_defaults_is_assessed() {
         plan_text(&result)
     );
     let result = assess(&new, &old);
-    assert!(plan_text(&result).contains("while the disk is full or stalls are discarded"), "{}", plan_text(&result));
+    assert!(plan_text(&result).contains("while the disk is full or stalled are discarded"), "{}", plan_text(&result));
     assert!(plan_text(&result).contains("the roll window exceed the retention"), "{}", plan_text(&result));
 }
 
