@@ -1,75 +1,77 @@
-# Everything that stands in docs/values.md may stand here. Behind the version, the most common keys with their defaults
-# are comments: take `# ` away from the lines of a block to set it. The chart has one key of its own:
-# fullnameOverride: orders   # the name of the cluster; default: the name of the release
+# This file accepts every value in docs/values.md. After `version`, the most common keys are commented out, with
+# their defaults. Uncomment a block to set it. The chart adds one key:
+# fullnameOverride: orders   # the cluster name; defaults to the release name
 #
-# This is a cluster with failover: each message lies on several brokers, and if one fails, another
-# takes over within seconds. No message that was acknowledged is lost with one machine.
-# What happens to your messages when a broker fails. `controller`: another broker takes over within
-# seconds. `replicated`: they can be read, but sending waits for the master. `standalone`: they wait
-# until the broker is back. `dledger`: as `controller`, for RocketMQ 4.9; the default if `version`
-# is 4.x. It cannot change later: docs/modes.md.
+# This cluster has automatic failover: each message is replicated to several brokers, and a failed
+# master is replaced within seconds. No acknowledged message is lost if one machine fails.
+# The replication mode, which determines what happens when a master fails. `controller`: automatic
+# failover within seconds. `replicated`: the group is read-only until its master returns.
+# `standalone`: no replicas; messages are unavailable until the broker returns. `dledger`:
+# Raft-based failover for RocketMQ 4.9; the default if `version` is 4.x. Cannot be changed later.
+# See docs/modes.md.
 # mode: controller
-# The RocketMQ version. Images and the known keys of `broker.config` follow it. With `mode: dledger`
-# the default is 4.9.7. Pin it: a change restarts all Pods.
+# The RocketMQ version, which determines the images and the valid `broker.config` keys. Defaults to
+# 4.9.7 with `mode: dledger`. Pin it: changing it restarts all Pods.
 version: "5.5.0"
-# # The time zone of all containers, as in the tz database. `deleteWhen` follows it: with `UTC`, its
-# # default 04 is noon in Beijing.
+# # The time zone of all containers, as a tz database name. It affects `deleteWhen`, the hour when
+# # expired messages are deleted: the default, 04, is noon in Beijing with `UTC`.
 # timezone: UTC
 
-# # Your Kubernetes nodes, in order: member i of every broker group belongs to node i. Needed for
-# # clients outside and for local volumes.
+# # An ordered list of Kubernetes nodes: replica i of each broker group is assigned to node i.
+# # Required for local volumes, and for external clients that connect through nodes.
 # # nodes:
 # # - {name: "node1", address: "192.168.1.176"}
 
-# # Where images are pulled from.
+# # Container image settings.
 # image:
-#   # A registry of your own for all images, such as a mirror. Empty takes the public ones.
+#   # A private registry or mirror for all images. If empty, images are pulled from their public
+#   # registries.
 #   registry: ""
 
-# # The brokers store the messages. The brokers of a group all hold the same ones.
+# # The brokers, which store messages. All brokers in a group are replicas of each other.
 # broker:
-#   # How many broker groups there are. More groups have more capacity: docs/guides/groups.md.
+#   # The number of broker groups. Add groups to increase capacity. See docs/guides/groups.md.
 #   groups: 1
-#   # How many brokers a group has, each with every message. With three, one may fail. More make it
-#   # safer, not faster. With `mode: standalone` it is 1.
+#   # The number of brokers per group; each stores all of the group's messages. Three tolerate one
+#   # failure. More replicas add redundancy, not throughput. Must be 1 with `mode: standalone`.
 #   replicas: 3
-#   # When a message counts as sent. `twoCopies`: when two brokers have it; with only one left,
-#   # sending pauses. `oneCopy`: the last broker goes on alone, and what it takes is lost if it is
-#   # lost too.
+#   # When a message is acknowledged. `twoCopies`: after two brokers have stored it; a group with one
+#   # broker left rejects sends. `oneCopy`: the last broker keeps accepting messages; they are lost if
+#   # its disk fails too.
 #   acknowledge: twoCopies
-#   # Keys of broker.conf, checked for your `version`. Keys that `rmq` sets itself are refused.
+#   # Settings for broker.conf, validated against `version`. Keys that `rmq` manages are rejected.
 #   # config: {fileReservedTime: 72}
-#   # JVM settings of the brokers.
+#   # JVM settings for the brokers.
 #   jvm:
-#     # The heap of the JVM (`-Xmx`).
+#     # The JVM heap size (`-Xmx`).
 #     heap: 1Gi
-#     # The direct memory of the JVM. Each thread that stores messages takes 4 MiB of it, so raise it
-#     # before a `…ThreadPoolNums`.
+#     # The JVM's direct memory limit. Each send thread uses 4 MiB of it. Raise this before you raise
+#     # a `*ThreadPoolNums` key.
 #     direct: 768Mi
-#   # Where a broker keeps its messages.
+#   # Storage for each broker's messages.
 #   persistence:
-#     # `claim`: a volume of a storage class. `local`: a folder on nodes[i], and the Pod stays there.
-#     # `hostPath`: a folder on whichever node the Pod runs. `emptyDir`: everything is lost with the
-#     # Pod.
+#     # The volume type. `claim`: a PVC from a StorageClass. `local`: a directory on nodes[i] for
+#     # replica i, which pins the Pod to that node. `hostPath`: a directory on whichever node runs the
+#     # Pod. `emptyDir`: all data is lost when the Pod is deleted.
 #     type: claim
-#     # The storage class of the volumes. Empty takes the default one.
+#     # The StorageClass of the PVCs. If empty, the default StorageClass is used.
 #     storageClass: ""
-#     # The size of each volume. Take 1.5 times what arrives in `fileReservedTime` hours (72 by
-#     # default).
+#     # The size of each broker's volume. Allow 1.5 times the data that its group receives during the
+#     # retention period (`fileReservedTime`, 72 hours by default).
 #     size: 20Gi
 
-# # How clients outside the Kubernetes cluster connect: docs/addresses.md.
+# # Access for clients outside the Kubernetes cluster. See docs/addresses.md.
 # external:
-#   # `none`: only clients inside connect. `nodePort`: at a port of the nodes for each broker and name
-#   # server. `loadBalancer`: at a load balancer for each broker, and one for the name servers.
-#   # `hostNetwork`: directly at the nodes.
+#   # How the cluster is exposed to external clients. `none`: not exposed. `nodePort`: a node port for
+#   # each broker and name server. `loadBalancer`: a load balancer for each broker, and one for all
+#   # name servers. `hostNetwork`: directly on the nodes' host network.
 #   type: none
 
-# # The RocketMQ dashboard, a web page for topics, consumers and messages.
+# # RocketMQ Dashboard, a web console for topics, consumers and messages.
 # console:
-#   # Whether the console is rendered.
+#   # Whether to deploy RocketMQ Dashboard.
 #   enabled: true
 
-# # Topics that your applications need. A Job creates missing ones in every broker group, and never
-# # deletes any: docs/topics.md.
+# # Topics to create. A Job creates missing topics in every broker group, and never deletes any. See
+# # docs/topics.md.
 # # topics: [{name: orders}]

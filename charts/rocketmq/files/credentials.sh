@@ -1,18 +1,18 @@
-# Puts what only Secrets hold into the files that RocketMQ reads, in a volume that lies in memory.
+# Writes the credentials from Secrets into RocketMQ's config files, on a memory-backed volume.
 set -eu
 umask 077
 
-# Prints the FILE of a Secret, if RocketMQ can read it where it goes.
+# Prints the Secret file $1. Fails if the value is not valid in RocketMQ's config files.
 secret() {
   local text
   text=$(cat "/secrets/$1")
   case $text in
   '' | *[!!-~]* | *['"'\\]*)
-    echo "The Secret of $1 must hold 1 to 64 ASCII characters without blanks, quotes and backslashes." >&2
+    echo "The Secret value for $1 must be 1 to 64 ASCII characters, without spaces, quotes or backslashes." >&2
     exit 1
     ;;
   esac
-  [ ${#text} -le 64 ] || { echo "The Secret of $1 is longer than 64 characters." >&2 && exit 1; }
+  [ ${#text} -le 64 ] || { echo "The Secret value for $1 is longer than 64 characters." >&2 && exit 1; }
   printf %s "$text"
 }
 
@@ -29,7 +29,7 @@ if [ -e "/etc/rocketmq/${POD_NAME-}.conf" ]; then
     printf '%s\n' "$line"
   done < /etc/rocketmq/users.yml > users.yml
 elif [ -e /etc/rocketmq/rmq-proxy.json ]; then
-  # It ends with a brace on a line of its own.
+  # The last line of the file is the closing brace.
   { sed '$d' /etc/rocketmq/rmq-proxy.json && printf ',"innerClientAuthenticationCredentials": "%s"}\n' \
     "$(printf %s "$inner" | sed 's/"/\\"/g')"; } > rmq-proxy.json
 fi

@@ -1,4 +1,4 @@
-# Sends a message of its own and reads it back. mqadmin ends with 0 even when it fails, so only its words count.
+# Sends a test message and reads it back. mqadmin exits with 0 even on failure, so the script checks its output.
 mqadmin() {
   in_time || return
   java -Xms64m -Xmx256m -XX:-UsePerfData -Duser.home=/home/rocketmq -Drocketmq.client.logUseSlf4j=true \
@@ -26,6 +26,6 @@ while in_time; do
   fi
   sleep 3
 done
-if [ -n "$message" ]; then echo "FAILED: $message was sent, but not read back"; else echo "FAILED: no message was taken"; fi
+if [ -n "$message" ]; then echo "FAILED: $message was sent, but not read back"; else echo "FAILED: no message could be sent"; fi
 grep -hv -e '^[[:space:]]*at ' -e '^[[:space:]]*\.\.\. ' /tmp/answer /tmp/errors
 exit 1
