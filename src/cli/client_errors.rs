@@ -4,6 +4,7 @@
 
 use crate::i18n::Language;
 
+/// The client errors page in English and in Chinese.
 const PAGES: [&str; 2] = [include_str!("../../docs/client-errors.md"), include_str!("../../docs/zh/client-errors.md")];
 
 /// Returns the section for an error message, or for a whole log line that contains one.

@@ -81,6 +81,7 @@ impl Address {
         }
     }
 
+    /// Adds the address for external clients, who connect to `host` and `port`.
     fn with_external(
         self,
         host: &str,

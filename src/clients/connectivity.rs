@@ -89,11 +89,14 @@ pub(crate) struct RouteObstacles {
 pub(crate) struct Obstacle {
     pub(crate) effect: ObstacleEffect,
     pub(crate) reason: ObstacleReason,
+    /// The Kubernetes objects that cause the obstacle.
     pub(crate) objects: Vec<String>,
 }
 
+/// How an obstacle affects client connections.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ObstacleEffect {
+    /// Only clients from these sources can connect.
     OnlyFrom(Vec<AllowedSource>),
     Unknown,
     /// Some Pods of a role are unreachable.

@@ -144,6 +144,7 @@ fn format_entry((address, record): &(Ipv4Addr, Record)) -> String {
 /// Reports an existing hosts entry that maps an advertised name to a different address.
 ///
 /// Appending our entry would not override it: resolvers use either the first matching line or all matching lines.
+/// `start` is the byte offset of `line` in `file`.
 fn find_conflict(records: &[(Ipv4Addr, Record)], line: &str, start: usize, file: SourceId) -> Option<Diagnostic> {
     let mut fields = line.split('#').next().unwrap_or_default().split_ascii_whitespace();
     let address = fields.next()?.trim_start_matches('\u{feff}');

@@ -153,6 +153,7 @@ impl Diagnostic {
         self
     }
 
+    /// Stores the message in `said` for later translation, and returns its English text.
     fn record_for_translation(&mut self, message: impl Into<Message>) -> String {
         let message = message.into();
         let english = message.to_string();

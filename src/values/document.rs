@@ -86,6 +86,7 @@ fn multiple_documents_error(first: &Node, second: &Node) -> Diagnostic {
     diagnostic.help("put each document in its own file, and pass all the files")
 }
 
+/// Returns the values in a parsed file, with the metadata if the file is a `RocketMQCluster` document.
 fn unwrap_document(node: Node, text: &str) -> Report<ParsedValues> {
     let is_wrapped = node.get("kind").is_some() || node.get("apiVersion").is_some();
     match node.value {

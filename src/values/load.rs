@@ -47,6 +47,7 @@ pub enum Input {
     },
 }
 
+/// The highest value that `Input::precedence` returns.
 const MAX_PRECEDENCE: u8 = 4;
 
 impl Input {

@@ -63,6 +63,7 @@ pub(super) fn decode_scalar(raw: &str) -> Option<String> {
 }
 
 /// Folds the lines of a flow scalar: whitespace around line breaks is dropped, and a single line feed becomes a space.
+/// `has_escapes` is true for a double-quoted scalar, in which a backslash starts an escape sequence.
 fn fold_lines(raw: &str, has_escapes: bool) -> String {
     let is_escape = |line: &str| has_escapes && (line.len() - line.trim_end_matches('\\').len()) % 2 == 1;
     let (mut out, mut rest) = (String::with_capacity(raw.len()), raw);

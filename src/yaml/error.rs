@@ -119,6 +119,7 @@ fn find_unknown_escape(text: &str) -> Option<usize> {
     None
 }
 
+/// Returns the message and help for a parser error. The message is `None` if the parser's own message applies.
 fn message_and_help(kind: &ErrorKind) -> (Option<&'static str>, &'static str) {
     match kind {
         _ if is_tab_error(kind) => (Some("YAML does not allow a tab here"), "replace the tab with spaces"),

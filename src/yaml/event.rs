@@ -91,6 +91,7 @@ struct EventConverter<'a> {
     input: &'a str,
     /// The input before Unicode line breaks were replaced, or `None` if none were replaced.
     original: Option<&'a str>,
+    /// The offset of `input` in the full text.
     input_start: usize,
     end: usize,
     /// For each open collection, whether it is in flow style.
@@ -140,6 +141,7 @@ impl<'a> EventConverter<'a> {
         (self.input_start + offset).min(self.end)
     }
 
+    /// Records the start of a collection, and returns true if the collection is in flow style.
     fn open_collection(&mut self, style: StructureStyle) -> bool {
         let is_flow = style == StructureStyle::Flow;
         self.flow_stack.push(is_flow);

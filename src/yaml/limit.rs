@@ -41,7 +41,9 @@ impl CopyCost {
 /// Tracks how much of a document comes from alias expansion, to enforce the limits on it.
 #[derive(Debug, Default)]
 pub(super) struct AliasBudget {
+    /// The number of values decoded so far, including those repeated through aliases.
     decoded_values: u64,
+    /// How many of `decoded_values` come from aliases.
     aliased_values: u64,
     copied_bytes: u64,
 }

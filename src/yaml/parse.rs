@@ -103,6 +103,7 @@ enum StoredContent {
 /// A collection whose end has not been parsed yet.
 struct OpenCollection {
     stored_content: StoredContent,
+    /// The anchor ID, or 0 if the collection has no anchor.
     anchor: usize,
     is_flow: bool,
     range: Range<usize>,
@@ -243,6 +244,7 @@ impl Builder {
         self.attach(completed, range)
     }
 
+    /// Attaches a value to the open collection. Unless `anchor` is 0, also stores a copy for aliases of that anchor.
     fn anchor_and_attach(
         &mut self,
         value: Value,

@@ -83,6 +83,7 @@ fn tag_mismatch_message(text: &str, tag: &str) -> Message {
     msg!("`{}` is not a valid `!!{}`", text.escape_debug(), tag)
 }
 
+/// Resolves `text` as the type `tag`: `int`, `float`, `bool` or `null`. Returns `None` if the text has another type.
 fn resolve_as(tag: &str, text: &str) -> Option<Value> {
     match (tag, resolve_non_string(text)?) {
         #[expect(clippy::cast_precision_loss, reason = "`!!float` asks for it")]

@@ -102,7 +102,7 @@ fn verify_file(file: &mut File) -> Result<(), String> {
     }
 }
 
-/// Validates the footer, and returns the expected checksum.
+/// Validates the footer of a file of `length` bytes, and returns the checksum that the footer stores.
 fn check_footer(footer: &[u8; FOOTER_LENGTH], length: u64) -> Result<u64, String> {
     let (magic, rest) = footer.split_at(MAGIC.len());
     let (version, rest) = rest.split_at(VERSION_LENGTH);

@@ -215,6 +215,7 @@ pub(super) fn read_with_encoding(path: &Path) -> Result<(String, String, Encodin
     Ok((name, text, encoding))
 }
 
+/// Returns the path and content of each file that a `--set-file` expression names.
 fn read_set_file_contents(source: SourceId, expression: &str) -> Result<Vec<(String, String)>, Diagnostics> {
     let full_span = Location { source, span: Span::new(0, expression.len()) };
     let located = |error: &Diagnostic| error.clone().at(error.location.unwrap_or(full_span));

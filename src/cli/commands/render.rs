@@ -104,6 +104,7 @@ fn print_manifests(manifests: &Manifests, format: Option<&str>) -> Result<(), Di
     }
 }
 
+/// Writes the manifests into `directory`, and returns the names of stale manifests from earlier runs.
 fn write_manifests(directory: &Path, manifests: &Manifests, session: &Session) -> Result<Vec<String>, Diagnostics> {
     let files = files::files(&manifests.objects);
     let stale = io::write_directory(directory, &files)?;

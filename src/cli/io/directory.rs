@@ -74,6 +74,7 @@ fn persist_all(directory: &Path, temp_files: Vec<(&ManifestFile, TempFile)>) -> 
 /// Fails if `path` exists, unless it is a regular file that `is_replaceable` accepts.
 ///
 /// Only regular files are opened, because opening a named pipe would block.
+/// `reason` completes the error "… already exists and …" for a file that `is_replaceable` rejects.
 fn ensure_replaceable(
     path: &Path,
     is_replaceable: impl FnOnce(&Path) -> bool,

@@ -97,7 +97,7 @@ fn read_path(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>), Dia
     read_limited(name, file, metadata.map_or(0, |metadata| metadata.len()), limits)
 }
 
-/// Reads one byte more than the limit to detect oversized input, because pipes and devices report no size.
+/// Reads `input` up to the size limit, and returns `name` with the bytes. `size` only sets the buffer's capacity.
 fn read_limited(
     name: String,
     input: impl Read,

@@ -61,6 +61,8 @@ pub fn option(plugin: &str, name: &str) -> Option<Diagnostic> {
     check_name(name, &format!("{plugin} {name}"), &msg!("option `{}` in `{}`", name, plugin), known)
 }
 
+/// Reports a plugin or option that is not in the space-separated `known_names`. `qualified_name` is its name in
+/// `REMOVED_FEATURES`, and `subject` describes it in the message.
 fn check_name(name: &str, qualified_name: &str, subject: &Message, known_names: &str) -> Option<Diagnostic> {
     let known_names = || known_names.split(' ');
     if known_names().any(|known_names| known_names == name) {

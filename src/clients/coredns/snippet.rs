@@ -85,6 +85,7 @@ fn hosts_block(entries: &[String]) -> Vec<String> {
 }
 
 /// Returns the server block that makes `NodeLocal DNSCache` forward the advertised names to CoreDNS at `servers`.
+/// `bind` holds the addresses to listen on. If it is empty, the block has no `bind` directive.
 pub(super) fn forwarding_block(
     access: &Access,
     port: u16,

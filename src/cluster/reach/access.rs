@@ -166,6 +166,7 @@ fn controller_endpoints(cluster: &Cluster) -> Vec<Endpoint> {
     pods.map(endpoint).collect()
 }
 
+/// Returns the endpoint of a broker. `inner` lists the ports for traffic between the replicas of its group.
 fn broker_endpoint(cluster: &Cluster, member: &Member, inner: Vec<(Listener, u32)>) -> Endpoint {
     let outside = |entrance| external_endpoint(cluster, &member.pod, entrance, member.port);
     Endpoint {

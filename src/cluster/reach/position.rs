@@ -174,7 +174,7 @@ impl Access {
         self.endpoints.iter().any(|endpoint| endpoint.role == Role::Broker)
     }
 
-    /// Returns the verdict for brokers that advertise addresses which only Pods can reach.
+    /// Returns the verdict, reason and remedy for brokers that advertise addresses which only Pods can reach.
     fn internal_address_verdict(&self, position: Position) -> (Verdict, Localized, Option<Localized>) {
         match (self.road, position.is_in_cluster()) {
             (ModelSource::Values, true) => (Verdict::Works, reasons::ADVERTISES_POD_FQDNS, None),
@@ -188,6 +188,7 @@ impl Access {
         }
     }
 
+    /// Returns the verdict, reason and remedy for a client at `position` that connects directly to the brokers.
     fn connectivity_verdict(&self, position: Position) -> (Verdict, Localized, Option<Localized>) {
         use Position::{OtherCluster, OtherNamespace, Outside, SameNamespace};
         use Verdict::{Fails, Works, WorksWithNames};

@@ -24,6 +24,7 @@ impl Access {
         Some(Reach { reason, reason_zh, ..reach })
     }
 
+    /// Returns the proxies' gRPC endpoint if `is_grpc`, and otherwise their remoting endpoint.
     fn find_proxy_endpoint(&self, is_grpc: bool) -> Option<&Endpoint> {
         let mut proxies = self.services.iter().filter(|endpoint| endpoint.role == Role::Proxy);
         proxies.find(|endpoint| endpoint.is_grpc() == is_grpc)

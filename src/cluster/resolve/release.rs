@@ -22,7 +22,9 @@ pub struct RequestedRelease {
 
 /// A release name or namespace from the command line or Helm, with the text for reporting a conflict with the document.
 struct RequestedName<'a> {
+    /// The release name or namespace.
     text: &'a str,
+    /// The source of the name as a phrase, such as "on the command line".
     origin: &'static str,
     conflict_help: Message,
 }
@@ -93,6 +95,8 @@ pub(super) fn release(
     is_valid.then_some(release)
 }
 
+/// Returns the name from the command line or Helm (`request`), else from the document (`declared`), else `default`.
+/// Fails if `request` and `declared` differ.
 fn requested_or_declared(
     field: &str,
     request: Option<RequestedName<'_>>,

@@ -11,6 +11,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
 /// The names that `rmq` uses in the Pods of a component.
 struct ReservedNames {
+    /// The component's section in the values, such as `namesrv`.
     section: &'static str,
     container: &'static str,
     env: &'static [&'static str],

@@ -38,7 +38,7 @@ impl FreeTextMasker<'_> {
         masked + text.get(end..).unwrap_or_default()
     }
 
-    /// Returns the ranges to mask from an offset on, in order.
+    /// Returns the byte ranges of `line` to mask, in order. Words before the offset `start` are skipped.
     pub(crate) fn ranges_to_mask(&self, line: &str, start: usize) -> Vec<Range<usize>> {
         let (mut masked_ranges, mut context, mut end) = (Vec::<Range<usize>>::new(), WordContext::Unknown, start);
         for range in word_ranges(line).into_iter().filter(|word| word.start >= start) {

@@ -36,7 +36,8 @@ fn has_unusual_line_break(text: &[u8]) -> bool {
     memchr3_iter(b'\r', 0xc2, 0xe2, text).any(is_unusual)
 }
 
-/// Returns true if the line matches the conventional layout. `field_indent` is that of the current section.
+/// Returns true if the line matches the conventional layout. Updates `field_indent`, the indentation of the fields in
+/// the current top-level section.
 fn is_conventional_line(line: &str, field_indent: &mut Option<usize>) -> bool {
     let indentation = line.bytes().take_while(|byte| *byte == b' ').count();
     if field_indent.is_some_and(|field_indent| indentation > field_indent) {

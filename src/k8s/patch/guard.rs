@@ -40,6 +40,7 @@ const GUARDED_CONTAINER_FIELDS: &[(&str, &str)] = &[
     ("image", "set `image`, so that `rmq images` lists it"),
 ];
 
+/// Reports identity fields and guarded fields that differ between the object `before` and `after` the patch.
 pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, object_name: &str) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     let parse_path = |path: &str| path.split('.').fold(FieldPath::root(), FieldPath::key);

@@ -20,7 +20,9 @@ enum OperationKind {
 #[derive(Clone, Debug)]
 pub(super) struct Operation {
     kind: OperationKind,
+    /// The reference tokens of the JSON pointer to the target.
     path: Vec<String>,
+    /// The reference tokens of the JSON pointer to the source of `move` and `copy`.
     from: Vec<String>,
     value: Node,
     location: Option<Location>,

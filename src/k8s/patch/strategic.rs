@@ -150,6 +150,7 @@ impl Merger<'_> {
 
 /// Orders the patched and the untouched items as Kubernetes does. The items of the patch keep their order, and a new
 /// item comes before the next untouched one.
+/// `patched` pairs each item with its index in `existing`, or with `None` if the item is new.
 fn order_merged_items(
     existing: &[Node],
     patched: Vec<(Option<usize>, Node)>,

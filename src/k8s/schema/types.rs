@@ -14,7 +14,9 @@ pub(super) type Field = (&'static str, &'static str);
 
 #[derive(Debug, Default)]
 struct Table {
+    /// The type name for each `apiVersion` and `kind`.
     kinds: BTreeMap<(&'static str, &'static str), &'static str>,
+    /// The fields of each type, by type name.
     types: BTreeMap<&'static str, Vec<Field>>,
 }
 

@@ -133,6 +133,7 @@ fn describe_type(type_name: &str) -> &'static str {
     }
 }
 
+/// Returns help for a value of the wrong type. `is_in_data` is true under the top-level `data` field, as in a Secret.
 fn type_error_help(value: &Value, type_name: &str, is_in_data: bool) -> Option<&'static str> {
     Some(match (value, type_name) {
         (Value::Bool(_) | Value::Int(_) | Value::Uint(_) | Value::Float(_), "string" | "time") => "quote the value",

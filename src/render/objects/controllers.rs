@@ -66,7 +66,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     renderer.emit(disruption_budget::build(cluster, COMPONENT, name.clone()))
 }
 
-/// Returns the config file of each controller, starting with the `extra_settings` settings.
+/// Returns the config file of each controller, starting with `extra_settings`.
 ///
 /// Controllers scan broker heartbeats every second instead of every five, to detect a failed node sooner. A new leader
 /// has no heartbeats yet, so it waits 30 s for brokers to reconnect before it looks for inactive masters. Otherwise it

@@ -125,6 +125,7 @@ pub(super) fn users_file(acl: &Acl) -> ConfigMapFile {
 }
 
 /// Writes the permissions for topics or consumer groups. The default is `DENY`, unless there is a rule for `*`.
+/// `resource` selects a rule's topic or consumer group.
 fn write_permissions(
     text: &mut String,
     [default_key, list_key]: [&str; 2],

@@ -22,6 +22,7 @@ pub const UID: i64 = 3000;
 pub(super) struct PodSettings<'a> {
     pub(super) component: Component,
     pub(super) process: &'a Process,
+    /// `terminationGracePeriodSeconds`.
     pub(super) grace_period: u32,
     pub(super) anti_affinity: AntiAffinity,
     pub(super) annotations: StringMap,
@@ -310,6 +311,7 @@ pub(super) struct HelperContainer<'a> {
     pub(super) command: Vec<String>,
     pub(super) args: Vec<String>,
     pub(super) env: Env,
+    /// The CPU request.
     pub(super) cpu: &'static str,
     /// The memory request and limit.
     pub(super) memory: [&'static str; 2],

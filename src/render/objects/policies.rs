@@ -22,6 +22,7 @@ enum IngressPeer {
     Roles(&'static [Role]),
 }
 
+/// Each allowed port, with the peers that may connect to it.
 type AllowedPorts = Vec<(u32, IngressPeer)>;
 
 /// The component that a policy selects, the policy's name, and the allowed ports.

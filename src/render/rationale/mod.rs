@@ -48,6 +48,7 @@ pub struct Annotation {
 
 /// An explanation, the templates that it applies to, and whether it applies only to DLedger brokers.
 struct ReasonEntry {
+    /// The template names without `.yaml.j2`, separated by spaces.
     templates: &'static str,
     is_raft_only: bool,
     reason: Reason,

@@ -101,6 +101,7 @@ fn is_null(node: &Node) -> bool {
     node.value == Value::Null
 }
 
+/// Returns `mapping` as a node with the source location of `user_value`.
 fn with_user_location(mapping: Mapping, user_value: Option<&Node>) -> Node {
     Node { value: mapping.into(), location: user_value.and_then(|node| node.location) }
 }

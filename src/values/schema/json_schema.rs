@@ -24,6 +24,7 @@ fn string_array(names: &[&str]) -> Value {
     list(names.iter().map(|name| Value::from(*name)))
 }
 
+/// Returns the schema of a mapping with these fields. `section_types` is the value of the schema's `type` keyword.
 fn section_schema(fields: Fields, section_types: Value, language: Language) -> JsonMembers {
     let required: Vec<&str> =
         iter_fields(fields).filter(|field| field.kind.is_required()).map(|field| field.name).collect();

@@ -113,7 +113,7 @@ fn child_or_insert<'a>(node: &'a mut Node, step: &Step) -> Result<&'a mut Node, 
     }
 }
 
-/// Splices `items` into a list. The `replaced` range is relative to the index at the end of `path`.
+/// Replaces the list items in the range `replaced` with `items`. The range is relative to the index that ends `path`.
 fn splice(node: &mut Node, path: &FieldPath, replaced: Range<usize>, items: &[Node]) -> Result<(), CannotEdit> {
     let mut parent = path.clone();
     let Some(Step::Index(index)) = parent.pop() else { return Err(CannotEdit::NoSuchPlace) };

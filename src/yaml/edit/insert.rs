@@ -4,6 +4,7 @@ use super::tree::{SyntaxNode, SyntaxTree};
 use super::{CannotEdit, Edit, EditStrategy, change, set};
 use crate::yaml::{Node, Step, write};
 
+/// Returns the edits that add `value` as a new key or list item at the path `steps`.
 pub(super) fn plan_insertion(
     tree: &SyntaxTree<'_>,
     steps: &[Step],

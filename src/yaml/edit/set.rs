@@ -8,6 +8,7 @@ use super::{CannotEdit, Edit, EditStrategy};
 use crate::yaml::write::with_line_ends_of;
 use crate::yaml::{Node, Step, write};
 
+/// Returns the edits that replace the value at the path `steps`. A literal block scalar may be edited line by line.
 pub(super) fn plan_replacement(
     tree: &SyntaxTree<'_>,
     steps: &[Step],
@@ -121,6 +122,7 @@ fn split_block_lines(body: &str, start: usize) -> Vec<Line<'_>> {
     lines
 }
 
+/// Returns the edits that replace the entire value of `target`.
 pub(super) fn replace_value(
     tree: &SyntaxTree<'_>,
     target: &ResolvedNode<'_>,

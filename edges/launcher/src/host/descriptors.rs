@@ -22,12 +22,14 @@ pub(super) enum Descriptor {
     /// A path from the command line. The guest sees it as a preopened directory, even if it is a file.
     Preopen,
     File(File),
+    /// An open directory, as the name and type of each entry.
     Directory(Vec<(String, Filetype)>),
 }
 
 /// The file descriptor table: the standard streams, then the preopens, then the open files and directories.
 pub(super) struct Descriptors {
     preopen_count: usize,
+    /// The open files and directories. A closed descriptor leaves `None`.
     files: Vec<Option<Descriptor>>,
 }
 

@@ -118,6 +118,7 @@ impl Host {
     }
 
     /// Renames a file within the output directory, or replaces an output file with a temporary file.
+    /// `from` and `to` are each a preopen's descriptor and a path relative to that preopen.
     pub(super) fn rename(&self, from: (u32, &[u8]), to: (u32, &[u8])) -> Result<(), Errno> {
         let renamed = match (self.resolve(from.0, from.1)?.1, self.resolve(to.0, to.1)?) {
             (ResolvedPath::Child(from), (_, ResolvedPath::Child(to))) => fs::rename(from, to),

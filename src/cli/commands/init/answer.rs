@@ -37,6 +37,7 @@ pub(super) fn parse_mode(answer: &str) -> Result<Mode, InvalidAnswer> {
 }
 
 /// Parses all `--node` flags. Node names must be unique. If any node is given, there must be one for each broker.
+/// Returns the name and address of each node.
 pub(super) fn parse_nodes(answers: &[String], mode: Mode) -> Result<Vec<(String, String)>, InvalidAnswer> {
     let mut nodes = Vec::new();
     for answer in answers {

@@ -49,6 +49,7 @@ pub(super) fn ask_mode(prompter: &mut dyn Prompter) -> Result<Mode, Diagnostics>
 }
 
 /// Asks for the nodes, one per line, until the user enters an empty line.
+/// Returns the name and address of each node.
 pub(super) fn ask_nodes(prompter: &mut dyn Prompter, mode: Mode) -> Result<Vec<(String, String)>, Diagnostics> {
     let question = msg!("Will clients connect from outside the Kubernetes cluster? If not, press Enter.");
     let instruction = msg!(

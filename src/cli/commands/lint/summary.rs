@@ -106,8 +106,11 @@ impl SkippedPaths {
 
 /// The file and finding counts for the last line of the lint report.
 pub(super) struct LintCounts<'a> {
+    /// The number of files that were checked.
     pub(super) checked: usize,
+    /// The number of paths that were skipped.
     pub(super) skipped: usize,
+    /// The number of suppressed findings.
     pub(super) ignored: usize,
     pub(super) findings: &'a Diagnostics,
 }

@@ -45,6 +45,7 @@ struct Parser {
 }
 
 impl Parser {
+    /// Advances to the next token. Returns false at the end of the file.
     fn advance(&mut self) -> bool {
         let Some(next) = self.remaining_tokens.pop() else { return false };
         self.previous = self.current.replace(next);
@@ -141,6 +142,7 @@ impl Parser {
         }
     }
 
+    /// Returns `Ok(false)` as the result of `parse_keys`, or an error if a trailing comma requires another key.
     fn end_keys_at_eof(&self, expects_key: bool) -> Result<bool, ParseError> {
         if expects_key {
             let message = "unexpected end of file after a comma";

@@ -63,10 +63,13 @@ pub const ALL: [&Distribution; 10] = [
 
 /// The inputs for generating a distribution's DNS configuration.
 struct Context<'a> {
+    /// The display name of the distribution.
     name: &'static str,
     access: &'a Access,
     strategy: Strategy,
+    /// True if the Kubernetes cluster runs `NodeLocal DNSCache`.
     has_node_local_dns: bool,
+    /// How the distribution's cache resolves names, if the cache runs.
     node_local: NodeLocalDnsMode,
     language: Language,
 }

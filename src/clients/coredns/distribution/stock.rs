@@ -152,6 +152,7 @@ fn generate(context: &Context<'_>, default_corefile: &str) -> Result<DnsConfig, 
 }
 
 /// Returns the commands that edit the Corefile in a `ConfigMap`.
+/// `extra_flag` is empty or starts with a space. If it is not empty, it replaces `--strategy`.
 pub(super) fn edit_commands(context: &Context<'_>, config_map: &str, extra_flag: &str) -> [String; 2] {
     let strategy = match (extra_flag, context.strategy) {
         ("", Strategy::Zone | Strategy::Rewrite) => format!(" --strategy {}", context.strategy.as_str()),

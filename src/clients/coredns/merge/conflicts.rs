@@ -36,6 +36,7 @@ pub(super) fn check_name_conflicts(block: &ServerBlock, source_map: &SourceMap, 
     diagnostics
 }
 
+/// Reports an existing entry that resolves the record's name to `target`: as an info if `is_redundant`, else an error.
 fn conflict_diagnostic(
     source_map: &SourceMap,
     span: Span,

@@ -51,6 +51,7 @@ const MAX_PLUGIN_FINDINGS: usize = 20;
 const MAX_COREFILE_BYTES: usize = 1 << 20;
 
 /// Returns the Corefile with a cluster's managed block added, updated or removed.
+/// `port` selects the server block by its port. It defaults to the port that Pods query.
 ///
 /// # Diagnostics
 ///

@@ -56,6 +56,7 @@ pub(super) fn find_block<'a>(
     }
 }
 
+/// A server block's index, the block, and the block's matching key.
 type CandidateBlock<'a> = (usize, &'a ServerBlock, &'a Key);
 
 /// Returns the server blocks with the longest zone that contains a name.

@@ -53,6 +53,7 @@ fn resolves_record(hosts: &Hosts<'_>, record: &Record) -> bool {
     hosts.names().any(|(host, address, _)| host == name && Some(address) == record.address.map(IpAddr::V4))
 }
 
+/// For each server block, the text of its keys and the token texts of each directive.
 type BlockTokens = Vec<(Vec<String>, Vec<Vec<String>>)>;
 
 /// Returns the tokens of all server blocks, except the excluded ones.

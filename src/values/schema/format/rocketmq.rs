@@ -208,6 +208,7 @@ fn check_version(text: &str) -> Result<(), FormatError> {
     Err(FormatError::Plain)
 }
 
+/// Returns true for an ASCII letter, a digit, `-` or `_`.
 pub(super) fn is_name_char(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_')
 }

@@ -24,6 +24,7 @@ impl Validator<'_> {
         self.report(target.attach_location(Diagnostic::error(code::OUT_OF_RANGE, message)).help(help));
     }
 
+    /// Validates a string field against `format`. The empty string is also accepted if it is the field's default.
     pub(super) fn check_string(&mut self, target: FieldValue, format: &Format, default: Option<&str>) {
         let Some(text) = target.node.as_str() else { return };
         if !(text.is_empty() && default == Some("")) {
@@ -103,6 +104,7 @@ impl Validator<'_> {
         (is_number && is_in_file && looks_numeric).then(|| literal.to_owned())
     }
 
+    /// Reports an unquoted number whose source text (`literal`) differs from its text after YAML parsing (`parsed`).
     fn report_misread_number(&mut self, target: FieldValue, literal: &str, parsed: &str) {
         let message = if target.is_secret {
             msg!("`{}` is an unquoted number, and YAML parsing changes its text", target.path)

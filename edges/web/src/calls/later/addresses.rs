@@ -33,6 +33,7 @@ enum Format {
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
+    /// The addresses as text, in the requested format.
     output: String,
     addresses: Vec<Address>,
     /// The translated purpose of each address.

@@ -40,8 +40,9 @@ enum Action {
 pub(crate) struct Response {
     /// What `rmq coredns merge` would print.
     output: String,
-    /// The text before and after the merge, for the diff view.
+    /// The text before the merge, for the diff view.
     before: String,
+    /// The text after the merge, for the diff view.
     after: String,
 }
 

@@ -14,6 +14,7 @@ pub(crate) struct Response {
     hover: Option<Hover>,
 }
 
+/// The documentation of the key at the cursor, with the key's range in UTF-16 code units.
 #[derive(Debug, Serialize)]
 struct Hover {
     #[serde(flatten)]

@@ -28,6 +28,7 @@ pub(crate) struct Request {
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
+    /// The post-rendered manifests.
     output: String,
     /// The report of the changes, as `--report` writes it.
     report: String,

@@ -76,6 +76,7 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     }
 }
 
+/// Adds client connectivity to the diagram. Returns the diagram unchanged if connectivity cannot be determined.
 fn with_connectivity(diagram: Diagram, sources: &Sources, inputs: &[Input]) -> Diagram {
     pipeline::connectivity(sources, inputs, &RequestedRelease::default())
         .value
