@@ -36,6 +36,7 @@ pub fn table_in(addresses: &[Address], translator: Translator) -> String {
     format!("{internal}\n{}\n{external}{tests}", translate_text("External addresses:"))
 }
 
+/// Returns the cells of an in-cluster address: component, address without the domain `suffix`, source and purpose.
 fn internal_row(address: &Address, suffix: &str, translator: Translator) -> [String; 4] {
     let (host, port) = address.inside.rsplit_once(':').unwrap_or((&address.inside, ""));
     let short = format!("{}:{port}", host.strip_suffix(suffix).unwrap_or(host));

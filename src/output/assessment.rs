@@ -37,6 +37,7 @@ const RESOURCE_KINDS: [Localized; 3] =
 
 /// The maximum number of objects or changes under one heading in text and Markdown. JSON lists all of them.
 const MAX_LISTED: usize = 10;
+/// The maximum number of unassessed changes that text and Markdown list.
 const MAX_NOT_ASSESSED: usize = 50;
 
 fn translate_line(message: &Message, language: Language) -> String {

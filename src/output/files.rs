@@ -36,10 +36,12 @@ pub fn files(objects: &[Rendered]) -> Vec<ManifestFile> {
     files.map(|(object, name)| ManifestFile { name, text: manifest::document(object) }).collect()
 }
 
+/// Returns `KIND-NAME`, made safe for use as a file name.
 fn short_name(object: &Rendered) -> String {
     sanitize(&format!("{}-{}", object.kind, object.name))
 }
 
+/// Returns `short` followed by the namespace and the API group, for objects whose short names collide.
 fn long_name(object: &Rendered, short: &str) -> String {
     let group = object.api_version.split_once('/').map_or("core", |(group, _)| group);
     sanitize(&format!("{short}_{}_{group}", object.namespace.as_deref().unwrap_or_default()))

@@ -58,6 +58,7 @@ fn keys_in_line(line: &str) -> impl Iterator<Item = (&str, usize)> {
     })
 }
 
+/// Returns the offset after the first key in a line that holds free text.
 fn free_text_start(line: &str) -> Option<usize> {
     keys_in_line(line)
         .find(|(key, _)| is_free_text_field(key) || EXTRA_FREE_TEXT_KEYS.contains(key))

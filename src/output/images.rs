@@ -73,6 +73,7 @@ fn skopeo_command(from: &str, to: &str) -> String {
     format!("skopeo copy --all --preserve-digests {source} {target}\n")
 }
 
+/// Returns the commands that copy the image `from` to `to`. `pull` and `push` are subcommands of the `engine` program.
 fn pull_tag_push(engine: &str, pull: &str, push: &str, from: &str, to: &str) -> String {
     let (source, target) = (shell_quote(from), shell_quote(to));
     let tag = if engine == "ctr" { "images tag" } else { "tag" };

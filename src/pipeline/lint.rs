@@ -182,6 +182,7 @@ fn check_values(sources: &Sources, file: SourceId, trees: &[Node], result: &mut 
     result.findings.extend(findings);
 }
 
+/// Checks the objects of one document. Findings about a missing `apiVersion` go to `missing_versions`, not `result`.
 fn check_document(
     sources: &Sources,
     document: &Document<'_>,

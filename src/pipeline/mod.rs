@@ -209,6 +209,7 @@ fn nothing_selected_error(selector: &str, objects: &[Rendered]) -> Diagnostic {
 }
 
 /// Lists the images of a cluster. Images of user-added containers are pulled as written, without the mirror registry.
+/// `patch_images` yields pairs of component and image reference.
 fn image_uses(cluster: &Cluster, patch_images: impl Iterator<Item = (String, String)>) -> Vec<ImageUse> {
     let mut uses = Vec::new();
     for process in cluster.processes() {
@@ -226,6 +227,7 @@ fn image_uses(cluster: &Cluster, patch_images: impl Iterator<Item = (String, Str
     uses
 }
 
+/// Records that `component` uses the image `reference`. `origin` is that reference without the mirror registry.
 fn record_image_use(images: &mut Vec<ImageUse>, reference: &str, origin: &str, component: &str) {
     let (reference, source_reference, component) = (reference.to_owned(), origin.to_owned(), component.to_owned());
     match images.iter_mut().find(|existing| existing.reference == reference) {

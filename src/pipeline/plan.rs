@@ -72,6 +72,7 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
 }
 
 /// Converts an input to manifests: renders values, or expands `RocketMQCluster` documents as the post-renderer does.
+/// `manifest_file` is the file of `input` if it holds manifests. Generated manifests are added to `rendered`.
 fn to_manifests(
     sources: &Sources,
     input: &Input,

@@ -16,7 +16,7 @@ pub const API_VERSION: &str = values::API_VERSION;
 /// The `kind` of a configuration that is written as an object.
 pub const KIND: &str = "PostRenderConfig";
 
-/// The post-render configuration.
+/// The post-render configuration. `FIELDS` describes each field.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[expect(missing_docs, reason = "the field table documents every value")]

@@ -186,6 +186,8 @@ fn correct_file(text: &str, kind: ConfigFile, version: Version) -> Option<Correc
     Some(out)
 }
 
+/// Decides what to do with the entry `name=value`. `is_exact_version` is true if `table` lists the keys of exactly
+/// `version`; only then is an unknown key removed.
 fn choose_action(
     table: Table,
     kind: ConfigFile,

@@ -151,6 +151,7 @@ fn plan_command_change(
     }
 }
 
+/// Returns the `sh -c` script rewritten to `exec` the JVM; `None` if it already does. An error is the skip reason.
 fn plan_script_change(
     line: &ShellLine,
     program: &Program,

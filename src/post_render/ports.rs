@@ -169,6 +169,7 @@ impl ExternalService<'_> {
     }
 }
 
+/// Returns true if the name of a Service port suggests replication or Raft traffic.
 fn has_internal_port_name(port: &ServicePort) -> bool {
     let name = port.name.as_deref().unwrap_or_default().to_ascii_lowercase();
     ["dledger", "dleger", "raft"].iter().any(|word| name.contains(word)) || name == "ha"
@@ -244,6 +245,7 @@ fn ports_without_listener<'a>(container: Container<'a>, listen_ports: &[ListenPo
     ports.iter().enumerate().rev().filter_map(port).filter(|(_, _, number)| !is_open(*number)).collect()
 }
 
+/// Removes the `stale_ports`, on which nothing listens, except those that are referenced by name.
 fn remove_unreferenced_ports(
     inventory: &Inventory,
     target: &TargetWorkload<'_>,

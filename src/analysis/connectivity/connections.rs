@@ -34,9 +34,11 @@ pub(crate) struct BlockedConnection {
 struct RequiredConnection {
     /// The index of the destination in `Topology::servers`.
     to: usize,
+    /// The role that the destination has in this connection.
     role: Role,
     /// The container port, if it is known.
     port: Option<u16>,
+    /// True if the source must resolve the destination through DNS, so its DNS queries must be allowed too.
     needs_dns: bool,
     /// True if the connection goes through a node port or a load balancer, which can apply NAT.
     may_use_nat: bool,
@@ -129,6 +131,7 @@ pub(super) fn cut_off_workloads<'b>(
     cut_off
 }
 
+/// Decides a connection from the egress policies of `from` and the ingress policies of `to`.
 fn decide_connection<'p>(
     policies: &'p Policies,
     from: &Pod<'_>,
@@ -165,6 +168,7 @@ impl<'a> ServerIndex<'a> {
         server_index
     }
 
+    /// Returns the connections that the server `from` must be able to open, according to its role and config.
     fn required_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
         let peers = |key: &str, role| {
             let list = from.setting(key).unwrap_or_default();
@@ -255,6 +259,7 @@ fn group_key(broker: &Server<'_>) -> Option<String> {
     ))
 }
 
+/// Returns a connection to each server that one of the `host:port` addresses resolves to.
 fn resolve_links<'a, 't>(
     topology: &Topology<'a>,
     from: &Server<'a>,

@@ -160,6 +160,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         }
     }
 
+    /// Returns the network path from a client at `position` to a listener, or the obstacle if no path is known to work.
     fn resolve_hop(&self, server: &Server<'a>, listener: Listener, position: Position) -> Result<Hop<'a>, Obstacle> {
         let identity = &server.workload.identity;
         let is_broker = server.role() == Role::Broker;
@@ -184,6 +185,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         }
     }
 
+    /// Returns the network path to a broker's advertised address. `external` is its route from outside, if it has one.
     fn resolve_broker_hop(
         &self,
         broker: &Server<'a>,

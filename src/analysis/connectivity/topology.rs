@@ -112,7 +112,7 @@ impl<'a> Topology<'a> {
         self.object(&service.place)?.get("spec")?.get(field)
     }
 
-    /// Returns true if a traffic policy of a Service is `Local`.
+    /// Returns true if the `spec` field named `policy`, such as `externalTrafficPolicy`, is `Local` in a Service.
     pub(super) fn is_traffic_policy_local(&self, service: &Service, policy: &str) -> bool {
         self.service_spec_field(service, policy).and_then(Node::as_str) == Some("Local")
     }

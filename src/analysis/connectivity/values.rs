@@ -79,6 +79,7 @@ fn merge_endpoints(declared: Vec<Endpoint>, unpatched: &[Endpoint], patched: &[E
     merged.chain(unrecognised.cloned()).collect()
 }
 
+/// Gives each endpoint without an external address that of the matching endpoint in `discovered`.
 fn add_load_balancers<'e>(endpoints: impl Iterator<Item = &'e mut Endpoint>, discovered: &[Endpoint]) {
     let discovered = index_endpoints(discovered);
     for endpoint in endpoints.filter(|endpoint| endpoint.outside.is_none()) {

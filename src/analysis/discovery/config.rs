@@ -344,6 +344,7 @@ mod tests {
     use super::*;
     use crate::k8s::documents::{is_unrelated, may_contain_config_file};
 
+    /// Returns the role that a config text is for, and the number of keys that identify the role.
     fn identify_config_role(text: &str) -> Option<(Role, usize)> {
         let fact = Fact { value: text.to_owned(), field: String::new(), location: None, section: None };
         let role_and_keys = ConfigText::new("a", fact).identifying_keys()?;

@@ -289,6 +289,7 @@ fn declared_ports(node: view::Container<'_>, path: &FieldPath) -> Vec<(Option<St
     declared.iter().enumerate().filter_map(port).collect()
 }
 
+/// Returns the `containerPort` and the `hostPort` of a `ports` entry, if it has both.
 fn host_port(port: &Node) -> Option<(u16, u16)> {
     let number = |field| port.get(field)?.scalar_to_string()?.parse().ok().filter(|number| *number > 0);
     number("containerPort").zip(number("hostPort"))

@@ -158,6 +158,7 @@ fn mentions_auth(text: &str) -> bool {
 }
 
 /// Collects the backend Services below a YAML node of a route. Each kind of route names these fields differently.
+/// Sets `has_auth` if the name of a middleware, filter or authorization entry suggests authentication.
 fn collect_backends(node: &Node, path: &FieldPath, services: &mut Vec<Fact<String>>, has_auth: &mut bool) {
     const BACKENDS: [&str; 8] =
         ["service", "services", "backendRefs", "to", "alternateBackends", "destination", "backend", "defaultBackend"];

@@ -91,6 +91,7 @@ fn is_name_char(character: char) -> bool {
     character.is_ascii_alphanumeric() || character == '_'
 }
 
+/// Returns true if an `env` entry takes its value from the Pod's `metadata.name`.
 fn is_pod_name(entry: &Node) -> bool {
     let field = entry.get("valueFrom").and_then(|source| source.get("fieldRef"));
     field.and_then(|field| field.get("fieldPath")).and_then(Node::as_str) == Some("metadata.name")

@@ -17,6 +17,7 @@ use crate::rocketmq::Version;
 pub(super) struct Comparison<'a> {
     pub(super) old: &'a Side<'a>,
     pub(super) new: &'a Side<'a>,
+    /// Whether the brokers authenticate clients, as `[old, new]`; `None` where that is unknown.
     requires_acl: OnceCell<[Option<bool>; 2]>,
     has_writable_group: OnceCell<bool>,
 }
@@ -167,10 +168,12 @@ impl<'a> ObjectPair<'a> {
         changes
     }
 
+    /// Returns the old and the new workload, if both versions are RocketMQ workloads.
     pub(super) fn workloads(&self) -> Option<[&'a Workload; 2]> {
         Some([self.old.workload()?, self.new.workload()?])
     }
 
+    /// Returns the old and the new component with this role, if both versions have one.
     pub(super) fn components(&self, role: Role) -> Option<[&'a DiscoveredComponent; 2]> {
         Some([self.old.component(role)?, self.new.component(role)?])
     }

@@ -160,6 +160,7 @@ struct Differ<'a, 'k> {
 }
 
 impl<'a> Differ<'a, '_> {
+    /// Records the differences between two values. `parents` holds the old and the new value that contain them.
     fn compare(&mut self, [old, new]: [&'a Value; 2], parents: [&Value; 2]) {
         if old == new {
             return;

@@ -22,6 +22,7 @@ pub(super) struct Finding {
 impl Finding {
     /// Returns the severity in a plan of a finding that the change introduces.
     /// A warning is a future risk. An error counts as an outage, unless its rule has a more specific severity.
+    /// `is_auxiliary` is true if the finding is about an object that carries no client messages, such as the dashboard.
     pub(super) fn severity(&self, is_auxiliary: bool) -> Severity {
         match self.code {
             _ if !self.is_error => Severity::Behind,

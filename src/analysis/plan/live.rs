@@ -146,6 +146,7 @@ pub(super) fn retain_effective_changes(
     });
 }
 
+/// Returns true for bookkeeping fields that are never compared, such as `metadata.uid` and `resourceVersion`.
 fn is_server_field(path: &[&str]) -> bool {
     matches!(
         path,
@@ -238,6 +239,7 @@ impl<'a> FieldOwnership<'a> {
     }
 }
 
+/// Returns the part of a `fieldsV1` tree for one path segment; `None` if the manager does not own that field.
 fn managed_field<'a>(fields: &'a Value, segment: &PathSegment<'_>) -> Option<&'a Value> {
     let entries = fields.as_object()?;
     // In `fieldsV1`, an empty entry means that the manager owns the whole atomic list or map.
@@ -254,6 +256,7 @@ fn managed_field<'a>(fields: &'a Value, segment: &PathSegment<'_>) -> Option<&'a
     entries.iter().find(|(key, _)| is_item(key)).map(|(_, fields)| fields)
 }
 
+/// Returns the part of the last applied configuration for one path segment; `None` if it lacks that field.
 fn applied_field<'a>(applied: &'a Value, segment: &PathSegment<'_>) -> Option<&'a Value> {
     match segment.item.map(|item| item.text("name").or_else(|| item.text("metadata.name"))) {
         None if applied.is_array() => Some(applied),

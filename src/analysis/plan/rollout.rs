@@ -63,7 +63,9 @@ pub(super) struct Rollout<'a> {
     old: &'a Workload,
     new: &'a Workload,
     strategy: Strategy,
+    /// The changes that cause the restart, as lines for the plan.
     changes: Vec<String>,
+    /// True if the RocketMQ version changes, in either direction.
     is_upgrade: bool,
     /// Warnings about what can stall the rollout, such as an image that cannot be pulled.
     stall_warnings: Vec<Message>,
@@ -72,6 +74,8 @@ pub(super) struct Rollout<'a> {
 }
 
 impl<'a> Rollout<'a> {
+    /// Creates a rollout. `template_changes` are the changed fields of the Pod template, and `changes` are the lines
+    /// that the plan prints as the reasons for the restart.
     pub(super) fn new(
         pair: &ObjectPair<'_>,
         [old, new]: [&'a Workload; 2],

@@ -47,8 +47,11 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_
 struct ServiceRoute<'a> {
     comparison: &'a Comparison<'a>,
     service: &'a Service,
+    /// The server's old and new workload.
     workloads: [&'a Workload; 2],
+    /// The server's old and new component.
     components: [&'a DiscoveredComponent; 2],
+    /// The ordinal of the server's Pod.
     ordinal: u32,
     /// True if the API server rejects the new workload, so its Pods keep their old template.
     is_rejected: bool,
@@ -78,6 +81,8 @@ impl ServiceRoute<'_> {
         selector.or_else(|| ports.find_map(|port| self.assess_port_change(port, new_service)))
     }
 
+    /// Returns the effect if the new selector misses the old or the new Pods.
+    /// `is_advertised` is true for an external Service through which clients reach a broker.
     fn assess_selector_change(&self, new_service: &Service, is_advertised: bool) -> Option<Effect> {
         let [component, _] = self.components;
         let is_used = is_advertised

@@ -35,6 +35,7 @@ pub struct Side<'a> {
     files: Vec<SourceId>,
     /// The indexes of the objects, sorted by [`sort_key`].
     index: Vec<usize>,
+    /// The values of the objects' instance label, which names a release.
     instances: BTreeSet<String>,
     namespaces: BTreeSet<String>,
     /// True if `rmq` rendered some of the objects.
@@ -67,6 +68,7 @@ impl Object {
     }
 }
 
+/// Returns `KIND NAME`, the form in which the plan lists an object.
 pub(super) fn label(kind: &str, name: &str) -> String {
     format!("{kind} {name}")
 }
@@ -282,6 +284,7 @@ fn analyse(sources: &Sources, files: &[SourceId], desired: Option<&Side<'_>>) ->
     Ok(analysis.clone())
 }
 
+/// Returns true for an object from a running cluster: it has a `uid` or a `resourceVersion`.
 fn is_live(object: &Value) -> bool {
     ["metadata.uid", "metadata.resourceVersion"].iter().any(|field| !object.at(field).is_null())
 }

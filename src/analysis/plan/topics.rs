@@ -117,6 +117,7 @@ fn restricted_permission_message() -> Message {
     msg!("The topic permission blocks either producers or consumers")
 }
 
+/// Assesses one changed setting of a topic or consumer group. `is_fifo` is true for a FIFO topic.
 fn assess_setting(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict {
     let ignored = || {
         Effect::new(

@@ -23,6 +23,7 @@ pub(super) fn harmful(severity: Severity, message: Message) -> Verdict {
     Effect::new(severity, message).into()
 }
 
+/// Returns `NotAssessed`. `reason` says what the effect depends on.
 pub(super) fn unknown(reason: Message) -> Verdict {
     Verdict::NotAssessed(Some(reason))
 }

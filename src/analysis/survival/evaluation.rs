@@ -193,6 +193,7 @@ fn has_controller_quorum(model: &Model, scenario: &Scenario<'_>) -> bool {
     single_pod_count == 0 || single_pods_up > single_pod_count / 2
 }
 
+/// Returns why some clients cannot connect. `has_name_server` is true if a name server survives the failure.
 fn cut_off_reasons(model: &Model, scenario: &Scenario<'_>, has_name_server: bool) -> Vec<CutOff> {
     let mut entry_nodes = model.proxies.iter().filter_map(|proxies| proxies.entrance.as_ref());
     let all = [

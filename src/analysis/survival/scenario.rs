@@ -39,8 +39,8 @@ impl Impact {
 }
 
 impl<'a> Scenario<'a> {
-    /// `names` lists the failed nodes and Pods. If it is empty, the worst-case nodes are chosen separately for each Pod
-    /// group.
+    /// Creates a scenario in which `nodes` nodes fail. `names` lists the failed nodes and Pods. If it is empty, the
+    /// worst-case nodes are chosen separately for each Pod group.
     pub(super) fn new(
         model: &'a Model,
         status: &'a Status,
@@ -104,6 +104,8 @@ impl<'a> Scenario<'a> {
         self.worst_case_impact(0, pod_group, pod_group.is_apart)
     }
 
+    /// Returns the worst impact on a Pod group if `nodes` nodes fail.
+    /// With `has_anti_affinity`, each failed node takes down at most one of the Pods whose node is unknown.
     fn worst_case_impact(&self, nodes: u32, pod_group: &PodGroup, has_anti_affinity: bool) -> Impact {
         let (mut impact, mut unplaced, mut per_node) = (Impact::default(), 0, BTreeMap::new());
         for (index, (pod, node)) in pod_placements(pod_group, self.status).enumerate() {

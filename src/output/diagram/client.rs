@@ -76,6 +76,7 @@ pub(super) fn draw_icon(svg: &mut SvgWriter, (x, y): Point, verdict: Verdict) {
 }
 
 /// Draws an arrow to the cluster. It is dashed if the client first needs DNS configuration.
+/// `from` and `to` are the y coordinates of its start and its tip.
 pub(super) fn draw_arrow(svg: &mut SvgWriter, (x, from): Point, to: i32, verdict: Verdict) {
     let direction = if to > from { 1 } else { -1 };
     let arrowhead_y = to - direction * 8;
@@ -85,6 +86,7 @@ pub(super) fn draw_arrow(svg: &mut SvgWriter, (x, from): Point, to: i32, verdict
 }
 
 /// Draws a blocked connection: a short line that ends in a bar.
+/// The line starts at `(x, from)`. `direction` is 1 to draw it downwards, and -1 to draw it upwards.
 pub(super) fn draw_blocked(svg: &mut SvgWriter, (x, from): Point, direction: i32) {
     svg.path(&format!("M{x} {from}v{}m-8 0h16", direction * 22), "way");
 }

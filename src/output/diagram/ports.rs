@@ -16,6 +16,7 @@ pub(super) fn name_width(width: i32, ports: &[Port], has_wide_columns: bool) -> 
 }
 
 /// Draws the ports of a Pod, right-aligned.
+/// Unless `has_wide_columns` is true, an exposed port shows only its external number.
 pub(super) fn draw_ports(svg: &mut SvgWriter, (mut right, y): Point, ports: &[Port], has_wide_columns: bool) {
     for port in ports.iter().rev() {
         if let Some(external) = port.external {

@@ -15,6 +15,7 @@ const PANEL_WIDTH: i32 = 728;
 const PANEL_TOP: i32 = 56;
 /// The height of the client area, both above and below the panel.
 const CLIENTS_HEIGHT: i32 = 108;
+/// The x coordinate at which right-aligned text in the panel ends.
 const TEXT_RIGHT: i32 = PANEL_LEFT + PANEL_WIDTH - 14;
 
 /// The maximum number of node columns. With more nodes, the last column represents all remaining nodes.
@@ -73,6 +74,7 @@ fn pods_in_column<'a>(panel: &Panel, pods: &'a [Pod], column: usize) -> Vec<&'a 
     pods.iter().enumerate().filter(is_in_column).map(|(_, pod)| pod).collect()
 }
 
+/// Returns the index of the node that a column shows. If the brokers may share a node, that is always the first node.
 fn node_index(panel: &Panel, column: usize) -> usize {
     if panel.diagram.may_share_node { 0 } else { column }
 }
@@ -214,6 +216,7 @@ fn draw_group(panel: &mut Panel, group_index: usize, is_collapsed: bool) {
     panel.y += 54;
 }
 
+/// Draws `count` brokers as one box. `first` and `last` are the ends of the port range that it shows.
 fn draw_broker_stack(panel: &mut Panel, (x, width): (i32, i32), (first, last): (&Pod, &Pod), count: usize) {
     let (y, has_wide_columns, language) = (panel.y, has_wide_columns(panel), panel.language);
     if count > 1 {

@@ -87,6 +87,7 @@ pub(super) struct ComponentEntry<'a> {
     container: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     version: Option<String>,
+    /// The evidence that identified the component.
     because: Vec<EvidenceEntry<'a>>,
 }
 

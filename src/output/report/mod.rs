@@ -210,14 +210,20 @@ pub fn json(sources: &Sources, output: &Report<PostRendered>) -> String {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct JsonReport<'a> {
+    /// True if post-rendering produced output.
     ok: bool,
+    /// The diagnostics of post-rendering itself.
     findings: Vec<Finding<'a>>,
+    /// The discovered RocketMQ components.
     found: Vec<components::ComponentEntry<'a>>,
+    /// The lint findings in the input, which do not block the output.
     lint: Vec<Finding<'a>>,
+    /// The RocketMQ containers whose role is unknown.
     unsure: Vec<components::ComponentEntry<'a>>,
     expanded: Vec<ExpandedEntry<'a>>,
     added: Vec<AddedEntry<'a>>,
     changed: Vec<ChangedEntry<'a>>,
+    /// The changes that passes skipped.
     left_alone: Vec<SkippedEntry<'a>>,
     edits: Vec<ByteEdit>,
 }
@@ -233,7 +239,9 @@ struct ObjectEntry<'a> {
 
 #[derive(Serialize)]
 struct ExpandedEntry<'a> {
+    /// The `RocketMQCluster` that was expanded.
     object: ObjectEntry<'a>,
+    /// The objects that it expanded to, as `KIND/NAME`.
     objects: &'a [String],
 }
 
@@ -243,13 +251,16 @@ struct ChangedEntry<'a> {
     object: ObjectEntry<'a>,
     #[serde(flatten)]
     change: &'a PlannedChange,
+    /// True if the document was reserialized instead of edited in place.
     written_anew: bool,
 }
 
 #[derive(Serialize)]
 struct AddedEntry<'a> {
     pass: &'static str,
+    /// The new object.
     object: ObjectEntry<'a>,
+    /// The input object for which the pass added the new object.
     beside: ObjectEntry<'a>,
     effect: Effect,
 }

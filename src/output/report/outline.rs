@@ -34,6 +34,7 @@ struct RecognisedComponent {
     /// `None` if the container belongs to RocketMQ, but its role is unknown.
     role: Option<&'static str>,
     container: Option<String>,
+    /// The evidence that identified the component, as translated text.
     because: String,
 }
 
@@ -58,6 +59,7 @@ struct AddedObject {
 #[serde(rename_all = "camelCase")]
 struct SkippedPasses {
     why: String,
+    /// The names of the passes that were skipped for the reason in `why`.
     passes: String,
     /// True if the passes were skipped because a restart would lose messages.
     risks_loss: bool,

@@ -134,6 +134,7 @@ fn host_ports(inventory: &Inventory, workload: &Workload, component: &Discovered
     }
 }
 
+/// Returns the nodes on which the Pods of a workload may run, if they are not pinned to one node.
 fn unpinned_placement(workload: &Workload, component: &DiscoveredComponent, trees: &[Node]) -> Placement {
     let constraints = || {
         let mut path = component.container.as_ref()?.path.clone();

@@ -316,6 +316,7 @@ fn single_label(key: &str, value: &str) -> Labels {
     labels
 }
 
+/// Returns true if a selector may select the cluster DNS: a label contains `dns`, or it has `matchExpressions`.
 fn mentions_dns(selector: &Selector) -> bool {
     !selector.expressions.is_empty()
         || selector.labels.iter().any(|(key, value)| [key, value].iter().any(|text| text.contains("dns")))
@@ -325,6 +326,7 @@ fn is_empty(selector: &Selector) -> bool {
     selector.labels.is_empty() && selector.expressions.is_empty()
 }
 
+/// Returns the cost of matching a selector once, as counted against `Policies::remaining_comparisons`.
 fn comparison_cost(selector: &Selector) -> usize {
     1 + selector.labels.len() + selector.expressions.iter().map(|expression| 1 + expression.values.len()).sum::<usize>()
 }

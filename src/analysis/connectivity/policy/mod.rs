@@ -50,6 +50,7 @@ struct RulePort {
 }
 
 enum PortRange {
+    /// The first and the last port, inclusive.
     Numbers(i64, i64),
     Name(String),
 }
@@ -160,6 +161,7 @@ impl Policy {
 }
 
 impl Rule {
+    /// Reads a rule. `peers` is the name of the field that lists its peers: `from` or `to`.
     fn new(node: &Node, peers: &str) -> Self {
         let peers = node.items(peers).iter().map(RulePeer::new).collect();
         Self { peers, ports: node.items("ports").iter().map(RulePort::new).collect() }

@@ -148,6 +148,8 @@ impl InventoryIndex {
     }
 
     /// Indexes a component by the config files that it reads and mounts, and a broker also by its group.
+    /// `position` is the component's index in `Inventory::parts`. `seen_group_members` holds the pairs of workload and
+    /// group that are already indexed.
     fn add_component(
         &mut self,
         inventory: &Inventory,

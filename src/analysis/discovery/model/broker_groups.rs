@@ -31,9 +31,11 @@ impl Group {
 
 #[derive(Clone, Copy)]
 struct BrokerPod<'a> {
+    /// The index of the Pod's component in `Inventory::parts`.
     component: usize,
     workload: &'a Workload,
     ordinal: u32,
+    /// True if the Pod is configured as a slave.
     is_replica: bool,
     /// False if the Pod has the same `brokerName` and `brokerId` as the previous Pod of its workload.
     has_distinct_id: bool,

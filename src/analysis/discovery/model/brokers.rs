@@ -93,6 +93,7 @@ impl ModelBuilder<'_> {
         Ok(image.with(version.ok_or("the image tag contains no version")?))
     }
 
+    /// Returns the size in bytes of the PVC that holds the broker's store, or probably holds it.
     fn claim_size(&self, component: &DiscoveredComponent) -> Option<Fact<u64>> {
         let likely = || self.inventory.workload(component)?.volume(self.inventory.likely_store(component)?);
         self.inventory.store_volume(component).map_or_else(|_| likely(), |(_, volume)| volume)?.claim_size.clone()

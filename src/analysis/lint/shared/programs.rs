@@ -18,6 +18,7 @@ pub(crate) fn rocketmq_home(server: &Server<'_>) -> Option<String> {
 }
 
 /// Returns the path by which a command calls `program`, if the image has no executable at that path.
+/// `home` is RocketMQ's installation directory. The command is the shell `script` if there is one, and else `args`.
 pub(crate) fn find_wrong_program_path<'a>(
     server: &Server<'_>,
     home: &str,

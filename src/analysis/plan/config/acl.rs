@@ -35,6 +35,7 @@ pub(super) fn parse_acl_file(text: &str) -> Option<AclFile> {
     Some(AclFile { users, other_fields })
 }
 
+/// Returns a description and a verdict for each changed user, and for a change of the file's other fields.
 pub(super) fn assess_user_changes(pair: &ObjectPair<'_>, old: &AclFile, new: &AclFile) -> Vec<(String, Verdict)> {
     // `rmq` imports this file into ACL 2.0, and the import never updates an existing user. ACL 1.0 reloads the whole
     // file.

@@ -168,6 +168,7 @@ pub(super) fn assess_settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> 
     verdicts
 }
 
+/// Returns a printable description of a changed config key, and its verdict. `components` is `[old, new]`.
 fn assess_setting(
     context: &Context<'_>,
     components: [&DiscoveredComponent; 2],

@@ -54,6 +54,7 @@ pub(super) fn assess_added(comparison: &Comparison<'_>, new: &ObjectVersion<'_>)
     }
 }
 
+/// Returns `Secret NAME` for the Secret that a cert-manager `Certificate` writes.
 fn certificate_secret_label(certificate: &ObjectVersion<'_>) -> String {
     side::label("Secret", certificate.value.text("spec.secretName").unwrap_or(""))
 }

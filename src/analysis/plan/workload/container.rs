@@ -139,6 +139,7 @@ fn is_probed_port_changed(container: &Container<'_>) -> bool {
     names.any(|name| number(container.old, name) != number(container.new, name))
 }
 
+/// Assesses a changed request or limit. `bound` is `requests` or `limits`, and `resource` is a name such as `cpu`.
 fn assess_resources(
     context: &Context<'_>,
     container: &Container<'_>,

@@ -31,7 +31,7 @@ pub(super) struct Context<'a> {
     pub(super) has_known_config: bool,
 }
 
-/// The verdicts on the changes of one workload.
+/// The verdicts on the changes of one workload, each paired with the description of its change.
 type Verdicts = Vec<(String, Verdict)>;
 
 pub(super) fn assess<'a>(comparison: &'a Comparison<'a>, collector: &mut EffectCollector) -> Transition<'a> {

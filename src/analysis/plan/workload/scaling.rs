@@ -138,6 +138,7 @@ struct RemovedPods<'a> {
     resource: &'a ObjectVersion<'a>,
     workload: &'a Workload,
     ordinals: Range<u32>,
+    /// True if the `persistentVolumeClaimRetentionPolicy` deletes the PVCs of the removed Pods.
     deletes_pvcs: bool,
 }
 

@@ -18,7 +18,9 @@ const RULE_OVERHEAD_BYTES: usize = 16;
 
 /// The resource type that a rule applies to: topics or consumer groups.
 struct ResourceKind<'a> {
+    /// The key of a rule in the values: `topic` or `group`.
     values_key: &'static str,
+    /// The key in `plain_acl.yml`: `topicPerms` or `groupPerms`.
     acl_v1_key: &'static str,
     /// The actions that RocketMQ checks for this kind.
     checked_actions: Actions,
@@ -29,6 +31,7 @@ struct ResourceKind<'a> {
 
 pub(super) struct RuleConverter<'a> {
     kinds: [ResourceKind<'a>; 2],
+    /// The unused part of `MAX_ADDED_RULE_BYTES`.
     bytes_left: usize,
 }
 
@@ -85,6 +88,7 @@ impl ResourceKind<'_> {
         rules
     }
 
+    /// Returns true if `actions` includes an action that `other` lacks, and that RocketMQ checks for this kind.
     fn grants_more_than(&self, actions: Actions, other: Actions) -> bool {
         actions & !other & self.checked_actions != 0
     }

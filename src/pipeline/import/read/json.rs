@@ -58,6 +58,7 @@ impl<'a> JsonParser<'a> {
         Some(Item { location, content })
     }
 
+    /// Parses a JSON array or object that closes with `end`. `member` parses one of its comma-separated elements.
     fn parse_members<T>(&mut self, end: char, member: impl Fn(&mut Self) -> Option<T>) -> Option<Vec<T>> {
         self.advance(1)?;
         let mut members = Vec::new();

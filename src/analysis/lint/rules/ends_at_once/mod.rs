@@ -181,6 +181,7 @@ fn matches_option((short, long, _): &CliOption, arg: &str) -> bool {
     arg == *short || arg == *long
 }
 
+/// Returns the first option that makes the server exit at startup: an unknown one, or one that only prints.
 fn first_exiting_option(program: &Program) -> Option<&str> {
     let options = || role_options(program.role).iter().chain(&COMMON_OPTIONS);
     let mut args = program.arguments.iter().map(String::as_str);

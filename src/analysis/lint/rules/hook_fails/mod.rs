@@ -17,6 +17,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports an `exec` probe that calls `mqadmin` at a path that the image does not have.
 pub(super) fn check_probe(
     _: &LintContext<'_>,
     server: &Server<'_>,

@@ -43,6 +43,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
+/// Returns an implausible amount as Kubernetes reads it, and the help. `name` is the resource, such as `cpu`.
 fn describe_implausible_amount(name: &str, amount: &Fact<Quantity>) -> Option<(Message, Message)> {
     let number = amount.units();
     match name {

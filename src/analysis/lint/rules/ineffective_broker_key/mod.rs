@@ -20,6 +20,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// The keys that have no effect in DLedger mode, each with the reason.
 const KEYS_IGNORED_BY_DLEDGER: &[(&str, &str)] = &[
     ("flushDiskType", "a message is acknowledged when a quorum has it, and each replica flushes every 10 ms"),
     ("haListenPort", "replication uses the Raft port"),

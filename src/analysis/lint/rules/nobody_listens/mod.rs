@@ -22,6 +22,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports a probe whose port is undefined, has no listener, or does not serve the HTTP that the probe expects.
 pub(super) fn check_probe(
     context: &LintContext<'_>,
     server: &Server<'_>,

@@ -111,6 +111,7 @@ fn is_dns_label(text: &str) -> bool {
     text.len() <= 63 && has_dns_label_syntax(text)
 }
 
+/// Like `is_dns_label`, but without the length limit.
 fn has_dns_label_syntax(text: &str) -> bool {
     let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     !text.is_empty() && text.bytes().all(is_allowed) && !text.starts_with('-') && !text.ends_with('-')

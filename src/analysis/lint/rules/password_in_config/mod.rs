@@ -30,6 +30,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     config.filter_map(|entry| check_entry(model.road, entry)).for_each(|finding| diagnostics.push(finding));
 }
 
+/// Reports passwords in the values field `broker.configUnchecked`.
 fn check_unchecked_config(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let config = cluster.brokers.config_unchecked.iter();
     config.filter_map(|entry| check_entry(ModelSource::Values, entry)).for_each(|finding| diagnostics.push(finding));

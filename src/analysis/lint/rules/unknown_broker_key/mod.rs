@@ -58,6 +58,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
+/// Returns the finding for an unknown key, without help. If `keys` is for another version, it is always a warning.
 fn base_finding(severity: Severity, keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
     let (key, table) = (redacted_key(&entry.key, &entry.value), keys.table.version());
     let message = msg!("`{}` is not a broker config key in RocketMQ {}", key, table);
@@ -158,6 +159,7 @@ fn check_unread_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>)
     }
 }
 
+/// Reports a `mapedFileSize…` or `mappedFileSize…` key whose spelling this RocketMQ version does not read.
 fn check_maped_file_size_rename(version: Option<Version>, entry: &ConfigEntry) -> Option<Diagnostic> {
     let (key, is_old) = (redacted_key(&entry.key, &entry.value), has_legacy_maped_spelling(&entry.key));
     let message = match version {
