@@ -285,7 +285,7 @@ fn rmq_arguments(line: &str) -> Option<&str> {
     line.strip_prefix("rmq ").or(line.strip_prefix("cargo run --release -- "))
 }
 
-/// Runs the first command of a pipeline. With `> FILE`, writes its stdout to that file.
+/// Runs a pipeline's first command, with `> FILE` if present. `values_file_exists` adds `--force` to `rmq init`.
 fn run_documented_command(dir: &Path, line: &str, values_file_exists: bool) {
     let call = line.split(" | ").next().unwrap_or_default();
     let (args, file) = call.split_once(" > ").map_or((call, None), |(args, file)| (args, Some(file)));

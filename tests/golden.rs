@@ -221,9 +221,12 @@ fn every_object_matches_its_kubernetes_schema() {
 /// A line to replace in a rendered object, with the code and field path of the expected diagnostic.
 struct Mutation {
     kind: &'static str,
+    /// The line to replace.
     line: &'static str,
     replacement: &'static str,
+    /// The code of the expected diagnostic.
     code: &'static str,
+    /// The field path of the expected diagnostic.
     path: &'static str,
 }
 

@@ -35,6 +35,7 @@ fn render_two_namespaces(dir: &TempDir, extra_args: &[&str]) -> (Files, Files) {
     (first, second)
 }
 
+/// Asserts that `actual` has the same file names as `first`, and that each file equals its `first` or `second` version.
 fn assert_no_partial_files(actual: &Files, (first, second): &(Files, Files), context: &str) {
     assert!(actual.keys().eq(first.keys()), "{context}: expected {:?}, found {:?}", first.keys(), actual.keys());
     for (name, text) in actual {

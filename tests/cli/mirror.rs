@@ -4,6 +4,7 @@ use support::{CommandOutput, TempDir};
 
 use crate::rmq;
 
+/// Runs `post-render` with the mirror registry `r.example`. Returns its output and the content of its report file.
 fn run_with_mirror(stream: &str) -> (CommandOutput, String) {
     let dir = TempDir::new().with_file("config.yaml", "images: {registry: r.example}\n");
     let command = rmq(["post-render", "--config", "config.yaml", "--report", "report"]).current_dir(dir.path());

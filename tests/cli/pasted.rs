@@ -23,6 +23,7 @@ fn to_kubectl_lists(text: &str) -> [String; 2] {
         .map(|items| serde_yaml::to_string(&json!({"apiVersion": "v1", "items": items, "kind": "List"})).unwrap())
 }
 
+/// Returns the manifests in each form in which users paste them, each with the cause that stderr must name.
 fn terminal_paste_variants(text: &str) -> Vec<(String, &'static str)> {
     let [first, second] = to_kubectl_lists(text);
     let array = Value::from(parse_objects(text));

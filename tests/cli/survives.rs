@@ -26,6 +26,8 @@ fn a_warning_is_printed_once_for_both_verdicts() {
 }
 
 /// Runs `rmq survives` on values or manifests, and returns the exit code and stdout.
+///
+/// `failed` is the argument of `--without`. If `failed` is empty, the flag is omitted.
 pub(crate) fn run_survives(input: &str, failed: &str) -> (i32, String) {
     let failed = if failed.is_empty() { vec![] } else { vec!["--without", failed] };
     let output = rmq(["survives", "-q", "-f", "-"].into_iter().chain(failed)).stdin(input).run();
@@ -33,6 +35,7 @@ pub(crate) fn run_survives(input: &str, failed: &str) -> (i32, String) {
     (output.code, output.stdout)
 }
 
+/// Like `run_survives`, but returns the exit code and only the verdict: the first line of stdout, after its first `: `.
 fn survives_verdict(input: &str, failed: &str) -> (i32, String) {
     let (code, text) = run_survives(input, failed);
     (code, text.lines().next().unwrap().split_once(": ").unwrap().1.to_owned())

@@ -43,6 +43,7 @@ fn append_list(manifests: &str, items: &[String]) -> String {
     format!("{manifests}---\napiVersion: v1\nkind: List\nitems:\n{}", items.concat())
 }
 
+/// Asserts the exit code of `rmq survives`, and that stdout has each expected text. `failed` is passed to `--without`.
 fn assert_report(input: &str, failed: &str, code: i32, expected_texts: &[&str]) {
     let (actual_code, text) = run_survives(input, failed);
     assert!(

@@ -107,6 +107,7 @@ fn apply_overrides(values: &str, overrides: &[&str]) -> String {
     serde_yaml::to_string(&values).unwrap()
 }
 
+/// Returns values with one patch. `patch` is the flow-style YAML that follows the patch's `target:` key.
 fn values_with_patch(patch: &str) -> String {
     format!("patches: [{{target: {patch}}}]")
 }

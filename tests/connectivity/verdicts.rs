@@ -28,6 +28,7 @@ fn node_port_manifests() -> String {
     apply_replacements(MANIFESTS, &edits) + &service(0) + &service(1)
 }
 
+/// Checks each case: a name, manifests, and the expected `verdict_summary`.
 #[track_caller]
 fn check_verdicts(cases: impl IntoIterator<Item = (String, String, &'static str)>) {
     let mismatches = cases.into_iter().filter_map(|(name, text, expected)| {

@@ -5,6 +5,8 @@ use proptest::prelude::*;
 use crate::{FAST_PATH, FULL_PATH, harden_config, mirror_config, run};
 
 /// Returns a text in one scalar style, as the value of a key that is indented by eight spaces.
+///
+/// `style` selects a plain, quoted, escaped, block, tagged or anchored scalar. Style 11 is a fixed `!!binary` value.
 fn format_scalar(text: &str, style: u8) -> String {
     let escaped = |write: fn(u32) -> String| text.chars().map(|c| write(u32::from(c))).collect::<String>();
     match style {

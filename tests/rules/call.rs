@@ -17,6 +17,8 @@ pub(crate) struct RenderResult {
 }
 
 /// Renders one values file, with an optional `--set-json` expression.
+///
+/// `name` is the file name in findings, and `only` holds the `--only` selectors.
 pub(crate) fn render(name: &str, text: &str, set_json: Option<&str>, only: &[&str]) -> RenderResult {
     let mut sources = Sources::new();
     let mut inputs = vec![Input::File(sources.add(name, text))];

@@ -15,9 +15,13 @@ use rmq::values::schema::{Field, Kind};
 use crate::call::{RenderResult, project_path, read, render};
 use crate::contract::assert_finding_style;
 
+/// A row of `flips.txt`, without its path.
 struct FieldMutation {
+    /// The name of the values file to change.
     base: &'static str,
+    /// Whether the row is marked `refused`: `rmq` may reject the new value.
     is_rejected: bool,
+    /// The field's new value, as JSON.
     value: &'static str,
 }
 
@@ -121,6 +125,7 @@ fn describe_failure(path: &str, row: &FieldMutation) -> Option<String> {
         .then(|| format!("{set_json} changes nothing in `{}`", row.base))
 }
 
+/// Replaces the placeholders `[]` and `N` in a path of `flips.txt` with index 0.
 fn concrete_path(path: &str) -> String {
     path.replace("[]", "[0]").replace(".N.", ".0.")
 }
@@ -129,6 +134,7 @@ fn set_json_arg(path: &str, row: &FieldMutation) -> String {
     format!("{}={}", concrete_path(path), row.value)
 }
 
+/// Renders the values in `base` twice, and returns the results for the default objects and for the smoke test.
 fn render_with_smoke_test(base: &str, set_json: Option<&str>) -> [RenderResult; 2] {
     [render("base.yaml", base, set_json, &[]), render("base.yaml", base, set_json, &["smoke-test"])]
 }

@@ -25,6 +25,7 @@ pub(crate) fn lint_findings(files: &[(&str, &str)]) -> Vec<String> {
     lines.collect()
 }
 
+/// Returns `tests/data/lint/NAME.yaml` with each `(old, new)` text replacement applied.
 fn edit_fixture(name: &str, edits: &[(&str, &str)]) -> String {
     edits.iter().fold(read(&format!("tests/data/lint/{name}.yaml")), |text, (old, new)| {
         assert!(text.contains(old), "{old}");

@@ -53,6 +53,7 @@ fn rendered_names_cannot_be_reused() {
     }
 }
 
+/// Asserts that the values in `base` cannot be extended with a name that `rmq` already renders in this role's Pod.
 fn assert_names_are_rejected(role: Role, base: &str) {
     let (field, selector) = (role.section(), if role == Role::Broker { "broker-g0" } else { role.label() });
     let manifests = render("base.yaml", base, None, &[selector]).manifests.unwrap();

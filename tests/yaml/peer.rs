@@ -8,10 +8,14 @@ use support::yaml_oracle::is_same_json;
 
 use crate::reading::kubernetes_result;
 
+/// How `serde_yaml` parses the cases that Kubernetes accepts.
 #[derive(Default)]
 struct ComparisonCounts {
+    /// The number of cases with the same values as in Kubernetes.
     same: usize,
+    /// The names of the cases with different values.
     different: Vec<&'static str>,
+    /// The number of cases that `serde_yaml` rejects.
     rejected: usize,
 }
 

@@ -135,6 +135,8 @@ fn dump_config_keys(release: &Release) -> Result<Vec<(&'static str, String, KeyD
     Ok(first.into_iter().map(definition).collect())
 }
 
+/// Returns a release's key definitions, by config class and key.
+/// The JVM's `user.home`, `ROCKETMQ_HOME` and `NAMESRV_ADDR` are all derived from the name `dummy_home`.
 fn dump_keys_in_environment(
     release: &Release,
     dummy_home: &str,
@@ -150,6 +152,7 @@ fn dump_keys_in_environment(
     String::from_utf8(process::output(&mut java)?)?.lines().map(parse_dump_line).collect()
 }
 
+/// Parses a line of `KeyDump` output into `((config class, key), definition)`.
 fn parse_dump_line(line: &str) -> Result<((&'static str, String), KeyDefinition)> {
     let fields: Vec<&str> = line.split('\t').collect();
     let [java, key, kind, default] = fields[..] else { bail!("the key dump printed: {line}") };
@@ -181,6 +184,7 @@ fn copy_existing_definitions(
     Ok(())
 }
 
+/// Parses `VERSION` or `FIRST..LAST` into indexes of `releases`. Either end of a range may be omitted.
 fn parse_version_range(releases: &[Release], text: &str) -> Result<std::ops::RangeInclusive<usize>> {
     let release_index = |version: &str| {
         let index = releases.iter().position(|release| release.version == version);

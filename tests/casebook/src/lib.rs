@@ -128,6 +128,7 @@ fn unescape(encoded: &str) -> String {
     unescaped
 }
 
+/// Decodes the content of a `\u{…}` escape: a hexadecimal code point, optionally followed by `*COUNT`.
 fn decode_escape(code: &str) -> Option<String> {
     let (code, count) = code.split_once('*').unwrap_or((code, "1"));
     let ch = char::from_u32(u32::from_str_radix(code, 16).ok()?)?;

@@ -26,7 +26,9 @@ pub struct Release {
     pub name: &'static str,
     /// The rendered manifests.
     pub objects: Vec<Value>,
+    /// When the manifests were applied. Until then, when this value was created.
     pub applied: Instant,
+    /// The arguments of `rmq render`. Empty if the objects were rendered elsewhere.
     arguments: Vec<String>,
 }
 
@@ -228,6 +230,7 @@ impl Release {
         job["metadata"]["name"].as_str().context("a Job without a name")
     }
 
+    /// Waits until a Job finishes, and returns whether it succeeded, with its log.
     fn await_job(&self, name: &str) -> Result<(bool, String)> {
         let succeeded = wait_for(&format!("end of Job {name}"), Duration::from_mins(4), || {
             self.testbed.kubelet.ensure_no_failures()?;

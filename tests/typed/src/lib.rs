@@ -32,6 +32,7 @@ type RoundTrip = fn(&str) -> Result<serde_json::Value, serde_yaml::Error>;
 struct SupportedKind {
     api_version: &'static str,
     kind: &'static str,
+    /// Adds the kind's type and all types that it references to the table, and returns the type's name.
     record: fn(&RefCell<FieldsByType>) -> String,
     validate: Validate,
     round_trip: RoundTrip,

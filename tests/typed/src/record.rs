@@ -166,6 +166,7 @@ impl<'de> Deserializer<'de> for Recorder<'_> {
 /// A `SeqAccess` or `MapAccess` with one dummy element, used to record the element type.
 struct SingleItem<'a> {
     parent: Recorder<'a>,
+    /// The prefix of the element's schema type: `[]` for a list, `{}` for a map.
     prefix: &'static str,
     is_done: bool,
 }
@@ -204,7 +205,9 @@ impl<'de> MapAccess<'de> for SingleItem<'_> {
 struct StructFields<'a> {
     types: &'a RefCell<FieldsByType>,
     name: String,
+    /// Whether this is the first occurrence of the struct type. Its fields are recorded only then.
     is_first_visit: bool,
+    /// Whether the struct's first fields are `apiVersion` and `kind`.
     is_resource: bool,
     remaining: std::vec::IntoIter<&'static str>,
     current_field: &'static str,

@@ -87,6 +87,7 @@ struct Programs {
     empty_process: [PathBuf; 2],
     rmq: [PathBuf; 2],
     launcher: PathBuf,
+    /// Helm 3 and Helm 4.
     helm: [PathBuf; 2],
 }
 
@@ -168,6 +169,7 @@ fn report_cpu_budgets(samples: &[CpuTimeSamples]) -> bool {
     rows.iter().all(|row| row.4)
 }
 
+/// Returns a row of the budget table: name, measured ratio, `at least`, budget, and whether the budget is met.
 fn sandboxed_budget_row(name: &'static str, ratio: f64) -> (&'static str, f64, &'static str, f64, bool) {
     (name, ratio, "at least", MIN_HELM_RATIO_SANDBOXED, ratio >= MIN_HELM_RATIO_SANDBOXED)
 }

@@ -88,6 +88,7 @@ fn measure_in_chromium(site: &Path) -> Result<Measurements> {
     serde_json::from_slice(&stdout).context("cannot parse the output of bench.mjs")
 }
 
+/// Prints the size of each file that the browser loaded, and returns whether both size budgets are met.
 fn report_download_sizes(site: &Path, loaded: &[PathBuf]) -> Result<bool> {
     println!("{:<40} {:>12} {:>12}", "loaded before the first preview", "raw", "gzip -9");
     let (mut wasm, mut other) = (0, 0);

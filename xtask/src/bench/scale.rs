@@ -64,6 +64,7 @@ pub fn run_benchmark() -> Result<bool> {
     Ok(benchmark_list_memory(&rmq)? && within_budget)
 }
 
+/// Prints the peak memory of `post-render` per byte of a very long YAML list, and returns whether the budget is met.
 fn benchmark_list_memory(rmq: &Path) -> Result<bool> {
     let cluster = format!("apiVersion: {API_VERSION}\nkind: {KIND}\nmetadata: {{name: mq}}\n");
     let list =

@@ -60,6 +60,7 @@ fn output_or_input(input: &str, result: &Report<PostRendered>) -> String {
     result.value.as_ref().map_or_else(|| input.to_owned(), |result| result.texts(input).collect())
 }
 
+/// Returns each non-null input document as JSON, with the objects that it should become.
 fn planned_documents(
     source: SourceId,
     input: &str,

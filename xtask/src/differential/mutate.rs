@@ -66,6 +66,9 @@ fn mutate(input: &str, rng: &mut Rng) -> String {
 }
 
 /// Changes a line's indentation or scalar style, or inserts, replaces or deletes a character.
+///
+/// `mutation_kind` 4 changes the indentation, 5 restyles a `key: value` line, and 6 replaces or deletes a character.
+/// In all other cases, `fragment` is inserted.
 fn mutate_line(line: &str, mutation_kind: usize, fragment: &str, rng: &mut Rng) -> String {
     match (mutation_kind, line.trim_end().split_once(": ")) {
         (4, _) => " ".repeat(rng.next_below(4)) + line.strip_prefix("  ").unwrap_or(line),

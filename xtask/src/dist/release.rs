@@ -110,6 +110,7 @@ fn read_helm_metadata(archive: &Path) -> Result<Option<String>> {
     Ok(None)
 }
 
+/// Signs `text` and returns gpg's armored output. `mode` is the flag `--clearsign` or `--detach-sign`.
 fn sign_with_gpg(gpg_key: &str, mode: &str, text: Vec<u8>) -> Result<Vec<u8>> {
     let mut gpg = Command::new("gpg");
     gpg.args(["--batch", "--armor", "--digest-algo", "SHA512", "--local-user", gpg_key, mode]);

@@ -184,6 +184,7 @@ fn snapshot_directory(root: &Path, dir: &Path, files: &mut BTreeMap<PathBuf, Str
     Ok(())
 }
 
+/// Returns a file's contents as text, or only its size if it exceeds 4096 bytes.
 fn contents_or_size(text: &[u8]) -> String {
     if text.len() > 4096 { format!("{} bytes", text.len()) } else { String::from_utf8_lossy(text).into_owned() }
 }

@@ -61,6 +61,7 @@ fn java_program(language: &str, dir: PathBuf) -> Result<Program> {
     Ok(Program { command_line: command_line.into(), folders: vec![dir, libraries] })
 }
 
+/// Returns the program that runs the script `name` in `dir`. `libraries` is the directory with its dependencies.
 fn script_program(dir: &Path, name: &str, (interpreter, libraries): (PathBuf, PathBuf)) -> Result<Program> {
     let mut folders = vec![dir.to_owned(), libraries];
     // Add the interpreter's directory unless it is below /usr, which the e2e containers always mount.

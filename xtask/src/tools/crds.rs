@@ -10,6 +10,7 @@ use crate::{cache, process};
 /// The CRD files to copy from a Go module.
 struct CrdSource {
     module: &'static str,
+    /// The directory in the Go module that contains `files`.
     dir: &'static str,
     files: &'static [&'static str],
 }

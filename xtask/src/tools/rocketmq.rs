@@ -198,6 +198,7 @@ pub fn read_configs(version: &str, role: &str, files: &[PathBuf]) -> Result<Vec<
     Ok(results)
 }
 
+/// Runs `ConfigReader` on `files`, and on `injected`, the config file with deliberate faults.
 fn run_config_reader(version: &str, role: &str, files: &[PathBuf], injected: &Path) -> Result<Vec<KeyReadResult>> {
     let mut java = Release::find(version)?.java_command("ConfigReader", &[])?;
     let output = process::output(java.arg(role).args(files).arg(injected))?;

@@ -168,6 +168,7 @@ impl Client {
         Err(ApiError { status: status.as_u16(), message }).with_context(|| format!("{method} {path}"))
     }
 
+    /// Sends a request and returns the raw response. `body` is the content type and the JSON content.
     fn send_request(&self, method: &Method, path: &str, body: Option<(&str, &Value)>) -> Result<Response<Body>> {
         let request = Request::builder().method(method).uri(format!("{}{path}", self.base_url));
         let request = request.header("Authorization", &self.authorization).header("Accept", "application/json");

@@ -19,6 +19,7 @@ const IMAGE_SIZE_BYTES: u64 = 1 << 30;
 #[derive(Debug)]
 pub struct Disk {
     image: PathBuf,
+    /// Where a copy of the image is mounted after a power failure, to read the data that was flushed.
     recovery_mount: PathBuf,
 }
 

@@ -72,7 +72,9 @@ struct State {
     powered_off_nodes: BTreeSet<String>,
     /// Nodes whose kubelet cannot reach the API server.
     unreachable_nodes: BTreeSet<String>,
+    /// Errors of the simulated kubelet itself, which fail the run.
     failures: Vec<String>,
+    /// Non-fatal event messages, such as failed probes.
     events: Vec<String>,
     terminations: Vec<Termination>,
     unrunnable_images: BTreeSet<String>,

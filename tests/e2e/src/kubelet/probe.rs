@@ -108,6 +108,7 @@ impl ProbeRunner {
         Ok(Some(Self { probe, port, next_run_at, successes: 0, failures: 0 }))
     }
 
+    /// Multiplies the failure threshold by `PROBE_SPEEDUP_FACTOR`, to compensate for the shortened probe period.
     fn with_unscaled_timeout(mut self) -> Self {
         self.probe.failure_threshold = self.probe.failure_threshold.saturating_mul(PROBE_SPEEDUP_FACTOR);
         self
@@ -190,6 +191,7 @@ impl Probes {
     }
 }
 
+/// Sets `started` if the startup probe has passed, and `failed` otherwise.
 fn record_startup_result(started: &AtomicBool, failed: &AtomicBool, passed: bool) {
     let reached = if passed { started } else { failed };
     reached.store(true, Ordering::Relaxed);

@@ -50,6 +50,7 @@ impl ContainerState {
         }
     }
 
+    /// Returns the container's status. With `is_finished`, an exited container is reported as terminated, not waiting.
     fn status_json(&self, is_finished: bool) -> Value {
         let started = self.running.as_ref().is_some_and(|(_, prober)| prober.results().started.load(Ordering::Relaxed));
         let last = self.terminated.as_ref().map(|(code, at)| {
@@ -103,6 +104,7 @@ pub struct StatusInputs<'a> {
     pub pod_address: Option<String>,
     pub node_address: &'a str,
     pub started_at: &'a str,
+    /// The init containers.
     pub init: &'a [ContainerState],
     pub containers: &'a [ContainerState],
     /// The last reported Pod status. Before the first report, it holds only the scheduler's conditions.

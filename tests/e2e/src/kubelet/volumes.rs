@@ -86,6 +86,7 @@ impl VolumeBuilder {
         Ok(Ok(dirs))
     }
 
+    /// Returns the host directory of one volume. The inner `Err` is the reason why the Pod must wait.
     fn prepare_volume(&self, volume: &Volume, dir: &Path, fs_group: Option<u32>) -> Result<Result<PathBuf, String>> {
         let written = match &volume.source {
             VolumeSource::EmptyDir(source) => create_empty_dir(dir, source, fs_group).map(Ok),
@@ -107,6 +108,7 @@ impl VolumeBuilder {
         Ok(written?.map(|()| dir.to_owned()))
     }
 
+    /// Writes a ConfigMap's keys as files. The inner `Err` is the reason why the Pod must wait.
     fn write_config_map(&self, source: &ConfigMapVolume, dir: &Path) -> Result<Result<(), String>> {
         let Some(data) = self.config_map(&source.name)? else {
             // A kubelet keeps a mounted volume's files after its ConfigMap is deleted, also across container restarts.
@@ -115,6 +117,7 @@ impl VolumeBuilder {
         write_keys_as_files(dir, &data, &source.items, source.default_mode)
     }
 
+    /// Writes a Secret's keys as files. The inner `Err` is the reason why the Pod must wait.
     fn write_secret(&self, name: &str, (items, mode): (&[KeyToPath], u32), dir: &Path) -> Result<Result<(), String>> {
         let Some(data) = self.secret(name)? else { return Ok(Err(format!("secret \"{name}\" not found"))) };
         write_keys_as_files(dir, &data, items, mode)
@@ -130,6 +133,7 @@ impl VolumeBuilder {
         Ok(Ok(()))
     }
 
+    /// Returns the host directory of a PVC's volume. The inner `Err` says that the directory does not exist.
     fn pvc_directory(&self, pvc: &str, fs_group: Option<u32>) -> Result<Result<PathBuf, String>> {
         let path = format!("/api/v1/namespaces/{}/persistentvolumeclaims/{pvc}", self.namespace);
         let pvc = self.client.find(&path)?.with_context(|| format!("a scheduled Pod without its claim {pvc}"))?;

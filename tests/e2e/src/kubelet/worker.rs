@@ -33,6 +33,7 @@ pub(super) struct PodWorker {
     dir: PathBuf,
     volumes: VolumeBuilder,
     sandbox: Option<PodSandbox>,
+    /// The init containers.
     init: Vec<ContainerState>,
     containers: Vec<ContainerState>,
     next_start_at: Instant,
@@ -178,6 +179,7 @@ impl PodWorker {
         Ok(())
     }
 
+    /// Starts the container at `index`: among the init containers if `is_init`, else among the regular containers.
     fn start_container(&mut self, index: usize, is_init: bool) -> Result<()> {
         let dirs = self.volumes.prepare(&self.pod, &self.dir.join("volumes"))?;
         let sandbox = self.sandbox.as_ref().context("a container without its Pod")?;

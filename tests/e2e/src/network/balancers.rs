@@ -48,6 +48,7 @@ impl Drop for LoadBalancerController {
     }
 }
 
+/// Gives an address to each load balancer that has none. `assigned` maps each address in use to its Service.
 fn assign_pending_addresses(
     client: &Client,
     network: &Network,

@@ -126,6 +126,7 @@ impl Host {
         self.update_partition("delete", peers)
     }
 
+    /// Starts or ends a partition from `peers`. `verb` is the `nft` command: `add` or `delete`.
     fn update_partition(&self, verb: &str, peers: &[Arc<Self>]) -> Result<()> {
         let address = self.address;
         let pairs = peers.iter().map(|other| format!("{address} . {0}, {0} . {address}", other.address));

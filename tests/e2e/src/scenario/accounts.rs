@@ -132,6 +132,7 @@ pub(super) fn render_certificate(release: &Release) -> Result<Value> {
     objects.into_iter().find(|object| object["kind"] == "Certificate").context("no Certificate")
 }
 
+/// Returns the settings for sample clients that authenticate as the ACL user `orders`, with the password `secret_key`.
 pub(super) fn new_sample_run<'a>(
     release: &'a Release,
     authority: &'a CertificateAuthority,
@@ -149,6 +150,7 @@ pub(super) fn new_sample_run<'a>(
     }
 }
 
+/// Checks that the Java and Python sample clients work as the ACL user `orders`, with the password `secret_key`.
 fn run_clients(
     release: &Release,
     authority: &CertificateAuthority,

@@ -270,6 +270,7 @@ impl SampleClientRun<'_> {
         self.expect_rejection_from(language, Location::OtherNamespace, topic)
     }
 
+    /// Runs a sample client at `location`. It must exit with an error.
     pub(super) fn expect_rejection_from(&self, language: &str, location: Location, topic: &str) -> Result<()> {
         match self.run(self.run_name, language, location, topic, EXPECTED_FAILURE_TIMEOUT_SECONDS) {
             Ok(printed) => bail!("the {language} client {} must fail, and printed:\n{printed}", location.as_str()),
@@ -295,6 +296,7 @@ impl SampleClientRun<'_> {
         Ok(())
     }
 
+    /// Runs a sample client in its own container, and returns its stdout.
     fn run(
         &self,
         run_name: &str,

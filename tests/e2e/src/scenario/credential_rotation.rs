@@ -98,6 +98,7 @@ fn start_traffic(client: Traffic) -> Result<Traffic> {
 struct GuideRunner<'a> {
     testbed: &'a Arc<Testbed>,
     guide: GuideSession<'a>,
+    /// The content of the values file that reduces the cluster's resource use.
     small_values: String,
 }
 

@@ -128,6 +128,7 @@ fn remove_failover_tuning(objects: &mut [Value]) -> Result<()> {
     remove_field(container, "lifecycle")
 }
 
+/// Injects each named fault `ROUNDS` times, and reports the median pause in sending. No pause may exceed `max_gap`.
 fn measure_send_gaps(
     release: &Release,
     master_faults: &[(&str, MasterFault)],

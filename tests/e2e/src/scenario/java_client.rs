@@ -51,6 +51,7 @@ impl ClientKind {
     }
 }
 
+/// Starts the Java test client. Also returns the client's network host, or `None` for an external client.
 pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Result<(Driver, Option<Arc<Host>>)> {
     let testbed = &release.testbed;
     let version = release.version();

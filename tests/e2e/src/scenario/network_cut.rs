@@ -51,6 +51,7 @@ fn partition_from_controllers(harness: &mut Harness, measured: &mut Measurements
     partition_master_and_verify(release, traffic, "reaches no controller", partition, rejoin, measured)
 }
 
+/// Partitions the master with `cut`, waits for the failover, reconnects it with `heal`, and checks for lost messages.
 fn partition_master_and_verify(
     release: &Release,
     mut traffic: Traffic,

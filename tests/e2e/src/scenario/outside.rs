@@ -127,6 +127,8 @@ type NodeAction = fn(&Release, &str) -> Result<()>;
 const DISCONNECT_NODE: NodeAction = |release, node| release.testbed.disconnect_node(node);
 const RECONNECT_NODE: NodeAction = |release, node| release.testbed.reconnect_node(node);
 
+/// Fails and restores the master's node, and then a replica's node, while a client sends.
+/// Finally disconnects the master's kubelet from the API server, and checks that no message is lost.
 fn fail_nodes_under_load(
     release: &Release,
     kind: &ClientKind,

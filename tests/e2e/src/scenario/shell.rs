@@ -17,7 +17,9 @@ const TIMEOUT_SECONDS: &str = "600";
 
 pub struct Shell<'a> {
     pub testbed: &'a Testbed,
+    /// The working directory.
     pub dir: PathBuf,
+    /// The value of the `PATH` environment variable.
     path: OsString,
 }
 

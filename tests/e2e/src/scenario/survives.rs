@@ -185,6 +185,8 @@ impl FailureCase {
 }
 
 /// Injects a failure, and fails unless the outcome matches the prediction.
+///
+/// Returns a one-line summary for the report. `input_arguments` describe the cluster to `rmq survives`.
 fn check_prediction(
     release: &Release,
     input_arguments: &[String],

@@ -144,7 +144,8 @@ fn await_output(guide: &GuideSession, step: &str, expected: &[&str]) -> Result<(
     last.and(waited)
 }
 
-/// Checks that the output contains each text. Every word of the output is followed by exactly one space.
+/// Checks that `output` contains each expected text. `source` names the command in the error.
+/// Before the search, whitespace is normalized so that exactly one space follows each word.
 fn check_contains(source: &str, output: &str, expected: &[&str]) -> Result<()> {
     let words: String = output.split_whitespace().flat_map(|word| [word, " "]).collect();
     let missing: Vec<_> = expected.iter().filter(|text| !words.contains(**text)).collect();

@@ -6,6 +6,7 @@ use anyhow::{Context, Result};
 
 /// The launcher's file name as a kubectl plugin. The launcher detects from its name whether kubectl or Helm calls it.
 pub const KUBECTL_PLUGIN_NAME: &str = "kubectl-rmq";
+/// The launcher's file name as Helm's post-renderer.
 pub const POST_RENDERER: &str = "rmq-post-renderer";
 pub const COMPLETION_SCRIPT_NAME: &str = "kubectl_complete-rmq";
 /// The precompiled WebAssembly module, which the launcher loads from its own directory.

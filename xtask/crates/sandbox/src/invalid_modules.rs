@@ -85,6 +85,7 @@ fn invalid_module_cases(valid: &[u8]) -> Result<Vec<InvalidModuleCase>> {
     Ok(cases)
 }
 
+/// Returns a copy of a valid module in which the 4096 bytes at offset 1 MiB are zeroed.
 fn with_zeroed_page(valid: &[u8]) -> Vec<u8> {
     let mut bytes = valid.to_vec();
     bytes.iter_mut().skip(0x10_0000).take(4096).for_each(|byte| *byte = 0);

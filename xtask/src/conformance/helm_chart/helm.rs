@@ -121,11 +121,15 @@ impl Helm {
     }
 
     /// Returns the output of `helm template` with the post-renderer.
+    ///
+    /// `release` is the release's name and namespace.
     pub fn template(&self, chart: &Path, release: (&str, &str), args: &[String]) -> Result<String> {
         self.template_without_post_renderer(chart, release, &[&self.post_renderer_args, args].concat())
     }
 
     /// Returns the output of `helm template` without the post-renderer.
+    ///
+    /// `release` is the release's name and namespace.
     pub fn template_without_post_renderer(
         &self,
         chart: &Path,
@@ -138,6 +142,8 @@ impl Helm {
     }
 
     /// Fails unless `helm template` rejects these values. Returns its stderr.
+    ///
+    /// `release` is the release's name and namespace. The post-renderer writes its report to `report_file`.
     pub fn expect_rejection(
         &self,
         chart: &Path,

@@ -71,6 +71,7 @@ fn check_same_output(fixture: &Fixture, helm: &Helm) -> Result<()> {
     mistake.expect_failure(2, "Usage: helm rmq", "a misspelt subcommand")
 }
 
+/// Fails unless `helm rmq` and the native `rmq` print the same output, and both exit with `code`.
 fn ensure_matches_native(fixture: &Fixture, helm: &Helm, args: &[&str], stdin: Option<&Path>, code: i32) -> Result<()> {
     let expected = fixture.run_native_rmq(args, stdin)?;
     ensure!(expected.code == Some(code), "rmq {}: {:?}\n{}", args.join(" "), expected.code, expected.stderr);

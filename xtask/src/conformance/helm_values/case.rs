@@ -121,6 +121,7 @@ impl RmqDeviation {
     }
 }
 
+/// Converts a case's `values` and `refused` fields into the expected result. Exactly one of them must be set.
 fn parse_expectation(values: Option<&Value>, refused: bool) -> Result<Expected> {
     match (values, refused) {
         (Some(values), false) => Ok(Expected::Values(values.clone())),

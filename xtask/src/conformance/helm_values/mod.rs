@@ -109,6 +109,7 @@ impl Programs {
         }
     }
 
+    /// Runs `helm template` with a case's arguments. `index` is 0 for Helm 3, and 1 for Helm 4.
     fn run_helm_template(&self, index: usize, case: &Case, case_dir: &Path) -> Result<Output> {
         let mut helm = Command::new(&self.helm[index]);
         helm.args(["template", "merged"]).arg(&self.chart).args(&case.args);

@@ -19,6 +19,7 @@ pub struct Output {
 }
 
 impl Output {
+    /// Returns stdout, stderr and the exit code, in this order.
     fn parts_mut(&mut self) -> [&mut Vec<u8>; 3] {
         [&mut self.stdout, &mut self.stderr, &mut self.code]
     }

@@ -167,6 +167,7 @@ struct RequestHeader<'a> {
     code: i32,
     language: &'static str,
     version: i32,
+    /// RocketMQ's name for the request ID.
     opaque: i32,
     flag: u32,
     ext_fields: &'a BTreeMap<&'static str, String>,
@@ -194,6 +195,7 @@ impl std::error::Error for ErrorResponse {}
 #[serde(rename_all = "camelCase")]
 pub struct Response {
     code: i32,
+    /// RocketMQ's name for the request ID.
     opaque: i32,
     flag: u32,
     remark: Option<String>,

@@ -114,6 +114,7 @@ mod tests {
 
     use super::*;
 
+    /// Returns a workload of three replicas. The array is its status: the observed generation, then the replica counts.
     fn workload(partition: u64, [observed, all, updated, available]: [u64; 4]) -> Value {
         json!({
             "metadata": {"generation": 2},

@@ -25,6 +25,7 @@ const COREFILE_REPLACEMENT_CASES: [(&str, &str); 6] = [
     ("eks", "rewrite"),
 ];
 
+/// A check of one case. The two strings are the Kubernetes distribution and the `--strategy`.
 type Check = fn(&Fixture, &[BrokerName], &str, &str) -> Result<()>;
 
 pub fn check_custom_manifests(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {

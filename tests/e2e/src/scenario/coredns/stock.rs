@@ -18,6 +18,7 @@ use crate::report::assertion::Assertion;
 struct StockCorefile {
     name: &'static str,
     strategies: &'static [&'static str],
+    /// Each strategy that `rmq` rejects, with its error code.
     rejected_strategies: &'static [(&'static str, &'static str)],
     /// Whether reverse lookups work with the `hosts` strategy.
     supports_reverse_lookup: bool,
@@ -97,6 +98,8 @@ fn check_baseline(fixture: &Fixture, names: &[BrokerName], name: &str, text: &st
     Ok(before)
 }
 
+/// Merges into the Corefile `text` with one strategy, and checks the result on CoreDNS.
+/// `before` holds the responses to the unrelated queries from before the merge, which must not change.
 fn check_strategy(
     fixture: &Fixture,
     names: &[BrokerName],

@@ -78,6 +78,8 @@ fn cordon_all_but_one(testbed: &Testbed) -> Result<()> {
 
 impl HardenedChart {
     /// Renders and hardens the chart, without applying it.
+    ///
+    /// `user_value` is the chart's `broker.runAsRoot=…` setting.
     pub fn new(testbed: &Arc<Testbed>, namespace: &str, user_value: &str, passes: PassSelection) -> Result<Self> {
         let helm = Helm::v4(testbed)?;
         let original = stream::render_chart(&helm, namespace, user_value)?;

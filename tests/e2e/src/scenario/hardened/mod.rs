@@ -123,6 +123,8 @@ fn check_fails_without_pass(harness: &Harness, pass: &'static str, expected: Ass
 }
 
 /// Hardens the chart and runs all checks.
+///
+/// `user_value` is the chart's `broker.runAsRoot=…` setting.
 fn check_all(
     harness: &Harness,
     namespace: &str,

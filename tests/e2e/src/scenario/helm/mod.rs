@@ -91,6 +91,7 @@ impl HelmTest<'_> {
         objects.iter().map(|object| self.testbed.client().get_live(object)).collect()
     }
 
+    /// Checks that an install without the post-renderer fails and creates nothing. Returns Helm's stderr.
     fn check_post_renderer_required(&self) -> Result<String> {
         let rejected = self.helm.expect_failure(&self.helm_args("install", &[]))?;
         ensure!(rejected.stderr.contains("InstallWithRmqPostRenderer"), "it is not named:\n{}", rejected.stderr);

@@ -17,10 +17,12 @@ pub fn corrupt_peer_names(objects: &mut [Value]) -> Result<()> {
     rewrite_config(objects, "dLegerPeers", |_, line| Some(line.replace("-headless", "-peers")))
 }
 
+/// Adds each broker's index to the Raft ports in its `dLegerPeers`, so that the brokers' peer lists disagree.
 pub fn shift_raft_ports(objects: &mut [Value]) -> Result<()> {
     rewrite_config(objects, "dLegerPeers", |index, line| Some(line.replace(":40911", &format!(":{}", 40911 + index))))
 }
 
+/// Removes `publishNotReadyAddresses` from the brokers' headless Service.
 pub fn unpublish_unready_addresses(objects: &mut [Value]) -> Result<()> {
     remove_field(&mut find_object(objects, "Service", "broker-headless")?["spec"], "publishNotReadyAddresses")
 }
@@ -49,6 +51,7 @@ pub fn shift_broker_node_ports(objects: &mut [Value]) -> Result<()> {
     Ok(())
 }
 
+/// Removes the Pod name from the selector of each per-broker Service, so that it selects the whole group.
 pub fn widen_service_selectors(objects: &mut [Value]) -> Result<()> {
     let services = broker_services(objects);
     ensure!(!services.is_empty(), "no broker has a Service");
@@ -97,6 +100,7 @@ pub fn move_store_outside_pvc(objects: &mut [Value]) -> Result<()> {
     rewrite_config(objects, "storePathRootDir", |_, _| Some("storePathRootDir=/home/rocketmq/logs/store".to_owned()))
 }
 
+/// Removes all name servers but the first from the brokers' `namesrvAddr`.
 pub fn keep_first_name_server(objects: &mut [Value]) -> Result<()> {
     rewrite_config(objects, "namesrvAddr", |_, line| line.split(';').next().map(str::to_owned))
 }

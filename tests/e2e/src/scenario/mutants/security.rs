@@ -125,6 +125,7 @@ fn detect_self_signed_certificate(release: &Release) -> Result<()> {
     Ok(())
 }
 
+/// Polls `condition` until `TIMEOUT` expires, and fails with `description` if the condition becomes true.
 fn ensure_never(description: &str, condition: impl Fn() -> bool) -> Result<()> {
     match wait_for(description, TIMEOUT, || Ok(condition().then_some(()))) {
         Ok(()) => bail!("{description}"),

@@ -75,6 +75,8 @@ impl<'pod_a> Fixture<'pod_a> {
     }
 
     /// Makes these hosts the endpoints of a Service.
+    ///
+    /// Each host is paired with the name of its node.
     pub fn apply_endpoint_slice(&self, service: &str, port: u16, hosts: &[(&Host, &str)]) -> Result<()> {
         let endpoint = |(host, node): &(&Host, &str)| {
             let address = host.address();
