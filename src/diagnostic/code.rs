@@ -44,7 +44,8 @@ codes! {
     /// Fix: keep one of the entries; if two objects were concatenated, separate them with `---`.
     DUPLICATE_KEY = 2 "duplicate-key";
     /// A values file contains more than one YAML document.
-    /// Fix: put each document in its own file and pass each with `-f`; for manifests, use `rmq lint`.
+    /// Fix: put each document in its own file, and pass each file with `-f`.
+    /// If the file contains manifests, use `rmq lint` instead.
     SEVERAL_DOCUMENTS = 3 "several-documents";
     /// A values file, config file or manifest is not a YAML mapping at the top level.
     /// Fix: use `key: value` lines with an ASCII space after each colon, or remove the document.
@@ -59,7 +60,7 @@ codes! {
     /// Fix: check the path, the permissions and the free disk space, or choose another output path.
     UNREADABLE_FILE = 7 "unreadable-file";
     /// The command does not support the `apiVersion`, `kind` or structure of a document.
-    /// Fix: use the kind or file type that the message names; move a `RocketMQCluster` out of any List.
+    /// Fix: use the kind or file type that the message names. If a `RocketMQCluster` is inside a `List`, move it out.
     WRONG_KIND = 8 "wrong-kind";
     /// The values or the post-render config contain an unknown key.
     /// Fix: correct its spelling or indentation, or remove it; `rmq schema` lists the valid keys for values.
@@ -86,7 +87,8 @@ codes! {
     /// Fix: remove the key, or enable the setting that it depends on.
     IGNORED_KEY = 17 "ignored-key";
     /// The RocketMQ version is malformed or is not supported by this `rmq` release.
-    /// Fix: set `version` to one that `rmq version` lists, or upgrade `rmq`; put tag suffixes in `image.tag`.
+    /// Fix: set `version` to one that `rmq version` lists, or upgrade `rmq`.
+    /// If your image tag has a suffix, set the tag in `image.tag`.
     UNKNOWN_VERSION = 18 "unknown-version";
     /// `rmq` has no config key list for this RocketMQ version, so it checks keys against another version.
     /// Fix: check your config keys against the RocketMQ release notes, or use a version that `rmq version` lists.
@@ -110,18 +112,19 @@ codes! {
     /// Fix: correct its `kind`, `name` or `component`; `rmq render -o name` lists the objects.
     PATCH_WITHOUT_TARGET = 25 "patch-without-target";
     /// A patch cannot be applied to its target object, for example because a path does not exist.
-    /// Fix: render the object without the patch, and correct the path or operation to match it.
+    /// Fix: render the object without the patch, and correct the patch's path or operation to match that output.
     PATCH_NOT_APPLICABLE = 26 "patch-not-applicable";
     /// A patch changes a field that `rmq` generates and that other objects depend on.
     /// Fix: remove that change from the patch, and use the corresponding setting in the values instead.
     PATCHED_FACT = 27 "patched-fact";
     /// The input is empty or contains no Kubernetes objects, usually because the previous command failed.
-    /// Fix: check the command that generated it; if intended, use `{}` as values or `post-render --allow-empty`.
+    /// Fix: check the command that generated the input.
+    /// If you intend empty input, write `{}` as the values, or pass `--allow-empty` to `post-render`.
     EMPTY_STREAM = 28 "empty-stream";
     /// The brokers do not advertise hostnames that need custom DNS records or hosts file entries.
     /// Fix: skip this step; to advertise hostnames, set `external.type: nodePort` and `external.advertise: name`.
     NOTHING_TO_RESOLVE = 29 "nothing-to-resolve";
-    /// A hosts entry requires an IPv4 address, but the input has only a hostname, or no address, for the target.
+    /// A hosts entry requires an IPv4 address, but the target's address in the input is a hostname or is missing.
     /// Fix: pass values that list each node's IPv4 address in `nodes`, or use `rmq coredns rewrite`.
     NODE_WITHOUT_ADDRESS = 30 "node-without-address";
     /// The Corefile has a syntax error or an unknown plugin, so CoreDNS may fail to load it.
@@ -134,16 +137,21 @@ codes! {
     /// Fix: select the DNS port with `--port`, or set `external.domain` to a domain that one server block serves.
     SERVER_BLOCK_UNCLEAR = 33 "server-block-unclear";
     /// The Corefile depends on a file, import or environment variable that `rmq` cannot inspect.
-    /// Fix: check that content for conflicting hostnames, zones or `hosts` blocks; replace variables with values.
+    /// Fix: check the file or import for conflicting hostnames, zones or `hosts` blocks.
+    /// Replace an environment variable with its literal value.
     COREFILE_UNSEEN = 34 "corefile-unseen";
-    /// The Corefile or hosts file already has an entry for a broker hostname that is not managed for this cluster.
+    /// The Corefile or hosts file already has an entry for a broker hostname, and `rmq` does not manage that entry for
+    /// this cluster.
     /// Fix: remove that entry, or change the cluster name or `external.domain`.
     NAME_TAKEN = 35 "name-taken";
     /// The marker comments around this cluster's DNS entries are missing, unpaired or duplicated.
-    /// Fix: check the cluster name and namespace, or delete the markers and their entries and add them again.
+    /// Fix: check the cluster name and namespace.
+    /// If both are correct, delete the markers and the entries between them, then add the entries again.
     BROKEN_MARKERS = 36 "broken-markers";
     /// The broker entries cannot be added safely to the existing `hosts` plugin in the Corefile.
-    /// Fix: keep one `hosts` block directly in the server block, covering the broker domain, or use `--strategy zone`.
+    /// Fix: edit the Corefile so that the server block directly contains exactly one `hosts` block.
+    /// That `hosts` block must cover the broker domain.
+    /// Alternatively, use `--strategy zone`.
     HOSTS_UNFIT = 37 "hosts-unfit";
     /// The selected DNS strategy is incompatible with this Corefile.
     /// Fix: choose another `--strategy`, such as `hosts`, and check that you passed the correct Corefile.
@@ -155,25 +163,27 @@ codes! {
     /// Fix: set `--strategy` or `dns.strategy` to a strategy that the message suggests.
     STRATEGY_NOT_SUPPORTED = 40 "strategy-not-supported";
     /// `NodeLocal DNSCache` bypasses `CoreDNS` for names outside the cluster domain, such as the broker hostnames.
-    /// Fix: if your nodes run it, also run `rmq coredns merge` or `rmq coredns custom` with `--nodelocaldns`.
+    /// Fix: if your nodes run `NodeLocal DNSCache`, also run `rmq coredns merge` or `rmq coredns custom` with
+    /// `--nodelocaldns`.
     NODE_LOCAL_BYPASS = 41 "node-local-bypass";
     /// The broker domain overlaps the cluster domain, so broker hostnames can shadow Service names.
     /// Fix: set `external.domain` to a domain that does not overlap the cluster domain, such as `mq.example.com`.
     SERVICES_SHADOWED = 42 "services-shadowed";
-    /// The broker domain is a public domain that you do not control, or ends in `.local`, which mDNS resolves.
+    /// The broker domain is a public domain that you do not control, or ends in `.local`, which is reserved for mDNS.
     /// Fix: set `external.domain` to a domain that you own, or to one under `.internal`.
     FOREIGN_DOMAIN = 43 "foreign-domain";
     /// Broker hostnames have no domain, so a Service with the same name in the client's namespace takes precedence.
     /// Fix: set `external.domain` if other namespaces have Services with these names.
     SINGLE_LABEL = 44 "single-label";
     /// `rmq import` skipped or changed a topic, consumer group, ACL user or setting from the existing cluster.
-    /// Fix: review each listed entry; correct the file and import again, or configure it later with `mqadmin`.
+    /// Fix: review each listed entry.
+    /// Either correct the file and import again, or configure the entry later with `mqadmin`.
     NOT_IMPORTED = 45 "not-imported";
     /// `rmq lint` cannot check this file format, such as a Helm template, kustomization or Docker Compose file.
     /// Fix: lint rendered manifests: `helm template . | rmq lint -` or `kubectl kustomize . | rmq lint -`.
     OTHER_FORMAT = 46 "other-format";
     /// An ignore comment, annotation or `--ignore` value is incomplete or suppresses no finding.
-    /// Fix: remove it, or use a valid code; a comment also needs a reason: `# rmq:ignore RMQ510 only for tests`.
+    /// Fix: remove it, or use a valid code. A comment also needs a reason, as in `# rmq:ignore RMQ510 only for tests`.
     IGNORE_WITHOUT_EFFECT = 47 "ignore-without-effect";
     /// The directory contains no RocketMQ manifests, values or config files.
     /// Fix: pass another directory; for a Helm chart, run `helm template . | rmq lint -`.
@@ -182,7 +192,8 @@ codes! {
     /// Fix: remove the reported text, or export the manifests again with `kubectl get … -o yaml > FILE`.
     PASTED_TEXT = 49 "pasted-text";
     /// A file or directory may contain RocketMQ resources, but `rmq lint` could not check it.
-    /// Fix: repair the symbolic link or pass its target; for values, `rmq render -f FILE` lists the unknown keys.
+    /// Fix: repair the symbolic link or pass its target.
+    /// For a values file, run `rmq render -f FILE` to list its unknown keys.
     FILE_NOT_CHECKED = 50 "file-not-checked";
     /// A client in the selected language cannot connect to the cluster from the `--from` location.
     /// Fix: change the values as the message suggests, or choose another `--from` or `--lang`.
@@ -190,14 +201,15 @@ codes! {
     /// A value cannot be edited automatically because of how it is written in the YAML.
     /// Fix: edit the value directly in the YAML text.
     NOT_EDITABLE = 61 "not-editable";
-    /// The input does not contain the node or Pod named in `--without`, or the required RocketMQ components.
+    /// The node or Pod named in `--without` is not in the input, or required RocketMQ components are missing.
     /// Fix: check the name, and include the broker manifests in the input.
     NOT_THERE = 62 "not-there";
     /// The input is incomplete or ambiguous, so `rmq` cannot determine broker addresses or the effect of a failure.
     /// Fix: include the ConfigMaps and Services; if there are several clusters, select one by name or with `-n`.
     OUTCOME_UNKNOWN = 63 "outcome-unknown";
     /// The two inputs of `rmq plan` do not describe the same RocketMQ cluster.
-    /// Fix: pass the old and new state of one cluster; for values, set `--name` and `-n` to match it.
+    /// Fix: pass the old and new state of one cluster.
+    /// If an input is a values file, set `--name` and `-n` to that cluster's name and namespace.
     NOTHING_IN_COMMON = 64 "nothing-in-common";
     /// An internal error occurred while rendering, which is a bug in `rmq`.
     /// Fix: report the bug and attach your values without secrets.
@@ -220,7 +232,7 @@ codes! {
     /// Fix: roll out one workload at a time, and wait until its brokers are ready before you continue.
     RESTARTED_AT_ONCE = 110 "restarted-at-once";
     /// Hardening adds Pod anti-affinity that requires one node per replica; with fewer nodes, a Pod stays Pending.
-    /// Fix: provide enough nodes, or list only the other passes under `passes` in the post-render config.
+    /// Fix: provide enough nodes, or omit the anti-affinity pass from the `passes` list in the post-render config.
     NODE_FOR_EACH_MEMBER = 111 "node-for-each-member";
 }
 

@@ -22,10 +22,9 @@ section! {
     "acknowledge" acknowledge: Acknowledge = Kind::Choice { default: "twoCopies", words: Acknowledge::NAMES },
         "When a message is acknowledged. `twoCopies`: after two brokers have stored it; a group with one broker left \
          rejects sends. `oneCopy`: the last broker keeps accepting messages; they are lost if its disk fails too.",
-        "消息何时算发送成功。`twoCopies`：两个 Broker 都已保存；只剩一个时暂停写入。`oneCopy`：只剩一个时仍继续写入；\
-         如果它也损坏，这期间的消息会丢失。";
+        "消息何时算发送成功。`twoCopies`：两个 Broker 都已保存；只剩一个时暂停写入。`oneCopy`：只剩一个时仍继续写入；如果该 Broker 的磁盘也损坏，这期间的消息会丢失。";
     "port" port: u16 = Kind::optional_port(0),
-        "The listen port of the first broker. 0 selects 30011 with `external.type: nodePort`, and 10911 otherwise.",
+        "The listen port of the first broker. If 0, it is 10911, or 30011 with `external.type: nodePort`.",
         "第一个 Broker 的端口。0 表示自动选择：`external.type: nodePort` 时为 30011，否则为 10911。";
     "portStep" port_step: u16 = Kind::count(4, 1, 1000),
         "The port offset between brokers in a group. Must be at least 3, because each broker also uses its port minus \
@@ -43,11 +42,11 @@ section! {
         "Settings for broker.conf, validated against `version`. Keys that `rmq` manages are rejected.",
         "broker.conf 中的键，按 `version` 检查。由 `rmq` 自动生成的键不能在这里设置。";
     "configUnchecked" config_unchecked: StringMap = Kind::Settings(&format::CONFIG_KEY),
-        "Settings for broker.conf that are not validated, for keys that only a custom image supports.",
+        "Unvalidated broker.conf settings, for keys that only a custom image supports.",
         "只有自制镜像支持的 broker.conf 键，原样写入。";
     "configSecret" config_secret: String = Kind::optional_text(&format::SECRET_NAME),
-        "A Secret whose `broker.conf` key holds extra broker.conf lines, such as passwords. Brokers read them at \
-         startup, and they override other settings.",
+        "A Secret whose `broker.conf` key holds extra broker.conf lines, such as passwords. These lines are read at \
+         startup and override other settings.",
         "Secret 的名称，其 `broker.conf` 键中的行会加到该文件末尾，例如密码，并覆盖前面的同名配置。Broker 启动时读取。";
     "jvm" jvm: BrokerJvm = Kind::Section(&[&[heap_field("1Gi"), DIRECT_MEMORY_FIELD, JVM_OPTIONS_FIELD]]),
         "JVM settings for the brokers.",
@@ -100,8 +99,8 @@ pub struct BrokerJvm {
 const DIRECT_MEMORY_FIELD: Field = Field::new(
     "direct",
     Kind::Amount { default: "768Mi", format: &format::SIZE },
-    "The JVM's direct memory limit. Each send thread uses 4 MiB of it. Raise this before you raise a \
-     `*ThreadPoolNums` key.",
+    "The JVM's direct memory limit. Each send thread uses 4 MiB. Raise this limit before you raise a `*ThreadPoolNums` \
+     key.",
     "JVM 直接内存上限。每个发送线程占用其中 4 MiB，因此调大 `*ThreadPoolNums` 之前请先调大此值。",
 );
 
@@ -110,13 +109,13 @@ section! {
     #[expect(rustdoc::broken_intra_doc_links, reason = "`nodes[i]` in a description is not a link")]
     Persistence;
     "type" r#type: PersistenceType = Kind::Choice { default: "claim", words: PersistenceType::NAMES },
-        "The volume type. `claim`: a PVC from a StorageClass. `local`: a directory on nodes[i] for replica i, which \
-         pins the Pod to that node. `hostPath`: a directory on whichever node runs the Pod. `emptyDir`: all data is \
-         lost when the Pod is deleted.",
+        "The volume type. `claim`: a PVC from a StorageClass. `local`: replica i uses a directory on nodes[i] and is \
+         pinned to that node. `hostPath`: a directory on whichever node runs the Pod. `emptyDir`: all data is lost \
+         when the Pod is deleted.",
         "卷类型。`claim`：通过存储类创建 PVC。`local`：第 i 个副本使用 nodes[i] 上的目录，Pod 固定在该节点。`hostPath`：使用 Pod 所在节点的目录。`emptyDir`：Pod 删除后数据全部丢失。";
     "size" size: Quantity = Kind::Amount { default: "20Gi", format: &format::SIZE },
-        "The size of each broker's volume. Allow 1.5 times the data that its group receives during the retention \
-         period (`fileReservedTime`, 72 hours by default).",
+        "The size of each broker's volume. Allow 1.5 times the data that its broker group receives during the \
+         retention period (`fileReservedTime`, 72 hours by default).",
         "每个 Broker 的卷大小。建议取该组在保留期（`fileReservedTime`，默认 72 小时）内写入量的 1.5 倍。";
     "storageClass" storage_class: String = Kind::optional_text(&format::NAME),
         "The StorageClass of the PVCs. If empty, the default StorageClass is used.",
@@ -142,16 +141,17 @@ section! {
     Coordinator;
     "enabled" enabled: bool = Kind::Switch(true),
         "Whether to run the coordinator sidecar. Without it, failover takes longer and some faults need manual repair.",
-        "是否启用。不启用时，写入中断的时间更长，有些故障需要人工处理。";
+        "是否运行 coordinator 边车容器。不运行时，故障切换耗时更长，有些故障需要人工处理。";
     "election" election: bool = Kind::Switch(true),
         "Whether the coordinator elects a new master about 5 s after the master's node fails. Otherwise, the \
          controllers elect one after 10 s.",
-        "主 Broker 所在节点故障 5 秒后选出新的主 Broker。否则由控制器在 10 秒后选出。";
+        "是否由 coordinator 在主 Broker 所在节点故障约 5 秒后选出新的主 Broker。否则由控制器在 10 秒后选出。";
     "copying" copying: bool = Kind::Switch(true),
-        "Whether the coordinator restarts a replica that keeps a former master's address and so does not replicate.",
+        "Whether the coordinator restarts a replica that cannot replicate because it still uses a former master's \
+         address.",
         "副本仍使用原主 Broker 的地址而无法复制时，是否由 coordinator 重启它。";
     "masters" masters: bool = Kind::Switch(true),
-        "Whether the coordinator fences a stale master that missed its demotion, so that it rejects sends.",
+        "Whether the coordinator fences a stale master, which missed its demotion. A fenced master rejects sends.",
         "已被替换的主 Broker 没有收到降级通知时，是否由 coordinator 隔离它，使其拒绝写入。";
     "epochs" epochs: bool = Kind::Switch(true),
         "Whether the coordinator restarts brokers with inconsistent epochs. These occur after all brokers and \

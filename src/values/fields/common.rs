@@ -26,10 +26,10 @@ section! {
     };
     "labels" labels: StringMap = LABELS_KIND,
         "Extra labels for the component's objects and Pods.",
-        "所有对象和 Pod 的标签。";
+        "该组件的对象和 Pod 的额外标签。";
     "annotations" annotations: StringMap = ANNOTATIONS_KIND,
         "Extra annotations for the component's objects, except Pods.",
-        "所有对象（不含 Pod）的注解。";
+        "该组件的对象（不含 Pod）的额外注解。";
     "podAnnotations" pod_annotations: StringMap = ANNOTATIONS_KIND,
         "Extra Pod annotations. Changing them restarts the Pods.",
         "Pod 的注解，修改会重启 Pod。";
@@ -75,9 +75,9 @@ section! {
 pub(super) const PROBES_FIELD: &[Field] = &[Field::new(
     "probes",
     Kind::Section(&[Probes::FIELDS]),
-    "Overrides for the generated probes. The defaults are deliberately lenient, so that a stalled disk does not \
-     restart a broker.",
-    "对 `rmq` 内置探针的修改。内置探针有意放慢，避免磁盘卡顿导致 Broker 重启。",
+    "Overrides for the generated probes. The defaults are lenient, so that a stalled disk does not cause a broker \
+     restart.",
+    "对 `rmq` 内置探针的修改。内置探针的阈值较宽松，避免磁盘卡顿导致 Broker 重启。",
 )];
 
 section! {

@@ -21,7 +21,7 @@ section! {
          a login or `auth.open`.",
         "Service 类型。`NodePort` 和 `LoadBalancer` 会把控制台暴露给其他人，因此须启用登录，或设置 `auth.open`。";
     "nodePort" node_port: u16 = Kind::optional_port(0),
-        "The node port of RocketMQ Dashboard with `service: NodePort`. If 0, Kubernetes assigns one.",
+        "With `service: NodePort`, the dashboard's node port. If 0, Kubernetes assigns one.",
         "`service: NodePort` 时的节点端口。0 表示由 Kubernetes 分配。";
     "ingress" ingress: Ingress = Kind::Section(&[Ingress::FIELDS]),
         "An Ingress for RocketMQ Dashboard.",
@@ -44,9 +44,8 @@ section! {
         "即 `ingressClassName`。留空则取默认类。";
     "tlsSecret" tls_secret: String = Kind::optional_text(&format::SECRET_NAME),
         "The TLS Secret (`tls.crt`, `tls.key`) for the Ingress. cert-manager creates it if `annotations` specify an \
-         issuer. Without it, passwords are sent in plain text.",
-        "保存该域名证书的 Secret，含 `tls.crt` 和 `tls.key`；`annotations` 指定了 issuer 时由 cert-manager 创建。\
-         没有它，密码以明文传输。";
+         issuer. Without TLS, passwords are sent in plain text.",
+        "保存该域名证书的 Secret，含 `tls.crt` 和 `tls.key`；`annotations` 指定了 issuer 时由 cert-manager 创建。不使用 TLS 时，密码以明文传输。";
     "annotations" annotations: StringMap = ANNOTATIONS_KIND,
         "Annotations for the Ingress, such as `cert-manager.io/cluster-issuer: letsencrypt`.",
         "Ingress 的注解，如 `cert-manager.io/cluster-issuer: letsencrypt`。";
@@ -68,7 +67,7 @@ section! {
         "含有 `users.properties` 键的 Secret，每行写作 `user=password,1`。设置后启用登录。使用 `acl.enabled` 时，\
          改用 ACL 用户登录。";
     "open" open: bool = Kind::Switch(false),
-        "Whether to allow access to RocketMQ Dashboard without a login. Use only on trusted networks: anyone who can \
-         reach it can delete topics.",
+        "Whether to allow access without a login. Use only on trusted networks: anyone who reaches RocketMQ Dashboard \
+         can delete topics.",
         "是否允许不登录就使用控制台。仅用于可信网络：能访问控制台的人都可以删除主题。";
 }

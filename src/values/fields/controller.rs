@@ -9,8 +9,8 @@ section! {
     /// The controllers.
     Controller { #[serde(flatten)] workload: Workload };
     "placement" placement: Placement = Kind::Choice { default: "own", words: Placement::NAMES },
-        "Where the controllers run. `own`: in dedicated Pods. `namesrv`: embedded in each name server, which saves \
-         Pods, but both restart together. Cannot be changed later.",
+        "Where the controllers run. `own`: in dedicated Pods. `namesrv`: one inside each name server; this saves Pods, \
+         but the two restart together. Cannot be changed later.",
         "`own`：在独立的 Pod 中运行。`namesrv`：每个 NameServer 内含一个，Pod 较少，但两者一同重启。之后不能更改。";
     "replicas" replicas: u32 = Kind::count(3, 1, 9),
         "The number of controllers. A majority must be running to elect a master. With `placement: namesrv`, \

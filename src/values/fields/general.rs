@@ -35,7 +35,7 @@ section! {
         "复制模式，决定主 Broker 故障时的行为。`controller`：几秒内自动故障切换。`replicated`：主 Broker 恢复前，该组只读。`standalone`：没有副本，Broker 恢复前无法读写。`dledger`：基于 Raft 的故障切换，用于 RocketMQ 4.9，`version` 为 4.x 时默认使用。之后不能更改：见 docs/zh/modes.md。";
     "version" version: String = Kind::text("5.5.0", &format::VERSION),
         "The RocketMQ version, which determines the images and the valid `broker.config` keys. Defaults to 4.9.7 with \
-         `mode: dledger`. Pin it: changing it restarts all Pods.",
+         `mode: dledger`. Pin it: a change restarts all Pods.",
         "RocketMQ 版本，镜像和 `broker.config` 中可用的键由它决定。`mode: dledger` 时默认为 4.9.7。请固定此值：\
          修改会重启所有 Pod。";
     "acceptKnownDataLoss" accept_known_data_loss: bool = Kind::Switch(false),
@@ -52,8 +52,8 @@ section! {
         "Container image settings.",
         "容器镜像的设置。";
     "timezone" timezone: String = Kind::text("UTC", &format::TIMEZONE),
-        "The time zone of all containers, as a tz database name. It affects `deleteWhen`, the hour when expired \
-         messages are deleted: the default, 04, is noon in Beijing with `UTC`.",
+        "The time zone of all containers, as a tz database name. Expired messages are deleted at hour `deleteWhen` \
+         (default 04) in this zone; 04:00 UTC is noon in Beijing.",
         "所有容器的时区（tz 数据库名称）。`deleteWhen` 按此时区执行：时区为 `UTC` 时，默认值 `04` 是北京时间 12 点。";
     "podSecurity" pod_security: PodSecurity = Kind::Section(&[PodSecurity::FIELDS]),
         "The user and group that the Pods run as.",
@@ -66,14 +66,14 @@ section! {
         "The name servers, which clients query to find brokers.",
         "NameServer（路由注册中心）：客户端从这里得知 Broker 的地址。";
     "controller" controller: Controller = Kind::Section(&[Controller::FIELDS, SMALL_RESOURCES, PROBES_FIELD, COMMON]),
-        "The controllers, which elect a new master when one fails. Only used with `mode: controller`. They carry no \
-         message traffic.",
+        "The controllers, which elect a new master when a master fails. Only used with `mode: controller`. They carry \
+         no message traffic.",
         "`mode: controller` 的控制器：主 Broker 故障时选出新的。消息不经过它们。";
     "broker" broker: Broker = Kind::Section(&[Broker::FIELDS, PROBES_FIELD, COMMON]),
         "The brokers, which store messages. All brokers in a group are replicas of each other.",
         "Broker：存储消息，按组部署，同组的 Broker 保存相同的消息。";
     "proxy" proxy: Proxy = Kind::Section(&[Proxy::FIELDS, PROBES_FIELD, COMMON]),
-        "The RocketMQ 5 proxies. gRPC clients must connect through them; remoting clients may.",
+        "The RocketMQ 5 proxies. They are required for gRPC clients and optional for remoting clients.",
         "RocketMQ 5 的 Proxy：使用 gRPC 的客户端经由它连接，其他客户端也可以。";
     "acl" acl: Acl = Kind::Section(&[Acl::FIELDS]),
         "Authentication and authorization for clients. See docs/accounts.md.",
@@ -91,7 +91,7 @@ section! {
         "Logging for name servers and brokers.",
         "NameServer 和 Broker 的日志。";
     "toolbox" toolbox: Toolbox = Kind::Section(&[Toolbox::FIELDS, MQADMIN_RESOURCES, COMMON]),
-        "A Pod for running `mqadmin`, so that it does not use a broker's memory.",
+        "A separate Pod for `mqadmin`, which would otherwise use a broker's memory.",
         "用来运行 `mqadmin` 的 Pod。在 Broker 中运行会占用 Broker 的内存。";
     "smokeTest" smoke_test: SmokeTest = Kind::Section(&[SmokeTest::FIELDS, MQADMIN_RESOURCES, COMMON]),
         "A Job that produces and consumes a test message. Rendered only with `--only smoke-test`.",
@@ -118,8 +118,8 @@ section! {
         "Cluster DNS settings.",
         "集群 DNS 的设置。";
     "patches" patches: Vec<Node> = Kind::Rows(&[PATCH_FIELDS]),
-        "Patches for rendered objects, for changes that no other field supports. They are applied in order, and each \
-         must match an object.",
+        "Patches to rendered objects, for changes that no other field supports. They apply in order, and each must \
+         match an object.",
         "对渲染出的对象打补丁，用于其他字段不支持的改动。按顺序应用；没有匹配的对象时报错。";
 }
 

@@ -11,13 +11,13 @@ section! {
         "NameServer 的数量。3 个可以容忍任意 2 个故障。";
     "port" port: u16 = Kind::port(9876),
         "The name servers' port inside the Kubernetes cluster.",
-        "Kubernetes 集群内的端口。";
+        "NameServer 在 Kubernetes 集群内的端口。";
     "nodePort" node_port: u16 = Kind::port(30_001),
-        "The node port of the first name server with `external.type: nodePort`. Name server i uses this port plus i.",
+        "With `external.type: nodePort`, the node port of name server 0. Name server i uses this port plus i.",
         "`external.type: nodePort` 时 0 号 NameServer 的节点端口；第 i 个为此端口加 i。";
     "join" join: Vec<String> = Kind::Texts(&format::SERVER_ADDRESS),
-        "Name servers of another RocketMQ cluster, as `HOST:PORT`. Brokers also register with them, which allows \
-         migration without downtime. See docs/guides/move.md.",
+        "Name servers of another RocketMQ cluster, as `HOST:PORT`. Brokers also register there, so you can migrate \
+         without downtime. See docs/guides/move.md.",
         "另一个 RocketMQ 集群的 NameServer，写作 `主机:端口`。Broker 也会注册到那里，迁移时业务不中断：\
          见 docs/zh/guides/move.md。";
     "jvm" jvm: Jvm = Kind::Section(&[&[heap_field("256Mi"), JVM_OPTIONS_FIELD]]),

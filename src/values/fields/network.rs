@@ -22,7 +22,7 @@ section! {
          节点或负载均衡器的地址。`name`：Pod 名，须由你保证可以解析。留空时，`type: none` 取 `service`，\
          其他取 `address`。";
     "domain" domain: String = Kind::optional_text(&format::DOMAIN),
-        "The domain appended to Pod names with `advertise: name`. With `loadBalancer`, ExternalDNS creates records in \
+        "With `advertise: name`, the domain appended to Pod names. With `loadBalancer`, ExternalDNS creates records in \
          this domain.",
         "`advertise: name` 时加在名称之后的域。使用 `loadBalancer` 时，由 ExternalDNS 在其中创建名称。";
     "nodePortRange" node_port_range: PortRange = Kind::text("30000-32767", &format::PORT_RANGE),

@@ -82,8 +82,8 @@ section! {
         "Whether to also log to stdout, for `kubectl logs` and log collectors.",
         "是否同时输出到 `kubectl logs` 和日志采集器。";
     "sizeLimit" size_limit: Quantity = Kind::Amount { default: "2Gi", format: &format::SIZE },
-        "The size limit of the log volume. Log files use at most half of it, because Kubernetes evicts a Pod that \
-         exceeds the limit.",
+        "The size limit of the log volume. Log files use at most half, because Kubernetes evicts a Pod that exceeds \
+         the limit.",
         "日志卷的大小。日志最多占用一半，因为卷写满时 Kubernetes 会驱逐 Pod。";
 }
 

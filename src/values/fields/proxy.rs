@@ -18,14 +18,14 @@ section! {
          also serve external clients.",
         "谁能访问：`ClusterIP` 仅限 Kubernetes 集群内的客户端，`NodePort` 和 `LoadBalancer` 还包括集群外的客户端。";
     "nodePort" node_port: u16 = Kind::port(30_081),
-        "The node port for gRPC clients with `service: NodePort`.",
+        "With `service: NodePort`, the node port for gRPC clients.",
         "`service: NodePort` 时 gRPC 使用的节点端口。";
     "remotingNodePort" remoting_node_port: u16 = Kind::port(30_080),
-        "The port for remoting clients with `service: NodePort`. In-cluster and external clients both use it.",
+        "With `service: NodePort`, the port for both in-cluster and external remoting clients.",
         "`service: NodePort` 时 remoting 客户端使用的端口，集群内外相同。";
     "address" address: String = Kind::optional_text(&format::ADDRESS),
-        "The node address or hostname that external clients connect to with `service: NodePort`. It must also be \
-         reachable inside the cluster. Defaults to the first address in `nodes`.",
+        "With `service: NodePort`, the node address or hostname for external clients. It must also be reachable inside \
+         the cluster. Defaults to the first address in `nodes`.",
         "`service: NodePort` 时集群外客户端连接的地址或域名，指向各节点，在集群内也须可用。\
          留空则取 `nodes` 中的第一个。";
     "jvm" jvm: Jvm = Kind::Section(&[&[heap_field("512Mi"), JVM_OPTIONS_FIELD]]),

@@ -7,11 +7,11 @@ section! {
     /// The TLS mode and certificates.
     Tls;
     "enabled" enabled: bool = Kind::Switch(false),
-        "Whether name servers, brokers and proxies use TLS. Requires RocketMQ 5.5.0 or later, or 5.4.0 with `mode: \
-         standalone`.",
+        "Whether name servers, brokers and proxies use TLS. Requires RocketMQ 5.5.0 or later; `mode: standalone` also \
+         allows 5.4.0.",
         "NameServer、Broker 和 Proxy 是否使用 TLS。需要 RocketMQ 5.5.0 及以上版本；`mode: standalone` 时也可用 5.4.0。";
     "mode" mode: Encryption = Kind::Choice { default: "required", words: Encryption::NAMES },
-        "How TLS is enforced. `offered`: TLS is optional. `preferred`: components also use it with each other. \
+        "How TLS is enforced. `offered`: TLS is optional. `preferred`: components also use TLS with each other. \
          `required`: clients without TLS are rejected. On a running cluster, apply them in this order. See \
          docs/tls.md.",
         "TLS 的强制程度。`offered`：TLS 可选。`preferred`：组件之间也使用 TLS。`required`：拒绝不使用 TLS 的客户端。运行中的集群请按此顺序逐步切换：见 docs/zh/tls.md。";

@@ -11,7 +11,7 @@ section! {
         "The name of the topic.",
         "主题名。";
     "queues" queues: u32 = Kind::count(8, 1, 1024),
-        "The number of queues per broker group. The total number of queues limits how many consumers in a consumer \
+        "The number of queues per broker group. The topic's total queue count limits how many consumers in a consumer \
          group can share the load.",
         "每个 Broker 组中的队列数。队列总数决定同一消费组最多有多少消费者分担消息。";
     "type" r#type: MessageType = Kind::Choice { default: "normal", words: MessageType::NAMES },
