@@ -11,10 +11,10 @@
 # See docs/modes.md.
 # mode: controller
 # The RocketMQ version, which determines the images and the valid `broker.config` keys. Defaults to
-# 4.9.7 with `mode: dledger`. Pin it: changing it restarts all Pods.
+# 4.9.7 with `mode: dledger`. Pin it: a change restarts all Pods.
 version: "5.5.0"
-# # The time zone of all containers, as a tz database name. It affects `deleteWhen`, the hour when
-# # expired messages are deleted: the default, 04, is noon in Beijing with `UTC`.
+# # The time zone of all containers, as a tz database name. Expired messages are deleted at hour
+# # `deleteWhen` (default 04) in this zone; 04:00 UTC is noon in Beijing.
 # timezone: UTC
 
 # # An ordered list of Kubernetes nodes: replica i of each broker group is assigned to node i.
@@ -45,19 +45,19 @@ version: "5.5.0"
 #   jvm:
 #     # The JVM heap size (`-Xmx`).
 #     heap: 1Gi
-#     # The JVM's direct memory limit. Each send thread uses 4 MiB of it. Raise this before you raise
+#     # The JVM's direct memory limit. Each send thread uses 4 MiB. Raise this limit before you raise
 #     # a `*ThreadPoolNums` key.
 #     direct: 768Mi
 #   # Storage for each broker's messages.
 #   persistence:
-#     # The volume type. `claim`: a PVC from a StorageClass. `local`: a directory on nodes[i] for
-#     # replica i, which pins the Pod to that node. `hostPath`: a directory on whichever node runs the
-#     # Pod. `emptyDir`: all data is lost when the Pod is deleted.
+#     # The volume type. `claim`: a PVC from a StorageClass. `local`: replica i uses a directory on
+#     # nodes[i] and is pinned to that node. `hostPath`: a directory on whichever node runs the Pod.
+#     # `emptyDir`: all data is lost when the Pod is deleted.
 #     type: claim
 #     # The StorageClass of the PVCs. If empty, the default StorageClass is used.
 #     storageClass: ""
-#     # The size of each broker's volume. Allow 1.5 times the data that its group receives during the
-#     # retention period (`fileReservedTime`, 72 hours by default).
+#     # The size of each broker's volume. Allow 1.5 times the data that its broker group receives
+#     # during the retention period (`fileReservedTime`, 72 hours by default).
 #     size: 20Gi
 
 # # Access for clients outside the Kubernetes cluster. See docs/addresses.md.

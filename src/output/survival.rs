@@ -211,7 +211,7 @@ fn describe_reason(reason: Reason) -> Localized {
             "没有 NameServer，客户端查不到新的主 Broker",
         ),
         Reason::AddressGone => Localized(
-            "The master may advertise the failed node's address, although it runs on another node",
+            "A master on a healthy node might still advertise the failed node's address",
             "主 Broker 虽在其他节点上运行，注册的却可能是故障节点的地址",
         ),
     }
@@ -293,9 +293,11 @@ pub fn report_json(assessment: &Assessment) -> String {
     struct Report<'a> {
         #[serde(flatten)]
         answer: OutcomeEntry<'a>,
+        /// True if any assumption is a condition of the verdict.
         conditional: bool,
         pause_measured: bool,
         loss_causes: &'a [LossCause],
+        /// The codes of the lint findings that report message loss.
         loss_findings: Vec<String>,
         worst_nodes: &'a [String],
         pending_pods: &'a [String],
@@ -305,6 +307,7 @@ pub fn report_json(assessment: &Assessment) -> String {
     struct AssumptionEntry<'a> {
         #[serde(flatten)]
         assumption: &'a Assumption,
+        /// True if the verdict holds only if this assumption does.
         condition: bool,
         text: String,
     }

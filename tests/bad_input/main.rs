@@ -47,7 +47,7 @@ fn error_output_is_translated_to_chinese() {
         // Check only the message lines: source excerpts quote the user's file.
         let messages = output.stderr.lines().filter(|line| {
             let line = line.trim_start();
-            ["error[", "warning[", "info[", "note: ", "help: "].iter().any(|prefix| line.starts_with(prefix))
+            ["error[", "warning[", "info[", "= note: ", "= help: "].iter().any(|prefix| line.starts_with(prefix))
         });
         let english: Vec<&str> = messages.filter(|line| !is_chinese(line)).collect();
         assert!(english.is_empty(), "{}, add them to diagnostics.txt:\n{}", case.name, english.join("\n"));

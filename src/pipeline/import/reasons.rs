@@ -81,7 +81,7 @@ reasons! {
         "these ACL rules override an earlier rule for the same resource, as they do on the old brokers",
         "keep one rule for each topic or group";
     InvalidRuleName:
-        "skipped ACL rules with a resource name that the values do not support",
+        "these ACL rules are skipped, because their resource names are not valid in values",
         "add them with `mqadmin updateAcl` after the new brokers have started";
     InvalidTopicName:
         "skipped topics whose name is unsupported or reserved in the new cluster",

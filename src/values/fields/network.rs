@@ -46,7 +46,7 @@ section! {
     "sourceRanges" source_ranges: Vec<String> = Kind::Texts(&format::CIDR),
         "The client CIDRs to allow, such as `203.0.113.0/24`. If empty, all are allowed. Include your Pod CIDR: \
          brokers also connect to each other through the load balancers.",
-        "允许客户端来自的地址段，如 `203.0.113.0/24`；留空则不限制。请包含 Pod 的地址段：Broker 之间也经此互访。";
+        "允许客户端来自的地址段，如 `203.0.113.0/24`；留空则不限制。请包含 Pod 网段：Broker 之间的连接也受此限制。";
     "trafficPolicy" traffic_policy: TrafficPolicy = Kind::Choice { default: "Cluster", words: TrafficPolicy::NAMES },
         "The Services' `externalTrafficPolicy`. `Local` preserves client source IPs.",
         "即 `externalTrafficPolicy`。取 `Local` 时 Broker 能看到客户端的真实地址。";

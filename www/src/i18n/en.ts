@@ -280,7 +280,7 @@ export const en = {
   getPlugins: "Build and install the WebAssembly plugins: `kubectl rmq`, `rmq`, and the post-renderer for Helm 3 and 4.",
   getUninstall: "To remove them:",
   getNative: "Alternatively, install the native `rmq`.",
-  getNativeHelm: "With the native `rmq`, Helm 4 also needs its plugin:",
+  getNativeHelm: "If you use the native `rmq` with Helm 4, also install the post-renderer plugin:",
   coredns: "Cluster CoreDNS",
   machines: "External machines",
   dnsWhere: "Where names must resolve",

@@ -49,7 +49,7 @@ pub(super) fn check_global_whitelist(address: &str) -> Option<Diagnostic> {
     WILDCARD_ADDRESSES.contains(&address).then(|| {
         let message =
             msg!("`{}` whitelists every address: any client can produce and consume without credentials", address);
-        Diagnostic::error(CODE, message).help("remove it, and list only the addresses of clients without credentials")
+        Diagnostic::error(CODE, message).help("remove it, and list only clients that must connect without credentials")
     })
 }
 

@@ -90,7 +90,7 @@ fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<D
     (is_values && version_number < Version::new(5, 5, 0)).then(|| {
         version
             .warning(CODE, msg!("{} is untested on RocketMQ {}", subject, version_number))
-            .note("on 5.5.0 and later, tests that kill the master under load lost no acknowledged message")
+            .note("from 5.5.0 on, no acknowledged message was lost when our tests killed the master under load")
             .help("set `version: 5.5.0`")
     })
 }
