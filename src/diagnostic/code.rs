@@ -78,7 +78,7 @@ codes! {
     /// Fix: use `PATH=VALUE`, such as `--set broker.groups=2`; use `--set-json` for a whole list or mapping.
     INVALID_SET = 14 "invalid-set";
     /// Two settings or inputs conflict with each other.
-    /// Fix: change or remove one of the two that the message names.
+    /// Fix: change or remove one of the two inputs named in the message.
     CONTRADICTION = 15 "contradiction";
     /// A name is not a valid Kubernetes or DNS name, or makes a generated object name too long.
     /// Fix: use only lower-case letters, digits and `-`, and shorten the name if necessary.

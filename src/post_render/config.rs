@@ -163,7 +163,7 @@ fn extract_spec(node: &Node) -> Result<Node, Diagnostics> {
     let location = node.get("kind").or_else(|| node.get("apiVersion")).and_then(|node| node.location);
     let message = msg!("the configuration must have kind `{}` and apiVersion `{}`", KIND, API_VERSION);
     let help = msg!(
-        "use top-level fields only, or `apiVersion: {}` and `kind: {}` with the fields under `spec`",
+        "use a plain file of settings, or an object with `apiVersion: {}`, `kind: {}` and the settings under `spec`",
         API_VERSION,
         KIND
     );

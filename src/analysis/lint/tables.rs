@@ -47,8 +47,8 @@ macro_rules! const_for {
 const fn table_lengths() -> TableLengths {
     let mut lengths = TableLengths { model_rules: 0, manifest_checks: 0, suppressions: 0 };
     const_for!(rule in rules::ALL => {
-        lengths.model_rules += rule.model.is_some() as usize;
-        lengths.manifest_checks += rule.manifests.len();
+        lengths.model_rules += rule.model_check.is_some() as usize;
+        lengths.manifest_checks += rule.manifest_checks.len();
         lengths.suppressions += rule.suppresses.len();
     });
     lengths
@@ -57,7 +57,7 @@ const fn table_lengths() -> TableLengths {
 const fn model_rules() -> [ModelRule; TABLE_LENGTHS.model_rules] {
     let (mut table, mut length) = ([ModelRule { code: PLACEHOLDER_CODE, rule: ModelCheck::Model(|_, _| ()) }; _], 0);
     const_for!(rule in rules::ALL => {
-        if let Some(check) = rule.model {
+        if let Some(check) = rule.model_check {
             table[length] = ModelRule { code: rule.code, rule: check };
             length += 1;
         }
@@ -68,7 +68,7 @@ const fn model_rules() -> [ModelRule; TABLE_LENGTHS.model_rules] {
 const fn manifest_only_codes() -> [Code; rules::ALL.len() - TABLE_LENGTHS.model_rules] {
     let (mut table, mut length) = ([PLACEHOLDER_CODE; _], 0);
     const_for!(rule in rules::ALL => {
-        if rule.model.is_none() {
+        if rule.model_check.is_none() {
             table[length] = rule.code;
             length += 1;
         }
@@ -84,14 +84,14 @@ const fn manifest_checks() -> [Check; TABLE_LENGTHS.manifest_checks] {
         const_for!(rule in rules::ALL => {
             if rule.code.number == *number {
                 let next = &mut added[*number as usize];
-                assert!(*next < rule.manifests.len(), "`RUN_ORDER` names a rule more often than it has checks");
-                table[length] = rule.manifests[*next];
+                assert!(*next < rule.manifest_checks.len(), "`RUN_ORDER` names a rule more often than it has checks");
+                table[length] = rule.manifest_checks[*next];
                 (length, *next) = (length + 1, *next + 1);
             }
         });
     });
     const_for!(rule in rules::ALL => {
-        const_for!(check in rule.manifests.split_at(added[rule.code.number as usize]).1 => {
+        const_for!(check in rule.manifest_checks.split_at(added[rule.code.number as usize]).1 => {
             table[length] = *check;
             length += 1;
         });

@@ -60,7 +60,7 @@ fn persist_all(directory: &Path, temp_files: Vec<(&ManifestFile, TempFile)>) -> 
         return Ok(());
     }
     let help = msg!(
-        "this file is unchanged, and {} of {} files were written; make it replaceable, then run `rmq` again",
+        "only {} of {} files were written; check the permissions of this file, then run `rmq` again",
         total - failed.len(),
         total
     );

@@ -64,7 +64,7 @@ export const en = {
   startGo: "Generate values",
   boxTitle: "Have a cluster?",
   boxHelp: "Load its values, manifests or `broker.conf`.",
-  boxHint: "Paste here, such as helm template output",
+  boxHint: "Paste manifests, such as helm template output",
   boxGo: "Load",
   // Loading and error states.
   loading: "Loading rmq …",

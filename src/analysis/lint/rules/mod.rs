@@ -15,9 +15,9 @@ pub(super) struct Rule {
     /// The rule's number and name, which never change.
     pub(super) code: Code,
     /// The check that runs on the values or on the cluster model derived from the input. `rmq render` runs only these.
-    pub(super) model: Option<ModelCheck>,
+    pub(super) model_check: Option<ModelCheck>,
     /// The checks of manifests and config files.
-    pub(super) manifests: &'static [Check],
+    pub(super) manifest_checks: &'static [Check],
     /// The findings of other rules that a finding of this rule makes redundant.
     pub(super) suppresses: &'static [Suppression],
 }

@@ -9,8 +9,8 @@ pub(crate) const CODE: Code = Code { number: 704, name: "accounts-not-kept" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[Check::Setting(&NO_AUTHENTICATION_PROVIDER), Check::Setting(&NO_AUTHORIZATION_PROVIDER)],
+    model_check: None,
+    manifest_checks: &[Check::Setting(&NO_AUTHENTICATION_PROVIDER), Check::Setting(&NO_AUTHORIZATION_PROVIDER)],
     suppresses: &[],
 };
 

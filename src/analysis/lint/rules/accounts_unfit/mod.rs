@@ -13,8 +13,8 @@ pub(crate) const CODE: Code = Code { number: 408, name: "accounts-unfit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "an ACL file does not record which tool created it")),
-    manifests: &[],
+    model_check: Some(ModelCheck::Values(check_values, "an ACL file does not record which tool created it")),
+    manifest_checks: &[],
     suppresses: &[],
 };
 

@@ -16,7 +16,7 @@ use crate::yaml::{self, Duplicates, Node};
 pub(crate) const CODE: Code = Code { number: 706, name: "acl-file-unreadable" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Global(check_acl_files)], suppresses: &[] };
+    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_acl_files)], suppresses: &[] };
 
 /// RocketMQ requires user names and passwords to be longer than this.
 const MAX_REJECTED_CREDENTIAL_LENGTH: usize = 6;

@@ -13,8 +13,8 @@ pub(crate) const CODE: Code = Code { number: 502, name: "advertise-mismatch" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Model(check_model)),
-    manifests: &[],
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[],
     suppresses: &[Suppression::InFile(inside_address::CODE)],
 };
 

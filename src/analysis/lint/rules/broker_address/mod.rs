@@ -12,8 +12,8 @@ pub(crate) const CODE: Code = Code { number: 519, name: "broker-address" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::Server(BROKER_ROLES, check_dns_name),
         Check::Server(BROKER_ROLES, check_shared_address),
         Check::Server(BROKER_ROLES, check_missing_node_address),

@@ -24,8 +24,8 @@ pub(crate) const CODE: Code = Code { number: 311, name: "broker-name-clash" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Model(check_model)),
-    manifests: &[
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[
         Check::Server(BROKER_ROLES, check_daemon_set),
         Check::Server(BROKER_ROLES, check_image_or_script_configs),
         Check::Global(check_unmounted_files),

@@ -16,7 +16,7 @@ use crate::rocketmq::keys::{Key, ValueProblem, check_value};
 pub(crate) const CODE: Code = Code { number: 303, name: "broker-value-type" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let known =

@@ -11,7 +11,7 @@ use crate::diagnostic::{Code, Diagnostic, msg};
 pub(crate) const CODE: Code = Code { number: 316, name: "clusters-mixed" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Global(check_cluster_names)], suppresses: &[] };
+    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_cluster_names)], suppresses: &[] };
 
 fn check_cluster_names(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut clusters = BTreeMap::new();

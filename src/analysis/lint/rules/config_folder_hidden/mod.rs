@@ -10,8 +10,8 @@ pub(crate) const CODE: Code = Code { number: 321, name: "config-folder-hidden" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[Check::Mount(SERVER_ROLES, check_hidden_conf_directory)],
+    model_check: None,
+    manifest_checks: &[Check::Mount(SERVER_ROLES, check_hidden_conf_directory)],
     suppresses: &[],
 };
 

@@ -15,8 +15,8 @@ pub(crate) const CODE: Code = Code { number: 325, name: "config-line" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::Line(check_trailing_space),
         Check::Line(check_value_text),
         Check::Line(check_duplicate_key),

@@ -14,8 +14,8 @@ pub(crate) const CODE: Code = Code { number: 320, name: "config-not-read" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::Server(BROKER_ROLES, check_acl_file),
         Check::Server(SERVER_ROLES, check_config_argument),
         Check::Global(check_unmounted_broker_config),

@@ -13,8 +13,8 @@ pub(crate) const CODE: Code = Code { number: 701, name: "console-without-login" 
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Server(DASHBOARD_ROLES, check_host_ports)],
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[Check::Server(DASHBOARD_ROLES, check_host_ports)],
     suppresses: &[],
 };
 

@@ -13,11 +13,11 @@ pub(crate) const CODE: Code = Code { number: 404, name: "copies-missing" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(
+    model_check: Some(ModelCheck::Values(
         check_values,
         "the other replicas may be defined in a file that is not in the input",
     )),
-    manifests: &[],
+    manifest_checks: &[],
     suppresses: &[],
 };
 

@@ -9,8 +9,8 @@ pub(crate) const CODE: Code = Code { number: 707, name: "default-login" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::Server(DASHBOARD_ROLES, check_missing_users_file),
         Check::Server(DASHBOARD_ROLES, check_users_file),
     ],

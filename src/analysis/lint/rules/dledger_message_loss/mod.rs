@@ -13,7 +13,7 @@ use crate::values::Mode;
 pub(crate) const CODE: Code = Code { number: 301, name: "dledger-message-loss" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let subject = if model.road == ModelSource::Values { "`mode: dledger`" } else { "a DLedger group" };

@@ -16,8 +16,8 @@ pub(crate) const CODE: Code = Code { number: 330, name: "ends-at-once" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::Mount(SERVER_ROLES, check_sub_path_in_file_volume),
         Check::Server(SERVER_ROLES, check_initial_heap),
         Check::Mount(SERVER_ROLES, check_mount_over_install_dir),

@@ -10,8 +10,8 @@ pub(crate) const CODE: Code = Code { number: 331, name: "floating-tag" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[Check::Workload(check_operator_image), Check::Server(Role::ALL, check_server_image)],
+    model_check: None,
+    manifest_checks: &[Check::Workload(check_operator_image), Check::Server(Role::ALL, check_server_image)],
     suppresses: &[],
 };
 

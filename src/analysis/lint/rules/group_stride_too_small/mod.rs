@@ -12,8 +12,8 @@ pub(crate) const CODE: Code = Code { number: 505, name: "group-stride-too-small"
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "manifests do not contain the ports of future broker groups")),
-    manifests: &[],
+    model_check: Some(ModelCheck::Values(check_values, "manifests do not contain the ports of future broker groups")),
+    manifest_checks: &[],
     suppresses: &[],
 };
 

@@ -18,8 +18,8 @@ pub(crate) const CODE: Code = Code { number: 306, name: "heap-above-limit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Server(BROKER_ROLES, check_transient_store_pool)],
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[Check::Server(BROKER_ROLES, check_transient_store_pool)],
     suppresses: &[],
 };
 

@@ -12,8 +12,8 @@ pub(crate) const CODE: Code = Code { number: 329, name: "hook-fails" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[Check::Probe(check_probe), Check::Server(SERVER_ROLES, check_pre_stop_hook)],
+    model_check: None,
+    manifest_checks: &[Check::Probe(check_probe), Check::Server(SERVER_ROLES, check_pre_stop_hook)],
     suppresses: &[],
 };
 

@@ -15,8 +15,8 @@ pub(crate) const CODE: Code = Code { number: 507, name: "host-alias-without-ip" 
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "the API server already rejects such a Pod")),
-    manifests: &[],
+    model_check: Some(ModelCheck::Values(check_values, "the API server already rejects such a Pod")),
+    manifest_checks: &[],
     suppresses: &[],
 };
 

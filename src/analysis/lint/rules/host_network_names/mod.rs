@@ -11,8 +11,8 @@ pub(crate) const CODE: Code = Code { number: 513, name: "host-network-names" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[Check::Server(NAME_SERVER_CLIENTS, check_dns_policy)],
+    model_check: None,
+    manifest_checks: &[Check::Server(NAME_SERVER_CLIENTS, check_dns_policy)],
     suppresses: &[],
 };
 

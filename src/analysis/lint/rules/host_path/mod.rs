@@ -12,7 +12,7 @@ use crate::values::PersistenceType;
 pub(crate) const CODE: Code = Code { number: 602, name: "host-path" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let stores = model.brokers.iter().filter_map(|brokers| brokers.store.as_ref().ok());

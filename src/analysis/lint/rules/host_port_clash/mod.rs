@@ -7,4 +7,4 @@ use crate::diagnostic::Code;
 
 pub(crate) const CODE: Code = Code { number: 521, name: "host-port-clash" };
 
-pub(super) const RULE: Rule = Rule { code: CODE, model: None, manifests: &[], suppresses: &[] };
+pub(super) const RULE: Rule = Rule { code: CODE, model_check: None, manifest_checks: &[], suppresses: &[] };

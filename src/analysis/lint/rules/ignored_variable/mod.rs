@@ -12,8 +12,8 @@ pub(crate) const CODE: Code = Code { number: 323, name: "ignored-variable" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::Variable(SERVER_ROLES, check_server_variable),
         Check::Variable(&[Role::Console], check_dashboard_variable),
     ],

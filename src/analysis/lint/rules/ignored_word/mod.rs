@@ -9,8 +9,8 @@ pub(crate) const CODE: Code = Code { number: 322, name: "ignored-word" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::Server(SERVER_ROLES, check_shell_arguments),
         Check::Server(SERVER_ROLES, check_positional_settings),
         Check::Server(SERVER_ROLES, check_unexpanded_variables),

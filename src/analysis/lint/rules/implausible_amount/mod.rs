@@ -12,7 +12,7 @@ use crate::k8s::Quantity;
 pub(crate) const CODE: Code = Code { number: 313, name: "implausible-amount" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
 const MAX_PLAUSIBLE_CPUS: u64 = 256;
 

@@ -15,8 +15,8 @@ pub(crate) const CODE: Code = Code { number: 305, name: "ineffective-broker-key"
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Setting(&FLUSH_TYPE_WITH_DLEDGER), Check::Setting(&INTERVAL_WITH_SYNC_FLUSH)],
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[Check::Setting(&FLUSH_TYPE_WITH_DLEDGER), Check::Setting(&INTERVAL_WITH_SYNC_FLUSH)],
     suppresses: &[],
 };
 

@@ -11,7 +11,7 @@ use crate::diagnostic::{Code, Diagnostics, msg};
 pub(crate) const CODE: Code = Code { number: 603, name: "log-volume-too-small" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
 const MIN_LOG_VOLUME_BYTES: u64 = 64 << 20;
 

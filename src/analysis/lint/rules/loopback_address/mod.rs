@@ -9,8 +9,8 @@ pub(crate) const CODE: Code = Code { number: 510, name: "loopback-address" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[Check::Line(check_broker_ip)],
+    model_check: None,
+    manifest_checks: &[Check::Line(check_broker_ip)],
     suppresses: &[Suppression::AtLocation(broker_address::CODE)],
 };
 

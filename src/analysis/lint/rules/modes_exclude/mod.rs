@@ -8,8 +8,8 @@ pub(crate) const CODE: Code = Code { number: 411, name: "modes-exclude" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[Check::Setting(&CONTROLLER_MODE_WITH_DLEDGER)],
+    model_check: None,
+    manifest_checks: &[Check::Setting(&CONTROLLER_MODE_WITH_DLEDGER)],
     suppresses: &[
         Suppression::InFile(dledger_message_loss::CODE),
         Suppression::InFile(raft_group_size::CODE),

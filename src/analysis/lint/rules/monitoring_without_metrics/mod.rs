@@ -11,8 +11,8 @@ pub(crate) const CODE: Code = Code { number: 409, name: "monitoring-without-metr
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "monitoring may be defined in other manifests")),
-    manifests: &[],
+    model_check: Some(ModelCheck::Values(check_values, "monitoring may be defined in other manifests")),
+    manifest_checks: &[],
     suppresses: &[],
 };
 

@@ -18,8 +18,8 @@ pub(crate) const CODE: Code = Code { number: 203, name: "name-server-address" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::Server(NAME_SERVER_CLIENTS, check_missing_list),
         Check::Server(NAME_SERVER_CLIENTS, check_address_list),
         Check::Global(check_unreferenced_configs),

@@ -11,7 +11,7 @@ use crate::diagnostic::{Code, Diagnostics};
 pub(crate) const CODE: Code = Code { number: 201, name: "name-server-single" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for replicas in model.name_servers.iter().filter(|replicas| ***replicas == 1) {

@@ -9,8 +9,8 @@ pub(crate) const CODE: Code = Code { number: 518, name: "no-http" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[Check::Server(&[Role::NameServer, Role::Broker], check_ingress)],
+    model_check: None,
+    manifest_checks: &[Check::Server(&[Role::NameServer, Role::Broker], check_ingress)],
     suppresses: &[],
 };
 

@@ -13,8 +13,8 @@ pub(crate) const CODE: Code = Code { number: 516, name: "nobody-listens" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::Probe(check_probe),
         Check::Server(&[Role::NameServer, Role::Broker, Role::Console], check_container_ports),
         Check::Port(check_service_port),

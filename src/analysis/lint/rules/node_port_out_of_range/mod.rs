@@ -12,11 +12,11 @@ pub(crate) const CODE: Code = Code { number: 503, name: "node-port-out-of-range"
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(
+    model_check: Some(ModelCheck::Values(
         check_values,
-        "only the API server knows its range, and it rejects the Service itself",
+        "`rmq` cannot see the API server's node port range; a Service with a port outside it is rejected",
     )),
-    manifests: &[],
+    manifest_checks: &[],
     suppresses: &[],
 };
 

@@ -17,8 +17,8 @@ pub(crate) const CODE: Code = Code { number: 124, name: "object-refused" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::Global(check_metadata),
         Check::Server(Role::ALL, check_container_name),
         Check::Global(check_schema),

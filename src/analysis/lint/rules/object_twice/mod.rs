@@ -6,7 +6,7 @@ use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 123, name: "object-twice" };
 
-pub(super) const RULE: Rule = Rule { code: CODE, model: None, manifests: &[], suppresses: &[] };
+pub(super) const RULE: Rule = Rule { code: CODE, model_check: None, manifest_checks: &[], suppresses: &[] };
 
 /// Returns the finding for a workload that a later definition in the same file overrides.
 pub fn duplicate_workload_finding(workload: &Workload) -> Diagnostic {

@@ -12,7 +12,7 @@ use crate::diagnostic::{Code, Diagnostics, msg};
 pub(crate) const CODE: Code = Code { number: 307, name: "page-cache-starved" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for container in model.containers.iter().filter(|container| container.role == Role::Broker) {

@@ -17,8 +17,8 @@ pub(crate) const CODE: Code = Code { number: 702, name: "password-in-config" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Both(check_model, check_unchecked_config)),
-    manifests: &[Check::Global(check_config_maps)],
+    model_check: Some(ModelCheck::Both(check_model, check_unchecked_config)),
+    manifest_checks: &[Check::Global(check_config_maps)],
     suppresses: &[],
 };
 

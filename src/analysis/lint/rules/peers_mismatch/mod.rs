@@ -11,7 +11,7 @@ use crate::diagnostic::{Code, Diagnostics, Message, Severity, msg};
 pub(crate) const CODE: Code = Code { number: 402, name: "peers-mismatch" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for Group { label, members, peers, repeated, .. } in &model.groups {

@@ -18,8 +18,8 @@ pub(crate) const CODE: Code = Code { number: 504, name: "port-clash" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "the API server itself rejects the second Service")),
-    manifests: &[Check::Global(check_services)],
+    model_check: Some(ModelCheck::Values(check_values, "the API server itself rejects the second Service")),
+    manifest_checks: &[Check::Global(check_services)],
     suppresses: &[],
 };
 

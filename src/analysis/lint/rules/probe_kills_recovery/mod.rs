@@ -11,8 +11,8 @@ pub(crate) const CODE: Code = Code { number: 338, name: "probe-kills-recovery" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[Check::Server(&[Role::Broker, Role::Proxy], check_probe_deadline)],
+    model_check: None,
+    manifest_checks: &[Check::Server(&[Role::Broker, Role::Proxy], check_probe_deadline)],
     suppresses: &[],
 };
 

@@ -10,7 +10,7 @@ use crate::rocketmq::ports;
 pub(crate) const CODE: Code = Code { number: 515, name: "proxy-address" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Port(check_exposed_port)], suppresses: &[] };
+    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Port(check_exposed_port)], suppresses: &[] };
 
 /// Reports an exposed proxy port that external clients cannot use. A proxy advertises its container port to gRPC
 /// clients, and `remotingAccessAddr` with its container port to remoting clients.

@@ -14,7 +14,7 @@ use crate::rocketmq::Version;
 pub(crate) const CODE: Code = Code { number: 407, name: "proxy-unfit" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
 /// The first version whose proxies work behind a port mapping and can disconnect their clients immediately.
 const MIN_PROXY_VERSION: Version = Version::new(5, 2, 0);

@@ -17,8 +17,8 @@ pub(crate) const CODE: Code = Code { number: 401, name: "raft-group-size" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Global(check_unreferenced_configs)],
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[Check::Global(check_unreferenced_configs)],
     suppresses: &[],
 };
 

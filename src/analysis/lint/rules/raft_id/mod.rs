@@ -14,8 +14,8 @@ pub(crate) const CODE: Code = Code { number: 414, name: "raft-id" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::File(check_unlisted_id),
         Check::File(check_duplicate_address),
         Check::File(check_missing_id),

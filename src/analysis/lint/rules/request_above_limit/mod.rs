@@ -10,7 +10,7 @@ use crate::diagnostic::{Code, Diagnostics, msg};
 pub(crate) const CODE: Code = Code { number: 308, name: "request-above-limit" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for resources in model.containers.iter().map(|container| &container.memory.resources) {

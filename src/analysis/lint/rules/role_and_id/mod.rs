@@ -8,8 +8,8 @@ pub(crate) const CODE: Code = Code { number: 314, name: "role-and-id" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[Check::File(check_role_and_id)],
+    model_check: None,
+    manifest_checks: &[Check::File(check_role_and_id)],
     suppresses: &[Suppression::InFile(broker_name_clash::CODE)],
 };
 

@@ -10,8 +10,8 @@ pub(crate) const CODE: Code = Code { number: 514, name: "roles-behind-service" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[Check::Service(check_mixed_backends), Check::Global(check_selector_without_pods)],
+    model_check: None,
+    manifest_checks: &[Check::Service(check_mixed_backends), Check::Global(check_selector_without_pods)],
     suppresses: &[],
 };
 

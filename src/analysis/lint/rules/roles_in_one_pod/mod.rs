@@ -9,8 +9,8 @@ pub(crate) const CODE: Code = Code { number: 318, name: "roles-in-one-pod" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::Server(BROKER_ROLES, check_colocated_roles),
         Check::Server(BROKER_ROLES, check_colocated_replicas),
     ],

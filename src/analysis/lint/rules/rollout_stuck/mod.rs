@@ -8,8 +8,8 @@ pub(crate) const CODE: Code = Code { number: 336, name: "rollout-stuck" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[Check::Server(&[Role::Broker, Role::NameServer], check_rollout)],
+    model_check: None,
+    manifest_checks: &[Check::Server(&[Role::Broker, Role::NameServer], check_rollout)],
     suppresses: &[Suppression::InFile(broker_in_deployment::CODE)],
 };
 

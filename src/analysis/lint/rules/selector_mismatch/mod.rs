@@ -9,7 +9,7 @@ use crate::yaml::Node;
 pub(crate) const CODE: Code = Code { number: 121, name: "selector-mismatch" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Workload(check_selector)], suppresses: &[] };
+    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Workload(check_selector)], suppresses: &[] };
 
 fn check_selector(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
     use WorkloadKind::{DaemonSet, Deployment, StatefulSet};

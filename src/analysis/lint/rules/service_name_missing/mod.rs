@@ -8,7 +8,7 @@ use crate::diagnostic::{Code, Diagnostic, Severity, msg};
 pub(crate) const CODE: Code = Code { number: 122, name: "service-name-missing" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Server(Role::ALL, check_service_name)], suppresses: &[] };
+    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Server(Role::ALL, check_service_name)], suppresses: &[] };
 
 /// Reports a `serviceName` without a Service. Applies only if the input has other Services for RocketMQ: otherwise all
 /// Services may be in another file.

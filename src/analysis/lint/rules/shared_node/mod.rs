@@ -16,8 +16,8 @@ pub(crate) const CODE: Code = Code { number: 309, name: "shared-node" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Workload(check_operator_brokers), Check::Server(&[Role::Controller], check_controllers)],
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[Check::Workload(check_operator_brokers), Check::Server(&[Role::Controller], check_controllers)],
     suppresses: &[],
 };
 

@@ -9,8 +9,8 @@ pub(crate) const CODE: Code = Code { number: 327, name: "shell-in-front" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::Server(SERVER_ROLES, check_shell_outlives_server),
         Check::Server(BROKER_ROLES, check_signal_forwarding),
     ],

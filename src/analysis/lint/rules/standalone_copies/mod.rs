@@ -12,11 +12,11 @@ pub(crate) const CODE: Code = Code { number: 403, name: "standalone-copies" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(
+    model_check: Some(ModelCheck::Values(
         check_values,
         "manifests do not show the intended mode: each Pod is an independent broker",
     )),
-    manifests: &[],
+    manifest_checks: &[],
     suppresses: &[],
 };
 

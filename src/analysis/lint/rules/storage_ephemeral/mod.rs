@@ -14,8 +14,8 @@ pub(crate) const CODE: Code = Code { number: 601, name: "storage-ephemeral" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Server(BROKER_ROLES, check_scripted_store_path)],
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[Check::Server(BROKER_ROLES, check_scripted_store_path)],
     suppresses: &[],
 };
 

@@ -14,7 +14,7 @@ use crate::yaml::{FieldPath, Node};
 pub(crate) const CODE: Code = Code { number: 606, name: "store-not-writable" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Global(check_stores)], suppresses: &[] };
+    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_stores)], suppresses: &[] };
 
 /// The storage classes of cloud providers that provision block devices.
 const BLOCK_STORAGE_CLASSES: &str =

@@ -17,8 +17,8 @@ pub(crate) const CODE: Code = Code { number: 604, name: "store-too-small" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Global(check_operator_stores)],
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[Check::Global(check_operator_stores)],
     suppresses: &[],
 };
 

@@ -12,8 +12,8 @@ pub(crate) const CODE: Code = Code { number: 410, name: "sync-waits-for-nobody" 
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: None,
-    manifests: &[
+    model_check: None,
+    manifest_checks: &[
         Check::Server(BROKER_ROLES, check_missing_slave),
         Check::Setting(&SYNC_MASTER_ON_V5),
         Check::Server(BROKER_ROLES, check_controller_acknowledgement),

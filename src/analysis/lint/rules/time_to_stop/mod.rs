@@ -9,7 +9,7 @@ use crate::yaml::Value;
 pub(crate) const CODE: Code = Code { number: 328, name: "time-to-stop" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Server(BROKER_ROLES, check_grace_period)], suppresses: &[] };
+    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Server(BROKER_ROLES, check_grace_period)], suppresses: &[] };
 
 const DEFAULT_GRACE_SECONDS: i64 = 30;
 

@@ -13,8 +13,8 @@ pub(crate) const CODE: Code = Code { number: 607, name: "timer-message-loss" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "a start script can turn the timer off outside the manifests")),
-    manifests: &[],
+    model_check: Some(ModelCheck::Values(check_values, "a start script can turn the timer off outside the manifests")),
+    manifest_checks: &[],
     suppresses: &[],
 };
 

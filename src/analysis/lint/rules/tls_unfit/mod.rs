@@ -15,8 +15,8 @@ pub(crate) const CODE: Code = Code { number: 412, name: "tls-unfit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "JVM options do not show how a certificate is renewed")),
-    manifests: &[],
+    model_check: Some(ModelCheck::Values(check_values, "JVM options do not show how a certificate is renewed")),
+    manifest_checks: &[],
     suppresses: &[],
 };
 

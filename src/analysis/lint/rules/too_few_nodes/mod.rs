@@ -13,8 +13,8 @@ pub(crate) const CODE: Code = Code { number: 310, name: "too-few-nodes" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(check_values, "manifests do not list the nodes")),
-    manifests: &[],
+    model_check: Some(ModelCheck::Values(check_values, "manifests do not list the nodes")),
+    manifest_checks: &[],
     suppresses: &[],
 };
 

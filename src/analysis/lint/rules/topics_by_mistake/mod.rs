@@ -7,7 +7,7 @@ use crate::diagnostic::{Code, Severity};
 pub(crate) const CODE: Code = Code { number: 333, name: "topics-by-mistake" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Setting(&AUTO_CREATE_TOPICS)], suppresses: &[] };
+    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Setting(&AUTO_CREATE_TOPICS)], suppresses: &[] };
 
 const AUTO_CREATE_TOPICS: HarmfulSetting = HarmfulSetting {
     pattern: "autoCreateTopicEnable=true",

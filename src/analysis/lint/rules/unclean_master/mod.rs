@@ -7,7 +7,7 @@ use crate::diagnostic::{Code, Severity};
 pub(crate) const CODE: Code = Code { number: 413, name: "unclean-master" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: None, manifests: &[Check::Setting(&UNCLEAN_ELECTION)], suppresses: &[] };
+    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Setting(&UNCLEAN_ELECTION)], suppresses: &[] };
 
 const UNCLEAN_ELECTION: HarmfulSetting = HarmfulSetting {
     pattern: "enableElectUncleanMaster=true",

@@ -19,8 +19,8 @@ pub(crate) const CODE: Code = Code { number: 302, name: "unknown-broker-key" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Line(check_line), Check::Global(check_unread_files)],
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[Check::Line(check_line), Check::Global(check_unread_files)],
     suppresses: &[],
 };
 

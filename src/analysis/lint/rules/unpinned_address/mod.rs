@@ -13,11 +13,11 @@ pub(crate) const CODE: Code = Code { number: 501, name: "unpinned-address" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Values(
+    model_check: Some(ModelCheck::Values(
         check_values,
         "a volume can pin a Pod to a node, which the Pod's manifest does not show",
     )),
-    manifests: &[],
+    manifest_checks: &[],
     suppresses: &[],
 };
 

@@ -13,7 +13,7 @@ use crate::values::Mode;
 pub(crate) const CODE: Code = Code { number: 406, name: "unproven-broker-key" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
 /// A setting, and its effect on a replicated broker group.
 struct RiskySetting {

@@ -17,7 +17,7 @@ use crate::values::Mode;
 pub(crate) const CODE: Code = Code { number: 405, name: "version-unfit" };
 
 pub(super) const RULE: Rule =
-    Rule { code: CODE, model: Some(ModelCheck::Model(check_model)), manifests: &[], suppresses: &[] };
+    Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {

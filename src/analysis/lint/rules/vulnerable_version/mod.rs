@@ -17,8 +17,8 @@ pub(crate) const CODE: Code = Code { number: 708, name: "vulnerable-version" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model: Some(ModelCheck::Model(check_model)),
-    manifests: &[Check::Workload(check_operator_image), Check::Server(SERVER_ROLES, check_server_image)],
+    model_check: Some(ModelCheck::Model(check_model)),
+    manifest_checks: &[Check::Workload(check_operator_image), Check::Server(SERVER_ROLES, check_server_image)],
     suppresses: &[],
 };
 
