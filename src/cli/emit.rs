@@ -41,7 +41,8 @@ impl Session {
         io::write_stderr(&self.format(&self.translate_diagnostics(truncate(diagnostics)), io::stderr_is_terminal()));
     }
 
-    /// Formats the sorted findings of `lint` for stdout. Text groups them by cause; the other formats list them all.
+    /// Formats the sorted findings of `lint` for stdout. The text format groups findings by cause. The other formats
+    /// list every finding.
     pub(crate) fn format_lint_report(&self, diagnostics: &Diagnostics) -> String {
         let is_terminal = io::stdout_is_terminal();
         if self.format != MessageFormat::Text {
@@ -119,8 +120,8 @@ impl Session {
         }
     }
 
-    /// Prints already translated lines to stderr, unless `--quiet` is set. The lines are escaped, because they can
-    /// quote user input.
+    /// Prints already translated lines to stderr, unless `--quiet` is set. Escapes the lines, because they can contain
+    /// user input.
     pub(crate) fn print_escaped_lines(&self, lines: &[String]) {
         if !self.quiet {
             io::write_stderr(&lines.iter().map(|line| one_line(line) + "\n").collect::<String>());

@@ -55,8 +55,8 @@ pub(crate) fn translate_clap_output(text: &str) -> String {
     translate_last_column(text, chinese::translate_clap)
 }
 
-/// Translates the last column of each line, which starts after the last double space. Earlier columns hold commands and
-/// flags, and stay unchanged.
+/// Translates only the last column of each line: the text after the last double space. Earlier columns hold commands
+/// and flags, and stay unchanged.
 fn translate_last_column(text: &str, translate: fn(&str) -> Option<String>) -> String {
     if !is_chinese() {
         return text.to_owned();

@@ -46,7 +46,7 @@ pub(crate) fn documentation(name: &str, language: Language) -> Option<String> {
     })
 }
 
-/// Returns the summary and the full page of a rule, which SARIF viewers display.
+/// Returns `[summary, full page]` for a rule. SARIF viewers display both.
 pub(crate) fn summary_and_page(code: &str, language: Language) -> [String; 2] {
     let page = documentation(code, language).unwrap_or_default();
     let is_text = |line: &&str| !["#", "Severity: ", "级别："].iter().any(|start| line.starts_with(start));

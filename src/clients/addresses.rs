@@ -17,7 +17,7 @@ pub use crate::compat::clients_addresses::*;
 pub struct Address {
     /// The value of the label `app.kubernetes.io/component`.
     pub component: &'static str,
-    /// The name of the Pod, or of the Service if any of its Pods can serve the request.
+    /// The Pod name. If all Pods of a Service can serve the request, this is the Service name.
     pub name: String,
     /// The in-cluster `host:port`.
     pub inside: String,
@@ -68,6 +68,7 @@ const CONSOLE_TRAFFIC: SourceAndPurpose = ("browsers", "RocketMQ Dashboard");
 const METRICS_TRAFFIC: SourceAndPurpose = ("Prometheus", "metrics");
 
 impl Address {
+    /// Creates a row that has only the in-cluster address.
     fn in_cluster(endpoint: &Endpoint, (source, purpose): SourceAndPurpose, port: u32) -> Self {
         Self {
             component: endpoint.role.label(),
@@ -101,6 +102,7 @@ fn port_test_command(host: &str, port: u32) -> String {
     format!("nc -vz -w 3 {} {port}", shell_quote(host))
 }
 
+/// Returns the rows for one endpoint: its main port, followed by the ports that other RocketMQ servers use.
 fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
     let inside = |traffic: SourceAndPurpose, port: u32| Address::in_cluster(endpoint, traffic, port);
     let (outside, main) = (endpoint.outside.as_ref(), inside(main_port_traffic(endpoint), endpoint.port));

@@ -23,7 +23,7 @@ pub struct Connectivity {
     pub(crate) assumptions: Assumptions,
 }
 
-/// Warnings about settings that a sample client needs, but that had to be assumed because the input omits them.
+/// Warnings about settings that had to be assumed. A sample client needs these settings, but the input omits them.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Assumptions {
     /// Warnings about an assumed namespace or cluster domain. They affect only in-cluster clients.
@@ -32,7 +32,7 @@ pub(crate) struct Assumptions {
     pub(crate) security: Diagnostics,
 }
 
-/// Whether a client at one network position, such as another namespace, can connect, and what it needs.
+/// The result of a connectivity check for a client at one network position, such as another namespace.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -50,12 +50,12 @@ pub struct Answer {
     /// True if only some of the server Pods are unreachable.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_partial: bool,
-    /// An extra sentence to print: the general reason or remedy, kept when an obstacle replaces it in `reach`.
+    /// An extra sentence to print. If an obstacle overwrites the reason or remedy in `reach`, this keeps the original.
     #[serde(skip)]
     pub(crate) extra_note: Option<Localized>,
 }
 
-/// Clients that a NetworkPolicy or a load balancer admits.
+/// A set of clients that a NetworkPolicy or a load balancer allows to connect.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
 pub(crate) enum AllowedSource {
@@ -64,7 +64,7 @@ pub(crate) enum AllowedSource {
         #[serde(skip_serializing_if = "Vec::is_empty")]
         except: Vec<String>,
     },
-    /// Label selectors, in the syntax of `kubectl`.
+    /// Pods selected by namespace labels and Pod labels. Both selectors use the syntax of `kubectl`.
     Pods {
         #[serde(rename = "namespaceSelector", skip_serializing_if = "Option::is_none")]
         namespaces: Option<String>,
@@ -98,12 +98,14 @@ pub(crate) struct Obstacle {
 pub(crate) enum ObstacleEffect {
     /// Only clients from these sources can connect.
     OnlyFrom(Vec<AllowedSource>),
+    /// The input does not show whether clients can connect.
     Unknown,
     /// Some Pods of a role are unreachable.
     BlocksSome,
     Blocks,
 }
 
+/// The explanation of an obstacle for the user, and how to remove the obstacle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct ObstacleReason {
     pub(crate) text: Localized,
@@ -111,7 +113,8 @@ pub(crate) struct ObstacleReason {
 }
 
 impl Obstacle {
-    /// Returns the worse of two obstacles on one route, or the first if they are equally bad.
+    /// Returns the more severe of two obstacles on one route, or `self` if they are equally severe. If both have the
+    /// same severity and reason, the result lists the objects of both, up to `MAX_LISTED_OBJECTS`.
     pub(crate) fn merge_worst(self, other: Self) -> Self {
         let rank = |effect: &ObstacleEffect| match effect {
             ObstacleEffect::OnlyFrom(_) => 0,
@@ -176,6 +179,7 @@ impl Connectivity {
 }
 
 impl Answer {
+    /// Applies an obstacle to `reach`, which was computed without Services and NetworkPolicies.
     fn new(reach: Reach, obstacle: Option<&Obstacle>) -> Self {
         let mut answer =
             Self { reach, only_from: Vec::new(), objects: Vec::new(), is_partial: false, extra_note: None };

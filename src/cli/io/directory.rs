@@ -1,4 +1,5 @@
-//! Writes files into a directory: first all under temporary names, then each is atomically renamed to its final name.
+//! Writes files into a directory. All files are first written under temporary names. Then each file is atomically
+//! renamed to its final name.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
@@ -33,6 +34,7 @@ pub(crate) fn write_new_files(directory: &Path, files: &[ManifestFile]) -> Resul
     })
 }
 
+/// Creates `directory` and writes the files into it. Writes no file if `check` rejects at least one of them.
 fn check_and_write_files(
     directory: &Path,
     files: &[ManifestFile],
@@ -91,13 +93,15 @@ fn ensure_replaceable(
     Err(io_error(message, "move the existing file, or choose another directory"))
 }
 
+/// Returns true if the file starts with `TEMPLATE_SOURCE_PREFIX`, as the manifests that `rmq` writes do.
 fn is_rendered_manifest(path: &Path) -> bool {
     let mut start = String::new();
     let file = File::open(path).map(|file| file.take(TEMPLATE_SOURCE_PREFIX.len() as u64));
     file.and_then(|mut file| file.read_to_string(&mut start)).is_ok() && start == TEMPLATE_SOURCE_PREFIX
 }
 
-/// Returns the manifests from earlier runs that this run did not write. `kubectl apply -f DIR` would apply them too.
+/// Returns the names of manifests that an earlier run wrote, but this run did not. `kubectl apply -f DIR` would still
+/// apply these files.
 fn stale_manifests(directory: &Path, files: &[ManifestFile]) -> Vec<String> {
     let written: BTreeSet<&str> = files.iter().map(|file| file.name.as_str()).collect_set();
     let entries = fs::read_dir(directory).into_iter().flatten().flatten();

@@ -14,7 +14,7 @@ pub(crate) struct InputLimits {
     max_bytes: u64,
     /// The help text of the error for an input that exceeds `max_bytes`.
     too_large_help: &'static str,
-    /// The error message and help text for reading stdin from a terminal. `rmq` does not wait for typed input.
+    /// The error message and its help text, for when stdin is a terminal. `rmq` does not wait for typed input.
     terminal_error: (&'static str, &'static str),
 }
 
@@ -72,7 +72,7 @@ pub(crate) fn read_file(path: &Path) -> Result<String, Diagnostics> {
     documents::utf8(&name, bytes)
 }
 
-/// Reads the beginning of a file that exceeds the size limit.
+/// Reads a file up to the size limit for manifests, and ignores the rest. Returns `None` on an I/O error.
 pub(crate) fn read_file_prefix(path: &Path) -> Option<Vec<u8>> {
     let mut bytes = Vec::new();
     File::open(path).ok()?.take(MANIFEST_LIMITS.max_bytes).read_to_end(&mut bytes).ok()?;
@@ -87,6 +87,7 @@ pub(crate) fn read_stdin_line() -> Result<Option<String>, Diagnostics> {
     Ok((!line.is_empty()).then(|| String::from_utf8_lossy(&line).trim().to_owned()))
 }
 
+/// Reads a file, and returns its display name and its bytes.
 fn read_path(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>), Diagnostics> {
     let name = path.display().to_string();
     let file = File::open(path).map_err(|error| file_read_error(&name, &error))?;

@@ -32,7 +32,7 @@ pub(crate) use tree::search_directory;
 /// The size of the stdout buffer. The manifests of a typical cluster fit into one write.
 const STDOUT_BUFFER_BYTES: usize = 64 << 10;
 
-/// The messages that `rmq` prints when it runs in a WebAssembly host that provides no file system access.
+/// The messages that `rmq` prints when its WebAssembly host provides no file system access.
 #[derive(Clone, Copy, Debug)]
 pub struct NoFileAccess {
     /// Why files cannot be opened.
@@ -154,7 +154,8 @@ fn file_write_error(path: &Path, error: &io::Error) -> Diagnostics {
     io_error(msg!("cannot write `{}`: {}", name, describe_io_error(error)), &io_error_help(name, error))
 }
 
-/// Like [`no_file_access`], but `None` for the standard streams, which every host provides.
+/// Returns the messages that explain why the file `name` is inaccessible. Returns `None` if the host provides file
+/// system access, or if `name` is a standard stream.
 fn no_file_access_for(name: &str) -> Option<NoFileAccess> {
     if name.starts_with("<std") { None } else { no_file_access() }
 }

@@ -1,4 +1,4 @@
-//! Explains I/O errors under WASI, where a file can exist outside of the directories that the host has preopened.
+//! Explains I/O errors under WASI. There, a file is accessible only inside a directory that the host has preopened.
 
 use std::io::{Error, ErrorKind};
 
@@ -14,7 +14,7 @@ pub(super) fn is_outside_sandbox(error: &Error) -> bool {
     }
 }
 
-/// Returns help that lists the preopened directories and explains how to get access to a file.
+/// Returns help text that lists the preopened directories and explains how to get access to a file.
 pub(super) fn access_help() -> String {
     let visible: Vec<String> = (FIRST_PREOPEN..).map_while(preopen_path).map(|name| format!("`{name}`")).collect();
     let visible = if visible.is_empty() { "no files".to_owned() } else { format!("only {}", visible.join(", ")) };

@@ -17,12 +17,14 @@ const MAX_RENAME_ATTEMPTS: usize = 100;
 /// A file with a temporary name. It is removed on drop, unless it was renamed.
 pub(super) struct TempFile<'a> {
     path: PathBuf,
+    /// The file content. It is kept so that `persist` can write the file again if another process deletes it.
     text: &'a str,
 }
 
 impl<'a> TempFile<'a> {
     pub(super) fn write(directory: &Path, text: &'a str) -> io::Result<Self> {
-        // Use a random name. With predictable names, another process whose file was deleted could rename ours instead.
+        // Use a random name. If names were predictable, two processes could use the same name, and one could rename the
+        // other's file.
         let number = RandomState::new().hash_one(0);
         let path = directory.join(format!(".{number:016x}{}", atomic_write::TEMP_SUFFIX));
         let mut file = OpenOptions::new().write(true).create_new(true).open(&path)?;

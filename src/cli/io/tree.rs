@@ -19,13 +19,15 @@ const MAX_LINKED_ENTRIES: usize = 10_000;
 /// The paths that a recursive directory search found, by category. Every list is sorted.
 #[derive(Debug, Default)]
 pub(crate) struct DirectoryListing {
+    /// The regular files to lint, except for `linked_files`.
     pub(crate) files: Vec<PathBuf>,
     /// Files that are symbolic links, or are inside a linked directory.
     pub(crate) linked_files: Vec<PathBuf>,
+    /// Files that are skipped because their extension is not in `SEARCHED_EXTENSIONS`.
     pub(crate) other_extensions: Vec<PathBuf>,
     /// Hidden and generated directories.
     pub(crate) excluded_dirs: Vec<PathBuf>,
-    /// Links to directories inside linked directories. They are not followed, so the search cannot loop.
+    /// Directory links that were found inside a linked directory. They are not followed, so the search cannot loop.
     pub(crate) nested_links: Vec<PathBuf>,
     /// Pipes, sockets and devices.
     pub(crate) special_files: Vec<PathBuf>,
@@ -75,7 +77,8 @@ pub(crate) fn search_directory(root: &Path) -> Result<DirectoryListing, Diagnost
     Ok(listing)
 }
 
-/// Searches a linked directory, or returns why that is not possible.
+/// Searches the directory that `link` points to, and subtracts its entries from `remaining_entries`. Fails with the
+/// reason if a directory is unreadable or there are too many entries.
 fn search_linked_directory(link: &Path, remaining_entries: &mut usize) -> Result<DirectoryListing, String> {
     let (mut listing, mut directories, mut directory_links) =
         (DirectoryListing::default(), vec![link.to_owned()], Vec::new());
@@ -98,7 +101,8 @@ fn read_sorted_entries(directory: &Path) -> io::Result<Vec<(PathBuf, fs::FileTyp
 }
 
 impl DirectoryListing {
-    /// Records an entry. Returns it if it is a directory to search; symlinks to directories go into `directory_links`.
+    /// Adds a directory entry to the list for its category. Returns `path` if the entry is a subdirectory to search. A
+    /// symbolic link to a directory is added to `directory_links` instead.
     fn add(
         &mut self,
         path: PathBuf,

@@ -1,4 +1,4 @@
-//! Generates sample clients: a small producer and consumer with a cluster's addresses, and its build file.
+//! Generates sample clients. Each is a small producer and consumer with a build file, set up for a cluster's addresses.
 //!
 //! Each program is both starter code and a connection test. It sends messages, and succeeds only if it receives all of
 //! them.
@@ -43,6 +43,7 @@ enum Protocol {
 }
 
 impl Protocol {
+    /// Returns the verdict and addresses for a client at `position`, without checking Services and NetworkPolicies.
     fn reach_from(self, access: &Access, position: Position) -> Reach {
         match self {
             Self::Remoting => access.reach(position),
@@ -51,6 +52,7 @@ impl Protocol {
         }
     }
 
+    /// Returns the verdict and addresses for a client at `position`, after checking Services and NetworkPolicies.
     fn check_connectivity(self, connectivity: &Connectivity, position: Position) -> Answer {
         match self {
             Self::Remoting => connectivity.answer(position),
@@ -71,9 +73,9 @@ impl Protocol {
 /// Which certificates a client trusts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum CertificateTrust {
-    /// Certificates signed by the CA in the file `RMQ_CA`.
+    /// Certificates signed by the CA in the file that the environment variable `RMQ_CA` names.
     CaFile,
-    /// Certificates signed by a CA in the file `GRPC_DEFAULT_SSL_ROOTS_FILE_PATH`.
+    /// Certificates signed by a CA in the file that the environment variable `GRPC_DEFAULT_SSL_ROOTS_FILE_PATH` names.
     GrpcRoots,
     /// Any certificate: the library does not verify it.
     AnyCertificate,
@@ -82,6 +84,7 @@ enum CertificateTrust {
 }
 
 impl CertificateTrust {
+    /// Returns the note for users about certificate verification; `None` if the library does not support TLS.
     fn description(self) -> Option<&'static str> {
         match self {
             Self::CaFile => Some("Set RMQ_CA to your CA certificate file, unless the JVM already trusts the CA."),
@@ -105,7 +108,7 @@ pub struct File {
     pub text: String,
 }
 
-/// The name and source of a file.
+/// The source of a generated file. Each variant holds the file name, then the text.
 #[derive(Debug)]
 enum FileSource {
     /// A file that is the same for every cluster.
@@ -136,7 +139,8 @@ pub fn files(access: &Access, language: &Language, position: Position) -> Result
 ///
 /// # Diagnostics
 ///
-/// Reports the codes of [`files`]. Warns with RMQ063 for each assumption, and if the program may be unable to connect.
+/// Reports the codes of [`files`]. Warns with RMQ063 for each setting that had to be assumed. Also warns with RMQ063 if
+/// the program may be unable to connect.
 pub fn program(connectivity: &Connectivity, language: &Language, position: Position) -> Report<Vec<File>> {
     let Connectivity { access, assumptions, .. } = connectivity;
     let answer = language.protocol.check_connectivity(connectivity, position);

@@ -17,6 +17,7 @@ pub(super) struct Context {
     /// `servers`, joined with `;`.
     pub(super) server_list: String,
     pub(super) topic: String,
+    /// The consumer group.
     pub(super) group: &'static str,
     /// True if the client authenticates with ACL credentials.
     pub(super) accounts: bool,
@@ -49,8 +50,8 @@ fn write_string_literal(output: &mut Output<'_>, _: &mut State<'_, '_>, value: &
     output.write_str(&quoted).map_err(Error::from)
 }
 
-/// Removes characters that could end a comment. Java processes escapes in comments too, and JavaScript treats Unicode
-/// separators as line breaks.
+/// Removes characters that could end a comment in the generated program. These include backslashes, because Java
+/// processes Unicode escapes in comments. They also include Unicode separators, which are line breaks in JavaScript.
 fn sanitize_comment(text: &str) -> Value {
     let is_kept = |character: &char| !character.is_control() && !['\\', '\u{2028}', '\u{2029}'].contains(character);
     Value::from_safe_string(text.chars().filter(is_kept).collect())

@@ -5,7 +5,7 @@ use super::lexer::Token;
 use crate::diagnostic::msg;
 use crate::diagnostic::source::Span;
 
-/// An `import` of files.
+/// An `import` directive that refers to files, not to a snippet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Import {
     /// The file name or glob pattern.
@@ -27,7 +27,7 @@ pub enum ImportPlace {
     Directive(usize),
 }
 
-/// Rejects a pattern that CoreDNS rejects regardless of which files exist.
+/// Fails if the glob pattern is invalid. CoreDNS rejects such a pattern regardless of which files exist.
 pub(super) fn validate_pattern(pattern: &Token) -> Result<(), ParseError> {
     let count = |wildcard: char| pattern.text.matches(wildcard).count();
     let has_class = pattern.text.contains('[') && pattern.text.contains(']');

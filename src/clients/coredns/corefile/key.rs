@@ -90,7 +90,7 @@ impl Zone {
     }
 }
 
-/// Splits a key into host and port, and validates the host.
+/// Splits a key into host and port, and validates the host. The error is the reason why the key is invalid.
 fn split_host_port(text: &str) -> Result<(&str, Option<i64>), &'static str> {
     let (host, port) = match text.rsplit_once(':') {
         Some((_, "")) => return Err("the port after the colon is missing"),
@@ -118,7 +118,7 @@ fn is_cidr(text: &str) -> bool {
     }
 }
 
-/// Returns a name with a trailing dot.
+/// Appends a dot to `name`, unless the name already ends with an unescaped dot.
 pub(crate) fn with_trailing_dot(name: &str) -> String {
     let is_qualified = name.strip_suffix('.').is_some_and(|rest| {
         let slashes = rest.len() - rest.trim_end_matches('\\').len();

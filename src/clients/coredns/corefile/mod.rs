@@ -32,8 +32,8 @@ pub struct ServerBlock {
     pub keys: Vec<Key>,
     /// The opening brace; `None` if the file's only server block has no braces.
     pub open: Option<Token>,
-    /// The closing brace. `None` if the block has no opening brace, or if CoreDNS takes a directive's `}` as the end of
-    /// the block.
+    /// The closing brace. `None` if the block has no opening brace, or if CoreDNS treats a directive's `}` as the end
+    /// of the block.
     pub close: Option<Token>,
     /// The directives in order, with snippet imports expanded.
     pub directives: Vec<Directive>,
@@ -83,8 +83,8 @@ impl Corefile {
     }
 }
 
-/// Returns an error for the first line-ending `{` with no space before it, as in `.:53{`. CoreDNS treats such a brace
-/// as part of the preceding token.
+/// Finds the first `{` that ends a line and has no space before it, as in `.:53{`, and returns an error for it. CoreDNS
+/// treats such a brace as part of the preceding token.
 pub(crate) fn find_unspaced_brace(text: &str) -> Option<ParseError> {
     let tokens = lexer::tokenize(text);
     let next_lines = tokens.iter().skip(1).map(|next| Some(next.line)).chain([None]);

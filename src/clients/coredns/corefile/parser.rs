@@ -64,6 +64,7 @@ impl Parser {
         self.current = self.previous.take();
     }
 
+    /// Returns true if the current token is the first on its line.
     fn is_new_line(&self) -> bool {
         match (&self.previous, &self.current) {
             (Some(previous), Some(current)) => previous.last_line() < current.line,
@@ -83,6 +84,7 @@ impl Parser {
         Err(ParseError::new(self.span(), message, help))
     }
 
+    /// Returns the index that the server block being parsed will have in `corefile.blocks`.
     fn block_index(&self) -> usize {
         self.corefile.blocks.len()
     }
@@ -142,7 +144,8 @@ impl Parser {
         }
     }
 
-    /// Returns `Ok(false)` as the result of `parse_keys`, or an error if a trailing comma requires another key.
+    /// Handles the end of the file for `parse_keys`. Fails if a trailing comma requires another key, and otherwise
+    /// returns `Ok(false)`.
     fn end_keys_at_eof(&self, expects_key: bool) -> Result<bool, ParseError> {
         if expects_key {
             let message = "unexpected end of file after a comma";
@@ -152,6 +155,7 @@ impl Parser {
         Ok(false)
     }
 
+    /// Returns the snippet name if the current block defines a snippet: its only key has the form `(name)`.
     fn snippet_name(&self) -> Option<String> {
         let [key] = self.block.keys.as_slice() else { return None };
         let name = key.token.text.strip_prefix('(')?;
@@ -254,7 +258,8 @@ impl Parser {
         Ok(())
     }
 
-    /// Replaces `import` and its argument with the imported tokens, and makes the preceding token current.
+    /// Replaces `import` and its argument with the imported tokens. The token before `import` becomes the current
+    /// token.
     fn expand_import(&mut self, level: ImportPlace) -> Result<(), ParseError> {
         let (before, import) = (self.previous.clone(), self.span());
         if !self.advance_on_line() {

@@ -17,7 +17,7 @@ pub(super) fn strip_from_token(token: &mut Token) {
 /// The maximum number of references to remove from one token. Each needs a pass over the text.
 const MAX_REFERENCES: usize = 100;
 
-/// Removes references of one syntax. As in CoreDNS, a reference with an empty name ends the search.
+/// Removes the references that are delimited by `open` and `close`. As in CoreDNS, an empty name ends the search.
 fn strip_references(text: &str, open: &str, close: &str) -> String {
     let mut text = text.to_owned();
     for _ in 0..MAX_REFERENCES {

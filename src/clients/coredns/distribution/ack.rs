@@ -1,4 +1,4 @@
-//! Alibaba Cloud ACK with managed CoreDNS: the object `CustomDNSConfig`.
+//! Generates the `CustomDNSConfig` object, which configures the managed CoreDNS of Alibaba Cloud ACK.
 
 use super::object::{list, mapping, object, to_yaml_document};
 use super::{Context, Distribution, DnsConfig, NodeLocalDnsMode, stock};

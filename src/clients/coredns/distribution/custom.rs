@@ -1,5 +1,5 @@
-//! The ConfigMap `coredns-custom`. A managed Corefile imports its `*.override` keys into the server block `.:53`, and
-//! its `*.server` keys at the top level.
+//! Generates the ConfigMap `coredns-custom` for k3s and AKS. Their Corefiles import its `*.override` keys into the
+//! server block `.:53`, and its `*.server` keys at the top level.
 
 use super::object::{config_map, multiline_string, to_yaml_document};
 use super::{COREDNS_HEADING, Context, Distribution, DnsConfig, NodeLocalDnsMode};

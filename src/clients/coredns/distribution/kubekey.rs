@@ -1,4 +1,4 @@
-//! `KubeKey`, which generates the ConfigMaps from the `dns:` section of its cluster file.
+//! DNS settings for `KubeKey`, which generates the DNS ConfigMaps from the `dns:` section of its cluster file.
 
 use super::object::{list, mapping, to_yaml_document};
 use super::{Context, Distribution, DnsConfig, NodeLocalDnsMode, node_local, object};
@@ -61,6 +61,7 @@ fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     Ok(DnsConfig::with_comments(&comments, &to_yaml_document(mapping([("dns", mapping(fields))]))))
 }
 
+/// Returns the indented YAML lines that configure the hosts entries in `KubeKey` 4.
 fn kubekey_4_example(entries: &[String]) -> Vec<String> {
     let lines = || list(entries.iter().map(|entry| Value::from(entry.as_str())));
     let section = mapping([("dns_etc_hosts", lines()), ("coredns", mapping([("dns_etc_hosts", lines())]))]);

@@ -1,4 +1,4 @@
-//! kubespray, which regenerates the ConfigMaps from `group_vars` at every run.
+//! DNS settings for kubespray, which regenerates the DNS ConfigMaps from `group_vars` at every run.
 
 use super::object::{mapping, to_yaml_document};
 use super::{Context, Distribution, DnsConfig, NodeLocalDnsMode, node_local, object};

@@ -1,4 +1,4 @@
-//! How each Kubernetes distribution accepts extra DNS names: the object or file, ready to apply.
+//! Generates the object or file that adds a cluster's DNS names to a particular Kubernetes distribution.
 //!
 //! Distributions that regenerate their Corefile provide their own way to add DNS names. For the others, the output
 //! edits the Corefile directly. tests/data/coredns/README.md lists the sources, with dates.
@@ -74,7 +74,7 @@ struct Context<'a> {
     language: Language,
 }
 
-/// The default target in the heading comment, such as "the CoreDNS of k3s".
+/// The default `target` of `Context::heading`. The placeholder is the distribution name, as in "CoreDNS on k3s".
 const COREDNS_HEADING: Localized = Localized("CoreDNS on {}", "{} 的 CoreDNS");
 const APPLY_COMMAND: &str = "kubectl apply --server-side --field-manager=rmq -f -";
 
@@ -89,8 +89,8 @@ impl Distribution {
         ALL.into_iter().find(|distribution| distribution.word == name)
     }
 
-    /// Returns the configuration that makes this distribution's DNS resolve a cluster's names, with comments in
-    /// `language`. `strategy_override` takes precedence over the strategy in the values.
+    /// Generates the configuration with which this distribution resolves a cluster's advertised DNS names. Comments are
+    /// in `language`. `strategy_override` takes precedence over the strategy in the values.
     ///
     /// # Diagnostics
     ///
@@ -183,7 +183,7 @@ impl Context<'_> {
 pub struct DnsConfig {
     /// The text to apply or save, starting with comments.
     pub text: String,
-    /// Instructions to print separately, because the format of `text` (JSON) has no comments. Otherwise empty.
+    /// Instructions to print separately if `text` is JSON, which cannot have comments. Empty for other formats.
     pub beside: String,
 }
 

@@ -40,7 +40,8 @@ impl Context<'_> {
     }
 }
 
-/// Returns the external zones setting with which kubespray and `KubeKey` forward the advertised names to `server`.
+/// Returns the list of external zones for kubespray and `KubeKey`. It forwards queries for the advertised DNS names to
+/// `server`. `port_suffix` is appended to each zone name.
 pub(super) fn external_zones(access: &Access, server: &str, port_suffix: &str) -> Result<Value, Diagnostics> {
     let zones = list(zones(access)?.into_iter().map(|zone| Value::from(zone + port_suffix)));
     let servers = list([Value::from(server)]);

@@ -12,7 +12,7 @@ pub(super) fn to_yaml_document(value: Value) -> String {
     write::document(&Node::generated(value))
 }
 
-/// Returns an object with one field in addition to its type and metadata.
+/// Builds a Kubernetes object. `extra_field` is the key and value of its content, such as `data` or `spec`.
 pub(super) fn object(
     api_version: &str,
     kind: &str,

@@ -1,4 +1,4 @@
-//! RKE2: values of its chart `rke2-coredns`, in a `HelmChartConfig`.
+//! Generates a `HelmChartConfig` with values for RKE2's chart `rke2-coredns`.
 
 use super::object::{config_map, list, mapping, multiline_string, object, to_yaml_document};
 use super::{COREDNS_HEADING, Context, Distribution, DnsConfig, NodeLocalDnsMode};

@@ -151,8 +151,9 @@ fn generate(context: &Context<'_>, default_corefile: &str) -> Result<DnsConfig, 
     Ok(DnsConfig::with_comments(&comments, &to_yaml_document(object)))
 }
 
-/// Returns the commands that edit the Corefile in a `ConfigMap`.
-/// `extra_flag` is empty or starts with a space. If it is not empty, it replaces `--strategy`.
+/// Returns the two lines of a shell pipeline that edits the Corefile in the ConfigMap named `config_map`.
+///
+/// A non-empty `extra_flag` is passed to `rmq coredns merge` instead of `--strategy`. It must start with a space.
 pub(super) fn edit_commands(context: &Context<'_>, config_map: &str, extra_flag: &str) -> [String; 2] {
     let strategy = match (extra_flag, context.strategy) {
         ("", Strategy::Zone | Strategy::Rewrite) => format!(" --strategy {}", context.strategy.as_str()),

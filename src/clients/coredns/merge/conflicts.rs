@@ -9,7 +9,8 @@ use crate::clients::coredns::corefile::{Directive, ServerBlock};
 use crate::diagnostic::source::Span;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 
-/// Returns an error for each line that resolves a name differently, and an info for each redundant line.
+/// Checks the lines that already resolve a name in `records`. A different target is an error. The same target is an
+/// info finding, because the line is redundant.
 pub(super) fn check_name_conflicts(block: &ServerBlock, source_map: &SourceMap, records: &[Record]) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for directive in block.directives_of("hosts") {
@@ -36,7 +37,8 @@ pub(super) fn check_name_conflicts(block: &ServerBlock, source_map: &SourceMap, 
     diagnostics
 }
 
-/// Reports an existing entry that resolves the record's name to `target`: as an info if `is_redundant`, else an error.
+/// Reports that an existing entry resolves the record's name to `target`. The severity is info if `is_redundant` is
+/// true, and error otherwise.
 fn conflict_diagnostic(
     source_map: &SourceMap,
     span: Span,
@@ -60,7 +62,7 @@ fn conflict_diagnostic(
         .locate_diagnostic(span, error.help("remove the entry, or use a different release name or `external.domain`"))
 }
 
-/// Returns the source name, the target name and the span of the source name for an exact `rewrite` rule.
+/// Parses a `rewrite` rule that matches a name exactly. Returns `(source name, target name, span of the source name)`.
 fn parse_exact_rewrite(directive: &Directive) -> Option<(String, String, Span)> {
     let mut tokens = directive.tokens.iter().skip_while(|token| token.text != "name").skip(1);
     let mut from = tokens.next()?;

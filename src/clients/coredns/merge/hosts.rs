@@ -21,11 +21,13 @@ pub(super) struct Hosts<'a> {
 /// One line inside the braces of a `hosts` directive: an address with host names, or an option.
 #[derive(Debug)]
 pub(super) struct Entry<'a> {
+    /// The first token of the line: the IP address or the option name.
     pub(super) first: &'a Token,
     arguments: Vec<&'a Token>,
 }
 
-/// The message and help for a `hosts` block that CoreDNS parses differently than its formatting suggests.
+/// The error message and help text for a `hosts` block with misleading formatting. CoreDNS parses such a block
+/// differently than a reader would expect.
 pub(super) type LayoutError = (&'static str, &'static str);
 
 pub(super) const MISPLACED_BRACE: LayoutError = (
@@ -77,6 +79,7 @@ impl<'a> Hosts<'a> {
         late.map_or(Ok(hosts), |late| Err((late, ENTRY_AFTER_FALLTHROUGH)))
     }
 
+    /// Returns the line number of the last token in `entries`.
     fn last_line(&self) -> Option<usize> {
         self.entries.last().map(|entry| entry.arguments.last().map_or(entry.first.line, |token| token.line))
     }
@@ -93,7 +96,7 @@ impl<'a> Hosts<'a> {
         self.entries.iter().any(|entry| entry.first.text == option)
     }
 
-    /// Returns the first token of each line that the plugin ignores because it does not start with an IP address.
+    /// Returns the first token of each ignored line. The plugin ignores entries that do not start with an IP address.
     pub(super) fn ignored_lines(&self) -> impl Iterator<Item = &Token> {
         let lines = self.entries.iter().filter(|entry| !entry.is_option() && entry.address().is_none());
         lines.map(|entry| entry.first).filter(|first| !first.has_variable)

@@ -89,7 +89,8 @@ fn plan_server_block<'a>(
     Ok(Insertion { lines, offset: context.text.len(), expected: ExpectedChange::Block })
 }
 
-/// Rejects a second server block for the same zone and port, with which CoreDNS does not start.
+/// Fails if an existing server block has the same zone and port as one of `new_keys`. CoreDNS does not start with such
+/// a duplicate.
 fn reject_duplicate_zone(context: &MergeContext<'_>, new_keys: &[&Key]) -> Result<(), Diagnostics> {
     let is_same = |key: &&Key| {
         new_keys.iter().any(|new| new.zone == key.zone && new.port == key.port && new.transport == key.transport)

@@ -127,7 +127,7 @@ fn hosts_block_warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, directive
     diagnostics
 }
 
-/// Rejects a name outside the plugin's zones, which the plugin would silently ignore.
+/// Fails if an advertised DNS name is outside the zones of the `hosts` plugin. The plugin would silently ignore it.
 fn check_zones(context: &MergeContext<'_>, hosts: &Hosts<'_>) -> Result<(), Diagnostics> {
     let Some(first) = hosts.zones.first() else { return Ok(()) };
     let zones: Vec<Zone> = hosts.zones.iter().map(|zone| Zone::Domain(lowercase_fqdn(&zone.text))).collect();
@@ -140,6 +140,7 @@ fn check_zones(context: &MergeContext<'_>, hosts: &Hosts<'_>) -> Result<(), Diag
     Err(context.source_map.error(first.span, code::HOSTS_UNFIT, message, OTHER_STRATEGIES_HELP))
 }
 
+/// Fails if the target server block imports files. They may contain a `hosts` block, and CoreDNS rejects a second one.
 fn reject_block_imports(context: &MergeContext<'_>) -> Result<(), Diagnostics> {
     let level = ImportPlace::Block(context.target.index);
     let Some(import) = context.corefile.imports.iter().find(|import| import.place == level) else { return Ok(()) };
@@ -148,6 +149,7 @@ fn reject_block_imports(context: &MergeContext<'_>) -> Result<(), Diagnostics> {
     Err(context.source_map.error(import.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES_HELP))
 }
 
+/// Fails if the `hosts` directive at `directive_span` imports files, because `rmq` cannot check their entries.
 fn reject_nested_import(context: &MergeContext<'_>, directive_span: Span) -> Result<(), Diagnostics> {
     let level = ImportPlace::Directive(context.target.index);
     let next = context.target.block.directives.iter().map(|directive| directive.span().start);

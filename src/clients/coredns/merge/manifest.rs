@@ -15,8 +15,8 @@ const COREFILE_KEY: &str = "Corefile";
 const COREDNS_NAMESPACE: &str = "kube-system";
 const COREDNS_CONFIG_MAP: &str = "coredns";
 
-/// Metadata that the API server sets, which would make a later `kubectl apply` of the file fail. Annotations are kept,
-/// because `kubectl replace` would otherwise remove them from the object.
+/// The metadata fields to remove. The API server sets them, and they would make a later `kubectl apply` fail.
+/// Annotations are kept, because `kubectl replace` would otherwise remove them from the object.
 const SERVER_SET_FIELDS: [&str; 6] =
     ["resourceVersion", "uid", "creationTimestamp", "generation", "managedFields", "selfLink"];
 
@@ -31,6 +31,7 @@ pub struct CorefileInput<'a> {
     config_map: Option<ConfigMapSource<'a>>,
 }
 
+/// The parsed YAML document that contains the ConfigMap with the Corefile.
 #[derive(Clone, Debug)]
 struct ConfigMapSource<'a> {
     document: Document<'a>,
@@ -90,6 +91,7 @@ fn is_manifest(source: SourceId, input: &str) -> bool {
     documents.iter().any(|document| document.read().is_ok_and(|node| is_object(&node))) || has_manifest_key()
 }
 
+/// Returns the only candidate. Among several, selects the ConfigMap `coredns` in `kube-system`, or else fails.
 fn select_corefile(mut candidates: Vec<(Identity, CorefileInput<'_>)>) -> Result<CorefileInput<'_>, Diagnostics> {
     let is_default = |identity: &Identity| {
         identity.name == COREDNS_CONFIG_MAP && identity.namespace.as_deref() == Some(COREDNS_NAMESPACE)

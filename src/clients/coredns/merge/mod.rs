@@ -1,4 +1,5 @@
-//! Adds, updates or removes a cluster's managed block (its lines between marker comments) in an existing Corefile.
+//! Adds, updates or removes a cluster's managed block in an existing Corefile. The managed block consists of the lines
+//! that `rmq` writes between two marker comments.
 //!
 //! **Invariant:** no byte outside the managed block changes. Every merge result is parsed again, to verify that CoreDNS
 //! reads the new lines as intended and everything else as before.
@@ -35,13 +36,13 @@ use verify::ExpectedChange;
 pub enum MergeAction {
     /// Adds or updates the cluster's lines, using this strategy.
     Put(Strategy),
-    /// Adds a server block to the Corefile of `NodeLocal DNSCache` that forwards the advertised names to CoreDNS.
+    /// Adds a server block that forwards the advertised names to CoreDNS. This is for `NodeLocal DNSCache`.
     AskCoreDns,
     /// Removes the cluster's lines.
     Remove,
 }
 
-/// The diagnostic codes that result from input that is not a Corefile at all.
+/// The codes of the errors that can occur when the input is not a Corefile at all.
 const PARSE_ERROR_CODES: [Code; 2] = [code::COREFILE_SYNTAX, code::SERVER_BLOCK_UNCLEAR];
 
 /// The maximum number of unknown plugins and options to report.
@@ -161,7 +162,8 @@ struct Insertion<'a> {
 }
 
 impl Insertion<'_> {
-    /// Inserts the lines at the offset of the previous managed block if the result is valid, and otherwise at `offset`.
+    /// Returns the Corefile with the lines inserted. Tries `previous_offset`, where the old managed block was, and then
+    /// `self.offset`. Returns `None` if neither result is valid.
     fn apply(&self, context: &MergeContext<'_>, previous_offset: Option<usize>) -> Option<String> {
         let offsets = previous_offset
             .into_iter()
@@ -172,6 +174,7 @@ impl Insertion<'_> {
         candidates.find_map(|(text, inserted)| self.is_valid(context, &text, &inserted).then_some(text))
     }
 
+    /// Returns true if the merged `text` has the expected change, and removing the managed block restores the original.
     fn is_valid(&self, context: &MergeContext<'_>, text: &str, inserted: &Range<usize>) -> bool {
         let is_removable = || {
             splice::find_managed_block(text, context.markers)
@@ -191,7 +194,7 @@ fn display_name(name: &str) -> &str {
     name.strip_suffix('.').filter(|name| !name.is_empty()).unwrap_or(name)
 }
 
-/// Parses a Corefile, and rejects a directive whose name no plugin could have.
+/// Parses a Corefile. Fails if a directive name is not a syntactically valid plugin name.
 fn parse(text: &str, source_map: &SourceMap) -> Result<Corefile, Diagnostics> {
     let corefile = Corefile::parse(text).map_err(|error| syntax_error(source_map, error))?;
     if let Some(error) = corefile.blocks.iter().find_map(ServerBlock::slash_comment_error) {
@@ -272,6 +275,7 @@ fn k3s_overwrite_warning(context: &MergeContext<'_>) -> Option<Diagnostic> {
     Some(context.source_map.locate_diagnostic(file.span, warning.help(help)))
 }
 
+/// Returns the error for an insertion point inside another cluster's managed block. `owner` is that block's marker.
 fn other_cluster_error(context: &MergeContext<'_>, owner: &str) -> Diagnostics {
     let owner = owner.rsplit(' ').next().unwrap_or_default();
     let message = msg!("the target block is between the rmq markers of another cluster, {}", owner);

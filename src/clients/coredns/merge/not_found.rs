@@ -13,7 +13,7 @@ const EXPECTED_INPUT_HELP: &str =
 /// The maximum number of characters to quote from a line.
 const MAX_EXCERPT_CHARS: usize = 40;
 
-/// Cluster DNS objects that contain no Corefile, each with the help text.
+/// The names of cluster DNS objects that contain no Corefile, each with the help text for the error.
 const HELP_BY_OBJECT_NAME: [(&str, &str); 2] = [
     (
         "coredns-custom",
@@ -75,7 +75,7 @@ fn describe_object(identity: &Identity, node: &Node) -> Message {
     if keys.is_empty() { identity.to_message() } else { msg!("{} (data: {})", identity, keys.join(", ")) }
 }
 
-/// Lists the first few items, and the number of remaining ones.
+/// Joins the first few items into one message, and appends the number of omitted items.
 pub(super) fn join_truncated(items: impl ExactSizeIterator<Item = Message>) -> Message {
     const MAX_LISTED: usize = 5;
     let unlisted = items.len().saturating_sub(MAX_LISTED);

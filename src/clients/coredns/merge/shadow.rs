@@ -31,7 +31,8 @@ pub(super) fn shadowing_warnings(block: &ServerBlock, source_map: &SourceMap, re
     diagnostics
 }
 
-/// Returns true if `template CLASS TYPE [ZONE…]` matches. Without zones, it applies to the whole server block.
+/// Returns true if a directive `template CLASS TYPE [ZONE…]` matches address queries for `name`. A directive without
+/// zones applies to the whole server block.
 fn template_matches(directive: &Directive, name: &str) -> bool {
     let line = directive.tokens.first().map(|first| first.line);
     let tokens = directive.tokens.iter().skip(1).take_while(|token| Some(token.line) == line && token.text != "{");
@@ -42,7 +43,8 @@ fn template_matches(directive: &Directive, name: &str) -> bool {
     is_address_query && (zones.peek().is_none() || zones.any(|zone| zone.contains(name)))
 }
 
-/// Returns true if a prefix, suffix or substring rule matches. Regular expressions are not evaluated.
+/// Returns true if a `rewrite` rule matches `name` by prefix, suffix or substring. Regular expressions are not
+/// evaluated.
 fn rewrite_matches(directive: &Directive, name: &str) -> bool {
     let mut tokens =
         directive.tokens.iter().map(|token| token.text.as_str()).skip_while(|token| *token != "name").skip(1);

@@ -14,13 +14,14 @@ pub struct SourceMap {
     removed_range: Range<usize>,
 }
 
+/// How the Corefile is embedded in the input.
 #[derive(Clone, Debug)]
 enum Layout {
     /// The whole input is the Corefile.
     Plain,
     /// A YAML block scalar, with the start offset of each line in the Corefile and in the input.
     BlockScalar(Vec<(usize, usize)>),
-    /// A quoted string, with the start offset of each line in the Corefile.
+    /// A quoted YAML string, with its span in the input and the start offset of each line in the Corefile.
     QuotedScalar(Span, Vec<usize>),
 }
 
@@ -73,7 +74,7 @@ impl SourceMap {
         diagnostic.label(self.location(self.original_span(span)), text)
     }
 
-    /// Maps a span back to the Corefile as it was before the range was removed.
+    /// Converts a span in the Corefile without `removed_range` to the same span in the original Corefile.
     fn original_span(&self, span: Span) -> Span {
         let moved =
             |offset: usize| if offset >= self.removed_range.start { offset + self.removed_range.len() } else { offset };

@@ -1,11 +1,12 @@
-//! Locates and inserts a managed block in a Corefile, such that removing it restores the original text.
+//! Locates and inserts a managed block in a Corefile. Removing an inserted block restores the original text.
 
 use std::ops::Range;
 
 use crate::clients::managed_block::{Markers, include_added_line_break};
 use crate::diagnostic::source::Span;
 
-/// The first line of a `hosts` block that `rmq` created. The block is removed with the last managed block in it.
+/// The first line of a `hosts` block that `rmq` created. `rmq` removes that block when it removes the last managed
+/// block inside it.
 pub(super) const GENERATED_HOSTS_START: &str = "hosts { # made by rmq, and taken out with the last lines of rmq";
 /// The closing lines of a `hosts` block that `rmq` created.
 pub(super) const GENERATED_HOSTS_END: [&str; 3] = ["ttl 60", "fallthrough", "}"];
@@ -24,7 +25,7 @@ pub(super) fn find_managed_block(text: &str, markers: &Markers) -> Result<Option
     Ok(inserted.map(|lines| include_added_line_break(text, generated_hosts_range(text, &lines).unwrap_or(lines))))
 }
 
-/// Extends the range to the enclosing `hosts` block, if `rmq` created it and it contains nothing else.
+/// Returns the range of the `hosts` block around `lines`, if `rmq` created that block and it contains nothing else.
 fn generated_hosts_range(text: &str, lines: &Range<usize>) -> Option<Range<usize>> {
     let start = line_start(text, lines.start.checked_sub(1)?);
     if text.get(start..lines.start)?.trim() != GENERATED_HOSTS_START {
@@ -41,7 +42,7 @@ fn generated_hosts_range(text: &str, lines: &Range<usize>) -> Option<Range<usize
     Some(start..end)
 }
 
-/// Inserts whole lines at the start of a line, or after a last line that has no line break.
+/// Inserts `lines` at `offset`, which must be the start of a line or the end of the text. Otherwise returns `None`.
 ///
 /// Returns the new text and the range of the inserted lines.
 pub(super) fn insert(text: &str, offset: usize, lines: &str, line_end: &str) -> Option<(String, Range<usize>)> {

@@ -59,7 +59,7 @@ pub(super) fn find_block<'a>(
 /// A server block's index, the block, and the block's matching key.
 type CandidateBlock<'a> = (usize, &'a ServerBlock, &'a Key);
 
-/// Returns the server blocks with the longest zone that contains a name.
+/// Returns the server blocks on `port` that match `name` most specifically: their matching zone is the longest.
 fn best_matching_blocks<'a>(corefile: &'a Corefile, name: &str, port: &str) -> Vec<CandidateBlock<'a>> {
     let mut all: Vec<CandidateBlock<'a>> = Vec::new();
     for (index, block) in corefile.blocks.iter().enumerate() {
@@ -87,7 +87,8 @@ fn is_plain_dns(key: &Key) -> bool {
     key.transport == "dns"
 }
 
-/// Returns the port that Pods query: the only port that serves `names`, or else the only one with `kubernetes`.
+/// Returns the port that Pods query, which is the only port that serves `names`. If several ports do, selects the only
+/// one whose server block has the `kubernetes` plugin. Otherwise fails.
 fn queried_port(corefile: &Corefile, source_map: &SourceMap, names: &[String]) -> Result<String, Diagnostics> {
     let serves_names = |key: &&Key| is_plain_dns(key) && names.iter().any(|name| key.zone.contains(name));
     let ports = |include: &dyn Fn(&ServerBlock) -> bool| {
@@ -122,6 +123,7 @@ fn no_block_error(corefile: &Corefile, source_map: &SourceMap, name: &str, port:
     error_with_labels(source_map, &all, message).help(help).into()
 }
 
+/// Returns the error for several server blocks that serve the same name on the same port.
 fn ambiguous_error(source_map: &SourceMap, name: &str, candidates: &[CandidateBlock<'_>]) -> Diagnostics {
     let message = msg!("{} server blocks serve `{}` on the same port", candidates.len(), display_name(name));
     let help =
@@ -131,6 +133,7 @@ fn ambiguous_error(source_map: &SourceMap, name: &str, candidates: &[CandidateBl
         .into()
 }
 
+/// Returns the error for advertised DNS names that are split across two server blocks.
 fn multiple_blocks_error(source_map: &SourceMap, first: &Key, other: &Key) -> Diagnostics {
     let message = "the RocketMQ names are split across two server blocks";
     let error = Diagnostic::error(code::SERVER_BLOCK_UNCLEAR, message);

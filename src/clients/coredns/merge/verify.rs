@@ -11,7 +11,7 @@ use crate::clients::coredns::corefile::{Corefile, Token};
 pub(super) enum ExpectedChange<'a> {
     /// The server block with this index has exactly one `hosts` directive, which resolves these records.
     Hosts(usize, &'a [Record]),
-    /// The server block with this index (first field) gains this many directives (second field).
+    /// The fields are a server block's index and the number of directives that the block gains.
     Directives(usize, usize),
     /// The Corefile gains one server block.
     Block,
@@ -56,7 +56,7 @@ fn resolves_record(hosts: &Hosts<'_>, record: &Record) -> bool {
 /// For each server block, the text of its keys and the token texts of each directive.
 type BlockTokens = Vec<(Vec<String>, Vec<Vec<String>>)>;
 
-/// Returns the tokens of all server blocks, except the excluded ones.
+/// Returns the token texts of all server blocks. Omits the tokens for which `is_excluded` returns true.
 fn block_tokens(corefile: &Corefile, is_excluded: impl Fn(&Token) -> bool) -> BlockTokens {
     let texts = |tokens: &mut dyn Iterator<Item = &Token>| -> Vec<String> {
         tokens.filter(|token| !is_excluded(token)).map(|token| token.text.clone()).collect()
