@@ -21,7 +21,7 @@ pub(super) struct Server<'a> {
     pub(super) object: &'a Node,
     pub(super) pod: PodSpec<'a>,
     pub(super) container: &'a Container,
-    /// The manifest of the container.
+    /// The manifest of the container. `container` holds what discovery derived from it.
     pub(super) container_spec: view::Container<'a>,
     pub(super) environment: &'a Environment,
     pub(super) scripts: Scripts,
@@ -29,6 +29,8 @@ pub(super) struct Server<'a> {
 }
 
 impl<'a> Server<'a> {
+    /// Builds the server for a discovered component. `object` is the manifest of its workload.
+    /// Returns `None` if the component's workload or container cannot be found.
     pub(super) fn new(
         inventory: &'a Inventory,
         sources: &Sources,
@@ -124,12 +126,13 @@ impl<'a> Server<'a> {
             && self.program().is_some_and(|program| program.call != LaunchMethod::Java && program.before.is_empty())
     }
 
-    /// Like [`Self::is_started_by_script`], in an official image or a mirror with the same name and layout.
+    /// Returns true if RocketMQ's start scripts launch the server in an official image. A mirror with the same name and
+    /// layout counts as official.
     pub(super) fn uses_official_start_scripts(&self) -> bool {
         self.container.is_official_or_mirror() && self.container.has_usual_layout && self.is_started_by_script()
     }
 
-    /// Returns the location of `command`, or else of `args`, `image` or the container.
+    /// Returns the location of the first of these that exists: `command`, `args`, `image`, the container.
     pub(super) fn command_location(&self) -> Option<Location> {
         ["command", "args", "image"]
             .iter()

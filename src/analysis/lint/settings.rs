@@ -13,7 +13,7 @@ use crate::diagnostic::source::{Location, Sources};
 use crate::rocketmq::keys::{self, ConfigFile};
 use crate::rocketmq::{Image, Version};
 
-/// The most config entries that are checked per file. RocketMQ has fewer keys than this.
+/// The maximum number of config entries to check per file. RocketMQ has fewer keys than this.
 const MAX_CONFIG_ENTRIES: usize = 2000;
 
 /// The config entries that a RocketMQ server reads, and how completely they are known.
@@ -28,7 +28,7 @@ pub(super) struct ServerConfig {
     pub(super) json_error: Option<(Option<Location>, bool)>,
 }
 
-/// How much of a server's config `entries` contains.
+/// How much of a server's config is known.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Completeness {
     /// The entries are everything that the server reads.
@@ -112,7 +112,7 @@ impl ServerConfig {
         }
     }
 
-    /// Returns the value of `key`, `default` if the key is certainly unset, or `None` if the value is unknown.
+    /// Returns the value of `key`. Returns `default` if the key is certainly unset, and `None` if the value is unknown.
     pub(super) fn value_or<'s>(&'s self, key: &str, default: &'s str) -> Option<&'s str> {
         if self.lacks_key(key) { Some(default) } else { self.value(key) }
     }
@@ -134,6 +134,7 @@ impl Deref for ServerConfig {
     }
 }
 
+/// Returns the location of the JSON syntax error in `file`, and whether truncation caused the error.
 fn locate_json_error(sources: &Sources, file: &ConfigText) -> Option<(Option<Location>, bool)> {
     let error = file.json_error()?;
     Some((ConfigLocator::new(sources, file).line(error.line), error.is_truncated))
@@ -185,8 +186,8 @@ fn role_from_variables(component: &DiscoveredComponent, scripts: &Scripts) -> Ve
     values.map(|value| ConfigEntry { key: value.with("brokerRole".to_owned()), value }).collect()
 }
 
-/// Concatenates and normalizes everything from which a startup script could get a config key: mounted files, scripts
-/// and variable names. Returns `None` if some of those sources are not in the input.
+/// Returns the text in which a startup script could find a config key: mounted files, scripts and variable names,
+/// concatenated and normalized. Returns `None` if some of those sources are not in the input.
 fn key_source_text(inventory: &Inventory, component: &DiscoveredComponent, scripts: &Scripts) -> Option<String> {
     const IMAGE_CONFIG_KEYS: &str = "brokerClusterName brokerName brokerId brokerRole";
     let (container, workload) = (component.container.as_ref()?, inventory.workload(component)?);
@@ -208,7 +209,7 @@ fn key_source_text(inventory: &Inventory, component: &DiscoveredComponent, scrip
     Some(all.map(|line| normalize_key(line) + "\n").collect())
 }
 
-/// Removes case and underscores, because a script can turn `BROKER_IP1` into `brokerIP1`.
+/// Lowercases `text` and removes its underscores, because a script can turn `BROKER_IP1` into `brokerIP1`.
 fn normalize_key(text: &str) -> String {
     text.replace('_', "").to_ascii_lowercase()
 }

@@ -14,7 +14,8 @@ use crate::diagnostic::Code;
 pub(super) struct Rule {
     /// The rule's number and name, which never change.
     pub(super) code: Code,
-    /// The check that runs on the values or on the cluster model derived from the input. `rmq render` runs only these.
+    /// The check that runs on the values, or on the cluster model derived from the input.
+    /// `rmq render` runs only model checks.
     pub(super) model_check: Option<ModelCheck>,
     /// The checks of manifests and config files.
     pub(super) manifest_checks: &'static [Check],
@@ -22,7 +23,7 @@ pub(super) struct Rule {
     pub(super) suppresses: &'static [Suppression],
 }
 
-/// Hides the findings that have the given code, because they are only a consequence of another finding.
+/// A code whose findings are hidden, because they are only a consequence of another finding.
 #[derive(Clone, Copy)]
 pub(super) enum Suppression {
     /// Hides findings with this code anywhere in the file that contains the causing finding.

@@ -5,7 +5,8 @@ use crate::analysis::lint::server::Server;
 use crate::analysis::lint::settings::ServerConfig;
 use crate::cluster::Role;
 
-/// Returns the configs of all brokers in the namespace of `server`, if its `brokerRole` is fixed to `broker_role`.
+/// Returns the configs of all brokers in the namespace of `server`, provided that `server` has the fixed role
+/// `broker_role`.
 ///
 /// Returns `None` unless every config is fully known: an unknown broker could be the missing master or slave.
 pub(crate) fn broker_configs_in_namespace<'s, 'a>(

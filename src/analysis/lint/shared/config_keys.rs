@@ -5,7 +5,7 @@ use crate::diagnostic::redact::MASK;
 use crate::diagnostic::{Severity, nearest};
 use crate::rocketmq::keys::{ConfigFile, DefaultValue, Key, Table};
 
-/// The keys for identity, addresses, storage, replication and access control. All other keys are only tuning.
+/// The keys for identity, addresses, storage, replication and access control. All other keys only tune the server.
 const ESSENTIAL_KEYS: &str = "\
 brokerClusterName brokerName brokerId brokerRole rocketMQClusterName proxyMode \
 brokerIP1 brokerIP2 listenPort haListenPort namesrvAddr grpcServerPort remotingListenPort remotingAccessAddr \
@@ -29,7 +29,7 @@ pub(crate) fn is_same_key(left: &str, right: &str) -> bool {
     normalized(left).eq(normalized(right))
 }
 
-/// Returns `key` up to its first invalid character. The rest may be a value, for example after a full-width `＝`.
+/// Returns `key` up to its first invalid character. The rest may be a value, as when a full-width `＝` replaces `=`.
 pub(crate) fn key_prefix(key: &str) -> &str {
     key.split(|ch: char| !ch.is_ascii_alphanumeric() && !"._-".contains(ch)).next().unwrap_or_default()
 }
@@ -45,7 +45,7 @@ pub(crate) fn redacted_key(key: &str, value: &str) -> String {
     if prefix == key { key.to_owned() } else { format!("{prefix}…") }
 }
 
-/// Returns the known key that `key` is probably a typo of.
+/// Returns the known key that the user probably meant by the misspelt `key`.
 pub(crate) fn intended_key(table: Table, file_kind: ConfigFile, key: &str) -> Option<&'static str> {
     let (key, names): (_, Vec<&str>) = (key_prefix(key), table.keys(file_kind).map(|known| known.name).collect());
     names.iter().copied().find(|name| is_same_key(name, key)).or_else(|| nearest(key, names))

@@ -34,6 +34,7 @@ pub(super) const RULE: Rule = Rule {
 /// A command-line option: its short name, its long name, and whether it takes a value.
 type CliOption = (&'static str, &'static str, bool);
 
+/// The options that every server accepts, in addition to its `role_options`.
 const COMMON_OPTIONS: [CliOption; 2] = [("-h", "--help", false), ("-n", "--namesrvAddr", true)];
 
 const PRINT_AND_EXIT_OPTIONS: [CliOption; 3] =
@@ -78,6 +79,7 @@ fn check_initial_heap(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
         .then(|| Diagnostic::error(CODE, message).at(variable.location).help("set `-Xms` to the same size as `-Xmx`"))
 }
 
+/// Reports a volume that hides RocketMQ's installation directory, because it is mounted at or above that directory.
 fn check_mount_over_install_dir(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
     let home = server.rocketmq_home()?;
     let rest = home.strip_prefix(&mount.path)?;
@@ -86,6 +88,7 @@ fn check_mount_over_install_dir(_: &LintContext<'_>, server: &Server<'_>, mount:
     (rest.is_empty() || rest.starts_with('/')).then(|| Diagnostic::error(CODE, message).at(mount.location).help(help))
 }
 
+/// Reports a command that calls an `mq*` program at a path that the image does not have.
 fn check_program_path(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (home, program) = (rocketmq_home(server)?, server.program().filter(|program| program.word.starts_with("mq"))?);
     let args = server.container_spec.command_line();
@@ -147,7 +150,7 @@ fn check_unsplit_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     })
 }
 
-/// Returns the command-line options that are specific to the server with this role, as its `-h` output lists them.
+/// Returns the options that only some roles accept, as the `-h` output of the server with this role lists them.
 fn role_options(role: Role) -> &'static [CliOption] {
     const CONFIG: CliOption = ("-c", "--configFile", true);
     match role {
@@ -159,7 +162,7 @@ fn role_options(role: Role) -> &'static [CliOption] {
     }
 }
 
-/// Detects an option that makes a server exit: one that only prints something, or an unknown one.
+/// Reports an option that makes the server exit. Such an option is unknown, or only prints information.
 fn check_cli_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     // Skip a broker with an embedded proxy, because the start script consumes some of its options.
     let program =
@@ -181,7 +184,7 @@ fn matches_option((short, long, _): &CliOption, arg: &str) -> bool {
     arg == *short || arg == *long
 }
 
-/// Returns the first option that makes the server exit at startup: an unknown one, or one that only prints.
+/// Returns the first option that makes the server exit at startup, because it is unknown or only prints information.
 fn first_exiting_option(program: &Program) -> Option<&str> {
     let options = || role_options(program.role).iter().chain(&COMMON_OPTIONS);
     let mut args = program.arguments.iter().map(String::as_str);
@@ -192,7 +195,7 @@ fn first_exiting_option(program: &Program) -> Option<&str> {
             Some(option) if PRINT_AND_EXIT_OPTIONS.contains(option) => return Some(arg),
             Some((.., has_value)) if *has_value && name == arg => drop(args.next()),
             Some(_) => {}
-            // A prefix of a long option is accepted, and a value may directly follow a short option.
+            // The server accepts an abbreviated long option, and a value that directly follows a short option.
             None if options()
                 .any(|(short, long, has_value)| long.starts_with(name) || (*has_value && name.starts_with(short))) => {}
             None => return Some(arg),

@@ -17,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// On the host network, a broker occupies the range from its port minus 2 to its port plus 1. The replicas of a group
+/// On the host network, a broker occupies the ports from `listenPort - 2` to `listenPort + 1`. The replicas of a group
 /// use the same ports, on different nodes.
 const HOST_PORTS_PER_GROUP: u32 = 4;
 

@@ -31,8 +31,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             continue;
         };
         let sum = if jvm.direct.is_some() { "heap, direct memory and" } else { "heap and" };
-        // Only findings for values name the container. For manifests, the location identifies it, and identical
-        // messages can be grouped in the report.
+        // The message names the container only if the input is a values file. In manifests, the location identifies the
+        // container, and omitting the name lets the report group identical messages.
         let (severity, message) = if *limit < minimum_usage(jvm) {
             let named = msg!("the `{}` JVM needs more memory than its container's limit", name);
             (Severity::Error, model.road.select_message(named, "the JVM needs more memory than its container's limit"))
@@ -104,8 +104,9 @@ fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) ->
     }
 }
 
-/// Returns true if the broker allocates an enabled transient store pool. A fixed slave does not, nor does 4.x with
-/// `SYNC_FLUSH`. Source: `isTransientStorePoolEnable` in RocketMQ 4.9.7, 5.0.0 and 5.1.0.
+/// Returns true if the broker allocates the transient store pool when the pool is enabled. A broker with the fixed role
+/// `SLAVE` allocates no pool, and neither does a 4.x broker with `SYNC_FLUSH`.
+/// Source: `isTransientStorePoolEnable` in RocketMQ 4.9.7, 5.0.0 and 5.1.0.
 fn allocates_transient_pool(config: &ServerConfig) -> bool {
     let is_static_slave = config.value("brokerRole") == Some("SLAVE") && !config.is_on("enableControllerMode");
     !is_static_slave && (version_may_be_at_least(config, V5) || config.value("flushDiskType") != Some("SYNC_FLUSH"))

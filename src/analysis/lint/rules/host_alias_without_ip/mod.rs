@@ -1,4 +1,5 @@
-//! A node without an IP address, which `hostAliases` needs so that a broker can resolve its own name at startup.
+//! A node that has no IP address in the values. `hostAliases` needs the address, so that a broker can resolve its own
+//! name at startup.
 //!
 //! Sources:
 //! - RocketMQ 4.9.3, `broker/.../broker/BrokerController.java`, line 217: `brokerIP1` becomes the address of the

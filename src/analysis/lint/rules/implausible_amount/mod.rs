@@ -43,7 +43,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Returns an implausible amount as Kubernetes reads it, and the help. `name` is the resource, such as `cpu`.
+/// Returns two messages for an implausible amount: how Kubernetes reads the amount, and how to fix it.
+/// `name` is the resource, such as `cpu`.
 fn describe_implausible_amount(name: &str, amount: &Fact<Quantity>) -> Option<(Message, Message)> {
     let number = amount.units();
     match name {

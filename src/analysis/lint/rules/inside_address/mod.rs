@@ -22,8 +22,8 @@ pub(super) fn check_host_port(server: &Server<'_>) -> Option<Diagnostic> {
     Some(Diagnostic::error(CODE, message).at(server.host_port()?.location).help(broker_address::NODE_ADDRESS_HELP))
 }
 
-/// Reports an exposed broker that advertises a cluster-internal address. If the address is externally reachable, runs
-/// the `node-port-differs` check instead, because clients connect to exactly `brokerIP1:listenPort`.
+/// Reports an exposed broker that advertises a cluster-internal address. For any other address, this function runs the
+/// `node-port-differs` check, because clients connect to exactly `brokerIP1:listenPort`.
 fn check_broker_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
     let exposure = service.external_exposure()?;
     let server = context.backends(service).find(|server| server.is_broker() && !server.workload.is_on_host_network)?;
@@ -70,7 +70,7 @@ fn check_name_server_service<'a>(context: &LintContext<'a>, service: &'a Service
     Some(exposure.warning(CODE, message).help(help))
 }
 
-/// Returns the Service port that targets the broker's `listenPort`, and that `listenPort`.
+/// Returns the Service port that targets the broker's `listenPort`, together with the value of `listenPort`.
 fn broker_service_port<'s>(
     context: &LintContext<'_>,
     server: &Server<'_>,
@@ -84,8 +84,8 @@ fn broker_service_port<'s>(
     Some((service.ports.iter().find(|port| server.target_port(port) == Some(listen_port))?, listen_port))
 }
 
-/// Describes the broker's advertised address if it is cluster-internal. Returns an error severity if that is certain,
-/// and a warning otherwise.
+/// Describes the broker's advertised address if it is cluster-internal. The severity is an error if external clients
+/// certainly cannot reach the address, and a warning otherwise.
 fn describe_internal_address(context: &LintContext<'_>, server: &Server<'_>) -> Option<(Message, Severity)> {
     match server.config.value("brokerIP1") {
         _ if server.workload.is_on_host_network => None,

@@ -59,6 +59,7 @@ fn is_own_name_server(cluster: &Cluster, address: &str) -> bool {
     endpoints.any(|endpoint| is_internal(endpoint) || endpoint.outside.as_ref().is_some_and(is_external))
 }
 
+/// Warns that the joined cluster must also use TLS if this cluster uses TLS internally.
 fn check_tls(cluster: &Cluster) -> Option<Diagnostic> {
     if !cluster.uses_internal_tls() {
         return None;
@@ -71,6 +72,7 @@ fn check_tls(cluster: &Cluster) -> Option<Diagnostic> {
     Some(finding)
 }
 
+/// Reports that external clients of the joined cluster cannot reach the new brokers, unless those are exposed.
 fn check_reachability(cluster: &Cluster) -> Option<Diagnostic> {
     let is_internal = *cluster.external.exposure == Exposure::Inside;
     if !is_internal {

@@ -1,4 +1,4 @@
-//! A broker that cannot advertise its load balancer, because the address is not configured.
+//! A broker that cannot advertise the address of its load balancer, because that address is not configured.
 //!
 //! Sources:
 //! - RocketMQ 5.5.0, `namesrv/.../routeinfo/RouteInfoManager.java`: routes hold the address as the broker sent it.

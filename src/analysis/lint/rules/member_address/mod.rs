@@ -30,6 +30,7 @@ fn check_missing_controllers(config: &ServerConfig) -> Option<Diagnostic> {
     })
 }
 
+/// Reports the first unreachable address in the Raft peer list or, without a peer list, in `controllerAddr`.
 fn check_addresses<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let file = &server.config;
     let peer_addresses =

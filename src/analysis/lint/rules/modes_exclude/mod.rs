@@ -1,4 +1,4 @@
-//! Controller mode and DLedger enabled together.
+//! A broker config that enables both controller mode and DLedger.
 
 use super::{Check, Rule, Suppression, dledger_message_loss, raft_group_size, raft_id};
 use crate::analysis::lint::shared::harmful_setting::{HarmfulSetting, V5, version_may_be_at_least};

@@ -52,7 +52,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Returns why Prometheus has no series for the cluster, and how to fix that.
+/// Returns a message that explains why Prometheus has no time series for the cluster, and a help text with the fix.
 fn missing_series_problem(cluster: &Cluster) -> Option<(&'static str, &'static str)> {
     if !cluster.version.has_builtin_metrics() {
         return Some((

@@ -1,4 +1,4 @@
-//! A name server list that is missing, malformed or incomplete, or has an address that reaches no name server.
+//! A name server list that is missing, malformed or incomplete, or that contains an unreachable address.
 
 use std::collections::BTreeSet;
 
@@ -83,6 +83,7 @@ fn check_address_list<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Opt
     ))
 }
 
+/// Checks the syntax of `namesrvAddr` in config files that no Pod reads.
 fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let check = |file: &ServerConfig| {
         let list = &file.get("namesrvAddr")?.value;
@@ -91,6 +92,7 @@ fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diag
     findings.extend(context.unreferenced_configs().filter_map(check));
 }
 
+/// Checks the syntax of `spec.nameServers` in a custom resource of the RocketMQ Operator.
 fn check_operator_name_servers(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
     let (managed, list) = (workload.operated.as_ref()?, object.get("spec")?.get("nameServers")?);
     let (severity, message, help) = syntax_problem(managed.role, list.as_str()?)?;
@@ -171,6 +173,7 @@ fn partial_registration_problem(listed_count: u32, total_count: u32) -> Option<A
         .then(|| address_error(message, "list each name server by its own DNS name, separated by `;`"))
 }
 
+/// Returns why `server` cannot use the name server address `host:port`, or `None` if no problem is known.
 fn address_problem<'a>(
     context: &LintContext<'a>,
     server: &Server<'a>,
@@ -251,8 +254,8 @@ fn is_joined_name_server(server: &Server<'_>, host: &str) -> bool {
     addresses.any(|address| address.rsplit_once(':').is_some_and(|(joined, _)| joined == host))
 }
 
-/// Returns the problem with an address that reaches none of the name servers in the input. An input without name
-/// servers is not reported, because they may be defined elsewhere.
+/// Returns the problem with an address that reaches none of the name servers in the input. Returns `None` if the input
+/// has no name servers, because they may be defined elsewhere.
 fn missing_service_problem<'a>(
     context: &LintContext<'a>,
     server: &Server<'a>,

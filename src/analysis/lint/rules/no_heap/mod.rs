@@ -1,4 +1,4 @@
-//! A server without a heap size: the default of the image ignores the container's memory limit.
+//! A server without a heap size. The image's default heap size ignores the container's memory limit.
 
 use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::Variable;

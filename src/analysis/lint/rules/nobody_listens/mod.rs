@@ -22,7 +22,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// Reports a probe whose port is undefined, has no listener, or does not serve the HTTP that the probe expects.
+/// Reports a probe whose port is undefined or has no listener, and an HTTP probe on a port that does not serve HTTP.
 pub(super) fn check_probe(
     context: &LintContext<'_>,
     server: &Server<'_>,
@@ -68,7 +68,8 @@ fn check_container_ports(context: &LintContext<'_>, server: &Server<'_>) -> Opti
         .then(|| first.warning(CODE, message).help(listening_ports_help(context, server)))
 }
 
-/// Reports a Service port on whose target no process listens. Skips headless Services: their ports are informational.
+/// Reports a Service port if no process listens on its `targetPort`.
+/// Skips headless Services, because their ports are only informational.
 fn check_service_port<'a>(context: &LintContext<'a>, service: &'a Service, port: &ServicePort) -> Option<Diagnostic> {
     if service.is_headless {
         return None;

@@ -1,4 +1,4 @@
-//! A Service that exposes a broker on another port than the `listenPort` that the broker advertises.
+//! A Service whose external port differs from the `listenPort` that the broker advertises.
 
 use super::{LintContext, Rule};
 use crate::analysis::discovery::{Service, ServicePort};

@@ -53,8 +53,8 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Reports a node port in manifests that is outside Kubernetes' default range. The `port-clash` rule calls this, and
-/// merges the results of both rules into one finding per Service.
+/// Reports a node port in manifests that is outside Kubernetes' default range. The `port-clash` rule calls this
+/// function, and merges the results of both rules into one finding per Service.
 pub(super) fn check_default_range(node_port: &Fact<u16>) -> Option<Diagnostic> {
     let range = DEFAULT_NODE_PORT_RANGE;
     let message = msg!(

@@ -1,4 +1,4 @@
-//! An object that the API server rejects: for its name, namespace, kind, ports, mounts or field types.
+//! An object that the API server rejects because of its name, namespace, kind, ports, mounts or field types.
 
 use std::collections::BTreeSet;
 
@@ -34,6 +34,7 @@ const DNS_LABEL_HELP: &str = "use at most 63 lower-case letters, digits and `-`,
 const DNS_SUBDOMAIN_HELP: &str =
     "use at most 253 lower-case letters, digits, `-` and `.`, with a letter or digit at both ends";
 
+/// Checks the kind, name and namespace of the workloads, Services and ConfigMaps that belong to RocketMQ.
 fn check_metadata(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let unmounted = context
         .unmounted
@@ -49,6 +50,7 @@ fn check_metadata(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     }
 }
 
+/// Reports an object without a `kind`.
 fn check_kind(object: &Node) -> Option<Diagnostic> {
     // The synthetic ConfigMap for config files on disk has no location.
     object.location?;
@@ -88,6 +90,7 @@ fn check_container_name(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diag
     check_name(server.container_spec.get("name")?, is_dns_label, message, DNS_LABEL_HELP)
 }
 
+/// Reports the name in `node` if `is_valid` rejects it. Skips empty names and placeholders.
 fn check_name(
     node: &Node,
     is_valid: fn(&str) -> bool,
@@ -102,7 +105,7 @@ fn check_name(
     Some(Diagnostic::error(CODE, message).at(node.location).help(help))
 }
 
-/// Returns true for a name that is substituted later, such as `RELEASE-NAME` from older versions of `helm template`.
+/// Returns true for a placeholder name, such as the `RELEASE-NAME` that older versions of `helm template` print.
 fn is_placeholder(text: &str) -> bool {
     !text.contains(char::is_control) && (has_placeholder(text) || text.contains("RELEASE-NAME") || text.contains("__"))
 }
@@ -111,7 +114,7 @@ fn is_dns_label(text: &str) -> bool {
     text.len() <= 63 && has_dns_label_syntax(text)
 }
 
-/// Like `is_dns_label`, but without the length limit.
+/// Returns true if `text` has the syntax of a DNS label, whatever its length.
 fn has_dns_label_syntax(text: &str) -> bool {
     let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     !text.is_empty() && text.bytes().all(is_allowed) && !text.starts_with('-') && !text.ends_with('-')
@@ -163,6 +166,7 @@ fn check_port_names(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
     Some(Diagnostic::error(CODE, message).at(name.location).help("choose a different value"))
 }
 
+/// Reports a Service with missing or duplicate port names, or with a field that its `type` does not allow.
 fn check_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
     let mut names = BTreeSet::new();
     let unnamed = service

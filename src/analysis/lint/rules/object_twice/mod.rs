@@ -1,4 +1,4 @@
-//! A workload that one file defines twice. `pipeline::lint` detects it while it loads the files.
+//! A workload that is defined twice in one file. `pipeline::lint` detects the duplicate while loading the files.
 
 use super::Rule;
 use crate::analysis::discovery::Workload;

@@ -69,6 +69,7 @@ fn is_secret(key: &str, value: &str) -> bool {
     !is_switch && without_secrets(key, &node).value != node.value
 }
 
+/// Reports plain-text passwords in ConfigMap entries, such as ACL files and the dashboard's `users.properties`.
 fn check_config_maps(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let has_secret_key = |text: &str| {
         let mut values = text.lines().filter_map(|line| {

@@ -36,7 +36,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Returns true if `peers` lists all known replicas and more. The additional peers may be defined in another file.
+/// Returns true if `peers` lists every known replica and at least one other peer, which another file may define.
 fn lists_additional_peers(peers: &str, members: &[Member]) -> bool {
     let ids: Vec<&str> = peers.split(';').filter_map(|peer| Some(peer.trim().split_once('-')?.0)).collect();
     ids.len() > members.len() && members.iter().all(|member| ids.contains(&member.id.as_str()))
@@ -70,7 +70,7 @@ fn address_problem(member: &Member, host: &str, port: &str) -> Option<(Severity,
         && actual_host.strip_prefix(host).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'));
     match host {
         _ if is_match => None,
-        // The per-Pod Service, which has the name of the Pod, exposes only the client ports and not the Raft port.
+        // The per-Pod Service has the same name as the Pod. It exposes the client ports, but not the Raft port.
         _ if host == pod => Some((Severity::Error, msg!("the Service `{}` does not expose port {}", host, port))),
         _ => Some((Severity::Warning, msg!("no object that `rmq` renders resolves `{}` to Pod `{}`", host, pod))),
     }

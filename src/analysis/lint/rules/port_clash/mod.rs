@@ -82,7 +82,8 @@ fn check_metrics_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Reports a clash of a broker's ports with other ports of its Pod. A broker also uses its port minus 2 (VIP channel).
+/// Reports a broker port that clashes with another port in the Pod. The broker also listens on `listenPort - 2`, the
+/// VIP channel.
 fn check_broker_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let first_port = &cluster.brokers.first_port;
     let members = cluster.groups.iter().flat_map(|group| group.members.iter().map(move |member| (group, member)));
@@ -117,6 +118,7 @@ fn check_broker_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
+/// Returns the formulas that produce the two node ports, or one formula if both are the same.
 fn describe_port_allocation(first: &NodePort, second: &NodePort) -> Message {
     if first.formula == second.formula {
         return first.formula.clone();
@@ -124,8 +126,8 @@ fn describe_port_allocation(first: &NodePort, second: &NodePort) -> Message {
     msg!("{}; {}", first.formula, second.formula)
 }
 
-/// Returns the values field that causes a node port clash, and the help text. The field is the port step or group
-/// stride if two brokers clash, and otherwise one of the base ports.
+/// Returns the values field that causes a node port clash, and the help text. If two brokers clash, the field is the
+/// port step or the group stride. Otherwise it is one of the base ports.
 fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<()>, Message) {
     let brokers = &cluster.brokers;
     if first.port.field != second.port.field {
@@ -140,7 +142,8 @@ fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<
     (brokers.group_port_stride.with(()), help.into())
 }
 
-/// Reports one finding for each Service, with a label for each further port that is in use or out of range.
+/// Reports node ports that are in use or out of range. Each Service gets at most one finding, which points at the first
+/// such port and labels the others.
 fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let selecting: BTreeSet<&ObjectPath> = context.services().map(|service| &service.place).collect_set();
     let is_relevant = |service: &&Service| {
@@ -160,7 +163,8 @@ fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     }
 }
 
-/// Reports a node port that is in use or out of range. `seen_node_ports` collects the node ports of the same Service.
+/// Reports a node port that is in use or out of range. `seen_node_ports` holds the node ports already checked in this
+/// Service.
 fn check_service_port(
     context: &LintContext<'_>,
     service: &Service,

@@ -16,15 +16,16 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// A probe must give a broker more than this many seconds to start. This limit and the one for large stores are
-/// heuristics, because recovery time grows with the store.
+/// A probe must give a broker more than this many seconds to start. This threshold and `LARGE_STORE_STARTUP_SECONDS`
+/// are heuristics, because recovery time grows with the store.
 const MIN_STARTUP_SECONDS: u64 = 60;
 
+/// The startup time that a probe should allow a broker with a large store (see `LARGE_STORE_BYTES`).
 const LARGE_STORE_STARTUP_SECONDS: u64 = 300;
 
 const LARGE_STORE_BYTES: u64 = 500 << 30;
 
-/// Commands that make an `exec` probe depend on an open port, unlike `pgrep` or `test -f`.
+/// Commands that use or inspect the network. An `exec` probe with such a command succeeds only once a port is open.
 const NETWORK_TOOLS: [&str; 8] = ["mqadmin", "nc", "ncat", "netstat", "ss", "curl", "wget", "telnet"];
 
 fn check_probe_deadline(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
@@ -70,7 +71,7 @@ fn needs_open_port(probe: &Node) -> bool {
         || command.any(connects)
 }
 
-/// Returns the seconds from the start of the container to the last failure that a probe tolerates.
+/// Returns the seconds from container start until the kubelet restarts the container, if the probe keeps failing.
 fn probe_deadline_seconds(probe: &Node) -> Option<u64> {
     // Kubernetes treats a probe field that is 0 as unset, and uses the default.
     let number = |field, default: u64| match probe.get(field).and_then(Node::scalar_to_string) {

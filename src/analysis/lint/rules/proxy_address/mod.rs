@@ -13,10 +13,10 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: None, manifest_checks: &[Check::Port(check_exposed_port)], suppresses: &[] };
 
 /// Reports an exposed proxy port that external clients cannot use. A proxy advertises its container port to gRPC
-/// clients, and `remotingAccessAddr` with its container port to remoting clients.
+/// clients. To remoting clients, it advertises `remotingAccessAddr` and its container port.
 fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port: &ServicePort) -> Option<Diagnostic> {
     let is_node_port = service.external_exposure()?.as_str() == "NodePort";
-    // Without `-pc` or a mounted config, a proxy uses the file of its image, which sets no addresses.
+    // Without `-pc` or a mounted config, a proxy uses the config file in its image. That file sets no addresses.
     let uses_image_config = |server: &Server<'_>| {
         let has_custom_config = server.environment.mentions(&["-pc", "--proxyConfigPath"])
             || server.container.mounts.iter().any(|mount| ["json", "conf"].iter().any(|end| mount.path.ends_with(end)));

@@ -1,4 +1,4 @@
-//! Proxies in front of brokers that cannot serve them.
+//! Brokers whose version or config is incompatible with the proxies in front of them.
 //!
 //! Sources:
 //! - apache/rocketmq#6262: the port in a proxy's response.
@@ -37,6 +37,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
+/// Reports values that enable proxies on a RocketMQ version below `MIN_PROXY_VERSION`.
 fn check_version(source: ModelSource, brokers: &Brokers, diagnostics: &mut Diagnostics) {
     let Ok(version) = &brokers.version else { return };
     if source == ModelSource::Values && version.value < MIN_PROXY_VERSION {

@@ -42,8 +42,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Returns true if the Raft group may have more peers than the input has replicas: `dLegerPeers` lists more, or the
-/// config file is unknown.
+/// Returns true if the Raft group may have peers outside the input. That is the case if `dLegerPeers` lists more peers
+/// than there are replicas, or if the config file is unknown.
 fn may_have_more_peers(brokers: &Brokers) -> bool {
     let Ok(config) = &brokers.config else { return true };
     let peers =
@@ -52,6 +52,7 @@ fn may_have_more_peers(brokers: &Brokers) -> bool {
     peers.is_some_and(|peers| peers > usize::try_from(replicas).unwrap_or(usize::MAX))
 }
 
+/// Reports a Raft group that has one broker, or an even number of brokers.
 fn check_broker_count(source: ModelSource, replicas: &Fact<u32>) -> Option<Diagnostic> {
     let finding = match **replicas {
         1 => replicas
@@ -80,7 +81,7 @@ fn check_broker_count(source: ModelSource, replicas: &Fact<u32>) -> Option<Diagn
     Some(finding)
 }
 
-/// Reports one controller or an even number of controllers. They form a Raft group, and need a quorum for failover.
+/// Reports a controller count of one, or an even count. Controllers form a Raft group, and need a quorum for failover.
 fn check_controller_count(source: ModelSource, count: &Fact<u32>) -> Option<Diagnostic> {
     let help = source.select_message(
         msg!("set `{}: 3`", count.field),

@@ -54,6 +54,7 @@ fn check_missing_id(config: &ServerConfig) -> Option<Diagnostic> {
         .then(|| group.value.error(CODE, message).help("add this peer's ID, such as `dLegerSelfId=n0`"))
 }
 
+/// Reports a peer list that has fewer entries than the workload has replicas. Checks only configs that a script edits.
 fn check_peer_count(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     if !matches!(server.config.completeness, Completeness::Scripted(_)) {
         return None;
@@ -76,7 +77,7 @@ fn check_shared_id(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnosti
         .then(|| id.value.error(CODE, message).help(help))
 }
 
-/// Reports a controller without a config file, which therefore has no Raft ID and no peer list.
+/// Reports a controller that has no config file, and therefore no Raft ID and no peer list.
 fn check_controller_config(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let message = "the controller exits at startup: it has no config file to set `controllerDLegerPeers`";
     let help = "add a config file with `controllerDLegerGroup`, `controllerDLegerPeers` and `controllerDLegerSelfId`, \

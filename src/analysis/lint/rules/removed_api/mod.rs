@@ -1,4 +1,4 @@
-//! An object whose API version Kubernetes has removed, or that has none.
+//! An object whose `apiVersion` is missing, or has been removed from Kubernetes.
 
 use std::collections::BTreeSet;
 

@@ -15,6 +15,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports a Service port if some of the selected Pods listen on its `targetPort` and others do not.
 fn check_mixed_backends<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
     if service.is_headless {
         return None;
@@ -40,8 +41,8 @@ fn check_mixed_backends<'a>(context: &LintContext<'a>, service: &'a Service) -> 
     )
 }
 
-/// Reports a Service whose selector matches no server, although its name matches a workload or its `serviceName`.
-/// Skipped if another Service selects that workload. The `name-server-address` rule covers name servers.
+/// Reports a Service that selects no server, although a workload has the Service's name as its name or `serviceName`.
+/// Skips a workload that another Service selects. The `name-server-address` rule covers name servers.
 fn check_selector_without_pods(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     for server in context.servers.iter().filter(|server| server.role != Role::NameServer) {
         let workload = server.workload;

@@ -10,8 +10,8 @@ pub(crate) const CODE: Code = Code { number: 122, name: "service-name-missing" }
 pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: None, manifest_checks: &[Check::Server(Role::ALL, check_service_name)], suppresses: &[] };
 
-/// Reports a `serviceName` without a Service. Applies only if the input has other Services for RocketMQ: otherwise all
-/// Services may be in another file.
+/// Reports a `serviceName` that names no Service. The check applies only if the input has other Services for RocketMQ,
+/// because otherwise all Services may be in another file.
 fn check_service_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let name = server.workload.service_name.as_ref().filter(|name| context.service(None, name).is_none())?;
     let servers = [Role::NameServer, Role::Broker, Role::Controller]

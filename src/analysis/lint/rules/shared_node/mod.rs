@@ -56,6 +56,7 @@ fn anti_affinity_help(has_enough_nodes: bool) -> &'static str {
     }
 }
 
+/// Reports a `Broker` resource of the RocketMQ Operator whose replicas can run on the same node.
 fn check_operator_brokers(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
     workload.operated.as_ref().filter(|managed| managed.role == Role::Broker && managed.replicas > 0)?;
     let spec = object.get("spec")?;

@@ -25,6 +25,7 @@ fn check_server<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Di
     check_slave_has_master(&server.config, &broker_configs_in_namespace(context, server, "SLAVE")?)
 }
 
+/// Reports slaves without a master among the config files that no Pod reads.
 fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     for files in context.unmounted.iter().map(|map| &map.files).chain([&context.standalone_files]) {
         let configs: Vec<&ServerConfig> =

@@ -86,8 +86,8 @@ fn check_controllers(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Reports a volume that is not mounted at the store path, if a start script edits the broker config. `check_model`
-/// covers config files that are read unmodified.
+/// Reports a volume that is not mounted at the store path. This check covers broker configs that a start script edits,
+/// and `check_model` covers unmodified config files.
 fn check_scripted_store_path(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let is_scripted = matches!(server.config.completeness, Completeness::Scripted(Some(_)))
         && context.inventory.store_volume(server.component).is_err();

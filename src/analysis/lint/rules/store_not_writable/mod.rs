@@ -23,6 +23,7 @@ const BLOCK_STORAGE_CLASSES: &str =
 /// The PVCs and storage classes in the input.
 #[derive(Default)]
 struct StorageIndex<'a> {
+    /// The PVC manifests, by namespace and name.
     pvcs: BTreeMap<(Option<String>, String), &'a Node>,
     /// Whether each storage class provisions block devices. The default class is also stored under the empty name.
     is_block_by_class: BTreeMap<String, bool>,
@@ -31,7 +32,9 @@ struct StorageIndex<'a> {
 /// Why a new volume belongs to root.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum RootOwnershipCause {
+    /// The volume is a `hostPath` of type `DirectoryOrCreate`, so the kubelet creates the directory as root.
     HostPath,
+    /// The storage class is known to provision block devices.
     BlockStorageClass,
     /// The storage class is not in the input, but it is the default class or its name suggests a block device.
     LikelyBlockStorage,
@@ -94,6 +97,7 @@ fn is_named(node: &Node, name: &str) -> bool {
 }
 
 impl<'a> StorageIndex<'a> {
+    /// Indexes `node` if it is a PVC or a `StorageClass`, and ignores any other object.
     fn add(&mut self, context: &LintContext<'_>, identity: Identity, node: &'a Node) {
         if identity.is_kind("", "PersistentVolumeClaim") {
             self.pvcs.insert((identity.namespace, identity.name), node);

@@ -49,6 +49,7 @@ fn check_within_workload(context: &LintContext<'_>, server: &Server<'_>) -> Opti
     Some(Diagnostic::error(CODE, message).at(location).help(help))
 }
 
+/// Reports a broker that uses the same store as a broker in another workload.
 fn check_across_workloads(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut owners = BTreeMap::new();
     for server in context.servers_with_role(Role::Broker).filter(|server| server.config.is_complete()) {
@@ -68,7 +69,7 @@ fn check_across_workloads(context: &LintContext<'_>, findings: &mut Vec<Diagnost
     }
 }
 
-/// Returns the store volume and its mount, if the volume is persistent and the same for all Pods of the workload.
+/// Returns the store volume and its mount, if the volume is persistent and all Pods of the workload share it.
 fn shared_store<'a>(context: &'a LintContext<'_>, server: &Server<'a>) -> Option<(&'a Volume, &'a Mount)> {
     let volume = context.inventory.store_volume(server.component).ok()?.1?;
     let mut mounts = server.container.mounts.iter().filter(|mount| mount.volume == volume.name);

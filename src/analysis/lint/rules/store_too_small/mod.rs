@@ -1,4 +1,4 @@
-//! A PVC so small that it fills up permanently.
+//! A PVC that is too small for the commit log: once it is full, RocketMQ cannot free any space.
 //!
 //! Sources:
 //! - RocketMQ 5.5.0, `store/.../DefaultMessageStore.java`, `CleanCommitLogService`: the last file is never deleted.
@@ -22,8 +22,8 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// The minimum PVC size, in commit log files: one for the current file, which RocketMQ never deletes, one that
-/// consumers still read, and one for the consume queues and the index.
+/// The minimum PVC size, measured in commit log files. The PVC must hold the current file, which RocketMQ never
+/// deletes, and one file that consumers still read. The consume queues and the index take the space of a third.
 const MIN_COMMIT_LOG_FILES: u64 = 3;
 
 /// The default of `mappedFileSizeCommitLog`.

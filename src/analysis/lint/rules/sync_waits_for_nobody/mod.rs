@@ -21,6 +21,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// On RocketMQ 5, `SYNC_MASTER` waits for a slave only if `inSyncReplicas` is above 1.
 const SYNC_MASTER_ON_V5: HarmfulSetting = HarmfulSetting {
     pattern: "brokerRole=SYNC_MASTER",
     is_harmful: |file| {

@@ -1,4 +1,4 @@
-//! A RocketMQ version that discards timer messages and has no key to prevent it.
+//! A RocketMQ version that can discard timer messages, and has no config key to prevent the loss.
 //!
 //! Sources:
 //! - `TimerMessageStore.doPut` in 5.0.0 to 5.3.1: it retries indefinitely on a full disk (`SERVICE_NOT_AVAILABLE`), but

@@ -1,4 +1,4 @@
-//! TLS with a version or mode that does not fully support it.
+//! TLS that is enabled on a RocketMQ version or in a mode without full TLS support.
 //!
 //! Sources:
 //! - RocketMQ 5.4.0, `proxy/.../cert/TlsCertificateManager.java`: the first version that watches the files.

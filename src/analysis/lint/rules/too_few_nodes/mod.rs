@@ -1,4 +1,4 @@
-//! Fewer nodes than a broker group has replicas.
+//! A `nodes` list that has fewer entries than a broker group has replicas.
 //!
 //! Sources:
 //! - Kubernetes documentation, "Assigning Pods to Nodes" and "Volumes" (local).
@@ -45,7 +45,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Returns why each replica needs an entry in `nodes`, and the location of the value that causes it.
+/// Returns why each replica needs an entry in `nodes`, and the location of the setting that creates this requirement.
 fn pinning_reason(cluster: &Cluster) -> Option<(&'static str, Option<Location>)> {
     let (external, persistence) = (&cluster.external, &cluster.brokers.persistence);
     let is_exposed_on_nodes = external.exposure.uses_node_addresses();
@@ -62,6 +62,7 @@ fn pinning_reason(cluster: &Cluster) -> Option<(&'static str, Option<Location>)>
     Some((reason, external.exposure.location))
 }
 
+/// Warns about the broker Pods that stay Pending, because required anti-affinity allows one replica per node.
 fn report_pending_pods(cluster: &Cluster, node_count: usize, diagnostics: &mut Diagnostics) {
     let pods: Vec<&str> = cluster
         .groups

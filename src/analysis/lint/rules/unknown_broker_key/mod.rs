@@ -27,6 +27,7 @@ pub(super) const RULE: Rule = Rule {
 /// The maximum number of unknown keys to report per config, because each one is compared with all known keys.
 const MAX_FINDINGS: usize = 1000;
 
+/// Each kind of config file, with the role that reads it.
 const CONFIG_FILES: [(ConfigFile, Role); 4] = [
     (ConfigFile::Broker, Role::Broker),
     (ConfigFile::NameServer, Role::NameServer),
@@ -45,7 +46,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         let (Ok(keys), Ok(version), Ok(config)) = (&brokers.keys, &brokers.version, &brokers.config) else { continue };
         // `rmq` generates some keys from other values, and always uses the names that the RocketMQ version expects.
         let is_derived = |key: &str| model.road == ModelSource::Values && crate::values::is_derived_key(key);
-        // 5.3.2 reads this key, but is checked against the key list of 5.3.0.
+        // RocketMQ 5.3.2 reads this key, but `rmq` checks that version against the key list of 5.3.0, which lacks it.
         let is_newer = |key: &str| key == "timerEnableRetryUntilSuccess" && version.can_retry_timer_messages();
         let is_known = |key: &str| is_derived(key) || is_newer(key) || keys.table.broker_key(key).is_some();
         let is_unknown = |entry: &&ConfigEntry| !is_known(&entry.key);
@@ -58,7 +59,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Returns the finding for an unknown key, without help. If `keys` is for another version, it is always a warning.
+/// Returns the finding for an unknown key, without a help text. If `keys` is the list of another version, the finding
+/// is a warning regardless of `severity`.
 fn base_finding(severity: Severity, keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
     let (key, table) = (redacted_key(&entry.key, &entry.value), keys.table.version());
     let message = msg!("`{}` is not a broker config key in RocketMQ {}", key, table);
@@ -89,7 +91,7 @@ fn finding_for_manifests(keys: KnownKeys, version: Version, entry: &ConfigEntry,
     })
 }
 
-/// Returns the key to write instead: the name that this version has for it, or the correct spelling.
+/// Returns the key to use instead of `key`: its name in this RocketMQ version, or its correct spelling.
 fn replacement_key(keys: KnownKeys, key: &str) -> Option<&'static str> {
     if let Some(rename) = find_rename(ConfigFile::Broker, key) {
         return [rename.old, rename.new].into_iter().find(|name| keys.table.broker_key(name).is_some());
@@ -100,8 +102,8 @@ fn replacement_key(keys: KnownKeys, key: &str) -> Option<&'static str> {
     intended_key(keys.table, ConfigFile::Broker, key)
 }
 
-/// Returns true for a `mapedFileSize…` key, the spelling up to RocketMQ 4.4. Do not suggest the new spelling: the key
-/// would take effect, and a broker whose existing files have another size would not start.
+/// Returns true for a `mapedFileSize…` key, the spelling up to RocketMQ 4.4. Do not suggest the new spelling, because
+/// the key would then take effect. A broker does not start if its existing files have another size.
 fn has_legacy_maped_spelling(key: &str) -> bool {
     key.starts_with("mapedFileSize")
 }
@@ -140,7 +142,8 @@ fn check_line(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> 
         .or_else(|| broker_value_type::check_config_value(&key, &entry.value, config.version))
 }
 
-/// Checks the keys of config files that are mounted but unused, so that users see these findings before they fix `-c`.
+/// Checks the keys of config files that a Pod mounts but its server does not read. Users then see these findings before
+/// they fix the `-c` option.
 fn check_unread_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut seen = BTreeSet::new();
     for server in context.servers.iter().filter(|server| !server.component.can_read_mounted) {
@@ -198,7 +201,7 @@ fn check_renamed(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnosti
     Some(entry.key.warning(CODE, message).help(help))
 }
 
-/// Reports a key that only other versions have.
+/// Reports a key that this RocketMQ version does not read, because it was added later, removed, or has the wrong case.
 fn check_key_version_support(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
     let (file, key, version) = (config.file_kind(), entry.key.as_str(), config.version?);
     let table = keys::for_version(version)

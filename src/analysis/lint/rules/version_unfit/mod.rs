@@ -1,4 +1,4 @@
-//! A replicated mode on a version that does not support it, loses topics with it, or is untested.
+//! A replicated mode that is unsupported, can lose topics, or is untested on this RocketMQ version.
 //!
 //! Sources:
 //! - apache/rocketmq#9984, fixed in 5.5.0.
@@ -48,6 +48,7 @@ fn check_address_length(model: &Model, brokers: &Brokers, mode: Mode, version: &
     })
 }
 
+/// Reports a version on which `mode` is unsupported, can lose topics, or is untested.
 fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<Diagnostic> {
     let (is_values, version_number) = (model.road == ModelSource::Values, version.value);
     let subject = if is_values { format!("`mode: {}`", mode.as_str()) } else { "a replicated broker group".to_owned() };

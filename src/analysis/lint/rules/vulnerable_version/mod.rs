@@ -22,14 +22,15 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// Reports vulnerable broker versions. With values, the name servers run the same version, so their CVEs apply too.
+/// Reports vulnerable broker versions. If the input is a values file, the name servers run the same version, so their
+/// CVEs apply too.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let role = if model.road == ModelSource::Values { Role::NameServer } else { Role::Broker };
     let versions = model.brokers.iter().filter_map(|brokers| brokers.version.as_ref().ok());
     diagnostics.extend(versions.filter_map(|version| check_version(role, version)).collect());
 }
 
-/// Returns the finding for a server of this version, if it is affected.
+/// Returns a finding if a known CVE affects servers of this role and version.
 fn check_version(role: Role, version: &Fact<Version>) -> Option<Diagnostic> {
     let (first_fix, second_fix) = match version.major {
         4 => (Version::new(4, 9, 6), Version::new(4, 9, 7)),
