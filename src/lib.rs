@@ -29,7 +29,8 @@ pub mod diagnostic;
 pub mod output;
 pub mod pipeline;
 
-// Linters skip hidden modules, so these are visible to clippy and to the link check of `cargo xtask prove doc`.
+// Linters skip hidden modules. These modules are therefore not hidden from clippy or from the link check of `cargo
+// xtask prove doc`.
 #[cfg_attr(not(any(clippy, internal_docs)), doc(hidden))]
 pub mod analysis;
 #[cfg(feature = "cli")]

@@ -48,6 +48,8 @@ fn internal_row(address: &Address, suffix: &str, translator: Translator) -> [Str
     ]
 }
 
+/// Returns the cells of an external address: component, address, node or load balancer, source and purpose.
+/// Returns `None` if the address is not exposed.
 fn external_row(address: &Address, translator: Translator) -> Option<[String; 5]> {
     let node = address.node.as_ref()?;
     let external = address.outside.clone().unwrap_or_else(|| EMPTY_CELL.to_owned());
@@ -99,6 +101,7 @@ fn host_and_port(node: &ExternalPort) -> String {
     format!("{}:{}", node.address, node.port)
 }
 
+/// Returns the commands that test the external addresses, one per indented line.
 fn port_test_commands(addresses: &[Address]) -> String {
     let mut tests: Vec<&str> =
         addresses.iter().filter(|address| address.outside.is_some()).map(|address| address.test.as_str()).collect();
@@ -128,7 +131,7 @@ fn csv_record(address: &Address) -> String {
     fields.map(escape::csv).join(",") + "\n"
 }
 
-/// Returns JSON: `{"addresses": […]}`, each with the fields of [`Address`].
+/// Returns the JSON document `{"addresses": […]}`. Each list item has the fields of [`Address`].
 pub fn json(addresses: &[Address]) -> String {
     #[derive(Serialize)]
     struct AddressList<'a> {
@@ -167,6 +170,7 @@ fn with_node_port(address: &Address) -> Option<(&Address, &ExternalPort)> {
     address.node.as_ref().filter(|node| node.is_node).map(|node| (address, node))
 }
 
+/// Returns the `firewall-cmd` commands that open the ports of `addresses` on one node.
 fn node_firewall_commands(node: &ExternalPort, addresses: &[&Address], translator: Translator) -> String {
     let open_port = |Address { name, purpose, source, node, .. }: &&Address| {
         let comment = translator.message(&msg!("# {}: {}, from {}", name, purpose, source));

@@ -40,6 +40,7 @@ const MAX_LISTED: usize = 10;
 /// The maximum number of unassessed changes that text and Markdown list.
 const MAX_NOT_ASSESSED: usize = 50;
 
+/// Translates a message, and escapes it so that it prints as one line.
 fn translate_line(message: &Message, language: Language) -> String {
     let text = (language == Language::Chinese).then(|| chinese::translate(message)).flatten();
     one_line(text.as_deref().unwrap_or(message))
@@ -96,6 +97,7 @@ struct Section {
     lines: Vec<String>,
 }
 
+/// Returns one section per effect, followed by a section for the unassessed changes, if there are any.
 fn sections(assessment: &Assessment, language: Language) -> Vec<Section> {
     let effects = assessment.plan.effects.iter();
     let mut sections: Vec<Section> = effects
@@ -137,6 +139,7 @@ fn effect_detail_lines(effect: &Effect, language: Language) -> Vec<String> {
     lines
 }
 
+/// Lists the unassessed changes, each indented below its object.
 fn not_assessed_lines(notes: &[ChangeNote], language: Language) -> Vec<String> {
     let (mut lines, mut object) = (Vec::new(), "");
     for note in notes.iter().take(MAX_NOT_ASSESSED) {
@@ -159,6 +162,8 @@ fn not_assessed_lines(notes: &[ChangeNote], language: Language) -> Vec<String> {
     lines
 }
 
+/// Returns the closing lines: the counts of harmless changes and unrelated objects, and the kinds that were not
+/// compared.
 fn count_lines(assessment: &Assessment, language: Language) -> Vec<String> {
     let counts = [(assessment.harmless.len(), HARMLESS_COUNT), (assessment.unrelated, UNRELATED_COUNT)];
     let mut lines: Vec<String> = counts

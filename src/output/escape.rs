@@ -2,7 +2,7 @@
 //!
 //! Shell arguments go through [`crate::render::shell_quote`], and JSON through `serde_json`.
 
-/// Escapes text for terminals and shell comments: one line, with control and bidirectional characters replaced.
+/// Escapes text for terminals and shell comments. The result is one line without control or bidirectional characters.
 pub(crate) fn one_line(text: &str) -> String {
     text.chars()
         .map(|character| if matches!(character, '\n' | '\t') { ' ' } else { replace_control(character) })
@@ -48,7 +48,8 @@ fn escape_markdown_text(text: &str) -> String {
             escaped.push('\\');
         }
         escaped.push(character);
-        // GitHub links mentions, issue references and bare URLs even if they are escaped. A word joiner prevents that.
+        // GitHub turns mentions, issue references and bare URLs into links, even if they are escaped. Inserting a
+        // Unicode word joiner prevents the link.
         if matches!(character, '@' | '#' | '!') && after.chars().nth(1).is_some_and(|next| next != ' ')
             || after.starts_with("://")
             || character == '.' && before.ends_with("www")

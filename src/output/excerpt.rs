@@ -9,7 +9,7 @@ use crate::diagnostic::source::{Source, Span};
 
 /// The maximum distance in lines between two spans that share an excerpt.
 const MAX_LINE_DISTANCE: usize = 30;
-/// Longer lines are not shown: they are machine-generated, and would fill the screen.
+/// The maximum length of a line in an excerpt. Longer lines are machine-generated, and would fill the screen.
 const MAX_LINE_BYTES: usize = 8192;
 
 /// Consecutive source lines, with the spans to highlight in them.
@@ -17,7 +17,7 @@ pub(super) struct Excerpt {
     /// The 1-based number of the first line.
     pub(super) first_line: usize,
     pub(super) text: String,
-    /// The ranges in `text`, in the order of the requested spans.
+    /// The byte ranges to highlight in `text`, in the order of the requested spans.
     pub(super) ranges: Vec<Range<usize>>,
 }
 
@@ -28,7 +28,7 @@ struct MaskedLine {
     masks: Vec<(Range<usize>, usize)>,
 }
 
-/// A callback that takes the text above a line and the line itself, and returns the ranges to mask in that line.
+/// A callback that returns the byte ranges to mask in a line. Its arguments are the preceding text and the line.
 pub(super) type FindMasks<'a> = &'a dyn Fn(&str, &str) -> Vec<Range<usize>>;
 
 /// A span with the line in which it starts.
@@ -75,12 +75,15 @@ fn locate_span(source: &Source, span: Span) -> LocatedSpan {
     LocatedSpan { line_number: source.position(span.start).line, line_start, span }
 }
 
+/// Returns the offset of the line after the one that contains `start`, or the end of the text.
 fn next_line_start(text: &str, start: usize) -> usize {
     let rest = text.get(start..).unwrap_or_default();
     rest.find('\n').map_or(text.len(), |newline| start + newline + 1)
 }
 
-/// Returns the masked line that starts at `start`, without its line break. A secret is masked to the end of the line.
+/// Returns the line at offset `start` with its secrets masked, and without its line break.
+///
+/// A span in `secrets` is masked to the end of the line. Returns `None` if the line is too long to show.
 fn masked_line(text: &str, start: usize, secrets: &[Span], find_masks: FindMasks<'_>) -> Option<MaskedLine> {
     let (before, rest) = text.split_at_checked(start)?;
     let line = rest.split(['\n', '\r']).next().unwrap_or_default();
@@ -108,7 +111,8 @@ fn masked_line(text: &str, start: usize, secrets: &[Span], find_masks: FindMasks
     Some(masked)
 }
 
-/// Maps a span to its range in the masked line. A span that overlaps a mask covers the whole mask.
+/// Maps a source span to its range in the masked line. `start` is the offset of that line in the source.
+/// A span that overlaps a mask covers the whole mask.
 fn masked_range(masked: &MaskedLine, start: usize, span: Span) -> Range<usize> {
     let moved = |offset: u32, is_end: bool| {
         let offset = (offset as usize).saturating_sub(start);
@@ -142,6 +146,7 @@ mod tests {
         }
     }
 
+    /// Returns the excerpt's first line number, its text, and the highlighted text of each span.
     fn extract_spans(text: &str, spans: &[(usize, usize)]) -> (usize, String, Vec<String>) {
         let source = Source { name: "a".into(), text: text.into() };
         let spans: Vec<Span> = spans.iter().map(|(start, end)| Span::new(*start, *end)).collect();

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::manifest;
 use crate::render::Rendered;
 
-/// Longer names are truncated. File systems allow 255 bytes, and suffixes need some of them.
+/// The length at which a name is truncated. File systems allow 255 bytes, which leaves room for suffixes.
 const MAX_NAME_LENGTH: usize = 200;
 
 /// A file to write.
@@ -47,13 +47,14 @@ fn long_name(object: &Rendered, short: &str) -> String {
     sanitize(&format!("{short}_{}_{group}", object.namespace.as_deref().unwrap_or_default()))
 }
 
+/// Returns `name.yaml`, with a number after `name` if it is already in `reserved`. Adds the chosen name to `reserved`.
 fn reserve_unique_name(name: String, reserved: &mut BTreeSet<String>) -> String {
     let numbered = (2..).map(|number| format!("{name}_{number}"));
     let free = std::iter::once(name.clone()).chain(numbered).find(|name| reserved.insert(name.to_ascii_lowercase()));
     free.unwrap_or(name) + ".yaml"
 }
 
-/// Truncates a name, and replaces every character that some file system rejects.
+/// Truncates a name, and replaces every character except ASCII letters, digits, `-`, `.` and `_` with `_`.
 fn sanitize(name: &str) -> String {
     let allowed = |character: char| character.is_ascii_alphanumeric() || matches!(character, '-' | '.' | '_');
     name.chars().take(MAX_NAME_LENGTH).map(|character| if allowed(character) { character } else { '_' }).collect()

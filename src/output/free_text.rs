@@ -9,23 +9,23 @@ use crate::diagnostic::redact::words::{FreeTextMasker, parse_yaml_key, word_rang
 use crate::diagnostic::redact::{is_free_text_field, is_secret_name};
 use crate::rocketmq::keys::{ConfigFile, versions_with};
 
-/// Keys that hold free text in values or manifests, besides those of [`is_free_text_field`].
+/// The keys that hold free text in values or manifests, in addition to the keys that [`is_free_text_field`] accepts.
 const EXTRA_FREE_TEXT_KEYS: [&str; 5] = ["config", "configUnchecked", "env", "extraEnv", "options"];
 
 /// The diagnostic codes for Corefiles and hosts files. These files are not secret, and would be unreadable if masked.
 const DNS_DIAGNOSTIC_CODES: std::ops::RangeInclusive<u16> = 29..=44;
 
-/// The diagnostic codes that always point into a RocketMQ config file, so the whole line is treated as free text.
+/// The codes of diagnostics that always point into a RocketMQ config file. Their whole lines count as free text.
 const CONFIG_DIAGNOSTIC_CODES: [u16; 5] = [302, 303, 305, 325, 706];
 
-/// Masks possible secrets in scripts, arguments and config files in the source excerpts of one finding.
+/// Masks possible secrets in the source excerpts of one finding. It covers scripts, arguments and config files.
 pub(super) struct ExcerptMasker<'a> {
     code: u16,
     masker: FreeTextMasker<'a>,
 }
 
 impl<'a> ExcerptMasker<'a> {
-    /// Creates the masker for a finding. Words that the finding's message or notes quote are not masked.
+    /// Creates the masker for a finding. A word stays visible if the finding quotes it in its message or notes.
     pub(super) fn new(finding: &'a Diagnostic) -> Self {
         let texts = std::iter::once(&finding.message).chain(&finding.notes);
         let quoted = texts.flat_map(|text| text.split('`').skip(1).step_by(2)).flat_map(word_texts);
@@ -35,7 +35,7 @@ impl<'a> ExcerptMasker<'a> {
         }
     }
 
-    /// Returns the ranges to mask in a line, in order. `preceding_text` is the text above it.
+    /// Returns the byte ranges to mask in `line`, in order. `preceding_text` is the source text before that line.
     pub(super) fn ranges_to_mask(&self, preceding_text: &str, line: &str) -> Vec<Range<usize>> {
         let is_config =
             CONFIG_DIAGNOSTIC_CODES.contains(&self.code) || keys_in_line(line).any(|(key, _)| is_config_key(key));
@@ -58,7 +58,7 @@ fn keys_in_line(line: &str) -> impl Iterator<Item = (&str, usize)> {
     })
 }
 
-/// Returns the offset after the first key in a line that holds free text.
+/// Finds the first key in `line` whose value is free text, and returns the offset after that key.
 fn free_text_start(line: &str) -> Option<usize> {
     keys_in_line(line)
         .find(|(key, _)| is_free_text_field(key) || EXTRA_FREE_TEXT_KEYS.contains(key))
@@ -67,7 +67,7 @@ fn free_text_start(line: &str) -> Option<usize> {
 
 /// Returns true if a line is nested, by its indentation, below a key that holds free text.
 fn is_below_free_text(preceding_text: &str, line: &str) -> bool {
-    // A list item may have the indentation of its parent key, so it counts half a level deeper.
+    // A YAML list item may have the same indentation as its parent key, so the item counts as half a level deeper.
     let depth =
         |line: &str| 2 * (line.len() - line.trim_start().len()) + usize::from(line.trim_start().starts_with('-'));
     let mut current = depth(line);

@@ -25,7 +25,8 @@ pub(crate) struct Group<'a> {
     others: Vec<&'a Diagnostic>,
 }
 
-/// Groups sorted findings. Within one severity, storage (`RMQ6xx`) and security (`RMQ7xx`) findings come first.
+/// Groups findings that are already sorted, and orders the groups by severity, highest first.
+/// Within one severity, storage (`RMQ6xx`) and security (`RMQ7xx`) findings come first.
 pub(crate) fn group_findings(findings: &Diagnostics) -> Vec<Group<'_>> {
     let (mut groups, mut index) = (Vec::<Group<'_>>::new(), BTreeMap::new());
     for finding in findings.iter() {

@@ -20,7 +20,7 @@ string_enum! {
     }
 }
 
-/// Returns a table of image references, whether each is a tag or a digest, and the components that use it.
+/// Returns a table with one row per image: its reference, its type (tag or digest), and the components that use it.
 pub fn table(images: &[ImageUse], translate: Translate) -> String {
     let translate_text = |english: &str| Translator::from_text(translate).translate_text(english);
     let row = |image: &ImageUse| {
@@ -42,7 +42,7 @@ pub fn pin_hint(images: &[ImageUse]) -> Option<String> {
     ))
 }
 
-/// Returns shell commands that copy every image to `registry`, or by default to the registry in the values.
+/// Returns shell commands that copy every image to `registry`, which defaults to the registry in the values.
 ///
 /// Images whose source and target are the same are skipped.
 pub fn script(images: &[ImageUse], tool: CopyTool, registry: Option<&str>) -> String {
@@ -51,6 +51,7 @@ pub fn script(images: &[ImageUse], tool: CopyTool, registry: Option<&str>) -> St
     lines.concat()
 }
 
+/// Returns the commands that copy one image, or `None` if its source and target are the same.
 fn copy_commands(image: &ImageUse, tool: CopyTool, registry: Option<&str>) -> Option<String> {
     let source = &image.source_reference;
     let target = registry.map_or_else(|| image.reference.clone(), |registry| mirrored(registry, source));
@@ -65,8 +66,10 @@ fn copy_commands(image: &ImageUse, tool: CopyTool, registry: Option<&str>) -> Op
     })
 }
 
-/// Returns the `skopeo copy` command. skopeo rejects a reference with both a tag and a digest. `--preserve-digests`
-/// makes it fail instead of changing the image.
+/// Returns the `skopeo copy` command.
+///
+/// A reference must not have both a tag and a digest, because skopeo rejects that form.
+/// With `--preserve-digests`, skopeo fails instead of changing the image.
 fn skopeo_command(from: &str, to: &str) -> String {
     let source = shell_quote(&format!("docker://{from}"));
     let target = shell_quote(&format!("docker://{to}"));
@@ -84,7 +87,7 @@ fn is_pinned(reference: &str) -> bool {
     reference.contains('@')
 }
 
-/// Returns the reference to pull: by digest if there is one, and with an explicit registry, which `ctr` requires.
+/// Returns the reference to pull, by digest if the image has one. It names the registry, because `ctr` requires that.
 fn pull_reference(image: &Reference<'_>) -> String {
     match image.digest {
         Some(digest) => format!("{}@{digest}", image.repository()),
@@ -92,7 +95,7 @@ fn pull_reference(image: &Reference<'_>) -> String {
     }
 }
 
-/// Returns the reference to push, which must be a tag. For an image that has only a digest, the tag is derived from it.
+/// Returns the reference to push, which must have a tag. If the image has only a digest, the digest becomes the tag.
 fn push_reference(image: &Reference<'_>) -> String {
     let digest = image.digest.map(|digest| digest.replace(':', "-"));
     let tag = image.tag.map(str::to_owned).or(digest).unwrap_or_else(|| "latest".to_owned());

@@ -37,7 +37,8 @@ pub struct Finding<'a> {
     /// The fix in `help`, in machine-readable form.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub edit: Option<Edit<'a>>,
-    /// The template and arguments of each message, note and help text that has arguments, for translation.
+    /// The message, notes and help, each split into a template and its arguments so that front ends can translate it.
+    /// Texts without arguments are omitted.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     sentences: Vec<MessageEntry<'a>>,
 }
@@ -47,6 +48,7 @@ pub struct Finding<'a> {
 struct MessageEntry<'a> {
     text: &'a str,
     template: &'a str,
+    /// The arguments that fill the template's placeholders.
     gaps: Vec<ArgEntry<'a>>,
 }
 
@@ -56,6 +58,7 @@ struct MessageEntry<'a> {
 enum ArgEntry<'a> {
     /// A name, a number or user input.
     Text(&'a str),
+    /// A nested message that has arguments of its own.
     Sentence(MessageEntry<'a>),
 }
 

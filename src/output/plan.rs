@@ -1,4 +1,4 @@
-//! Formats a [`Plan`]. To include the harmless and unassessed changes in detail, use [`super::assessment`].
+//! Formats a [`Plan`]. To list the harmless and the unassessed changes as well, use [`super::assessment`].
 
 use super::assessment;
 use crate::analysis::plan::Plan;

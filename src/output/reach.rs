@@ -5,12 +5,12 @@ use crate::clients::connectivity::{AllowedSource, Answer};
 use crate::cluster::reach::{Connection, Name, Position, Reach, Resolver, Verdict};
 use crate::i18n::{Language, Localized};
 
-/// Returns the verdict and the requirements for one client position as text.
+/// Returns text that says whether a client in one position can connect, and what it needs in order to connect.
 pub fn text(reach: &Reach, language: Language) -> String {
     verdict_lines(reach, None, language) + &format_requirements(reach, language)
 }
 
-/// Like [`text`], but also lists the allowed client sources, and the Kubernetes objects that cause the verdict.
+/// Returns the output of [`text`], extended with the allowed client sources and the objects that cause the verdict.
 pub fn answer_text(answer: &Answer, language: Language) -> String {
     let separator = Localized(", ", "、").text(language);
     let sources: Vec<String> = answer.only_from.iter().map(|source| source_label(source, language)).collect();
@@ -29,6 +29,7 @@ pub fn answer_text(answer: &Answer, language: Language) -> String {
     text + &format_requirements(&answer.reach, language)
 }
 
+/// Describes the clients that are allowed to connect: a CIDR, or namespace and Pod selectors.
 fn source_label(source: &AllowedSource, language: Language) -> String {
     match source {
         AllowedSource::Cidr { cidr, except } if except.is_empty() => cidr.clone(),
@@ -61,6 +62,7 @@ fn verdict_lines(reach: &Reach, restriction: Option<&str>, language: Language) -
     text
 }
 
+/// Lists what a client needs: name server addresses, DNS names, TCP connections and gRPC endpoints.
 fn format_requirements(reach: &Reach, language: Language) -> String {
     let servers = Some(reach.name_servers.join(";")).filter(|servers| !servers.is_empty());
     let (names, connections) = (reach.names.iter(), reach.connections.iter().map(format_connection));

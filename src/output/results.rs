@@ -11,7 +11,7 @@ use crate::yaml::Node;
 
 /// Returns the output `ResourceList`; `None` if the input is not a `ResourceList`, or if there are no results.
 ///
-/// On failure the items are unchanged, because the orchestrator discards them and reports only the results.
+/// If post-rendering failed, the items stay unchanged. kustomize and kpt then discard them and report only the results.
 pub fn resource_list(sources: &Sources, source_id: SourceId, result: &Report<PostRendered>) -> Option<String> {
     let text = sources.text(source_id);
     let list = documents::resource_list(source_id, text)?;
@@ -114,7 +114,7 @@ fn info_entry(nodes: &[&Node], message: String, identity: &Identity) -> Entry {
     Entry { message, severity: "info", ..Entry::default() }.with_resource(identity, item)
 }
 
-/// Converts a path in the values into a path in the object that contains them, by adding `spec.` if necessary.
+/// Converts a field path in the values to a path in the enclosing object. Adds the prefix `spec.` if necessary.
 fn object_path(path: &str) -> String {
     let is_field = |known: &&str| path.strip_prefix(known).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'));
     let is_full = ["apiVersion", "kind", "metadata", "spec", "functionConfig"].iter().any(is_field);
@@ -122,6 +122,7 @@ fn object_path(path: &str) -> String {
 }
 
 impl Entry {
+    /// Sets `resourceRef` if `identity` is complete. Sets `file` to the file that `item` came from, if that is known.
     fn with_resource(mut self, identity: &Identity, item: Option<&Node>) -> Self {
         let is_complete = [&identity.api_version, &identity.kind, &identity.name].iter().all(|text| !text.is_empty());
         self.resource_ref = is_complete.then(|| identity.clone());

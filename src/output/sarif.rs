@@ -13,7 +13,9 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Severity};
 
 const SCHEMA_URL: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 
-/// Returns the SARIF document. `describe_code` returns a summary and a Markdown page; GitHub requires both.
+/// Returns the SARIF document.
+///
+/// `describe_code` maps a diagnostic code to its summary and its Markdown help page. GitHub requires both.
 pub(crate) fn sarif_document(
     sources: &Sources,
     diagnostics: &Diagnostics,

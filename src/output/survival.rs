@@ -43,7 +43,8 @@ const PENDING_PODS: Localized = Localized(
     "These Pods stay Pending until a node is uncordoned: {}.",
     "解除节点封锁之前，这些 Pod 将一直处于 Pending：{}。",
 );
-/// RocketMQ clients refresh their routes every 30 s by default, and no server setting can shorten that.
+/// The note on a measured pause. By default, RocketMQ clients refresh their routes every 30 s.
+/// No server setting can shorten that interval.
 const PAUSE_MEASURED: Localized = Localized(
     "The pause was measured with the recommended client settings. Without `setPollNameServerInterval(1000)`, add up \
      to 30 s.",
@@ -76,7 +77,7 @@ pub fn text(failure: &Failure, outcome: &Outcome, language: Language) -> String 
         .fold(String::new(), append_line)
 }
 
-/// Appends a line; all but the first are indented.
+/// Appends a line to `text`. The line is indented unless `text` is empty.
 fn append_line(mut text: String, line: impl AsRef<str>) -> String {
     let indent = if text.is_empty() { "" } else { "  " };
     text.extend([indent, line.as_ref(), "\n"]);
@@ -118,6 +119,8 @@ fn join_clauses(clauses: &[String], language: Language) -> String {
     }
 }
 
+/// Returns the verdict: what fails, whether producers can still send, and whether messages are lost.
+/// Without `assessment`, the verdict omits the length of the pause and the codes of findings that risk message loss.
 fn format_verdict(failure: &Failure, outcome: &Outcome, assessment: Option<&Assessment>, language: Language) -> String {
     let sending = match outcome.sending {
         Sending::Stops => PRODUCERS_STOP,
@@ -151,6 +154,7 @@ fn risk_codes(assessment: &Assessment) -> Vec<String> {
     assessment.risks.iter().map(ToString::to_string).collect()
 }
 
+/// Returns one line per broker group outcome, followed by one line per reason why clients are disconnected.
 fn detail_lines(outcome: &Outcome, language: Language) -> impl Iterator<Item = String> {
     let groups = outcome.groups.iter().map(move |outcome| format_group_outcome(outcome, language));
     groups.chain(outcome.cut_off.iter().map(move |why| describe_disconnect(*why).text(language).to_owned()))
@@ -286,14 +290,14 @@ pub fn json(outcome: &Outcome) -> String {
     json::document(&OutcomeEntry::new(outcome))
 }
 
-/// Returns the fields of [`json()`], followed by the causes and assumptions of the outcome.
+/// Returns a JSON document with the fields of [`json()`], followed by the causes and assumptions of the outcome.
 pub fn report_json(assessment: &Assessment) -> String {
     #[derive(Serialize)]
     #[serde(rename_all = "camelCase")]
     struct Report<'a> {
         #[serde(flatten)]
         answer: OutcomeEntry<'a>,
-        /// True if any assumption is a condition of the verdict.
+        /// True if at least one assumption is a condition of the verdict.
         conditional: bool,
         pause_measured: bool,
         loss_causes: &'a [LossCause],
@@ -307,7 +311,7 @@ pub fn report_json(assessment: &Assessment) -> String {
     struct AssumptionEntry<'a> {
         #[serde(flatten)]
         assumption: &'a Assumption,
-        /// True if the verdict holds only if this assumption does.
+        /// True if the verdict depends on this assumption.
         condition: bool,
         text: String,
     }

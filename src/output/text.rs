@@ -113,12 +113,14 @@ fn location_elements<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Ve
 /// A location with its label text. The primary location has no text.
 type LabelledLocation<'a> = (Location, Option<&'a str>);
 
+/// Returns true if both locations are in the same source, and close enough to share an excerpt.
 fn is_near(sources: &Sources, main: Location, other: Location) -> bool {
     main.source == other.source
         && sources.get(main.source).is_some_and(|source| excerpt::fit_in_one_excerpt(source, main.span, other.span))
 }
 
-/// Renders marks in one source as an excerpt, or as bare positions if the lines are secret or cannot be shown.
+/// Renders locations in one source as an excerpt.
+/// If the diagnostic is secret or the lines cannot be shown, renders only the file name, line and column.
 fn excerpt_elements<'a>(
     context: Context<'a>,
     locations: &[LabelledLocation<'a>],
@@ -148,6 +150,7 @@ fn annotation(text: Option<&str>, range: Range<usize>) -> Annotation<'_> {
     }
 }
 
+/// Renders a location as its file name, line and column, without source text. Its label becomes a note.
 fn position_elements<'a>(source: &'a Source, (location, text): &LabelledLocation<'a>) -> Vec<Element<'a>> {
     let position = source.position(location.span.start);
     let origin = Origin::path(one_line(&source.name)).line(position.line).char_column(position.column);
@@ -162,6 +165,7 @@ mod tests {
     use super::*;
     use crate::diagnostic::code;
 
+    /// Adds `text` as the source `name`, and returns the location of the last `needle` in it.
     fn at(sources: &mut Sources, name: &str, text: &str, needle: &str) -> Location {
         let start = text.rfind(needle).unwrap();
         Location { source: sources.add(name, text), span: Span::new(start, start + needle.len()) }

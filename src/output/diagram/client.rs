@@ -75,8 +75,8 @@ pub(super) fn draw_icon(svg: &mut SvgWriter, (x, y): Point, verdict: Verdict) {
     }
 }
 
-/// Draws an arrow to the cluster. It is dashed if the client first needs DNS configuration.
-/// `from` and `to` are the y coordinates of its start and its tip.
+/// Draws a vertical arrow from a client to the cluster. `from` and `to` are the y coordinates of its start and its tip.
+/// The arrow is dashed if the client needs DNS configuration before it can connect.
 pub(super) fn draw_arrow(svg: &mut SvgWriter, (x, from): Point, to: i32, verdict: Verdict) {
     let direction = if to > from { 1 } else { -1 };
     let arrowhead_y = to - direction * 8;
@@ -91,8 +91,9 @@ pub(super) fn draw_blocked(svg: &mut SvgWriter, (x, from): Point, direction: i32
     svg.path(&format!("M{x} {from}v{}m-8 0h16", direction * 22), "way");
 }
 
-/// Draws a client's box and its connection. `layout` is the box's top left corner, its width, and the y of the
-/// cluster's edge.
+/// Draws a client's box and its connection to the cluster.
+///
+/// `layout` holds the top left corner of the box, the width of the box, and the y coordinate of the cluster's edge.
 pub(super) fn draw(
     svg: &mut SvgWriter,
     diagram: &Diagram,

@@ -7,14 +7,14 @@ use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::rocketmq::ports;
 use crate::rocketmq::properties::{Entry, read};
 
-/// The config keys that list other servers, each with the role and title of its row.
+/// The config keys that list the addresses of other servers. Each entry has the key, the servers' role and a row title.
 const SERVER_ADDRESS_KEYS: [(&str, Role, crate::i18n::Localized); 2] = [
     ("namesrvAddr", Role::NameServer, labels::NAME_SERVERS),
     ("controllerAddr", Role::Controller, labels::CONTROLLERS),
 ];
 
 impl Diagram {
-    /// Builds the diagram of a broker config file; `None` if the text is not one.
+    /// Builds the diagram of a broker config file. Returns `None` if `text` is not a broker config file.
     pub fn from_config(text: &str, findings: &Diagnostics) -> Option<Self> {
         let entries = read(text);
         entries.iter().find(|entry| entry.key.starts_with("broker") && entry.key != "broker")?;

@@ -8,6 +8,7 @@ use crate::cluster::{Advertised, Role};
 use crate::i18n::Localized;
 use crate::values::Exposure;
 
+/// Converts the connectivity result for one client position into the client that the diagram draws.
 pub(super) fn diagram_client(access: &Access, reach: &Reach) -> Client {
     let needs_setup = |name: &&Name| matches!(name.by, Resolver::ToldClusterDns | Resolver::HostsFile);
     Client {

@@ -70,6 +70,7 @@ struct PodBuilder<'a> {
     name: String,
     access: Option<&'a Access>,
     findings: &'a [WorkloadFinding],
+    /// The workload name of each container in the model, in the same order.
     workloads: Vec<String>,
 }
 
@@ -82,7 +83,7 @@ impl<'a> PodBuilder<'a> {
         Self { name: common_prefix(&workloads), access, findings, workloads }
     }
 
-    /// Returns the rows of name servers and standalone controllers, without empty ones.
+    /// Returns one row for the name servers and one for the standalone controllers. Empty rows are omitted.
     fn build_rows(&self, model: &Model, nodes: &[String]) -> Vec<Row> {
         let rows = [
             (Role::NameServer, labels::NAME_SERVERS, model.registries.iter().collect::<Vec<&PodGroup>>()),
@@ -101,13 +102,14 @@ impl<'a> PodBuilder<'a> {
         rows.into_iter().filter(|row| !row.pods.is_empty()).collect()
     }
 
-    /// Returns the Pods of a group, each with its ports and in the column of its node.
+    /// Returns the Pods of a group. Each Pod has its ports, and is assigned to the column of its node.
     fn build_pods(&self, group: &PodGroup, nodes: &[String]) -> Vec<Pod> {
         let column = |ordinal: usize| nodes.iter().position(|node| Some(node) == group.nodes.get(ordinal));
         let pods = group.pods.iter().enumerate();
         pods.map(|(ordinal, name)| Pod { column: column(ordinal), ..self.build_pod(name, 1) }).collect()
     }
 
+    /// Returns the box for the Pod `name`, with its ports and findings. The box represents `count` replicas.
     fn build_pod(&self, name: &str, count: u32) -> Pod {
         let endpoints = self.access.iter().flat_map(|access| access.endpoints.iter().chain(&access.services));
         let matching = endpoints.filter(|endpoint| endpoint.pod == name);
@@ -128,7 +130,7 @@ impl<'a> PodBuilder<'a> {
         self.build_pod(name, brokers.replicas.as_ref().map_or(1, |replicas| replicas.value))
     }
 
-    /// Returns one box per workload that runs no name server, controller or broker. Sidecars get no box.
+    /// Returns one box per workload that runs no name server, controller or broker. Sidecar containers are not drawn.
     fn unpinned_pods(&self, model: &Model) -> Vec<Pod> {
         let is_server = |role| matches!(role, Role::NameServer | Role::Controller | Role::Broker);
         let mut drawn = BTreeSet::new();
@@ -174,7 +176,8 @@ fn common_prefix(names: &[String]) -> String {
     String::new()
 }
 
-/// Returns the node names, if the manifests assign every broker to a node.
+/// Returns the sorted names of the brokers' nodes. The list is empty unless the manifests assign every broker to a
+/// node.
 fn assigned_node_names(groups: &[&PodGroup]) -> Vec<String> {
     let mut nodes = BTreeSet::new();
     for group in groups {
@@ -186,7 +189,8 @@ fn assigned_node_names(groups: &[&PodGroup]) -> Vec<String> {
     nodes.into_iter().cloned().collect()
 }
 
-/// Returns true if no anti-affinity spreads the brokers across nodes. With one broker, checks the name servers instead.
+/// Returns true if no anti-affinity spreads the brokers across nodes.
+/// If there is only one broker, the function checks the name servers instead.
 fn may_share_node(brokers: &[&PodGroup], name_servers: &[PodGroup]) -> bool {
     let is_several = |group: &&&PodGroup| group.pods.len() > 1;
     if let Some(several) = brokers.iter().find(is_several) {
@@ -198,12 +202,13 @@ fn may_share_node(brokers: &[&PodGroup], name_servers: &[PodGroup]) -> bool {
     }
 }
 
-/// Returns the common value, if all items are known and equal.
+/// Returns the value that all items share. Returns `None` if the items differ, or if one of them is `None`.
 fn common_value<T: PartialEq>(mut values: impl Iterator<Item = Option<T>>) -> Option<T> {
     let first = values.next()??;
     values.all(|other| other.as_ref() == Some(&first)).then_some(first)
 }
 
+/// Returns the memory request of each broker container in bytes, or `None` for a container without a request.
 fn memory_requests(model: &Model) -> impl Iterator<Item = Option<u64>> {
     let brokers = model.containers.iter().filter(|container| container.role == Role::Broker);
     brokers.map(|broker| Some(broker.memory.resources.requests.get("memory")?.units()))

@@ -49,6 +49,7 @@ pub struct SvgOptions {
 const COLOURS_CSS: &str = include_str!("colours.css");
 const SHAPES_CSS: &str = include_str!("shapes.css");
 
+/// The SVG elements that a layout has drawn, with the total size in pixels.
 struct Drawing {
     svg: SvgWriter,
     width: i32,

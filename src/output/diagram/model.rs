@@ -33,7 +33,7 @@ pub struct Diagram {
     pub(super) unpinned: Vec<Pod>,
     /// One entry per client position, in the order of [`CLIENT_POSITIONS`].
     pub(super) clients: Vec<Client>,
-    /// Warnings and errors that concern no single Pod. A finding's field path selects the diagram row that shows it.
+    /// Warnings and errors that concern no single Pod. The field path of a finding decides which row shows it.
     pub(super) findings: Vec<Diagnostic>,
     /// The names of the nodes and Pods whose failure is simulated.
     pub(super) failed: Vec<String>,
@@ -67,6 +67,7 @@ pub(super) struct Row {
 pub(super) struct Pod {
     /// The Pod name without the cluster name prefix.
     pub(super) name: String,
+    /// The number of replicas that the box represents.
     pub(super) count: u32,
     pub(super) ports: Vec<Port>,
     /// The column of the Pod's node. Defaults to the Pod's index in its row.
@@ -134,7 +135,7 @@ pub(super) struct BrokerGroups {
     pub(super) mode: Option<Mode>,
     /// The brokers of each group.
     pub(super) brokers: Vec<Vec<Pod>>,
-    /// The label of a broker's storage type, and its size in bytes.
+    /// The label of the storage type, and the storage size of one broker in bytes.
     pub(super) store: Option<(Localized, Option<u64>)>,
     /// The memory request of one broker, in bytes.
     pub(super) memory: Option<u64>,
@@ -145,7 +146,7 @@ pub(super) struct BrokerGroups {
 pub(super) struct Client {
     pub(super) position: Position,
     pub(super) verdict: Verdict,
-    /// True if the verdict depends on something that was not checked, or holds only for some clients.
+    /// True if the verdict depends on an unchecked setting, or if it holds only for some clients.
     pub(super) is_uncertain: bool,
     /// The number of DNS names that need manual configuration.
     pub(super) unconfigured_names: usize,
@@ -184,8 +185,8 @@ impl Diagram {
         };
         let rows = [(Role::NameServer, name_servers), (Role::Controller, labels::CONTROLLERS)];
         let rows = rows.map(|(role, title)| Row { role, title, pods: pods(role) });
-        // Patches and source ranges are not evaluated here, so mark clients as uncertain. See
-        // `Self::with_connectivity`.
+        // This function does not evaluate patches or load balancer source ranges. If the cluster has either, the
+        // clients are marked as uncertain. `Self::with_connectivity` provides the checked verdicts.
         let is_restricted = !cluster.patches.is_empty() || !cluster.external.load_balancer.source_ranges.is_empty();
         let unchecked = |position| {
             let reach = access.reach(position);
@@ -212,7 +213,8 @@ impl Diagram {
         }
     }
 
-    /// Replaces the client verdicts with those of `rmq addresses --from`, which checks Services and NetworkPolicies.
+    /// Replaces each client's verdict with the result of `rmq addresses --from`.
+    /// That command also checks Services and NetworkPolicies.
     #[must_use]
     pub fn with_connectivity(mut self, connectivity: &Connectivity) -> Self {
         for current in &mut self.clients {
@@ -223,7 +225,7 @@ impl Diagram {
     }
 
     /// Returns the number of columns: enough for all nodes and for the largest broker group.
-    /// If no nodes are named, the longest row counts too.
+    /// If the input names no nodes, there are also enough columns for all name servers and for all controllers.
     pub(super) fn column_count(&self) -> usize {
         let members = self.groups.brokers.iter().map(Vec::len).max().unwrap_or(0);
         let others = self.rows.iter().map(|row| row.pods.len()).max().filter(|_| self.nodes.is_empty());
@@ -245,13 +247,13 @@ impl Diagram {
         self.nodes.get(node_index).map_or_else(|| format!("node {}", node_index + 1), |node| node.name.clone())
     }
 
-    /// Returns the display name of a node; `None` if the diagram has no such node.
+    /// Returns the display name of the node `name`, or `None` if the diagram has no such node.
     pub fn label(&self, name: &str, language: Language) -> Option<String> {
         let node_index = (0..self.node_count()).find(|node_index| self.node_name(*node_index) == name);
         node_index.map(|node_index| self.node_label(node_index, language))
     }
 
-    /// Returns the display name of a node, which is translated for unnamed nodes.
+    /// Returns the display name of a node. For an unnamed node, this is a translation of `node 1`, `node 2` and so on.
     pub(super) fn node_label(&self, node_index: usize, language: Language) -> String {
         let unnamed = || labels::NODE.format(language, &[&(node_index + 1).to_string()]);
         self.nodes.get(node_index).map_or_else(unnamed, |node| node.name.clone())
@@ -274,7 +276,9 @@ impl Diagram {
 }
 
 impl Replication {
-    /// Computes how many broker failures a group tolerates. Failover needs `min_acks` brokers and a controller quorum.
+    /// Computes how many failures a group of `count` brokers tolerates.
+    ///
+    /// Failover needs `min_acks` remaining brokers. In controller mode, it also needs a quorum of the `controllers`.
     pub(super) fn new(mode: Mode, count: u32, min_acks: u32, controllers: Option<u32>) -> Self {
         let has_failover = matches!(mode, Mode::Dledger | Mode::Controller);
         let brokers = if has_failover { count.saturating_sub(min_acks) } else { 0 };

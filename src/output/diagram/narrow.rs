@@ -12,10 +12,11 @@ const WIDTH: i32 = 360;
 const PANEL_TOP: i32 = 38;
 /// The height of the client area, both above and below the panel.
 const CLIENTS_HEIGHT: i32 = 118;
-/// The left edge and the width of the left column, the right column, and a full-width column.
+/// The left edge and the width of the left column. The next two constants have the same form.
 const LEFT_COLUMN: (i32, i32) = (26, 150);
 const RIGHT_COLUMN: (i32, i32) = (184, 150);
 const FULL_WIDTH_COLUMN: (i32, i32) = (26, 308);
+/// The vertical distance from one Pod box to the next in a column.
 const LINE_HEIGHT: i32 = 40;
 /// The maximum number of nodes that are drawn.
 const MAX_NODES: usize = 9;
@@ -65,7 +66,7 @@ fn draw_header(panel: &mut Panel) {
     }
 }
 
-/// Draws a node, and returns the y coordinates of its first and last broker box.
+/// Draws a node with its Pods. Returns the y coordinates of its first and last broker box, if it has brokers.
 fn draw_node(panel: &mut Panel, node_index: usize) -> Option<[i32; 2]> {
     let diagram = panel.diagram;
     panel.background.path(&format!("M18 {}h324", panel.y), "line");
@@ -128,10 +129,12 @@ fn draw_unpinned_pods(panel: &mut Panel) {
     panel.y += line_count(left) * LINE_HEIGHT;
 }
 
+/// Returns the number of boxes that a column draws for these Pods.
 fn line_count(pods: &[&Pod]) -> i32 {
     i32::try_from(pods.len().min(MAX_BOXES)).unwrap_or(1)
 }
 
+/// Draws two clients, one above the other, in a box with its top left corner at `(x, y)`.
 fn draw_clients(
     svg: &mut SvgWriter,
     diagram: &Diagram,
@@ -150,7 +153,7 @@ fn draw_clients(
     }
 }
 
-/// Draws one shared arrow from these clients to the cluster, styled for the client with the best connectivity.
+/// Draws one shared arrow from these clients to the cluster. The client with the best verdict determines its style.
 fn draw_connection(svg: &mut SvgWriter, clients: &[Client], from: Point, cluster_edge_y: i32) {
     let with_verdict = |verdict| clients.iter().find(|entry| entry.verdict == verdict);
     let best = with_verdict(Verdict::Works).or_else(|| with_verdict(Verdict::WorksWithNames));

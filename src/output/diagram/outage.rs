@@ -22,7 +22,7 @@ pub(super) enum Outage {
     Broken(Code),
     /// The addresses are reachable, but the cluster has errors.
     HasErrors,
-    /// Producers resume after a pause. Holds the maximum and the median in seconds, if they were measured.
+    /// Producers resume after a pause. Holds the maximum and the median pause in seconds, if they were measured.
     Pause(Option<(u32, u32)>),
 }
 
@@ -43,13 +43,13 @@ impl Outage {
 }
 
 impl Diagram {
-    /// Marks all reachable clients as needing real node addresses, because the values contain example nodes.
+    /// Marks every client that can connect as needing real node addresses. Use it if the values contain example nodes.
     #[must_use]
     pub fn with_example_nodes(self) -> Self {
         self.with_outage(Some(Outage::ExampleNodes))
     }
 
-    /// Overrides the client verdicts if any finding is an error.
+    /// Overrides the client verdicts if at least one finding is an error.
     pub(super) fn with_errors(self, findings: &[WorkloadFinding]) -> Self {
         let mut errors =
             findings.iter().map(|entry| &entry.finding).filter(|finding| finding.severity == Severity::Error);
@@ -60,6 +60,7 @@ impl Diagram {
         self.with_outage(broken.or_else(|| errors.next().map(|_| Outage::HasErrors)))
     }
 
+    /// Sets `outage` on every client that can otherwise connect.
     fn with_outage(mut self, outage: Option<Outage>) -> Self {
         for client in self.clients.iter_mut().filter(|client| client.verdict != Verdict::Fails) {
             client.outage = outage;
@@ -73,13 +74,15 @@ impl Diagram {
         self.with_failures(failed, outcome, outcome.and_then(|outcome| outcome.median_pause(model)))
     }
 
-    /// Like [`Self::with_outcome`], but takes an [`Assessment`], which also knows whether the failover pause was
-    /// measured.
+    /// Marks nodes and Pods as failed, like [`Self::with_outcome`].
+    /// The [`Assessment`] also records whether the failover pause was measured.
     #[must_use]
     pub fn with_assessment(self, failed: &[String], assessment: Option<&Assessment>) -> Self {
         self.with_failures(failed, assessment.map(Assessment::outcome), assessment.and_then(Assessment::median_pause))
     }
 
+    /// Marks the nodes and Pods in `failed`, and applies `outcome` to the clients and the broker roles.
+    /// `median_pause` is the measured median failover pause in seconds.
     fn with_failures(mut self, failed: &[String], outcome: Option<&Outcome>, median_pause: Option<u32>) -> Self {
         failed.clone_into(&mut self.failed);
         let Some(outcome) = outcome else { return self };
@@ -114,13 +117,14 @@ impl Diagram {
             .collect()
     }
 
-    /// Returns true if the Pod or its node has failed.
+    /// Returns true if the Pod or its node has failed. `node` is the index of the Pod's node, if it has one.
     pub(super) fn is_failed(&self, pod: &Pod, node: Option<usize>) -> bool {
         let node = node.map(|number| self.node_name(number));
         self.failed.contains(&self.pod_name(pod)) || node.is_some_and(|node| self.failed.contains(&node))
     }
 }
 
+/// Returns how a simulated failure affects this client, or `None` if the client is unaffected.
 fn client_outage(client: &Client, outcome: &Outcome, median_pause: Option<u32>) -> Option<Outage> {
     let uses_proxy = client.hops.contains(&labels::PROXIES_TO_BROKERS);
     let is_cut_off = outcome.cut_off.iter().any(|cause| match cause {

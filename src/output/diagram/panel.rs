@@ -8,15 +8,19 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::i18n::Language;
 use crate::values::Mode;
 
-/// The cluster panel. It is drawn from top to bottom in three layers, and `y` is the current position.
+/// The box that contains the cluster's nodes and Pods. It is drawn from top to bottom, in three layers.
 pub(super) struct Panel<'a> {
     pub(super) diagram: &'a Diagram,
     pub(super) language: Language,
     /// The cached result of [`Diagram::column_count`].
     pub(super) columns: usize,
+    /// The bottom layer, with dividers and shading.
     pub(super) background: SvgWriter,
+    /// The middle layer, with boxes and text.
     pub(super) svg: SvgWriter,
+    /// The top layer, with the badges on Pod boxes.
     overlay: SvgWriter,
+    /// The y coordinate at which the next element is drawn.
     pub(super) y: i32,
 }
 
@@ -26,7 +30,7 @@ impl<'a> Panel<'a> {
         Self { diagram, language, columns: diagram.column_count(), background, svg, overlay, y }
     }
 
-    /// Writes the panel's background and layers to `svg`, with this top left corner.
+    /// Writes the panel's rectangle and its three layers to `svg`. `(left, top)` is the top left corner of the panel.
     pub(super) fn write_layers(self, svg: &mut SvgWriter, (left, top): Point, width: i32) {
         svg.rect((left, top), (width, self.y - top), 6, "panel");
         for layer in [self.background, self.svg, self.overlay] {
@@ -34,7 +38,7 @@ impl<'a> Panel<'a> {
         }
     }
 
-    /// Opens the group of a node header, and draws its clickable area.
+    /// Opens the SVG `<g>` element of a node header, and draws the header's clickable area.
     pub(super) fn open_node_group(&mut self, node_index: usize, left: i32, size: Point) {
         let name = self.diagram.node_name(node_index);
         let failed = if self.diagram.failed.contains(&name) { "gone" } else { "" };
@@ -42,7 +46,9 @@ impl<'a> Panel<'a> {
         self.svg.rect((left, self.y), size, 0, "hit");
     }
 
-    /// Returns the text next to a node's name, with its font and CSS classes: "off", the address, or `unnamed_note`.
+    /// Returns the note next to a node's name, with the note's font and CSS classes.
+    ///
+    /// The note is "down" for a failed node, the address for a named node, and `unnamed_note` otherwise.
     pub(super) fn node_note(
         &self,
         node_index: usize,
@@ -58,13 +64,13 @@ impl<'a> Panel<'a> {
         }
     }
 
-    /// Returns the note that Kubernetes picks the node, for nodes without a name.
+    /// Returns the note for an unnamed node, which says that the scheduler picks the node.
     pub(super) fn unnamed_node_note(&self) -> &'static str {
         if self.diagram.may_share_node { labels::SCHEDULER_PICKS_NODES } else { labels::SCHEDULER_PICKS_NODE }
             .text(self.language)
     }
 
-    /// Opens the group of a Pod. `node` is the index of its node, if it has one.
+    /// Opens the SVG `<g>` element of a Pod. `node` is the index of the Pod's node, if it has one.
     pub(super) fn open_pod_group(&mut self, pod: &Pod, node: Option<usize>) {
         let failed = if self.diagram.is_failed(pod, node) { "gone" } else { "" };
         let at = node.map(|node| node.to_string()).unwrap_or_default();
@@ -73,7 +79,8 @@ impl<'a> Panel<'a> {
         self.svg.open_group(&[("class", failed), ("data-pod", &name), ("data-at", &at)]);
     }
 
-    /// Draws Pods as a single-line box that is named after the first Pod. The ports are omitted if the name is long.
+    /// Draws `pods` as one single-line box, labelled with the first Pod's name.
+    /// The ports are omitted if the name leaves no room for them.
     pub(super) fn draw_pods(
         &mut self,
         pods: &[&Pod],
@@ -96,7 +103,8 @@ impl<'a> Panel<'a> {
 
     /// Draws one badge on the upper edge of a box, with the number of findings about its Pods.
     ///
-    /// The badge has the colour, code and line of the most severe finding. `data-findings` lists all as `CODE:LINE`.
+    /// The badge has the colour, code and line of the most severe finding.
+    /// Its `data-findings` attribute lists every finding as `CODE:LINE`.
     pub(super) fn draw_pod_findings(&mut self, pods: &[&Pod], (x, y): Point, box_width: i32) {
         let mut all: Vec<&PodFinding> = Vec::new();
         for severity in [Severity::Error, Severity::Warning] {
@@ -125,7 +133,7 @@ impl<'a> Panel<'a> {
         self.overlay.close_group();
     }
 
-    /// Draws the code of the first finding and the number of further ones, right-aligned.
+    /// Draws the code of the first finding and the count of the remaining findings, right-aligned.
     pub(super) fn draw_row_findings(&mut self, findings: &[&Diagnostic], (right, y): Point) {
         let [first, rest @ ..] = findings else { return };
         let rest = if rest.is_empty() { String::new() } else { format!(" +{}", rest.len()) };

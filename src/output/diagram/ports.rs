@@ -35,7 +35,7 @@ fn draw_badge(svg: &mut SvgWriter, (right, y): Point, text: &str, width: i32) {
     svg.text((right - width / 2, y), text, "mono small middle in-open");
 }
 
-/// Draws the ports of several brokers as a range from the first to the last.
+/// Draws the ports of several brokers as a range, from the port of `first` to the port of `last`.
 pub(super) fn draw_port_range(svg: &mut SvgWriter, position: Point, first: &Pod, last: &Pod) {
     let (Some(first), Some(last)) = (first.ports.first(), last.ports.first()) else { return };
     let text = |first: u32, last: u32| if first == last { first.to_string() } else { format!("{first}–{last}") };

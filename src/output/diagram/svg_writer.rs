@@ -19,6 +19,7 @@ impl SvgWriter {
         self.0.push_str(markup);
     }
 
+    /// Appends the element `<name id="id">text</name>`. Only `text` is escaped.
     pub(super) fn push_element(&mut self, name: &str, id: &str, text: &str) {
         // Writing to a String cannot fail.
         let _ = write!(self.0, "<{name} id=\"{id}\">{}</{name}>", escape(text));
@@ -29,7 +30,7 @@ impl SvgWriter {
         let _ = write!(self.0, "<title>{}</title>", escape(text));
     }
 
-    /// Adds text at a point. The CSS classes decide whether the point is its start, middle or end.
+    /// Adds text at a point. The CSS classes decide whether the text starts, is centred or ends at that point.
     pub(super) fn text(&mut self, (x, y): Point, text: &str, classes: &str) {
         let class = if classes.is_empty() { String::new() } else { format!(" class=\"{classes}\"") };
         let _ = write!(self.0, "<text x=\"{x}\" y=\"{y}\"{class}>{}</text>", escape(text));

@@ -9,9 +9,10 @@ use crate::i18n::Language;
 use crate::values::Mode;
 
 const WIDTH: i32 = 800;
-/// The left edge, width and top edge of the cluster panel. `PANEL_TOP` applies if no clients are drawn above it.
+/// The x coordinate of the cluster panel's left edge.
 const PANEL_LEFT: i32 = 36;
 const PANEL_WIDTH: i32 = 728;
+/// The y coordinate of the cluster panel's top edge, if no clients are drawn above it.
 const PANEL_TOP: i32 = 56;
 /// The height of the client area, both above and below the panel.
 const CLIENTS_HEIGHT: i32 = 108;
@@ -63,6 +64,7 @@ fn pod_box_bounds(panel: &Panel) -> Vec<(i32, i32)> {
     column_edges(panel).into_iter().map(|(begin, end)| (begin + 14, (end - begin - 28).min(300))).collect()
 }
 
+/// Returns true if there are so few columns that a Pod's box has room for details, such as both port numbers.
 fn has_wide_columns(panel: &Panel) -> bool {
     panel.columns < MAX_COLUMNS
 }
@@ -74,7 +76,7 @@ fn pods_in_column<'a>(panel: &Panel, pods: &'a [Pod], column: usize) -> Vec<&'a 
     pods.iter().enumerate().filter(is_in_column).map(|(_, pod)| pod).collect()
 }
 
-/// Returns the index of the node that a column shows. If the brokers may share a node, that is always the first node.
+/// Returns the index of the node that a column shows. If the brokers may share a node, every column shows node 0.
 fn node_index(panel: &Panel, column: usize) -> usize {
     if panel.diagram.may_share_node { 0 } else { column }
 }
@@ -193,7 +195,7 @@ fn brokers_title(panel: &Panel, is_collapsed: bool) -> String {
     label.text(panel.language).to_owned()
 }
 
-/// Draws the brokers of one group. If the groups are collapsed, draws all of them as one stack per node.
+/// Draws the brokers of one group. If `is_collapsed` is true, draws the brokers of all groups as one stack per node.
 fn draw_group(panel: &mut Panel, group_index: usize, is_collapsed: bool) {
     let groups = &panel.diagram.groups;
     let boxes = pod_box_bounds(panel);
@@ -216,7 +218,7 @@ fn draw_group(panel: &mut Panel, group_index: usize, is_collapsed: bool) {
     panel.y += 54;
 }
 
-/// Draws `count` brokers as one box. `first` and `last` are the ends of the port range that it shows.
+/// Draws `count` brokers as one box. The box shows the port range from the broker `first` to the broker `last`.
 fn draw_broker_stack(panel: &mut Panel, (x, width): (i32, i32), (first, last): (&Pod, &Pod), count: usize) {
     let (y, has_wide_columns, language) = (panel.y, has_wide_columns(panel), panel.language);
     if count > 1 {
@@ -251,7 +253,7 @@ fn resources_label(panel: &Panel, count: usize) -> String {
     (store.unwrap_or_default() + &memory.unwrap_or_default()).trim().to_owned()
 }
 
-/// Draws one square per group, in blocks of ten. Above 100 groups, each square represents several.
+/// Draws one square per broker group, in blocks of ten. Above 100 groups, each square represents several groups.
 fn draw_group_squares(panel: &mut Panel, group_count: usize) {
     let groups_per_square = group_count.div_ceil(100);
     let count = i32::try_from(group_count.div_ceil(groups_per_square)).unwrap_or(100);
@@ -296,7 +298,7 @@ fn draw_unpinned_pods(panel: &mut Panel) {
     panel.y += if diagram.unpinned.is_empty() { 4 } else { 42 };
 }
 
-/// Draws, at the right end of a row, the findings whose field path starts with one of `sections`.
+/// Draws the findings whose field path starts with one of `sections`. They appear at the right end of the row at `y`.
 fn draw_findings(panel: &mut Panel, y: i32, sections: &[&str]) {
     let is_in_row = |path: &str| path.split(['.', '[']).next().is_some_and(|section| sections.contains(&section));
     let findings = panel.diagram.findings.iter().filter(|finding| finding.path.as_deref().is_some_and(is_in_row));

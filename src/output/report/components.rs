@@ -33,7 +33,7 @@ pub(super) fn push_components(out: &mut ReportWriter, sources: &Sources, invento
     }
 }
 
-/// Returns the translatable report line for a role. `None` for roles whose name is printed untranslated.
+/// Returns the template of the report line for a role. Returns `None` if the role's name is printed untranslated.
 fn role_message_template(role: Role) -> Option<&'static str> {
     match role {
         Role::NameServer => Some("found name server: {}{}, because {}"),
@@ -44,11 +44,12 @@ fn role_message_template(role: Role) -> Option<&'static str> {
     }
 }
 
+/// Returns each discovered component with the workload that runs it.
 pub(super) fn components(inventory: &Inventory) -> impl Iterator<Item = (&DiscoveredComponent, &Workload)> {
     inventory.parts.iter().filter_map(|component| Some((component, inventory.workload(component)?)))
 }
 
-/// Maps the evidence that identified each component to lines and columns. All evidence is in the same source.
+/// Looks up the line and column of the evidence that identified a component. All evidence is in the same source.
 pub(super) struct EvidencePositions<'a>(Option<(SourceId, LineIndex<'a>)>);
 
 impl<'a> EvidencePositions<'a> {
@@ -65,6 +66,7 @@ impl<'a> EvidencePositions<'a> {
     }
 }
 
+/// Joins the evidence for one component into a translated list. Each item has its line number, if that is known.
 pub(super) fn evidence_text(
     translator: Translator,
     positions: &EvidencePositions<'_>,
@@ -91,6 +93,7 @@ pub(super) struct ComponentEntry<'a> {
     because: Vec<EvidenceEntry<'a>>,
 }
 
+/// One piece of evidence for a component's role, in the JSON report.
 #[derive(Serialize)]
 struct EvidenceEntry<'a> {
     sign: EvidenceKind,

@@ -61,6 +61,7 @@ struct ReportWriter {
 }
 
 impl ReportWriter {
+    /// Appends one line: the translation of `template`, filled in with `args`.
     fn push(&mut self, template: &'static str, args: &[&str]) {
         self.text += &self.translator.format(template, args);
         self.text.push('\n');
@@ -105,6 +106,7 @@ impl ReportWriter {
         self.push_rewrite_note(&self.translator.translate_text("the list"), expansion.anew);
     }
 
+    /// Appends a line saying that `subject` was reformatted and lost its comments. Does nothing if `reason` is `None`.
     fn push_rewrite_note(&mut self, subject: &str, reason: Option<CannotEdit>) {
         if let Some(reason) = reason {
             self.push(
@@ -138,7 +140,8 @@ impl ReportWriter {
     }
 }
 
-/// Returns each distinct reason for skipping an object, with the names of the post-render passes that skipped it.
+/// Returns each distinct reason why an object was skipped.
+/// Each reason is paired with the comma-separated names of the post-render passes that gave it.
 pub(super) fn skip_reasons(object: &ChangedObject) -> Vec<(&Message, String)> {
     let mut reasons: Vec<(&Message, String)> = Vec::new();
     for skipped in &object.left {
@@ -176,6 +179,7 @@ pub(super) fn rewrite_note(reason: CannotEdit) -> String {
     format!("; the document is reformatted and its comments are lost: {reason}")
 }
 
+/// Formats the old or new value of a change as one line. An absent value is printed as `nothing`.
 pub(super) fn display_value(value: Option<&str>) -> String {
     value.map_or_else(|| "nothing".to_owned(), one_line)
 }
@@ -216,14 +220,14 @@ struct JsonReport<'a> {
     findings: Vec<Finding<'a>>,
     /// The discovered RocketMQ components.
     found: Vec<components::ComponentEntry<'a>>,
-    /// The lint findings in the input, which do not block the output.
+    /// The lint findings in the input. They do not make post-rendering fail.
     lint: Vec<Finding<'a>>,
     /// The RocketMQ containers whose role is unknown.
     unsure: Vec<components::ComponentEntry<'a>>,
     expanded: Vec<ExpandedEntry<'a>>,
     added: Vec<AddedEntry<'a>>,
     changed: Vec<ChangedEntry<'a>>,
-    /// The changes that passes skipped.
+    /// The changes that post-render passes skipped, each with its reason.
     left_alone: Vec<SkippedEntry<'a>>,
     edits: Vec<ByteEdit>,
 }
@@ -241,7 +245,7 @@ struct ObjectEntry<'a> {
 struct ExpandedEntry<'a> {
     /// The `RocketMQCluster` that was expanded.
     object: ObjectEntry<'a>,
-    /// The objects that it expanded to, as `KIND/NAME`.
+    /// The objects that were rendered from the `RocketMQCluster`, as `KIND/NAME`.
     objects: &'a [String],
 }
 
@@ -257,6 +261,7 @@ struct ChangedEntry<'a> {
 
 #[derive(Serialize)]
 struct AddedEntry<'a> {
+    /// The name of the post-render pass that added the object.
     pass: &'static str,
     /// The new object.
     object: ObjectEntry<'a>,

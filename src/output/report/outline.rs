@@ -1,4 +1,4 @@
-//! The post-render report as structured, translated data, grouped by object, for front ends such as the web UI.
+//! Converts the post-render report into translated sections, one per object, for front ends such as the web UI.
 
 use std::collections::BTreeMap;
 
@@ -38,6 +38,7 @@ struct RecognisedComponent {
     because: String,
 }
 
+/// One field that a post-render pass changed.
 #[derive(Clone, Debug, Serialize)]
 struct Change {
     path: String,
@@ -65,7 +66,8 @@ struct SkippedPasses {
     risks_loss: bool,
 }
 
-/// Returns one section for each object in the report, without findings. Objects that risk message loss come first.
+/// Returns one section for each object in the report. The sections contain no findings.
+/// Objects come first if they were skipped because a restart would lose messages.
 pub fn outline(sources: &Sources, output: &PostRendered, translator: Translator) -> Vec<Section> {
     let positions = EvidencePositions::new(sources, &output.found);
     let mut sections = Sections::default();
@@ -97,15 +99,16 @@ pub fn outline(sources: &Sources, output: &PostRendered, translator: Translator)
     at_risk
 }
 
+/// The sections that have been collected so far, in the order of their creation.
 #[derive(Default)]
 struct Sections {
     list: Vec<Section>,
-    /// The index in `list`, by object.
+    /// Maps an object's identity to the index of its section in `list`.
     indexes: BTreeMap<String, usize>,
 }
 
 impl Sections {
-    /// Applies a change to the section of an object, and creates the section if necessary.
+    /// Calls `change` on the section of an object. Creates the section first if it does not exist.
     fn update(&mut self, identity: &Identity, template: Option<&str>, change: impl FnOnce(&mut Section)) {
         let object = one_line(&identity.to_string());
         let index = *self.indexes.entry(object.clone()).or_insert(self.list.len());

@@ -8,7 +8,8 @@ use crate::output::one_line;
 use crate::pipeline::PostRendered;
 use crate::post_render;
 
-/// Returns how many RocketMQ workloads the hardening passes changed and skipped. `report` is the report file, if any.
+/// Returns a message that counts the RocketMQ workloads that the hardening passes changed and skipped.
+/// `report` is the path of the report file, if there is one.
 pub(crate) fn hardening_summary(output: &PostRendered, report: Option<&str>) -> Message {
     let is_hardening = |name: &str| post_render::ALL.iter().any(|pass| pass.name == name && pass.extent.is_hardening());
     let recognised = output.found.workloads.iter().map(|workload| &workload.identity);

@@ -9,7 +9,8 @@ pub(super) fn describe(assumption: &Assumption, language: Language) -> String {
     premise_template(assumption.premise).format(language, &[&join_names(&assumption.subjects, language)])
 }
 
-/// Returns an assumption as an "only if" clause of the verdict, if the outcome depends on it and it is unconfirmed.
+/// Returns an assumption as a clause for the verdict's "only if" sentence.
+/// Returns `None` unless the assumption is unconfirmed and the outcome depends on it.
 pub(super) fn condition_clause(assumption: &Assumption, language: Language) -> Option<String> {
     let clause = match assumption.premise {
         AssumptionKind::UnknownName if assumption.subjects.len() > 1 => {
@@ -35,6 +36,7 @@ pub(super) fn condition_clause(assumption: &Assumption, language: Language) -> O
     Some(clause.format(language, &[&join_names(&assumption.subjects, language)]))
 }
 
+/// Returns the sentence that states an assumption. A `{}` in it stands for the assumption's subjects.
 #[expect(clippy::too_many_lines, reason = "a table of sentences")]
 fn premise_template(premise: AssumptionKind) -> Localized {
     match premise {
