@@ -1,7 +1,7 @@
 //! The Extism ABI through which Helm calls the plugin. Data is exchanged in host memory, addressed by offset.
 //!
-//! **Invariant:** the exported function returns. After a panic, an exit, or a non-zero code without an error message,
-//! Helm prints a stack trace instead of the error, or crashes.
+//! **Invariant:** the exported function always returns. Helm crashes, or prints a stack trace instead of the error, if
+//! the function panics, exits, or returns a non-zero code without an error message.
 
 #![expect(unsafe_code, reason = "the compiler cannot check foreign imports or an export by name")]
 
@@ -19,7 +19,7 @@ unsafe extern "C" {
 
 /// The entry point that Helm calls for `helm rmq-wasm …`.
 ///
-/// Helm ignores the output, but fails unless it is a JSON object.
+/// Helm requires the output to be a JSON object, but ignores its content.
 // SAFETY: no other function of the module has this name.
 #[unsafe(no_mangle)]
 extern "C" fn helm_plugin_main() -> i32 {

@@ -1,8 +1,10 @@
 //! Validates and loads `rmq.cwasm`. Wasmtime maps this precompiled machine code without verifying it.
 //!
 //! A footer after the code holds the `rmq` version, the platform, the file length and a checksum. The footer is part of
-//! the file, so the launcher and the file can be built separately. It detects corruption and mismatches, not
-//! tampering: an attacker who can write the file can also write the launcher in the same directory.
+//! the file, so the launcher and the file can be built separately.
+//!
+//! The footer detects corruption and mismatches. It does not detect tampering: an attacker who can write the file can
+//! also write the launcher in the same directory.
 
 use std::fs::File;
 use std::hash::Hasher as _;
@@ -25,7 +27,7 @@ const VERSION_LENGTH: usize = 32;
 const PLATFORM_LENGTH: usize = 32;
 /// The footer holds the magic number, version, platform, file length, and a checksum of all preceding bytes.
 const FOOTER_LENGTH: usize = MAGIC.len() + VERSION_LENGTH + PLATFORM_LENGTH + 8 + 8;
-/// The read size. A chunk this small stays in the CPU cache until it is hashed.
+/// The number of bytes that `checksum` reads at once. A chunk this small stays in the CPU cache until it is hashed.
 const CHUNK_BYTES: usize = 256 << 10;
 
 /// Appends the footer to compiled code, and returns the contents of the file.
@@ -85,7 +87,7 @@ fn load_error(path: &Path, reason: &str) -> LaunchError {
     LaunchError::new(format!("{} {reason}; reinstall this program, or use the native `rmq`", path.display()))
 }
 
-/// Validates the footer and the checksum. The error is a phrase that follows the file name.
+/// Validates the footer and the checksum. The error completes a sentence about the file, such as "is truncated".
 fn verify_file(file: &mut File) -> Result<(), String> {
     let unreadable = |error: std::io::Error| format!("cannot be read: {error}");
     let mut footer = [0; FOOTER_LENGTH];
@@ -143,6 +145,7 @@ fn pad_field<const LENGTH: usize>(text: &str) -> [u8; LENGTH] {
     field
 }
 
+/// Decodes a footer field for an error message. Drops the padding and all but visible ASCII characters.
 fn field_text(field: &[u8]) -> String {
     String::from_utf8_lossy(field).trim_end_matches('\0').chars().filter(char::is_ascii_graphic).collect()
 }

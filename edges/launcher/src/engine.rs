@@ -10,7 +10,7 @@ pub fn config() -> Config {
     let mut config = Config::new();
     // Required for the CPU time limit.
     config.epoch_interruption(true);
-    // WebAssembly backtraces are never shown, and their address maps would take an eighth of `rmq.cwasm`.
+    // WebAssembly backtraces are never shown, and their address maps would make up an eighth of `rmq.cwasm`.
     config.generate_address_map(false);
     config.wasm_backtrace_max_frames(None);
     // Windows requires unwind information.

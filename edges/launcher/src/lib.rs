@@ -1,5 +1,5 @@
-//! Runs `rmq.cwasm`, from the launcher's own directory, in a sandbox that can access only the files named on the
-//! command line.
+//! Runs `rmq.cwasm` in a sandbox that can access only the files named on the command line. `rmq.cwasm` is stored in the
+//! launcher's directory.
 //!
 //! **Invariant:** the accessible paths are derived from the invocation alone, before the guest runs. The guest has no
 //! imports for the network, processes or clocks.
@@ -50,7 +50,8 @@ fn launch(args: Vec<OsString>) -> Result<u8, LaunchError> {
 }
 
 impl Invocation {
-    /// Adds the subcommand that the program name implies, and the environment variables that `rmq` reads.
+    /// Builds the invocation from `args` and the environment variables that `rmq` reads. Inserts the `post-render`
+    /// subcommand if the program name implies it.
     fn from_process(mut args: Vec<OsString>) -> Self {
         let is_post_renderer = args.first().is_some_and(|arg| program_stem(arg) == Some(POST_RENDERER_PROGRAM));
         if is_post_renderer && args.get(1).is_none_or(|arg| arg != POST_RENDER_SUBCOMMAND) {

@@ -1,7 +1,7 @@
 //! The guest's view of the file system: the paths on the command line, each spelled exactly as it was given.
 //!
-//! Each path is a separate WASI preopen, even a file such as `values.yaml`. The guest can access only the preopen
-//! itself, which rules out path traversal. There are three exceptions: direct children of an output directory,
+//! Each path is a separate WASI preopen, even a file such as `values.yaml`. The guest can access only the preopened
+//! path itself, so path traversal is impossible. There are three exceptions: direct children of an output directory,
 //! `rmq`'s temporary files next to an output file, and descendants of an input directory.
 //!
 //! The operating system resolves each path on use, so symlinks and permissions behave as for a native program.
@@ -23,6 +23,7 @@ pub(crate) struct FilesystemView(Vec<Preopen>);
 /// A path on the command line, with its permissions.
 #[derive(Debug)]
 pub(crate) struct Preopen {
+    /// The path, exactly as it was given.
     pub(crate) name: OsString,
     permissions: Vec<Permission>,
 }
@@ -41,7 +42,7 @@ pub(crate) enum ResolvedPath<'a> {
 impl FilesystemView {
     /// Creates a preopen for each distinct path.
     ///
-    /// wasi-libc ignores a leading `/` or `./` when it matches preopens, so `/a` together with `a` is an error.
+    /// Fails if both `/a` and `a` are given: wasi-libc ignores a leading `/` or `./`, so it cannot tell them apart.
     pub(crate) fn new(paths: Vec<PathArg>) -> Result<Self, LaunchError> {
         let mut view = Self::default();
         let output_files = paths.iter().filter(|arg| arg.permission == Permission::Write && !arg.path.is_empty());

@@ -3,8 +3,8 @@
 //! Each export accepts a JSON request and returns a JSON response. The request mirrors the CLI arguments, and the
 //! response has the same output, findings and exit code as the CLI. Offsets are UTF-16 code units, as in JavaScript.
 //!
-//! The module is built twice: with all calls, and with only the startup calls (without the `later` feature). The web UI
-//! loads the smaller module first.
+//! The module is built twice. The full build has all calls. The build without the `later` feature has only the startup
+//! calls, and the web UI loads it first.
 //!
 //! An export throws only for a malformed request, which is a bug in the caller. Invalid user input produces findings.
 

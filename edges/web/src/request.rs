@@ -33,11 +33,12 @@ pub(crate) struct Cluster {
     namespace: Option<String>,
 }
 
-/// A flag's name, its arguments, and the `Input` variant for them.
+/// A `--set*` flag: its name, its arguments, and the constructor of the `Input` for each argument.
 type SetFlag = (&'static str, Vec<String>, fn(rmq::diagnostic::source::SourceId) -> Input);
 
 impl Cluster {
-    /// Adds the inputs to `sources`, and returns them in Helm's order of precedence, with the requested release.
+    /// Adds the values files and `--set*` arguments to `sources`. Returns them in Helm's order of precedence, and the
+    /// requested release.
     pub(crate) fn load(self, sources: &mut Sources) -> (Vec<Input>, RequestedRelease) {
         let mut inputs: Vec<Input> =
             self.values.into_iter().map(|file| Input::File(sources.add(file.name, file.text))).collect();

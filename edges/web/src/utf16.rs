@@ -8,7 +8,7 @@ use crate::response::Range;
 #[derive(Debug)]
 pub(crate) struct Utf16Index<'a> {
     text: &'a str,
-    /// The byte offset and UTF-16 offset of characters at regular intervals, starting with the first.
+    /// Pairs of byte offset and UTF-16 offset, at regular intervals from the start of the text.
     checkpoints: Vec<(usize, usize)>,
 }
 
@@ -33,7 +33,7 @@ impl<'a> Utf16Index<'a> {
         Range { from: self.utf16_offset(bytes.start), to: self.utf16_offset(bytes.end) }
     }
 
-    /// Converts a byte offset to UTF-16. It is clamped to the end of the text, and rounded down to a character start.
+    /// Converts a byte offset to UTF-16. Clamps the offset to the text, and rounds it down to a character boundary.
     pub(crate) fn utf16_offset(&self, byte_offset: usize) -> usize {
         let next = self.checkpoints.partition_point(|(checkpoint, _)| *checkpoint <= byte_offset);
         let (start, utf16_offset) =
@@ -45,7 +45,7 @@ impl<'a> Utf16Index<'a> {
     }
 }
 
-/// Converts a UTF-16 offset to bytes. It is clamped to the end of the text, and rounded down to a character boundary.
+/// Converts a UTF-16 offset to bytes. Clamps the offset to the text, and rounds it down to a character boundary.
 #[cfg(any(feature = "later", test))]
 pub(crate) fn byte_offset(text: &str, utf16_offset: usize) -> usize {
     let mut units = 0;

@@ -1,4 +1,4 @@
-//! Builds [`Access`] (the endpoints that clients connect to) from manifests, and warns about each assumed setting.
+//! Builds [`Access`] from manifests: the endpoints that clients connect to. Warns about each setting that it assumes.
 
 use super::endpoints::EndpointBuilder;
 use super::route::RouteKind;
@@ -83,7 +83,7 @@ fn fact_without_location<T>(field: &str, value: T) -> Fact<T> {
     Fact { value, field: field.to_owned(), location: None, section: None }
 }
 
-/// Returns the namespace and the cluster domain in the `.svc` names that servers are configured with.
+/// Infers the namespace and the cluster domain, in that order, from the `.svc` host names in the servers' config.
 fn infer_namespace_and_domain(topology: &Topology<'_>) -> (Option<String>, Option<String>) {
     let (mut namespace, mut domain) = (None, None);
     for server in &topology.servers {
@@ -102,6 +102,7 @@ fn infer_namespace_and_domain(topology: &Topology<'_>) -> (Option<String>, Optio
     (namespace, domain)
 }
 
+/// Infers the `external` values that describe how the brokers are exposed outside the Kubernetes cluster.
 fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
     let brokers = || endpoints.iter().filter(|endpoint| endpoint.role == Role::Broker);
     let may_be_exposed = |broker: &Server<'_>| {
@@ -161,6 +162,7 @@ fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> Ext
     }
 }
 
+/// Returns true if ACL is enabled on a broker or proxy. Otherwise adds a warning if a config file is unknown.
 fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> bool {
     let servers = || topology.servers_with_role(Role::Broker).chain(topology.servers_with_role(Role::Proxy));
     let has_acl = |server: &Server<'_>| {
@@ -178,7 +180,8 @@ fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) 
 }
 
 /// Returns whether the servers require or offer TLS.
-/// RocketMQ's default, `permissive` with a self-signed certificate, counts as no TLS: clients cannot verify it.
+/// RocketMQ defaults to `permissive` with a self-signed certificate. That counts as no TLS, because clients cannot
+/// verify the certificate.
 fn infer_tls_mode(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls {
     let accepts_clients = |server: &&Server<'_>| matches!(server.role(), Role::NameServer | Role::Broker | Role::Proxy);
     // All Pods of a workload have the same JVM options.
@@ -208,7 +211,8 @@ fn infer_tls_mode(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls
     if servers().next().is_some() && servers().all(has_certificate) { Tls::Offered } else { Tls::Nowhere }
 }
 
-/// Returns the first topic for normal messages in the arguments of the topics Job: `topic NAME QUEUES TYPE`.
+/// Returns the first topic of type `NORMAL` that the topics Job creates. The Job has one argument for each topic:
+/// `topic NAME QUEUES TYPE`.
 fn first_topic(object: &Object<'_>) -> Option<String> {
     let (_, pod) = PodSpec::find_at(object.node, &[&POD_SPEC_PATH]).filter(|_| object.identity.kind == "Job")?;
     let arguments = pod.containers().flat_map(Container::args);

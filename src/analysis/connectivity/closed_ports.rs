@@ -19,7 +19,8 @@ pub(super) fn find_all(topology: &Topology<'_>, policies: &Policies) -> Vec<Clos
     topology.servers.iter().filter_map(|server| closed_server_ports(topology, policies, server)).flatten().collect()
 }
 
-/// Returns a server's client ports if NetworkPolicies block all of them. One open port is enough for a proxy.
+/// Returns a server's client ports if NetworkPolicies block all of them. Returns `None` for a proxy if either its
+/// remoting or its gRPC port is open.
 fn closed_server_ports(topology: &Topology<'_>, policies: &Policies, server: &Server<'_>) -> Option<Vec<ClosedPort>> {
     let mut components = topology.inventory.components_of(server.workload);
     let has_proxy = components.any(|component| {

@@ -1,4 +1,4 @@
-//! Splits an input with several independent RocketMQ clusters, by grouping the workloads that connect to each other.
+//! Splits an input into independent RocketMQ clusters. Workloads that connect to each other form one cluster.
 
 use std::collections::BTreeMap;
 
@@ -9,8 +9,8 @@ use crate::cluster::Role;
 
 /// Returns the workload indexes of each cluster, in input order. Empty unless there are several clusters.
 ///
-/// A cluster has brokers and name servers. Brokers whose name servers are not in the input form one extra cluster. Any
-/// other unconnected workload joins the cluster in its namespace, if that namespace has exactly one.
+/// A cluster has brokers and name servers. Brokers whose name servers are not in the input form one extra cluster. Each
+/// remaining workload joins the cluster in its namespace, if that namespace has exactly one cluster.
 pub(super) fn split(topology: &Topology<'_>) -> Vec<Vec<usize>> {
     let inventory = topology.inventory;
     let subgraphs = connected_components(inventory.workloads.len(), connections::workload_links(topology));

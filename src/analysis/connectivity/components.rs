@@ -11,7 +11,7 @@ use crate::cluster::{Listener, Role};
 use crate::yaml::Value;
 
 impl<'a> Topology<'a> {
-    /// Checks that the workloads of a role have replicas. Live workloads must also have at least one ready Pod each.
+    /// Checks that a role has at least one replica. If a workload has a `status`, it must also have a ready Pod.
     pub(super) fn check_running(&self, role: Role) -> CheckResult {
         let inventory = self.inventory;
         let first = inventory
@@ -53,7 +53,7 @@ impl<'a> Topology<'a> {
             .then(|| maybe_blocked_by(reasons::USES_NODE_DNS, identity))
     }
 
-    /// Checks that a broker's `controllerAddr` resolves to a controller, which is needed to elect a master.
+    /// Checks that a broker's `controllerAddr` resolves to a controller. Without a controller, no master is elected.
     pub(super) fn check_controller_list(&self, broker: &Server<'a>) -> CheckResult {
         let list = broker.setting("controllerAddr").filter(|_| broker.is_enabled("enableControllerMode"))?;
         self.is_unreachable(broker, &list, Role::Controller)

@@ -1,4 +1,4 @@
-//! Lists the connections that RocketMQ components need to each other, and finds those that NetworkPolicies deny.
+//! Lists the required connections between RocketMQ components, and finds those that NetworkPolicies deny.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
@@ -52,10 +52,11 @@ struct ServerIndex<'a> {
     name_servers_by_namespace: BTreeMap<Option<&'a str>, Vec<usize>>,
     /// Brokers by the name server workload that they register with.
     brokers_by_name_server: BTreeMap<&'a ObjectPath, BTreeSet<usize>>,
+    /// Brokers by their `group_key`.
     brokers_by_group: BTreeMap<String, Vec<usize>>,
 }
 
-/// Returns the denied connections, one for each pair of workloads and port.
+/// Returns the denied connections, one for each combination of source workload, destination workload and port.
 pub(super) fn find_blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<BlockedConnection> {
     if policies.is_empty() {
         return Vec::new();
@@ -205,6 +206,8 @@ impl<'a> ServerIndex<'a> {
         }
     }
 
+    /// Returns the connections from `from` to its name servers. If its name server list resolves to no server and is
+    /// not a loopback address, assumes the name servers in its namespace.
     fn name_server_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
         let list = from.name_server_list().unwrap_or_default();
         let links = resolve_links(topology, from, list.split(';'), Role::NameServer);
@@ -221,8 +224,8 @@ impl<'a> ServerIndex<'a> {
         in_namespace.into_iter().flatten().take(MAX_FAN_OUT).filter_map(link).collect()
     }
 
-    /// Returns the connections from a slave to its master: the HA port for messages, and the VIP port for topic
-    /// metadata.
+    /// Returns the connections from a slave to its master. The slave replicates messages through the HA port, and topic
+    /// metadata through the VIP port.
     fn replication_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
         let is_elected = from.has_master_election();
         let group =
@@ -250,6 +253,7 @@ impl<'a> ServerIndex<'a> {
     }
 }
 
+/// Identifies a broker's group by namespace, `brokerClusterName` and `brokerName`; `None` without a `brokerName`.
 fn group_key(broker: &Server<'_>) -> Option<String> {
     Some(format!(
         "{:?} {:?} {}",

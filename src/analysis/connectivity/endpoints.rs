@@ -1,4 +1,4 @@
-//! The [`Endpoint`]s of the servers in manifests.
+//! Builds the [`Endpoint`]s of the servers in manifests.
 
 use std::collections::BTreeSet;
 
@@ -66,7 +66,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
             .filter(is_internal_port)
             .map(|(listener, port)| (*listener, u32::from(*port)))
             .collect();
-        // `Endpoint::is_grpc` needs the protocol of a proxy port if the number does not imply it.
+        // If the port number does not imply the protocol, record the listener for `Endpoint::is_grpc`.
         if role == Role::Proxy && (listener == Listener::Grpc) != (service_port == ports::PROXY_GRPC) {
             inner.push((listener, u32::from(service_port)));
         }
@@ -89,7 +89,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
             && self.topology.is_rendered(server)
     }
 
-    /// Returns the in-cluster host of a server, as `SERVICE` or `POD.SERVICE`, and the port that clients connect to.
+    /// Returns a server's in-cluster host and the port that clients connect to. The host is `SERVICE` or `POD.SERVICE`.
     fn internal_address(&self, server: &Server<'a>, port: u16) -> (String, u16) {
         let (workload, route) = (server.workload, self.topology.internal_route(server, port));
         let name = |service: &Service| service.identity.name.clone();
@@ -161,7 +161,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
         })
     }
 
-    /// Returns the host of the first rule of an Ingress that routes to a server.
+    /// Returns the endpoint of an Ingress that routes to the server. The address is the host of its first rule.
     fn ingress_endpoint(&self, server: &Server<'a>) -> Option<ExternalEndpoint> {
         let service = self.topology.inventory.ingress_to(server.workload)?;
         let mut ingresses = self.topology.inventory.ingresses.iter().take(super::topology::MAX_FAN_OUT);
@@ -172,7 +172,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
         Some(ExternalEndpoint { name: None, at: service.value.clone(), address: host.to_owned(), port, is_node: false })
     }
 
-    /// Returns the Services that target the metrics port of brokers.
+    /// Returns one endpoint for each Service that targets the metrics port of brokers.
     fn broker_metrics_endpoints(&self) -> Vec<Endpoint> {
         let mut seen = BTreeSet::new();
         let endpoint = |broker: &Server<'a>| {
@@ -197,7 +197,8 @@ impl<'a> EndpointBuilder<'_, 'a> {
     }
 }
 
-/// Derives the external DNS names and node addresses of `rmq`-rendered name servers from the brokers' endpoints.
+/// Fills in the external endpoints of name servers that `rmq` rendered. They reuse the brokers' DNS domain and node
+/// addresses.
 fn fill_name_server_addresses(name_servers: &mut [Endpoint], brokers: &[Endpoint]) {
     let exposed = brokers.iter().filter_map(|broker| Some((broker, broker.outside.as_ref()?)));
     let suffix = exposed.clone().find_map(|(broker, outside)| outside.name.as_ref()?.strip_prefix(&broker.pod));

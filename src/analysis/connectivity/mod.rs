@@ -65,8 +65,9 @@ pub(crate) fn access(inventory: &Inventory, documents: &[Node], namespace: Optio
 
 /// Returns the client connectivity of a cluster that is defined by values.
 ///
-/// `declared` holds the endpoints from the values. `rendered` is the analysis of the rendered manifests, or `None` if
-/// rendering failed. `unpatched` holds the endpoints of those manifests before the user's patches are applied.
+/// - `declared`: the endpoints that the values declare.
+/// - `rendered`: the analysis of the rendered manifests, or `None` if rendering failed.
+/// - `unpatched`: the endpoints in the rendered manifests before the user's patches are applied.
 pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpatched: Option<Access>) -> Connectivity {
     let Some(rendered) = rendered else {
         let unknown =

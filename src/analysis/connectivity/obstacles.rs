@@ -1,4 +1,5 @@
-//! Finds what blocks, or may block, clients in each location: same namespace, other namespace, other cluster, external.
+//! Finds the obstacles that block, or may block, clients. Each client location is checked separately: same namespace,
+//! other namespace, other cluster and external.
 
 use std::net::IpAddr;
 
@@ -19,6 +20,7 @@ pub(super) type CheckResult = Option<Obstacle>;
 
 /// The network path from a client to a Pod.
 enum Hop<'a> {
+    /// The client connects to the Pod IP.
     Direct,
     /// The client uses the name of a headless Service, which resolves to all its Pods.
     Headless(&'a Service),
@@ -32,16 +34,18 @@ pub(super) struct ReachabilityChecker<'t, 'a> {
     topology: &'t Topology<'a>,
     policies: &'t Policies,
     has_exposed_broker: bool,
-    /// The obstacle, if any, that prevents brokers from serving all clients, such as unreachable name servers.
+    /// The obstacle, if any, that affects every client, such as brokers that cannot reach their name servers.
     cluster_obstacle: CheckResult,
     /// The obstacle, if any, that prevents proxies from reaching name servers and brokers.
     proxy_obstacle: CheckResult,
 }
 
+/// Creates an obstacle that is certain to block clients. `object` is the Kubernetes object that causes it.
 pub(super) fn blocked_by(reason: ObstacleReason, object: &Identity) -> Obstacle {
     Obstacle { effect: ObstacleEffect::Blocks, reason, objects: vec![object.to_string()] }
 }
 
+/// Like `blocked_by`, but the effect on clients is unknown.
 pub(super) fn maybe_blocked_by(reason: ObstacleReason, object: &Identity) -> Obstacle {
     Obstacle { effect: ObstacleEffect::Unknown, ..blocked_by(reason, object) }
 }
@@ -51,7 +55,7 @@ pub(super) fn combine_checks(checks: impl IntoIterator<Item = CheckResult>) -> C
     checks.into_iter().flatten().reduce(Obstacle::merge_worst)
 }
 
-/// Combines the checks of the Pods of one role. If only some Pods are unreachable, clients may still work.
+/// Returns the worst obstacle among the Pods of one role. `Blocks` becomes `BlocksSome` unless every Pod is blocked.
 fn combine_pod_checks(checks: impl Iterator<Item = CheckResult>) -> CheckResult {
     let mut is_partial = false;
     let worst = combine_checks(checks.inspect(|check| {
@@ -120,6 +124,8 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         checks
     }
 
+    /// Returns the obstacles for a client at `position` on each route: direct to brokers, proxy remoting and proxy
+    /// gRPC.
     pub(super) fn obstacles_from(&self, position: Position) -> RouteObstacles {
         let to = |role: Role, listener| {
             let servers = self.topology.servers_with_role(role);
@@ -185,7 +191,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         }
     }
 
-    /// Returns the network path to a broker's advertised address. `external` is its route from outside, if it has one.
+    /// Returns the network path to a broker's advertised address. `external` is the broker's external route, if any.
     fn resolve_broker_hop(
         &self,
         broker: &Server<'a>,
@@ -234,7 +240,8 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         }
     }
 
-    /// Checks that the in-cluster DNS name that a broker advertises resolves to that broker.
+    /// Returns the network path to a broker's advertised in-cluster DNS name. Fails if the name may not reach the
+    /// broker.
     fn resolve_dns_hop(&self, broker: &Server<'a>, port: u16, name: &ClusterDnsName<'a>) -> Result<Hop<'a>, Obstacle> {
         let identity = &broker.workload.identity;
         let Some(service) = name.service.filter(|service| !service.selector.is_empty()) else {
@@ -303,7 +310,8 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         })
     }
 
-    /// Returns true if a Service also routes this server's connections to Pods that are not interchangeable with it.
+    /// Returns true if `service` also selects a Pod that cannot replace `server`. No Pod can replace a broker. For
+    /// other servers, any Pod with the same role can.
     fn has_other_backends(&self, server: &Server<'a>, service: &'a Service) -> bool {
         let ports = server.ports().iter().flat_map(|(_, port)| self.topology.service_ports(service, server, *port));
         let port = ports.into_iter().next().filter(|_| !service.is_headless);

@@ -132,7 +132,7 @@ impl<'a> Topology<'a> {
         }
     }
 
-    /// Returns the IP address that a Service requests or has been assigned for a route.
+    /// Returns the external or load balancer IP of the route's Service. An assigned IP overrides `loadBalancerIP`.
     pub(super) fn assigned_ip(&self, route: &ExternalRoute<'a>) -> Option<String> {
         let service = route.service?;
         let address = match route.kind {
@@ -145,7 +145,7 @@ impl<'a> Topology<'a> {
         address.filter(|address| address.parse::<IpAddr>().is_ok()).map(str::to_owned)
     }
 
-    /// Returns the DNS name of a load balancer, from ExternalDNS or from its status.
+    /// Returns the DNS name of a load balancer, from the ExternalDNS annotation or else the status of its Service.
     pub(super) fn assigned_name(&self, route: &ExternalRoute<'a>) -> Option<String> {
         let service = route.service.filter(|_| route.kind == RouteKind::LoadBalancer)?;
         let keys = ["external-dns.kubernetes.io/hostname", "external-dns.alpha.kubernetes.io/hostname"];
@@ -156,7 +156,7 @@ impl<'a> Topology<'a> {
         Some(name.trim().to_owned()).filter(|name| is_host(name))
     }
 
-    /// Returns the client ranges of a load balancer; empty if it accepts all clients.
+    /// Returns the source CIDRs that a load balancer accepts; empty if it accepts all clients.
     pub(super) fn source_ranges(&self, service: &Service) -> Vec<String> {
         let field = self
             .service_spec_field(service, "loadBalancerSourceRanges")

@@ -8,6 +8,7 @@ use rmq::values::schema::set;
 
 use crate::Invocation;
 
+/// One row for each argument that takes a value: `COMMAND ARGUMENT KIND`. The command `*` matches every command.
 const ARGUMENT_TABLE: &str = include_str!("list.txt");
 
 /// The access that a command needs to a path.
@@ -21,7 +22,7 @@ pub(crate) enum Permission {
     Write,
     /// Writes files directly into the directory, and creates it if necessary.
     WriteDirectory,
-    /// Accesses only `rmq`'s temporary files, which are in the directory of an output file.
+    /// Accesses only `rmq`'s temporary files in the directory. Granted for the parent directory of each output file.
     TempFiles,
 }
 
@@ -33,13 +34,13 @@ pub(crate) struct PathArg {
     pub(crate) permission: Permission,
 }
 
-/// Whether the value of an option, positional argument or environment variable contains paths.
+/// The kind of value that an option, positional argument or environment variable takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ArgKind {
     /// A value that is not a path.
     Value,
     Path(Permission),
-    /// One or more `PATH=FILE` assignments, as in `--set-file`.
+    /// One or more `KEY=FILE` assignments, as in `--set-file`.
     FileAssignments,
 }
 
@@ -114,6 +115,7 @@ impl<'a> Scanner<'a> {
         table_rows().any(|(command, ..)| is_subcommand(command))
     }
 
+    /// Scans `--name=VALUE` or `--name VALUE`. The second form consumes its value from `rest`.
     fn scan_long_option(&mut self, flag: &str, rest: &mut impl Iterator<Item = &'a OsStr>) {
         let (name, value) = flag.split_once('=').map_or((flag, None), |(name, value)| (name, Some(value)));
         let Some(kind) = self.lookup_arg_kind(name) else { return };
@@ -151,6 +153,7 @@ impl<'a> Scanner<'a> {
         }
     }
 
+    /// Looks up `arg` for the current command in the argument table. Returns `None` for a flag without a value.
     fn lookup_arg_kind(&self, arg: &str) -> Option<ArgKind> {
         let matches = |command: &str, listed: &str| (command == self.command || command == "*") && listed == arg;
         table_rows().find(|(command, listed, _)| matches(command, listed)).map(|(.., kind)| kind)

@@ -22,7 +22,7 @@ pub(super) enum Descriptor {
     /// A path from the command line. The guest sees it as a preopened directory, even if it is a file.
     Preopen,
     File(File),
-    /// An open directory, as the name and type of each entry.
+    /// An open directory. Holds the name and type of each entry.
     Directory(Vec<(String, Filetype)>),
 }
 
@@ -84,6 +84,7 @@ impl Descriptors {
         descriptor.map(drop).ok_or(wasi::ERRNO_BADF)
     }
 
+    /// Converts a file descriptor to an index into `files`. Returns `None` for standard streams and preopens.
     fn file_index(&self, fd: u32) -> Option<usize> {
         (fd as usize).checked_sub(FIRST_PREOPEN_FD + self.preopen_count)
     }

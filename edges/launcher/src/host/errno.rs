@@ -4,7 +4,7 @@ use std::io::{Error, ErrorKind};
 
 use wasi::Errno;
 
-/// The errno of a symlink loop on Linux or macOS, which has no stable `ErrorKind`. Windows has no equivalent.
+/// The errno of a symlink loop on Linux or macOS. Rust has no stable `ErrorKind` for it. Windows has no such errno.
 const ELOOP: i32 = if cfg!(target_os = "linux") { 40 } else { 62 };
 
 /// Maps a host I/O error to a WASI error number. The guest formats the error message itself.

@@ -43,7 +43,7 @@ impl OpenFlags {
 }
 
 impl Host {
-    /// Returns the preopen `dir_fd`, and the host path that a guest path relative to it refers to.
+    /// Resolves `path` relative to the preopen `dir_fd`. Returns that preopen and the host path.
     fn resolve(&self, dir_fd: u32, path: &[u8]) -> Result<(&Preopen, ResolvedPath<'_>), Errno> {
         let preopen = self.view.get(self.descriptors.preopen_index(dir_fd)?).ok_or(wasi::ERRNO_BADF)?;
         Ok((preopen, preopen.resolve(path)?))
@@ -96,7 +96,7 @@ impl Host {
         metadata.map(|metadata| descriptors::filetype_and_size(&metadata)).map_err(|error| errno::from_io_error(&error))
     }
 
-    /// Creates the output directory with its parents, which the guest cannot see.
+    /// Creates the output directory. Also creates missing parent directories, because the guest cannot access them.
     pub(super) fn create_directory(&self, dir_fd: u32, path: &[u8]) -> Result<(), Errno> {
         match self.resolve(dir_fd, path)? {
             (preopen, ResolvedPath::Root(path)) if preopen.allows(Permission::WriteDirectory) => {

@@ -1,4 +1,4 @@
-//! The WASI imports: decodes their arguments from guest memory, and encodes their results.
+//! Implements the WASI imports. Each function decodes its arguments from guest memory and encodes its results.
 
 use std::ffi::OsStr;
 use std::hash::{BuildHasher as _, RandomState};
@@ -235,6 +235,7 @@ fn length_as_u32(bytes: &[u8]) -> Result<u32, Errno> {
     u32::try_from(bytes.len()).map_err(|_| wasi::ERRNO_OVERFLOW)
 }
 
+/// Writes the number of strings at `count_ptr`, and their total size in bytes at `size_ptr`.
 fn write_count_and_size(memory: &mut Memory, strings: &[Vec<u8>], count_ptr: u32, size_ptr: u32) -> Result<(), Errno> {
     memory.write_u32(count_ptr, u32::try_from(strings.len()).map_err(|_| wasi::ERRNO_OVERFLOW)?)?;
     memory.write_u32(size_ptr, length_as_u32(&strings.concat())?)
@@ -256,8 +257,8 @@ fn write_strings(
     Ok(())
 }
 
-/// Writes a WASI `fdstat`. Descriptors other than terminals report all rights, because each operation checks
-/// permissions separately.
+/// Writes a WASI `fdstat`. A terminal reports only read and write rights. Every other descriptor reports all rights,
+/// because each operation checks permissions itself.
 fn write_fdstat(memory: &mut Memory, offset: u32, filetype: Filetype) -> Result<(), Errno> {
     let is_terminal = filetype == wasi::FILETYPE_CHARACTER_DEVICE;
     let rights = if is_terminal { wasi::RIGHTS_FD_READ | wasi::RIGHTS_FD_WRITE } else { Rights::MAX };
@@ -286,7 +287,7 @@ fn encode_dir_entries(descriptor: &Descriptor, cookie: u64) -> Result<Vec<u8>, E
     for ((name, filetype), next) in names.iter().zip(1_u64..).filter(|(_, next)| *next > cookie) {
         let mut header = [0; 24];
         write_at(&mut header, 0, &next.to_le_bytes());
-        // A fake non-zero inode number: for inode 0, wasi-libc would make an extra call to look up the real one.
+        // Report a fake non-zero inode number. For inode 0, wasi-libc makes an extra call to look up the real one.
         write_at(&mut header, 8, &next.to_le_bytes());
         write_at(&mut header, 16, &length_as_u32(name.as_bytes())?.to_le_bytes());
         write_at(&mut header, 20, &[filetype.raw()]);

@@ -25,10 +25,11 @@ struct Host {
     view: FilesystemView,
     descriptors: Descriptors,
     limits: Limits,
+    /// The guest's linear memory; `None` until the guest is instantiated.
     memory: Option<wasmtime::Memory>,
 }
 
-/// The error with which `proc_exit` unwinds the guest. It holds the exit code.
+/// The error that `proc_exit` returns to stop the guest. It holds the exit code.
 #[derive(Debug)]
 struct Exit(u32);
 

@@ -1,7 +1,7 @@
 //! Decides whether NetworkPolicies allow a connection.
 //!
-//! The semantics are those of <https://kubernetes.io/docs/concepts/services-networking/network-policies/>. Where that
-//! page leaves the behaviour to the network plugin (host network, `ipBlock` for Pod IPs, NAT), the decision is unknown.
+//! The semantics follow <https://kubernetes.io/docs/concepts/services-networking/network-policies/>. The decision is
+//! unknown where that page leaves the behaviour to the network plugin: host network, `ipBlock` for Pod IPs, and NAT.
 
 use std::borrow::Cow;
 
@@ -60,7 +60,7 @@ pub(in crate::analysis::connectivity) enum Decision<'a> {
 }
 
 impl<'a> Decision<'a> {
-    /// Combines two decisions that must both allow a connection.
+    /// Combines two decisions about one connection. The result is `Allowed` only if both are.
     pub(in crate::analysis::connectivity) fn and(self, other: Self) -> Self {
         match (self, other) {
             (Self::Allowed, decision) | (decision, Self::Allowed) => decision,
@@ -69,8 +69,8 @@ impl<'a> Decision<'a> {
         }
     }
 
-    /// Combines two decisions of which only one applies, depending on the network plugin. Returns `Unknown` if they
-    /// differ.
+    /// Combines two alternative decisions; the network plugin determines which one applies. Returns `Unknown` unless
+    /// both are `Allowed` or both are `Denied`.
     pub(in crate::analysis::connectivity) fn merge_alternative(self, other: &Self) -> Self {
         match (self.policy().or(other.policy()), &self, other) {
             (None, ..) | (_, Self::Denied(_), Self::Denied(_)) => self,
@@ -137,7 +137,7 @@ impl Policies {
         self.decide_egress(from, Peer::Dns, Some(DNS_PORT))
     }
 
-    /// Decides the egress of a client Pod in the namespace of `to`, including its DNS queries.
+    /// Decides whether egress policies let a client Pod in the namespace of `to` query DNS and connect to `to`.
     ///
     /// The labels of the client are unknown. Only policies that select every Pod are known to isolate it.
     pub(in crate::analysis::connectivity) fn decide_client_egress(
@@ -175,8 +175,8 @@ impl Policies {
                 unsupported = Some(&policy.identity);
                 continue;
             }
-            // If only the policy has a namespace, the workload may be applied to another one, so the result is
-            // uncertain.
+            // The result is uncertain if the policy has a namespace and the workload has none: the workload may be
+            // applied to a different namespace.
             is_certain |= pod.namespace.is_some() || policy.identity.namespace.is_none();
             isolating = isolating.or(Some(&policy.identity));
             for rule in rules {
@@ -192,7 +192,8 @@ impl Policies {
         }
     }
 
-    /// Matches a connection against one policy rule. If the rule allows only some clients, adds them to `sources`.
+    /// Matches a connection against one policy rule. If the rule allows only some clients, adds those clients to
+    /// `sources`.
     fn match_rule(&self, rule: &Rule, request: &Request<'_>, sources: &mut Vec<AllowedSource>) -> Match {
         if !self.spend_comparisons(1 + rule.ports.len()) {
             return Match::Maybe;
@@ -271,8 +272,8 @@ impl Policies {
         }
     }
 
-    /// Matches a selector against a namespace. Without its Namespace object, only `kubernetes.io/metadata.name` is
-    /// known.
+    /// Matches a selector against the namespace `name`. If the manifests have no Namespace object for it, only the
+    /// label `kubernetes.io/metadata.name` is known.
     fn namespace_matches(&self, selector: &Selector, name: &str) -> Match {
         let mut labels = single_label(NAMESPACE_NAME_LABEL, name);
         if let Some(declared) = self.namespaces.get(name) {

@@ -15,7 +15,8 @@ pub(crate) const DNS_PORT: u16 = 53;
 
 pub(super) struct Policies {
     all: Vec<Policy>,
-    /// Indexes into `all`, keyed by one `key=value` label of the policy's selector (empty if none), then by namespace.
+    /// Indexes into `all`, by label and then by namespace. Each policy is stored under one `key=value` label of its
+    /// selector, or under the empty string if the selector has no labels.
     by_label: BTreeMap<String, BTreeMap<Option<String>, Vec<usize>>>,
     /// The labels of the Namespace objects in the manifests.
     namespaces: BTreeMap<String, Labels>,
@@ -29,7 +30,7 @@ struct Policy {
     /// The ingress and egress rules; `None` if the policy does not restrict that direction.
     ingress: Option<Vec<Rule>>,
     egress: Option<Vec<Rule>>,
-    /// False for the policy kinds of network plugins and service meshes, whose rules are not evaluated.
+    /// True for a Kubernetes NetworkPolicy. False for a network plugin or service mesh policy, whose rules are ignored.
     is_network_policy: bool,
 }
 
@@ -39,6 +40,7 @@ struct Rule {
     ports: Vec<RulePort>,
 }
 
+/// An entry in the `from` or `to` list of a rule.
 enum RulePeer {
     Pods { namespaces: Option<Selector>, pods: Option<Selector> },
     IpBlock { cidr: String, except: Vec<String> },
@@ -113,7 +115,7 @@ fn label_key((key, value): (&String, &String)) -> String {
     format!("{key}={value}")
 }
 
-/// Indexes each policy by the label that the fewest other policies require.
+/// Builds `Policies::by_label`. Stores each policy under the selector label that occurs in the fewest policies.
 fn index_by_rarest_label(policies: &[Policy]) -> BTreeMap<String, BTreeMap<Option<String>, Vec<usize>>> {
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     for key in policies.iter().flat_map(|policy| &policy.selector.labels).map(label_key) {
@@ -129,6 +131,7 @@ fn index_by_rarest_label(policies: &[Policy]) -> BTreeMap<String, BTreeMap<Optio
 }
 
 impl Policy {
+    /// Parses a NetworkPolicy or a third-party policy. Returns `None` for other kinds of object.
     fn new(Object { identity, node, .. }: &Object<'_>) -> Option<Self> {
         let spec = node.get("spec");
         let selector = |field| spec?.get(field).and_then(Selector::from_node);
@@ -151,7 +154,7 @@ impl Policy {
         THIRD_PARTY_POLICY_KINDS
             .iter()
             .find(|(group, kinds)| kinds.iter().any(|kind| identity.is_kind(group, kind)))?;
-        // Cilium also matches on labels that Pods do not carry. A selector that cannot be read may select any Pod.
+        // Drop the labels that Cilium matches on but Pods do not carry. An unreadable selector may select any Pod.
         let mut selector = selector("endpointSelector").or_else(|| selector("selector")).unwrap_or_default();
         selector.labels.retain(|key, _| !key.contains(':') && !key.starts_with("io."));
         selector.expressions.clear();

@@ -16,7 +16,7 @@ pub(crate) struct Request {
     cluster: Cluster,
     /// The output format, as for `-o`.
     format: Format,
-    /// The language of the table, of the comments for firewalld, and of `purposes`.
+    /// The language of the table, the firewalld comments and `Response::purposes`.
     language: Option<Language>,
 }
 
@@ -27,7 +27,7 @@ enum Format {
     Table,
     Csv,
     Json,
-    /// Commands to run on each node.
+    /// The firewalld commands to run on each node.
     Firewalld,
 }
 

@@ -16,7 +16,9 @@ pub(crate) struct Request {}
 pub(crate) struct Response {
     /// The ways in which CoreDNS can resolve host names, as for `--strategy`.
     strategies: &'static [&'static str],
+    /// The Kubernetes distributions that `rmq coredns custom` supports.
     distributions: Vec<Choice>,
+    /// The programming languages of the example clients, as for `--lang`.
     languages: Vec<&'static str>,
     /// The client locations, as for `--from`.
     positions: &'static [&'static str],

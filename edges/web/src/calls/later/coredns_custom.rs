@@ -16,7 +16,7 @@ pub(crate) struct Request {
     #[serde(default)]
     cluster: Cluster,
     distribution: Keyword<&'static Distribution>,
-    /// The value of `--strategy`. Defaults to the strategy in the values, or else to the best one for the distribution.
+    /// The value of `--strategy`. Defaults to the strategy in the values, or else to the distribution's best strategy.
     strategy: Option<Strategy>,
     /// Whether the Kubernetes cluster runs a node-local DNS cache, as for `--nodelocaldns`.
     #[serde(default)]
@@ -28,7 +28,7 @@ pub(crate) struct Request {
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
     output: String,
-    /// Explanatory comments to show next to `output`, if its format cannot contain comments.
+    /// The comments that explain `output`. Used only if the format of `output` cannot contain comments.
     beside: String,
 }
 

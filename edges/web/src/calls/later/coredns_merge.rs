@@ -14,7 +14,7 @@ use crate::request::{Cluster, File};
 pub(crate) struct Request {
     #[serde(default)]
     cluster: Cluster,
-    /// The Corefile, or manifests with the ConfigMap that holds it.
+    /// The Corefile, or manifests that contain the Corefile in a ConfigMap.
     file: File,
     /// The change to make to the Corefile.
     #[serde(default)]

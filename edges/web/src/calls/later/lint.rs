@@ -16,21 +16,22 @@ use crate::request::File;
 pub(crate) struct Request {
     /// The files, which are linted together.
     files: Vec<File>,
-    /// The language of the messages about unchecked components in the response.
+    /// The language of the messages in `Response::unseen`.
     language: Option<Language>,
 }
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
-    /// The number of RocketMQ components found. If it is 0, nothing was checked, even though there are no findings.
+    /// The number of RocketMQ components found. 0 means that nothing was checked, so an empty result proves nothing.
     seen: usize,
     /// The components whose config could not be checked, each with the reason.
     unseen: Vec<String>,
-    /// The tool (`helm` or `kustomize`) that must render a skipped file into manifests before it can be linted.
+    /// `helm` or `kustomize`, if a file was skipped because that tool must render it into manifests first.
     tool: Option<&'static str>,
 }
 
-/// Adds files to `sources`, stripping terminal output that was pasted with them. Returns notices about what it strips.
+/// Adds files to `sources`, and strips any terminal output that was pasted with them. Returns the IDs of the files, and
+/// notices about the stripped text.
 pub(super) fn add_pasted_files(files: Vec<File>, sources: &mut Sources) -> (Vec<SourceId>, Diagnostics) {
     let mut paste_notices = Diagnostics::new();
     let add = |file: File| {

@@ -17,7 +17,7 @@ pub(crate) struct Request {
     cluster: Cluster,
     width: Width,
     language: Language,
-    /// The nodes and Pods that fail, as for `--without`. If empty, the failure of any one node is assessed.
+    /// The nodes and Pods that fail, as for `--without`. If empty, every single-node failure is assessed.
     #[serde(default)]
     without: Vec<String>,
     /// True if the nodes in the values are placeholders instead of real nodes. The diagram marks them as examples.

@@ -21,6 +21,7 @@ pub(crate) struct Request {
 
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
+    /// The result as English text, as the command prints it.
     output: String,
     /// Whether and how the client can connect.
     reach: Answer,

@@ -25,7 +25,8 @@ pub(crate) struct Response {
     reasons: Vec<LocatedReason>,
 }
 
-/// A design rationale, with the range of the object's YAML that it explains. Offsets exclude `---` and `# Source`.
+/// A design rationale, and the range of YAML that it explains. Offsets start after the object's `---` and `# Source`
+/// lines.
 #[derive(Debug, Serialize)]
 struct LocatedReason {
     #[serde(flatten)]

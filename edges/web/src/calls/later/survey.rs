@@ -24,11 +24,12 @@ pub(crate) struct Request {
     files: Vec<File>,
     width: Width,
     language: Language,
-    /// The nodes and Pods that fail, as for `--without`. If empty, the failure of any one node is assessed.
+    /// The nodes and Pods that fail, as for `--without`. If empty, every single-node failure is assessed.
     #[serde(default)]
     without: Vec<String>,
 }
 
+/// Draws the files as manifests. If that fails, draws the first file as `rmq` values, or else as a RocketMQ config.
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     // Discard the notices about pasted terminal output: the web UI's `lint` call already reports them.
     let (files, _) = add_pasted_files(request.files, sources);

@@ -33,6 +33,7 @@ struct Change {
     insert: String,
 }
 
+/// Deserialises an explicit `null` as `Some(Null)`, so that it differs from an absent field.
 fn deserialize_as_some<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<serde_json::Value>, D::Error> {
     serde_json::Value::deserialize(deserializer).map(Some)
 }

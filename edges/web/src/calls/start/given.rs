@@ -18,7 +18,7 @@ pub(crate) struct Response {
     readable: bool,
     /// The explicitly set values, or `None` if the text is not valid YAML.
     tree: Option<Node>,
-    /// The defaults that depend on `mode` in the values, each with its field path.
+    /// The field path and value of each default that depends on the `mode` field.
     defaults: Vec<(String, Value)>,
 }
 

@@ -50,9 +50,10 @@ struct Object {
     #[serde(skip_serializing_if = "Option::is_none")]
     namespace: Option<String>,
     component: &'static str,
-    /// The index of the broker group.
+    /// The index of the broker group; `None` if the object belongs to another component.
     #[serde(skip_serializing_if = "Option::is_none")]
     group: Option<u32>,
+    /// The chart template that renders the object.
     template: &'static str,
     /// The range in `output`, including the leading `---` line.
     #[serde(flatten)]
@@ -76,6 +77,7 @@ fn format_manifests(manifests: &Manifests, format: Format) -> Result<String, Dia
     }
 }
 
+/// Describes each object, with its UTF-16 range in the YAML output.
 fn locate_objects(rendered: &[Rendered]) -> Vec<Object> {
     let mut from = 0;
     let locate = |document: &Rendered| {
