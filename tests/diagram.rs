@@ -22,6 +22,7 @@ fn diagram_from_values(text: &str) -> Diagram {
     Diagram::from_cluster(&report.value.unwrap_or_else(|| panic!("{:?}", report.diagnostics)), &report.diagnostics)
 }
 
+/// Returns the diagram as SVG in every combination of width and language.
 fn svg_variants(diagram: &Diagram) -> Vec<String> {
     let variants = Width::ALL.iter().flat_map(|width| Language::ALL.iter().map(move |language| (*width, *language)));
     variants.map(|(width, language)| svg(diagram, SvgOptions { width, language, is_alone: true })).collect()
@@ -100,7 +101,7 @@ fn a_long_name_is_truncated() {
     }
 }
 
-/// Returns the diagram of manifests in English, 800 pixels wide.
+/// Draws the manifests as an SVG diagram with English labels, 800 pixels wide.
 fn manifests_svg(manifests: &str) -> String {
     let mut sources = Sources::default();
     let file = sources.add("manifests.yaml", manifests);

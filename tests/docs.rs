@@ -7,7 +7,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-/// The commands to run and to test the project. The README shows each in its own code block.
+/// The commands that run and test the project. The README shows each in its own code block.
 const BASIC_COMMANDS: [&str; 2] = ["cargo run --release -- render -f examples/minimal.yaml", "cargo xtask test"];
 
 fn project_root() -> &'static Path {
@@ -280,12 +280,12 @@ fn every_shell_block_in_a_guide_has_a_marker_comment() {
     }
 }
 
-/// Returns the arguments of `rmq`, if the line runs it.
+/// Returns the arguments if the line starts with `rmq` or with the equivalent `cargo run` command.
 fn rmq_arguments(line: &str) -> Option<&str> {
     line.strip_prefix("rmq ").or(line.strip_prefix("cargo run --release -- "))
 }
 
-/// Runs a pipeline's first command, with `> FILE` if present. `values_file_exists` adds `--force` to `rmq init`.
+/// Runs `rmq` with `line` up to the first pipe, honouring `> FILE`. `values_file_exists` adds `--force` to `rmq init`.
 fn run_documented_command(dir: &Path, line: &str, values_file_exists: bool) {
     let call = line.split(" | ").next().unwrap_or_default();
     let (args, file) = call.split_once(" > ").map_or((call, None), |(args, file)| (args, Some(file)));

@@ -18,7 +18,7 @@ fn pod_item(name: &str, owner: &str, node: &str, ready: &str) -> String {
     )
 }
 
-/// Returns the Pods of the three StatefulSets as YAML list items.
+/// Returns the name server, controller and broker Pods as YAML list items.
 ///
 /// Each character describes one Pod: `a` is a ready Pod on `node-a`, and `A` is an unready Pod on `node-a`.
 fn pod_items([name_servers, controllers, brokers]: [&str; 3]) -> String {
@@ -34,16 +34,18 @@ fn pod_items([name_servers, controllers, brokers]: [&str; 3]) -> String {
     items
 }
 
+/// Returns the Node `node-{suffix}` as a YAML list item. `extra_fields` holds more top-level fields in flow style.
 fn node_item(suffix: char, zone: &str, extra_fields: &str) -> String {
     let metadata = format!("{{name: node-{suffix}, labels: {{topology.kubernetes.io/zone: {zone}}}}}");
     format!("- {{apiVersion: v1, kind: Node, metadata: {metadata}, {extra_fields}}}\n")
 }
 
+/// Returns `manifests`, followed by a `kind: List` document that holds `items`.
 fn append_list(manifests: &str, items: &[String]) -> String {
     format!("{manifests}---\napiVersion: v1\nkind: List\nitems:\n{}", items.concat())
 }
 
-/// Asserts the exit code of `rmq survives`, and that stdout has each expected text. `failed` is passed to `--without`.
+/// Runs `rmq survives` with `failed` as the value of `--without`. Asserts the exit code and the texts in stdout.
 fn assert_report(input: &str, failed: &str, code: i32, expected_texts: &[&str]) {
     let (actual_code, text) = run_survives(input, failed);
     assert!(

@@ -20,6 +20,7 @@ const MANIFESTS: &str = include_str!("cluster.yaml");
 const CLIENT_LOCATIONS: [Position; 4] =
     [Position::SameNamespace, Position::OtherNamespace, Position::OtherCluster, Position::Outside];
 
+/// Calls `pipeline_fn` with `text` as the only input file and `mq` as the namespace.
 fn run_pipeline<T>(
     text: &str,
     pipeline_fn: impl FnOnce(&Sources, &[Input], &RequestedRelease) -> Report<T>,
@@ -39,7 +40,8 @@ fn analyze_connectivity(text: &str) -> Connectivity {
     report.value.unwrap()
 }
 
-/// Summarizes whether clients can connect from the same namespace, other namespaces and outside, e.g. `yes may no`.
+/// Returns three words, such as `yes may no`, for clients in the same namespace, in other namespaces and outside.
+/// Besides `yes` and `no`, a word is `may` (uncertain), `only` (some clients) or `names` (`Verdict::WorksWithNames`).
 fn verdict_summary(connectivity: &Connectivity) -> String {
     let verdict = |position| {
         let answer = connectivity.answer(position);

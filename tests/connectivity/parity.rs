@@ -41,7 +41,7 @@ const VALUES_OVERRIDES: &[&str] = &[
     "external: {advertise: name, domain: mq.example.com}",
 ];
 
-/// Patches, each with the example that it is applied to and the expected verdicts.
+/// Each case is (patch, name of the example to patch, expected `verdict_summary`).
 const PATCH_CASES: &[(&str, &str, &str)] = &[
     ("{kind: Service, name: rocketmq-namesrv-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "no no no"),
     ("{kind: Service, name: rocketmq-broker-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "no no no"),
@@ -83,7 +83,7 @@ fn read_examples() -> Vec<String> {
     items
 }
 
-/// Returns `None` for values that do not render.
+/// Renders values as multi-document YAML. Returns `None` if rendering fails.
 pub(crate) fn render(values: &str) -> Option<String> {
     let manifests =
         run_pipeline(values, |sources, inputs, release| pipeline::render(sources, inputs, release, &[])).value?;
@@ -118,8 +118,8 @@ fn has_brokers(connectivity: &Connectivity) -> bool {
     connectivity.access.endpoints.iter().any(|endpoint| endpoint.role == Role::Broker)
 }
 
-/// Returns the results that must be equal for values and manifests, one per line. Explanations are omitted, because
-/// for values they name fields of the values.
+/// Returns the results that must be equal for values and manifests, one per line. Explanations are omitted:
+/// they differ, because an explanation for a values file names that file's fields.
 fn comparable_results(connectivity: &Connectivity) -> Vec<String> {
     let access = &connectivity.access;
     let mut lines = vec![verdict_summary(connectivity)];

@@ -1,5 +1,5 @@
-//! Client programs generated from manifests use the cluster's ACL and TLS settings, and the generator warns about
-//! each assumption.
+//! Tests the client programs that are generated from manifests. They must use the cluster's ACL and TLS settings.
+//! The generator must warn about each assumption that it makes.
 
 use rmq::clients::{code, hosts};
 use rmq::cluster::reach::Position;

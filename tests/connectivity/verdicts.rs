@@ -1,4 +1,4 @@
-//! Whether clients can connect, given manifests. Each expected result has three words: for clients in the same
+//! Tests the connectivity verdicts for manifests. Each expected result has three words: for clients in the same
 //! namespace, in other namespaces, and outside Kubernetes.
 
 use rmq::cluster::reach::Position;

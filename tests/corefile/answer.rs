@@ -1,4 +1,4 @@
-//! The result of rmq's Corefile parser, in the JSON format that `go-oracle` prints for CoreDNS' parser.
+//! Converts the result of rmq's Corefile parser to JSON. `go-oracle` prints CoreDNS' result in the same format.
 
 use rmq::clients::coredns::corefile::{Corefile, ServerBlock, Zone};
 use serde_json::{Map, Value, json};
@@ -8,7 +8,7 @@ pub(crate) const INVALID_RESULT: &str = "refused";
 /// The result for a Corefile that depends on imported files.
 pub(crate) const NEEDS_IMPORTS_RESULT: &str = "unseen";
 
-/// Parses a Corefile with rmq's parser.
+/// Parses a Corefile with rmq's parser. Returns an array of server blocks, or `INVALID_RESULT`.
 pub(crate) fn parse_to_json(text: &str) -> Value {
     match Corefile::parse(text) {
         Ok(corefile) => corefile.blocks.iter().map(block_to_json).collect(),

@@ -16,7 +16,7 @@ fn cases() -> Vec<Case> {
     casebook::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/corefile/cases.txt")).unwrap()
 }
 
-/// Returns the recorded result of CoreDNS: a keyword, or one JSON line per server block.
+/// Returns the recorded result of CoreDNS: a keyword such as `refused`, or an array of server blocks.
 fn coredns_result(case: &Case) -> Value {
     match case.results.as_slice() {
         [keyword] if !keyword.starts_with('{') => keyword.as_str().into(),

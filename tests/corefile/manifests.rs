@@ -14,6 +14,7 @@ fn extract_corefile(stream: &str) -> Result<CorefileInput<'_>, Diagnostics> {
 
 const COREFILE: &str = ".:53 {\n    errors\n    reload\n}\n";
 
+/// Returns the `coredns` ConfigMap. `value` is the YAML scalar of its `Corefile` key.
 fn coredns_config_map(value: &str) -> String {
     format!(
         "apiVersion: v1\ndata:\n  Corefile: {value}\nkind: ConfigMap\nmetadata:\n  name: coredns\n  namespace: kube-system\n"

@@ -1,4 +1,4 @@
-//! `coredns merge`: its properties on recorded and mutated Corefiles, and the Corefiles that it rejects.
+//! Tests `coredns merge` on recorded and mutated Corefiles, and checks which Corefiles it rejects.
 
 use proptest::prelude::*;
 use rmq::clients::coredns::Strategy;
@@ -23,7 +23,7 @@ fn every_case_is_merged_reversibly() {
     assert!(count > 140, "{count}");
 }
 
-/// Generates a recorded case with lines removed, duplicated, inserted or trimmed, and with other line endings.
+/// Picks a recorded Corefile and mutates it: removes, duplicates, inserts or trims lines, and varies line endings.
 fn any_mutated_corefile() -> impl ProptestStrategy<Value = String> {
     let texts: Vec<String> = cases().into_iter().map(|case| case.text).collect();
     let edit = (any::<prop::sample::Index>(), 0..5_u8);
@@ -76,7 +76,7 @@ fn first_error(report: &Report<String>) -> Option<&Diagnostic> {
     report.diagnostics.iter().find(|diagnostic| diagnostic.severity == rmq::diagnostic::Severity::Error)
 }
 
-/// Returns the error code and the text at the error's location.
+/// Merges into the Corefile `text`. Returns the first error's code and the text at its location, or `None` on success.
 fn merge_error(text: &str, strategy: Strategy) -> Option<(u16, String)> {
     let report = run_merge(&cluster_access("one", "mq.example"), text, MergeAction::Put(strategy));
     assert!(report.value.is_none() || first_error(&report).is_none());
@@ -86,6 +86,7 @@ fn merge_error(text: &str, strategy: Strategy) -> Option<(u16, String)> {
     Some((error.code.number, excerpt.to_owned()))
 }
 
+/// Returns a `.:53` server block that contains the `kubernetes` plugin and then `body`.
 pub(crate) fn server_block(body: &str) -> String {
     format!(".:53 {{\n    kubernetes cluster.local\n{body}}}\n")
 }

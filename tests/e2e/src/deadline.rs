@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 #[derive(Debug)]
 pub struct Deadline {
     remaining: Duration,
+    /// When `remaining` was last updated.
     last_sample: Instant,
 }
 

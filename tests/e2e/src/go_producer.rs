@@ -13,7 +13,7 @@ use crate::process::capture_stdout;
 use crate::release::Release;
 use crate::tools::Tools;
 
-/// Each Go producer program, with the directory in templates/clients whose `go.mod` it is built with.
+/// Each entry is (Go producer, directory in templates/clients). The producer is built with that directory's `go.mod`.
 const PROGRAMS: [(&str, &str); 2] = [("remoting", "go"), ("grpc", "go-grpc")];
 
 fn build_directory(tools: &Tools) -> PathBuf {
@@ -36,6 +36,7 @@ pub struct GoProducer {
     /// The file with a line for each acknowledged message.
     pub journal: PathBuf,
     child: Child,
+    /// Keeps the producer's network namespace alive.
     _host: Host,
 }
 

@@ -23,6 +23,7 @@ pub struct Helm {
     program: PathBuf,
     home: PathBuf,
     kubeconfig: PathBuf,
+    /// The repository root, which is Helm's working directory.
     project: PathBuf,
 }
 
@@ -107,7 +108,7 @@ impl Helm {
         self.home.join("report.txt")
     }
 
-    /// Runs Helm. Paths in `args` are relative to the repository root.
+    /// Runs Helm without checking its exit status. Paths in `args` are relative to the repository root.
     fn run_unchecked(&self, args: &[&str]) -> Result<Output> {
         let mut helm = Command::new(&self.program);
         helm.args(args).env_clear().current_dir(&self.project).env("HOME", &self.home);

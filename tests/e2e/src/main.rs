@@ -84,6 +84,7 @@ fn list_or_enter_sandbox(args: &[String]) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
+/// Starts the testbed, runs the scenarios and prints the report. This process must already be in the sandbox.
 fn run_in_sandbox(args: &[String]) -> Result<ExitCode> {
     let tools = tools::Tools::from_environment()?;
     let scratch = sandbox::ScratchDir::new()?;

@@ -154,6 +154,7 @@ impl Client {
         self.warnings.lock().map(|mut warnings| std::mem::take(&mut *warnings)).unwrap_or_default()
     }
 
+    /// Sends a request and parses the JSON response. An unsuccessful HTTP status becomes an `ApiError`.
     fn request_json(&self, method: &Method, path: &str, body: Option<(&str, &Value)>) -> Result<Value> {
         let mut response = self.send_request(method, path, body)?;
         let status = response.status();

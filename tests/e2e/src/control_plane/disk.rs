@@ -1,4 +1,4 @@
-//! A disk that can lose power, which discards all unflushed writes.
+//! A disk that simulates power failures. A power failure discards all unflushed writes.
 //!
 //! Other volumes are on a tmpfs, where every write of a killed process survives. This one is a loop-mounted file
 //! system, whose image file holds only the data that would have reached a real disk.
@@ -46,7 +46,7 @@ impl Disk {
         std::fs::remove_file(&image).context("cannot remove the copy of the disk")
     }
 
-    /// Copies the disk image to `target`. For a consistent copy, retries if the kernel modified the image meanwhile.
+    /// Copies the disk image to `target`. Retries if the kernel modified the image during the copy.
     fn copy_image(&self, target: &Path) -> Result<()> {
         let modified_at = || std::fs::metadata(&self.image).and_then(|image| image.modified());
         for _ in 0..20 {

@@ -25,9 +25,10 @@ pub const SERVICE_CIDR: &str = "10.96.0.0/16";
 /// The bearer token of the cluster administrator.
 pub const ADMIN_TOKEN: &str = "e2e";
 
+/// The file name of the kubeconfig for real nodes.
 const NODE_KUBECONFIG: &str = "kubeconfig-of-nodes";
 
-/// The controllers to enable in kube-controller-manager. The tests need no others, which would only use CPU.
+/// The controllers to enable in kube-controller-manager. The others are unneeded and would waste CPU.
 const ENABLED_CONTROLLERS: [&str; 17] = [
     "deployment-controller",
     "disruption-controller",
@@ -206,7 +207,7 @@ fn api_server_command(bin_dir: &Path, dir: &Path, settings: ControlPlaneSettings
     let mut command = Command::new(bin_dir.join("kube-apiserver"));
     let in_dir = |flag: &str, name: &str| format!("{flag}={}", dir.join(name).display());
     command.args([
-        // Listen on all addresses: Pods connect to the gateway address, for which the certificate is issued.
+        // Listen on all addresses, because Pods connect to the gateway address. The certificate names that address.
         "--bind-address=0.0.0.0",
         "--authorization-mode=RBAC",
         "--service-account-issuer=https://kubernetes.default.svc",

@@ -1,6 +1,6 @@
 //! The `StorageClasses` and their provisioner.
 //!
-//! `on-node` (the default) provisions a directory on the selected node, like a local-path provisioner, which pins the
+//! `on-node` (the default) provisions a directory on the selected node, like a local-path provisioner. This pins the
 //! Pod to that node. `shared` provisions a directory that every node can mount, like network storage.
 
 use std::sync::Arc;
@@ -26,7 +26,7 @@ pub const SHARED_CLASS: &str = "shared";
 pub struct Provisioner(Arc<AtomicBool>);
 
 impl Provisioner {
-    /// Creates the `StorageClasses`, and starts provisioning the PVCs for which the scheduler has selected a node.
+    /// Creates the `StorageClasses`, and starts provisioning each PVC once the scheduler has selected its node.
     pub fn start(client: &Client, scratch: &ScratchDir) -> Result<Self> {
         for class in [NODE_LOCAL_CLASS, SHARED_CLASS] {
             let is_default =
@@ -56,6 +56,7 @@ impl Drop for Provisioner {
     }
 }
 
+/// Provisions each unbound PVC that has a selected node, and completes pending PVC expansions.
 fn provision_all(client: &Client, scratch: &ScratchDir) -> Result<()> {
     for pvc in client.list("v1", "PersistentVolumeClaim", None)? {
         let is_unbound = pvc["spec"]["volumeName"].is_null();
@@ -69,7 +70,7 @@ fn provision_all(client: &Client, scratch: &ScratchDir) -> Result<()> {
     Ok(())
 }
 
-/// Completes a PVC expansion by updating the PV and PVC capacity. The backing directory has no size limit to raise.
+/// Completes a PVC expansion by updating the PV and PVC capacity. The backing directory has no size limit.
 fn expand_pvc(client: &Client, pvc: &Value) -> Result<()> {
     let (requested, capacity) = (&pvc["spec"]["resources"]["requests"], &pvc["status"]["capacity"]);
     let size = |quantities: &Value| quantities["storage"].as_str().map_or(Ok(0), parse_quantity);

@@ -31,6 +31,7 @@ pub struct Container {
 /// A handle for running commands in a container, like `kubectl exec`. It is valid until the container exits.
 #[derive(Clone, Debug)]
 pub struct ExecHandle {
+    /// The PID of the `unshare` process, which is the parent of the container's PID 1.
     parent_pid: u32,
     identity: Identity,
     variables: Vec<(String, String)>,
@@ -57,9 +58,9 @@ impl Container {
         self.started.elapsed()
     }
 
-    /// Returns the exit code if the container has exited: 128 plus the signal number if a signal killed it.
+    /// Returns the exit code if the container has exited. After a fatal signal, it is 128 plus the signal number.
     pub fn exit_code_if_exited(&mut self) -> Result<Option<i32>> {
-        // `unshare` re-raises the signal that killed its child, except for SIGKILL, for which it exits with 1.
+        // `unshare` re-raises the signal that killed its child. After SIGKILL, it exits with 1 instead.
         let code = self.child.try_wait()?.map(exit_code);
         Ok(code.map(|code| if code == 1 && self.is_killed.load(Ordering::Relaxed) { SIGKILL_EXIT_CODE } else { code }))
     }
@@ -90,7 +91,7 @@ impl ExecHandle {
         first_child_pid(self.parent_pid)
     }
 
-    /// Returns a command that runs in the container, like `kubectl exec`.
+    /// Returns a command that runs in the container, like `kubectl exec`, or `None` if the container is not running.
     pub fn exec(&self, command_line: &[String]) -> Option<Command> {
         let mut command = Command::new("nsenter");
         command.arg(format!("--target={}", self.main_pid()?)).args(["--all", "--root", "--wd", "--"]);

@@ -21,6 +21,7 @@ use crate::tools::Tools;
 const IMAGE_UID: u32 = 3000;
 
 /// Returns the runtime configuration of a container. `name` is the directory name of its root file system.
+/// `volumes` maps each volume name to its host directory.
 pub fn container_config(
     container: &spec::Container,
     pod: &Pod,

@@ -47,6 +47,7 @@ pub fn command_line(container: &Container, variables: &[(String, String)]) -> Re
     Ok(container.command.iter().chain(&container.args).map(|arg| expand_variables(arg, &defined_variables)).collect())
 }
 
+/// Returns a key's value from the `data` of a ConfigMap or Secret. A missing key is `None` if optional, else an error.
 fn resolve_key_ref(data: Option<DataByKey>, key: &KeyRef) -> Result<Option<String>> {
     match data.and_then(|data| data.get(&key.key).cloned()).map(String::from_utf8).transpose()? {
         None if key.optional => Ok(None),
@@ -76,7 +77,7 @@ fn resolve_field_ref(path: &str, pod: &Pod, runtime_fields: &RuntimeFields) -> R
     })
 }
 
-/// Expands variables as Kubernetes does: `$(NAME)` if it is defined, and `$$` as `$`. Other text is unchanged.
+/// Like Kubernetes, replaces `$(NAME)` with the value of a defined variable, and `$$` with `$`. Keeps all other text.
 pub fn expand_variables(text: &str, defined_variables: &BTreeMap<String, String>) -> String {
     let mut out = String::new();
     let mut rest = text;

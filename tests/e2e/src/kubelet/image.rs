@@ -69,7 +69,7 @@ impl ImageContent {
     }
 }
 
-/// JVM options for all test containers. Using only the C1 compiler starts a dozen JVMs fastest.
+/// JVM options for all test containers. They select only the C1 compiler, so that a dozen JVMs start faster.
 ///
 /// TLS is disabled: third-party charts leave it on, and each server then needs four seconds to generate a self-signed
 /// certificate. TLS options in a manifest take precedence.

@@ -4,7 +4,7 @@
 //! network, volumes and environment, starts the containers ([`container`], [`runtime`]), probes them and patches the
 //! status. It reads Pod specs only from the API server. A test can kill a Pod, block its restart or disconnect it.
 //!
-//! With real nodes, this kubelet runs no Pods: [`observer`] fills the handles from the Pod status on the API server.
+//! With real nodes, this kubelet runs no Pods: [`observer`] updates each `PodHandle` from the Pod's status.
 //!
 //! **Invariant:** an unsupported Pod field fails the run; it is never silently ignored ([`spec`]).
 
@@ -66,6 +66,7 @@ pub struct SharedState {
 
 #[derive(Debug, Default)]
 struct State {
+    /// The Pods that are bound to a node, by UID.
     pods: BTreeMap<String, Arc<PodHandle>>,
     /// The IP address of each node, by node name.
     node_addresses: BTreeMap<String, String>,
@@ -209,6 +210,7 @@ impl SharedState {
         state.unreachable_nodes.contains(node) || state.powered_off_nodes.contains(node)
     }
 
+    /// Returns true if a container termination is recorded for the Pod with this UID.
     fn has_terminated(&self, uid: &str) -> bool {
         self.state().terminations.iter().any(|termination| termination.uid == uid)
     }
@@ -286,6 +288,7 @@ impl SharedState {
         }
     }
 
+    /// Runs the Pod, or only observes it on a real node. An error is recorded as a failure of the test run.
     fn run_pod(self: Arc<Self>, handle: &Arc<PodHandle>, object: &Value) {
         let result = match self.unavailable_image(object) {
             _ if self.tools.node_mode() == NodeMode::Real => observer::relay_signals_and_logs(&self, handle),
@@ -298,6 +301,7 @@ impl SharedState {
         }
     }
 
+    /// Returns the Pod's first container image that the tests cannot run.
     fn unavailable_image(&self, object: &Value) -> Result<Option<String>> {
         for container in object["spec"]["containers"].as_array().into_iter().flatten() {
             let image = container["image"].as_str().unwrap_or_default();

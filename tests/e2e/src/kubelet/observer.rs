@@ -18,6 +18,7 @@ use super::container::log_path;
 use super::pods::{PodHandle, PodSnapshot, Termination};
 use super::volumes::node_disk_path;
 
+/// How often requested signals are relayed and logs are copied.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Updates a Pod's handle from the Pod status that the real kubelet has reported.
@@ -63,7 +64,7 @@ fn volume_directories(shared: &SharedState, handle: &PodHandle, pod: &Value) -> 
     pod["spec"]["volumes"].as_array().into_iter().flatten().filter_map(directory).collect()
 }
 
-/// Until the Pod is deleted, sends its containers the signals that a scenario requests, and copies their logs.
+/// Sends a scenario's requested signals to the Pod's containers and copies their logs, until the Pod is deleted.
 pub(super) fn relay_signals_and_logs(shared: &SharedState, handle: &PodHandle) -> Result<()> {
     let mut copied_offsets = BTreeMap::new();
     while !handle.is_removed.load(Ordering::Relaxed) && !shared.shutdown.load(Ordering::Relaxed) {

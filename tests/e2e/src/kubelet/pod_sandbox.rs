@@ -16,6 +16,7 @@ use crate::network::dns::{CLUSTER_DOMAIN, resolv_conf};
 /// The sandbox of a running Pod. Dropping it removes the Pod's network.
 #[derive(Debug)]
 pub struct PodSandbox {
+    /// The Pod's network namespace.
     host: Arc<Host>,
     address: Ipv4Addr,
     dir: PathBuf,

@@ -33,7 +33,9 @@ pub struct PodHandle {
     marked_unready: AtomicBool,
     deletion_grace_seconds: Mutex<Option<u64>>,
     snapshot: Mutex<PodSnapshot>,
+    /// The highest peak RSS of the Pod's containers in KiB.
     peak_memory: AtomicU64,
+    /// The Pod's network namespace. The reference is weak, so that the handle does not keep the namespace alive.
     host: Mutex<Weak<Host>>,
     /// The IDs of the Pod's current containers. Set only on a real node.
     container_ids: Mutex<Vec<String>>,
@@ -108,7 +110,7 @@ impl PodHandle {
         self.marked_unready.load(Ordering::Relaxed)
     }
 
-    /// Returns true if the Pod has a deletion timestamp.
+    /// Returns true if the Pod's deletion was requested. The Pod may still be terminating.
     pub fn is_deleted(&self) -> bool {
         self.deletion_grace_seconds().is_some()
     }
@@ -189,6 +191,7 @@ impl PodHandle {
         self.container_ids.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
+    /// Stores the volumes' host directories and the container's exec handle in the Pod's snapshot.
     pub(super) fn record_running_container(&self, volumes: BTreeMap<String, PathBuf>, exec_handle: &ExecHandle) {
         let mut snapshot = self.snapshot.lock().unwrap_or_else(PoisonError::into_inner);
         snapshot.volumes = volumes;

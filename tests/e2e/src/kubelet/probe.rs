@@ -86,6 +86,7 @@ struct Probes {
 /// A probe with its counts of consecutive successes and failures.
 struct ProbeRunner {
     probe: spec::Probe,
+    /// The port of a TCP probe, or `None` for an exec probe.
     port: Option<u16>,
     next_run_at: Instant,
     successes: u32,
@@ -114,7 +115,8 @@ impl ProbeRunner {
         self
     }
 
-    /// Runs the probe if it is due. Returns whether it passed, once its success or failure threshold is reached.
+    /// Runs the probe if it is due. Returns `Some(true)` at the success threshold and `Some(false)` at the failure
+    /// threshold. Returns `None` if the probe was not due or is below the threshold.
     fn run_if_due(&mut self, target: &ProbeTarget) -> Option<bool> {
         if Instant::now() < self.next_run_at {
             return None;

@@ -132,7 +132,7 @@ fn host_path(root: &Path, path: &Path) -> PathBuf {
     root.join(path.strip_prefix("/").unwrap_or(path))
 }
 
-/// Shares `/bin`, `/lib` or a similar host directory. On most systems it is a symlink into `/usr`.
+/// Adds a host directory such as `/bin` or `/lib` to the container. On most systems it is a symlink into `/usr`.
 fn share_system_directory(root: &Path, name: &str) -> Result<()> {
     let host_directory = Path::new("/").join(name);
     if let Ok(target) = fs::read_link(&host_directory) {

@@ -369,6 +369,7 @@ pub struct PvcVolumeSource {
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct HostPath {
     pub path: String,
+    /// The `type` field, such as `DirectoryOrCreate`.
     #[serde(default, rename = "type")]
     pub kind: String,
 }

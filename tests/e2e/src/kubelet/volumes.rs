@@ -74,7 +74,8 @@ fn decode_base64_values(map: &Value) -> Result<DataByKey> {
 }
 
 impl VolumeBuilder {
-    /// Creates the directories of a Pod's volumes. The inner `Err` is the reason why the Pod must wait for a volume.
+    /// Creates the host directories of a Pod's volumes, and returns them by volume name.
+    /// The inner `Err` is the reason why the Pod must wait for a volume.
     pub fn prepare(&self, pod: &Pod, dir: &Path) -> Result<Result<BTreeMap<String, PathBuf>, String>> {
         let mut dirs = BTreeMap::new();
         for volume in &pod.spec.volumes {
@@ -123,6 +124,7 @@ impl VolumeBuilder {
         write_keys_as_files(dir, &data, items, mode)
     }
 
+    /// Writes the Secrets of a projected volume as files. The inner `Err` is the reason why the Pod must wait.
     fn write_projected(&self, source: &ProjectedVolume, dir: &Path) -> Result<Result<(), String>> {
         create_directory(dir)?;
         for secret in source.sources.iter().filter_map(|source| source.secret.as_ref()) {
@@ -193,6 +195,7 @@ pub fn parse_quantity(quantity: &str) -> Result<u64> {
     Ok(digits.parse::<u64>().with_context(|| format!("{quantity} is no whole number"))? * unit)
 }
 
+/// Writes the keys in `items` as files, or all keys if `items` is empty. The inner `Err` names a missing key.
 fn write_keys_as_files(
     dir: &Path,
     data: &DataByKey,

@@ -36,6 +36,7 @@ pub(super) struct PodWorker {
     /// The init containers.
     init: Vec<ContainerState>,
     containers: Vec<ContainerState>,
+    /// No container starts before this time. This implements the restart back-off.
     next_start_at: Instant,
     back_off: Duration,
     started_at: String,
@@ -90,6 +91,7 @@ impl PodWorker {
         }
     }
 
+    /// Reaps exited containers, sends requested signals, starts the containers that are due, and reports the status.
     fn sync_once(&mut self) -> Result<()> {
         self.reap_containers()?;
         if self.handle.take_kill_request() {
@@ -126,7 +128,7 @@ impl PodWorker {
         self.update_handle();
     }
 
-    /// Records terminated containers, and stops those that have failed a probe.
+    /// Records terminated containers, and stops running containers that have failed a startup or liveness probe.
     fn reap_containers(&mut self) -> Result<()> {
         for state in self.init.iter_mut().chain(&mut self.containers) {
             let Some((container, prober)) = &mut state.running else { continue };
@@ -157,6 +159,7 @@ impl PodWorker {
         Ok(())
     }
 
+    /// Starts the next init container. Once all have succeeded, starts each regular container that should be running.
     fn start_due_containers(&mut self) -> Result<()> {
         if self.sandbox.is_none() {
             self.sandbox = Some(PodSandbox::new(&self.shared, &self.handle, &self.pod, &self.dir)?);
@@ -265,6 +268,7 @@ impl PodWorker {
         running.for_each(|(container, _)| container.signal(signal));
     }
 
+    /// Returns true if at least one container or init container is running.
     fn is_running(&self) -> bool {
         self.init.iter().chain(&self.containers).any(|state| state.running.is_some())
     }

@@ -75,7 +75,7 @@ fn usable_endpoints<'a>(endpoints: &[&'a Endpoint]) -> Vec<&'a Endpoint> {
     if ready.is_empty() { in_state(EndpointState::Terminating) } else { ready }
 }
 
-/// Joins Services with their `EndpointSlices`.
+/// Returns the ports of the Services, each with its endpoints from the `EndpointSlices`.
 pub fn service_ports(services: &[Value], slices: &[Value]) -> Result<Vec<ServicePort>> {
     let mut by_service: BTreeMap<String, Vec<&Value>> = BTreeMap::new();
     for slice in slices {
