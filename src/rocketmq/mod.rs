@@ -1,6 +1,7 @@
 //! Facts about RocketMQ: versions, config keys and ports. This module makes no decisions for `rmq`.
 //!
-//! Other modules get their knowledge of RocketMQ from here. It does not depend on Kubernetes, values or manifests.
+//! Other modules get their knowledge of RocketMQ from here. This module does not depend on Kubernetes, values or
+//! manifests.
 //!
 //! **Invariant:** every fact cites its source: a path and version in the RocketMQ source tree, an upstream issue, or a
 //! test against the real program.

@@ -29,8 +29,9 @@ pub const METRICS: u16 = 5557;
 
 /// Returns a broker's VIP channel port, which is always `listen_port - 2`, or `None` if that is not a valid port.
 ///
-/// Clients use it only if configured to. In every version, a replica syncs topic configs through this port at the
-/// master's `brokerIP1` (4.9.7 and 5.1.4 `BrokerOuterAPI.getAllTopicConfig`, via `MixAll.brokerVIPChannel`).
+/// Clients use the VIP channel only if they enable it. In every version, a replica syncs topic configs through this
+/// port at the master's `brokerIP1` (4.9.7 and 5.1.4 `BrokerOuterAPI.getAllTopicConfig`, via
+/// `MixAll.brokerVIPChannel`).
 ///
 /// Source: 4.9.3 `BrokerController.java:274`, 5.3.3 `BrokerController.java:497`.
 pub fn vip(listen_port: u16) -> Option<u16> {

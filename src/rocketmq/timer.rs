@@ -31,6 +31,7 @@ impl TimerConfig {
     }
 
     /// Returns a `timerRollWindowSlot` that spans half of the retention. The other half allows for broker downtime.
+    /// Returns `None` if that window has fewer than two slots.
     pub(crate) fn safe_roll_window_slots(self) -> Option<u64> {
         (self.retention_ms() / 2).checked_div(self.slot_ms.into()).filter(|roll_window_slots| *roll_window_slots >= 2)
     }

@@ -28,7 +28,7 @@ impl Version {
         numbers.next().is_none().then_some(version)
     }
 
-    /// Returns true for the 5.x line: proxy, controller, gRPC clients.
+    /// Returns true for RocketMQ 5, which adds proxies, controllers and gRPC clients.
     pub fn is_v5(self) -> bool {
         self.major >= 5
     }
@@ -48,7 +48,7 @@ impl Version {
         self >= Self::new(5, 3, 2)
     }
 
-    /// Returns true when a broker can load `RocksDB`, whose jar first appears in 5.1.4.
+    /// Returns true if a broker can load `RocksDB`. RocketMQ ships the `RocksDB` jar from 5.1.4 on.
     pub(crate) fn has_rocksdb(self) -> bool {
         self >= Self::new(5, 1, 4)
     }
@@ -92,7 +92,7 @@ facts! {
 
     /// Returns true if built-in metric names have a unit suffix, as in `rocketmq_rpc_latency_milliseconds`.
     ///
-    /// 5.1.4: `opentelemetry-exporter-prometheus` 1.29. Scraped: 5.1.0 and 5.1.1 have `rocketmq_rpc_latency`.
+    /// 5.1.4 uses `opentelemetry-exporter-prometheus` 1.29. Tested: 5.1.0 and 5.1.1 export `rocketmq_rpc_latency`.
     names_units_in_metrics: (5, 1, 4)..;
 
     /// Returns true if replication in controller mode works with long broker addresses, such as Pod DNS names.
@@ -106,9 +106,8 @@ facts! {
 
     /// Returns true when a `DLedger` broker loses acknowledged messages after an unclean restart.
     ///
-    /// 5.2.0: `store/.../dledger/DLedgerCommitLog.java`, `dledgerRecoverAbnormally` leaves out the 48-byte header of
-    /// each entry (apache/rocketmq#7599).
-    /// Measured on 5.3.3 and 5.5.0; 4.9.7 and 5.1.4 lost nothing.
+    /// 5.2.0: `dledgerRecoverAbnormally` in `store/.../dledger/DLedgerCommitLog.java` ignores the 48-byte header of
+    /// each entry (apache/rocketmq#7599). Tested: 5.3.3 and 5.5.0 lost messages; 4.9.7 and 5.1.4 did not.
     dledger_loses_messages: (5, 2, 0)..;
 
     /// Returns true if a replica deletes and re-adds all topics and consumer groups whenever it syncs them.
@@ -130,7 +129,7 @@ facts! {
 
     /// Returns true if the broker honours a configured `haListenPort`. Older versions overwrite it with listenPort + 1.
     ///
-    /// 5.1.1: `broker/.../BrokerStartup.java` derives it only when it is not above 0.
+    /// 5.1.1: `broker/.../BrokerStartup.java` derives the port only if `haListenPort` is 0 or negative.
     reads_ha_listen_port: (5, 1, 1)..;
 
     /// Returns true if `aclEnable` makes a broker read ACL users from `plain_acl.yml`. Later versions accept the key
@@ -147,7 +146,8 @@ facts! {
     /// 4.9.4: `store/.../config/MessageStoreConfig.java` (apache/rocketmq#4057).
     keeps_messages_below_root: (4, 9, 4)..;
 
-    /// Returns true when the official image starts with a heap that does not depend on the node, and reads `HEAP_OPTS`.
+    /// Returns true if the official image has a fixed default heap size and reads `HEAP_OPTS`. In older images, the
+    /// heap size depends on the node.
     ///
     /// apache/rocketmq-docker#111, of 2024-09-26; 5.3.1 is the first release after it.
     has_fixed_heap: (5, 3, 1)..;
@@ -168,6 +168,7 @@ pub struct Dashboard {
     pub port: u16,
 }
 
+/// Parses one number of a version. Rejects a sign or a leading zero.
 fn parse_component(text: &str) -> Option<u16> {
     let is_canonical = text.bytes().all(|byte| byte.is_ascii_digit()) && (text == "0" || !text.starts_with('0'));
     is_canonical.then(|| text.parse().ok()).flatten()

@@ -9,7 +9,7 @@ use std::path::Path;
 /// The suffix of temporary file names.
 pub const TEMP_SUFFIX: &str = ".rmq-part";
 
-/// Returns true for the name of a temporary file, including one left by an older version.
+/// Returns true for the name of a temporary file, including a file that an older version of `rmq` left.
 pub fn is_temp_file(name: &str) -> bool {
     name.starts_with('.') && name.ends_with(TEMP_SUFFIX)
 }

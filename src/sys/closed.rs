@@ -1,8 +1,8 @@
 //! Detects whether the caller closed a standard stream, as in `rmq render >&-`.
 //!
-//! Before `main`, the Rust runtime reopens closed streams as `/dev/null`, which is indistinguishable from a
-//! redirection. On Linux, the check therefore runs before the runtime starts. On other native targets, the output is
-//! silently lost.
+//! Before `main`, the Rust runtime reopens closed streams as `/dev/null`. A closed stream then looks like a redirected
+//! one. On Linux, the check therefore runs before the runtime starts. On other native targets, output to a closed
+//! stream is silently lost.
 
 /// A standard stream. The discriminant is its file descriptor.
 #[derive(Clone, Copy)]
@@ -22,6 +22,7 @@ mod linux {
 
     use super::Stream;
 
+    /// Whether standard input and standard output were closed at startup, indexed by file descriptor.
     static CLOSED: [AtomicBool; 2] = [AtomicBool::new(false), AtomicBool::new(false)];
 
     // SAFETY: `.init_array` holds functions of this type, which run before `main`. This one only reads file metadata.

@@ -61,6 +61,7 @@ pub(super) fn read_input(input: &Input, text: &str) -> Report<ParsedValues> {
     }
 }
 
+/// Parses the only non-empty YAML document of a file. Returns `None` if there is none, and fails if there are several.
 fn parse_single_document(source: SourceId, text: &str) -> Result<Option<Node>, Diagnostics> {
     let chunks = yaml::split(text).map_err(|error| yaml::split_diagnostic(source, error))?;
     let mut document: Option<Node> = None;
@@ -98,6 +99,7 @@ fn unwrap_document(node: Node, text: &str) -> Report<ParsedValues> {
     }
 }
 
+/// Returns the error for a values file whose root is not a mapping.
 fn root_type_error(node: &Node, text: &str) -> Diagnostic {
     let message = msg!("the values are {}, but a mapping is expected", node.value.type_name());
     let help = node.as_str().and_then(typo::missing_space_help).unwrap_or("use `key: value` lines");
@@ -105,6 +107,7 @@ fn root_type_error(node: &Node, text: &str) -> Diagnostic {
     node.as_str().and_then(|_| typo::as_lookalike_diagnostic(&diagnostic, text)).unwrap_or(diagnostic)
 }
 
+/// Returns an error if `apiVersion` or `kind` does not identify a `RocketMQCluster`.
 fn wrong_kind_error(document: &Node) -> Option<Diagnostic> {
     let text = |key: &str| document.get(key).and_then(Node::as_str);
     let required = [("apiVersion", API_VERSION), ("kind", KIND)];
@@ -118,6 +121,7 @@ fn wrong_kind_error(document: &Node) -> Option<Diagnostic> {
     Some(Diagnostic::error(code::WRONG_KIND, message).at(location).path(key).help(help))
 }
 
+/// Reads the `spec` and `metadata` of a `RocketMQCluster` document.
 fn read_wrapped_document(document: &Mapping) -> Report<ParsedValues> {
     let mut diagnostics = Diagnostics::new();
     let mut parsed = ParsedValues::default();

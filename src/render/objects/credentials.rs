@@ -96,7 +96,8 @@ fn acl_secret_projections(acl: &Acl, role: Role) -> Vec<yaml::Value> {
     [admin].into_iter().chain(user_sources).collect()
 }
 
-/// Mounts credentials for `mqadmin` over `conf/tools.yml`, which holds well-known defaults in the image.
+/// Returns the mount that replaces `conf/tools.yml`, from which `mqadmin` reads its credentials. The image's own file
+/// holds well-known default credentials.
 fn mqadmin_credentials_mount(cluster: &Cluster) -> yaml::Value {
     pod::file_mount(CREDENTIALS_VOLUME, format!("{}/conf/tools.yml", cluster.image.home), "tools.yml")
 }
@@ -106,13 +107,14 @@ pub(super) fn account_mount(cluster: &Cluster) -> Option<yaml::Value> {
     cluster.acl.as_ref().map(|_| pod::file_mount(CREDENTIALS_VOLUME, format!("{MERGED_CONFIG_DIR}/account"), "account"))
 }
 
+/// Returns a projected volume source for the Secret `name`. `directory` is empty or ends with `/`.
 fn secret_projection(name: &str, directory: &str, keys: &[&str]) -> yaml::Value {
     let item = |key: &&str| mapping([("key", (*key).into()), ("path", format!("{directory}{key}").into())]);
     mapping([("secret", mapping([("name", name.into()), ("items", sequence(keys.iter().map(item)))]))])
 }
 
-/// Returns the ACL 1.0 file with the declared users. A 5.x broker creates missing users from it at each start, also on
-/// a new volume. Each `secretKey` here is only the path of the mounted password file.
+/// Returns the ACL 1.0 file that lists the declared users. At each start, a 5.x broker creates missing users from this
+/// file, even on a new volume. Each `secretKey` holds the path of a password file, not the password.
 pub(super) fn users_file(acl: &Acl) -> ConfigMapFile {
     let mut text = String::from("accounts:\n");
     for user in &acl.users {
@@ -124,8 +126,8 @@ pub(super) fn users_file(acl: &Acl) -> ConfigMapFile {
     ConfigMapFile { name: USERS_FILE.to_owned(), text }
 }
 
-/// Writes the permissions for topics or consumer groups. The default is `DENY`, unless there is a rule for `*`.
-/// `resource` selects a rule's topic or consumer group.
+/// Writes a user's permissions for either topics or consumer groups. `resource` returns the topic or consumer group of
+/// a rule. The default permission is that of the `*` rule, or `DENY` without such a rule.
 fn write_permissions(
     text: &mut String,
     [default_key, list_key]: [&str; 2],

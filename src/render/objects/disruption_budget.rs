@@ -20,7 +20,8 @@ pub(super) fn build(cluster: &Cluster, component: Component, name: String) -> Ob
 
 /// Returns true if evicting an unready Pod loses nothing that the PodDisruptionBudget protects.
 ///
-/// By default, an unready Pod blocks a drain unless all other Pods are ready. A single unready Pod always blocks it.
+/// By default, an unready Pod blocks a drain unless all other Pods are ready. If the unready Pod is the component's
+/// only Pod, it always blocks the drain.
 fn can_always_evict_unready(cluster: &Cluster, component: Component) -> bool {
     let has_controller = match component {
         // An unready replica may be catching up, or may hold the only copy of the latest messages. Under load, all

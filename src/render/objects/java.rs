@@ -55,7 +55,8 @@ pub(super) fn server_container(
 
 /// Sets `JAVA_TOOL_OPTIONS` for JVMs that a script or a user starts.
 ///
-/// A UID that the image does not know has no home directory, so `mqadmin` could not write its log.
+/// If the platform assigns the UID, the user has no home directory in the image. The options then set `user.home`, so
+/// that `mqadmin` can write its log.
 pub(super) fn with_tool_options(cluster: &Cluster, env: Env) -> Env {
     let home = (!cluster.has_fixed_ids).then(|| format!("-Duser.home={USER_HOME}"));
     let options: Vec<String> = home.into_iter().chain(tls::client_jvm_option(cluster).map(str::to_owned)).collect();

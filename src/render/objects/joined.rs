@@ -1,7 +1,7 @@
 //! Support for migrating from another cluster (`namesrv.join`).
 //!
 //! An init container rejects a broker name that the other cluster already uses. A toolbox script makes broker groups
-//! read-only and reports when they are drained; clusters with several groups get this script too.
+//! read-only and reports when they are drained. A cluster with several broker groups also gets this script.
 
 use super::java::CONFIG_DIR;
 use super::metadata::Metadata;
@@ -16,11 +16,11 @@ use crate::yaml;
 
 /// The name of the script, which is mounted next to `mqadmin`.
 const SCRIPT_NAME: &str = "broker-groups";
-/// A second name for the `broker-groups` script, which is mounted only when the cluster joins another cluster.
+/// A second name for the `broker-groups` script. The alias is mounted only if the cluster joins another cluster.
 const OLD_CLUSTER_ALIAS: &str = "old-cluster";
 const SCRIPTS_VOLUME: &str = "rmq-scripts";
 
-/// Returns the init container that checks that the broker name is unused in the other cluster.
+/// Returns an init container that fails if the other cluster already uses the broker's name.
 pub(super) fn init_container(cluster: &Cluster, component: Component) -> Option<yaml::Value> {
     if !matches!(component, Component::Broker(_)) || !joins_other_cluster(cluster) {
         return None;
@@ -51,7 +51,7 @@ pub(super) fn with_joined_env(cluster: &Cluster, env: Env) -> Env {
 /// Returns the ConfigMap with the toolbox's `broker-groups` script.
 pub(super) fn script_config_map(cluster: &Cluster, component: Component) -> Option<Result<Object, Diagnostics>> {
     let run = agent::command(cluster, Role::Toolbox).join(" ");
-    // The command reads the metadata of all topics and consumer groups.
+    // The command needs a large heap, because it reads the metadata of all topics and consumer groups.
     let text =
         format!("RMQ_AGENT_HEAP=${{RMQ_AGENT_HEAP:-{}m}} exec {run} broker-groups \"$@\"\n", agent::LARGE_HEAP_MIB);
     let file = ConfigMapFile { name: SCRIPT_NAME.to_owned(), text };

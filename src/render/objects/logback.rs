@@ -1,6 +1,6 @@
 //! The Logback configuration of the servers: size-limited files, and standard output.
 //!
-//! RocketMQ 4.9 reads `ROCKETMQ_HOME/conf/logback_*.xml`, 5.x the file that a system property names.
+//! RocketMQ 4.9 reads `ROCKETMQ_HOME/conf/logback_*.xml`. RocketMQ 5 gets the file's path from a system property.
 
 use minijinja::{Value, context};
 
@@ -26,7 +26,8 @@ fn file_name(cluster: &Cluster, role: Role) -> String {
     if cluster.version.is_v5() { format!("rmq.{name}.logback.xml") } else { format!("logback_{name}.xml") }
 }
 
-/// Returns the config file. Logs use at most half of the volume's size limit, at which the kubelet evicts the Pod.
+/// Returns the Logback file. It limits the logs to half of the volume's size limit, because the kubelet evicts a Pod
+/// that exceeds the limit.
 pub(super) fn render_config_file(
     cluster: &Cluster,
     role: Role,

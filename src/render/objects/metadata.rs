@@ -12,7 +12,8 @@ use crate::yaml;
 /// The Argo CD sync wave of the first broker group, which starts after name servers and controllers.
 const FIRST_BROKER_SYNC_WAVE: u32 = 2;
 
-/// Helm adopts an object only if this label is `Helm`, so a value in the input document overrides the default `rmq`.
+/// The label that names the managing tool. It defaults to `rmq`. The input document can override it, because Helm
+/// adopts an object only if the value is `Helm`.
 const MANAGED_BY_LABEL: &str = "app.kubernetes.io/managed-by";
 
 /// Makes Argo CD ask for confirmation before it prunes a broker group, whose messages would become unavailable.
@@ -39,7 +40,7 @@ impl Metadata {
         Self::with_annotations(cluster, component, name, wave_annotation(sync_wave(cluster, component)))
     }
 
-    /// Like [`Self::new`], but in the last sync wave: for an object that no Pod of the cluster depends on.
+    /// Returns metadata that puts an object in the last sync wave. Use it only if no Pod depends on the object.
     pub(super) fn in_last_sync_wave(cluster: &Cluster, component: Component, name: String) -> Self {
         Self::with_annotations(cluster, component, name, wave_annotation(last_sync_wave(cluster)))
     }
@@ -90,11 +91,11 @@ impl Metadata {
     }
 }
 
-/// Returns the Argo CD sync wave of a component. The next wave starts when all its objects are healthy.
+/// Returns the Argo CD sync wave of a component. Argo CD starts a wave when all objects of earlier waves are healthy.
 ///
-/// Each broker group has its own wave, including its ConfigMap and Services, so a bad config breaks only one group.
-/// A `LoadBalancer` Service must be in the same wave as its broker, because each can wait for the other: some load
-/// balancers get an address only once they have a backend Pod, and a broker waits for its advertised name to resolve.
+/// Each broker group has its own wave, including its ConfigMap and Services, so a bad config breaks only one group. A
+/// `LoadBalancer` Service must be in the same wave as its broker, because each can wait for the other. Some load
+/// balancers get an address only once they have a backend Pod. A broker waits for its advertised name to resolve.
 fn sync_wave(cluster: &Cluster, component: Component) -> u32 {
     match component {
         Component::Shared | Component::Part(Role::NameServer) => 0,
@@ -104,7 +105,8 @@ fn sync_wave(cluster: &Cluster, component: Component) -> u32 {
     }
 }
 
-/// Returns the last Argo CD sync wave. No later wave waits for its objects, such as an Ingress without an address.
+/// Returns the last Argo CD sync wave. An unhealthy object in this wave, such as an Ingress without an address, blocks
+/// no other wave.
 fn last_sync_wave(cluster: &Cluster) -> u32 {
     FIRST_BROKER_SYNC_WAVE.saturating_add(*cluster.brokers.groups)
 }
@@ -130,8 +132,9 @@ pub(super) fn selector(cluster: &Cluster, component: Component) -> StringMap {
 
 /// Returns the labels in a workload's Pod selector.
 ///
-/// The selector is immutable and includes the mode. The API server therefore rejects a change to another mode, which
-/// could not read the existing PVCs. Services omit the mode, so that they keep selecting the running Pods.
+/// A broker's selector includes the mode, except in `dledger` mode. Selectors are immutable, so the API server rejects
+/// a change of mode. This is intended: another mode could not read the existing PVCs. Service selectors omit the mode,
+/// so that they keep selecting the running Pods.
 pub(super) fn pod_labels(cluster: &Cluster, component: Component) -> StringMap {
     let mut labels = selector(cluster, component);
     if matches!(component, Component::Broker(_)) && *cluster.mode != Mode::Dledger {

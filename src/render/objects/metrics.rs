@@ -36,7 +36,8 @@ fn deployment(cluster: &Cluster, exporter: &Exporter) -> Object {
     workload_object("exporter-deployment.yaml.j2", cluster, name, settings, container(cluster, exporter), context! {})
 }
 
-/// The exporter is a Spring Boot application, so environment variables work with any image entrypoint.
+/// Returns the exporter's container. Spring Boot reads its settings from environment variables, which work with any
+/// image entrypoint.
 fn container(cluster: &Cluster, exporter: &Exporter) -> ContainerSettings {
     let port = u32::from(exporter.port);
     let env = Env::default()

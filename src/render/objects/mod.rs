@@ -46,6 +46,7 @@ pub(in crate::render) use store::CLAIM_TEMPLATE_NAME;
 pub(in crate::render) struct Object {
     /// The object's kind, name and other identifying fields. Its `text` is empty until it is rendered.
     pub(super) header: Rendered,
+    /// The variables that the object's template receives.
     pub(super) context: Value,
 }
 

@@ -24,7 +24,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     if monitoring.pod_monitor.enabled {
         renderer.emit(pod_monitor(cluster))?;
     }
-    // Older versions name their metrics differently. A check reports that alerts and the dashboard are omitted.
+    // Older RocketMQ versions use other metric names, so they get no alerts or dashboard. A check tells the user.
     if !cluster.version.names_units_in_metrics() {
         return Ok(());
     }

@@ -78,14 +78,17 @@ fn embedded_controllers(cluster: &Cluster) -> Option<&Controllers> {
     cluster.controllers.as_ref().filter(|controllers| controllers.process.is_none())
 }
 
-/// Returns the ConfigMap's name suffix. Embedded controllers get a separate ConfigMap: enabling them on a running
-/// cluster fails (the StatefulSet has no PVC), and must not overwrite the config of the running name servers.
+/// Returns the ConfigMap's name suffix. Name servers with embedded controllers use a different ConfigMap.
+///
+/// Embedding controllers in a running cluster fails, because the StatefulSet has no PVC. The failed attempt must not
+/// overwrite the config of the running name servers.
 fn config_suffix(cluster: &Cluster) -> &'static str {
     if cluster.has_embedded_controllers() { Role::Controller.label() } else { "" }
 }
 
-/// Delays route responses after startup. A new name server knows only some brokers, and routes without a master make
-/// sends fail. Meanwhile, clients keep their cached routes. Brokers register every ten seconds.
+/// The settings that make a new name server reject route queries until all brokers have registered. Brokers register
+/// every ten seconds. An earlier route could lack its master, which makes sends fail. During the delay, clients keep
+/// their cached routes.
 const STARTUP_DELAY_SETTINGS: [(&str, &str); 2] = [("needWaitForService", "true"), ("waitSecondsForService", "12")];
 
 /// Returns the config files. Name servers share one file, unless they embed controllers.

@@ -84,6 +84,7 @@ pub(super) fn service(
     object(template, meta, context! { service, ..extra_context })
 }
 
+/// Returns the load balancer fields of a Service's `spec`, and adds the load balancer annotations to `meta`.
 fn load_balancer_spec(external: &External, meta: &mut Metadata) -> yaml::Value {
     let settings = &external.load_balancer;
     let domain = Some(&external.domain.value).filter(|domain| !domain.is_empty());

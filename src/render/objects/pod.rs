@@ -15,7 +15,7 @@ use crate::render::subtree::{ListMerge, mapping, merge, sequence, subtree};
 use crate::values::AntiAffinity;
 use crate::yaml::{self, Node};
 
-/// The UID and GID of every container, unless `broker.groupOverrides` sets another one for a broker group.
+/// The default UID and GID of every container. `broker.groupOverrides` can override it for a broker group.
 pub const UID: i64 = 3000;
 
 /// The Pod settings that differ between components.
@@ -91,11 +91,12 @@ fn security_ids(cluster: &Cluster, uid: i64) -> yaml::Value {
     mapping([("supplementalGroups", sequence([yaml::Value::Int(UID)]))])
 }
 
-/// Returns `hostAliases` for advertised names with a domain. They must resolve at JVM startup in every Pod that
-/// connects to brokers, even before DNS is set up.
+/// Returns `hostAliases` if brokers advertise names in `external.domain`. Every Pod that connects to brokers must
+/// resolve these names at JVM startup, even before DNS is set up.
 ///
-/// A broker connects only to its own group, and a name server to no broker unless it embeds a controller. Adding a
-/// group therefore restarts no other broker or plain name server. The API server requires unique IP addresses.
+/// A broker gets aliases only for its own group. A name server gets aliases only if it embeds a controller. Adding a
+/// group therefore restarts no other broker, and no name server without a controller. Aliases are grouped by IP
+/// address, because the API server rejects duplicate addresses.
 fn host_aliases(cluster: &Cluster, component: Component) -> Value {
     if *cluster.external.advertise != Advertised::Name || cluster.external.domain.is_empty() {
         return subtree(sequence([]));
@@ -220,6 +221,7 @@ impl Env {
         self
     }
 
+    /// Returns the main container's `env` list: `TZ`, then these variables, then the user's `extra_env`.
     fn into_value(self, cluster: &Cluster, extra_env: &[Node]) -> Value {
         subtree(sequence(
             [env_variable("TZ", &cluster.timezone)].into_iter().chain(self.0).chain(yaml_values(extra_env)),

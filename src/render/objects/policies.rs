@@ -73,6 +73,7 @@ fn name_server_policies(cluster: &Cluster) -> Vec<Policy> {
         .collect()
 }
 
+/// Returns the policies for the proxies, RocketMQ Dashboard, the exporter and the toolbox.
 fn other_component_policies(cluster: &Cluster) -> Vec<Policy> {
     let mut policies: Vec<Policy> = Vec::new();
     policies.extend(cluster.proxies.iter().map(|proxies| {

@@ -1,4 +1,4 @@
-//! Lenient probes: a broker's recovery may take an hour, and a disk stall must not kill it.
+//! Container probes. They are lenient: a broker's recovery may take an hour, and a disk stall must not restart it.
 
 use crate::render::subtree::{ListMerge, mapping, merge, sequence};
 use crate::yaml::{self, Node};
@@ -30,6 +30,7 @@ pub(super) fn exec_action(command: &[String]) -> yaml::Value {
     mapping([("command", sequence(command.iter().map(|arg| arg.as_str().into())))])
 }
 
+/// The probe fields that select a handler. A probe may have only one of them.
 const HANDLER_FIELDS: [&str; 4] = ["exec", "grpc", "httpGet", "tcpSocket"];
 
 /// The handler of a probe.

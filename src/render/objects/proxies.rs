@@ -46,12 +46,12 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     renderer.emit(disruption_budget::build(cluster, COMPONENT, name))
 }
 
-/// Returns the text of the config file.
+/// Returns the text of the proxy's config file, which changes these RocketMQ defaults:
 ///
-/// - A proxy advertises the port that the client connected to, which node ports require.
-/// - It refreshes routes every 3 s instead of every 20 s, to find the new master sooner after a failover.
-/// - It shuts down gRPC after 3 s instead of 30 s. While a terminating proxy keeps its clients' telemetry streams
-///   open, other proxies reject those clients as unknown.
+/// - The proxy advertises the port that the client connected to. Access through a node port requires this.
+/// - The proxy refreshes routes every 3 s instead of every 20 s, to find the new master sooner after a failover.
+/// - The proxy shuts down gRPC after 3 s instead of 30 s. While a terminating proxy keeps its clients' telemetry
+///   streams open, other proxies reject those clients as unknown.
 fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
     let mut settings = json!({
         "rocketMQClusterName": cluster.cluster_name,
@@ -79,8 +79,8 @@ fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
     format!("{settings:#}\n")
 }
 
-/// The key for the maximum message size, which is copied from the brokers. Proxies do not know the brokers' limit, and
-/// by default reject gRPC messages above 4 MiB.
+/// The config key for the maximum message size. `rmq` copies the brokers' value to the proxies, which otherwise reject
+/// gRPC messages above 4 MiB.
 const MAX_MESSAGE_SIZE_KEY: &str = "maxMessageSize";
 
 /// Enables ACL. A proxy fetches users and permissions from the brokers, using its own credentials.

@@ -11,6 +11,7 @@ use crate::render::subtree::{mapping, sequence, subtree};
 use crate::values::PersistenceType;
 use crate::yaml;
 
+/// The name of the store's `volumeClaimTemplates` entry and volume mount.
 pub(in crate::render) const CLAIM_TEMPLATE_NAME: &str = "store";
 
 /// Returns the template context for Pods without a store.
@@ -36,6 +37,7 @@ pub(super) fn store_context(cluster: &Cluster, mount_path: &str, size: &Quantity
     }
 }
 
+/// Returns the store's volume mount. With `hostPath`, each Pod mounts its own subdirectory.
 pub(super) fn mount(persistence_type: PersistenceType, mount_path: &str) -> yaml::Value {
     let sub_path = match persistence_type {
         PersistenceType::HostPath => "$(POD_NAMESPACE)/$(POD_NAME)".into(),

@@ -44,8 +44,8 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
 
 /// Returns the JVM options of a server.
 ///
-/// By default RocketMQ accepts TLS with a self-signed certificate, which it generates at each start and no client can
-/// verify.
+/// By default, RocketMQ accepts TLS with a self-signed certificate that it generates at each start. Clients cannot
+/// verify that certificate.
 pub(super) fn server_jvm_options(cluster: &Cluster) -> Vec<String> {
     if cluster.tls.is_none() {
         return vec!["-Dtls.server.mode=disabled".to_owned()];
@@ -70,8 +70,8 @@ pub(super) fn with_tls_env(cluster: &Cluster, env: Env) -> Env {
     if cluster.requires_tls() { env.set("TLS", "required") } else { env }
 }
 
-/// Returns a proxy's TLS settings for gRPC. It reloads a renewed certificate only if these settings and the JVM options
-/// name the same files.
+/// Returns a proxy's TLS settings for gRPC. The proxy reloads a renewed certificate only if these settings and the JVM
+/// options name the same files.
 pub(super) fn proxy_settings(cluster: &Cluster) -> Vec<(String, Value)> {
     if cluster.tls.is_none() {
         return Vec::new();
@@ -80,7 +80,7 @@ pub(super) fn proxy_settings(cluster: &Cluster) -> Vec<(String, Value)> {
         ("tlsTestModeEnable", false.into()),
         ("tlsCertPath", CERTIFICATE_FILE.into()),
         ("tlsKeyPath", KEY_FILE.into()),
-        // The default is one hour.
+        // By default, the proxy checks for a renewed certificate only once an hour.
         ("tlsCertWatchIntervalMs", 10_000.into()),
     ];
     settings.into_iter().map(|(key, value)| (key.to_owned(), value)).collect()

@@ -18,7 +18,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     })
 }
 
-/// Returns RocketMQ's numeric `perm` value.
+/// Returns RocketMQ's numeric `perm` value, or an empty string if the topic keeps its permission.
 fn permission(access: TopicAccess) -> &'static str {
     match access {
         TopicAccess::Unchanged => "",

@@ -1,4 +1,5 @@
-//! An init container that delays a broker until its advertised DNS name resolves, which requires its load balancer.
+//! An init container that delays a broker until its advertised DNS name resolves. The name resolves only after the
+//! broker's load balancer exists.
 
 use std::net::Ipv4Addr;
 

@@ -22,7 +22,7 @@ pub struct Reason {
     pub text: &'static str,
     /// The Chinese text.
     pub text_zh: &'static str,
-    /// The lint rule that documents the decision and reports values that contradict it.
+    /// The related lint rule, if any. The rule documents the decision and reports values that contradict it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rule: Option<&'static str>,
 }
@@ -122,6 +122,7 @@ fn key_range(tree: &Node, field: &str) -> Option<Range<usize>> {
     key.or(node.location).map(|location| location.span.range())
 }
 
+/// Returns the byte range of the first line that starts with `prefix`, excluding surrounding whitespace.
 fn line_range(text: &str, prefix: &str) -> Option<Range<usize>> {
     let mut line_start = 0;
     for line in text.split_inclusive('\n') {

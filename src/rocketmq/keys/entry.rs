@@ -24,7 +24,7 @@ pub enum ConfigClass {
     MessageStoreConfig,
     /// The keys of `auth/.../AuthConfig.java`.
     AuthConfig,
-    /// The config class of module `tieredstore`; it is read only with `messageStorePlugIn`.
+    /// The keys of the `tieredstore` module. A broker reads them only if `messageStorePlugIn` is set.
     TieredStoreConfig,
     /// The keys of `common/.../NamesrvConfig.java`.
     NamesrvConfig,
@@ -121,12 +121,13 @@ pub struct Key {
     pub kind: KeyType,
     /// The value when no file sets it.
     pub default: DefaultValue,
-    /// The RocketMQ config class that reads the key; the first class if several do.
+    /// The RocketMQ config class that reads the key. If several classes read it, this is the class that sets the
+    /// default.
     pub class: ConfigClass,
 }
 
 impl Key {
-    /// Returns true for string and enum keys, whose values RocketMQ 5.2.0 and later trim.
+    /// Returns true for string and enum keys. RocketMQ 5.2.0 and later trim the values of these keys.
     pub(crate) fn is_string_or_enum(&self) -> bool {
         matches!(self.kind, KeyType::String | KeyType::Enum(_))
     }

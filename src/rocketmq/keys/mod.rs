@@ -4,13 +4,14 @@
 //! They are extracted by reflection from the config classes of the released jars: `cargo xtask keys` writes
 //! `data/*.txt`, `cargo xtask keys --check` verifies them, and `cargo xtask rocketmq VERSION` adds a version.
 //!
-//! `data/releases.txt` lists the versions, oldest first, each with the published jars that hold its config classes.
-//! A class without a published jar keeps its existing entries: `ProxyConfig` of 5.1.4 and 5.3.0 was compiled from the
-//! release tag, and `ProxyConfig` and `AuthConfig` of 5.5.1 are taken from 5.5.0.
+//! `data/releases.txt` lists the versions, oldest first, each with the published jars that hold its config classes. If
+//! a class has no published jar, its existing entries are kept. For 5.1.4 and 5.3.0, `ProxyConfig` was compiled from
+//! the release tag. For 5.5.1, the entries of `ProxyConfig` and `AuthConfig` are copied from 5.5.0.
 //!
-//! Each line of a data file is `key TAB type TAB versions TAB default`, sorted bytewise by key.
-//! Versions are an inclusive range `FIRST..LAST`, where an open end extends to the oldest or newest table. A default is
-//! `=TEXT`, `null`, or `computed` from the host (CPU count, home directory, addresses, environment).
+//! Each line of a data file is `key TAB type TAB versions TAB default`, sorted bytewise by key. `versions` is an
+//! inclusive range `FIRST..LAST`. An open end extends to the oldest or newest known version. `default` is `=TEXT`,
+//! `null` or `computed`. A `computed` default depends on the host: its CPU count, home directory, addresses or
+//! environment.
 //!
 //! **Invariant:** a lookup searches the embedded text in place; nothing is parsed or built up front.
 

@@ -1,7 +1,7 @@
 //! Config keys that RocketMQ has renamed.
 //!
-//! Sources: `ProxyConfig.java` and `MessageStoreConfig.java` at the release tags. The tests compare them with the
-//! tables.
+//! Sources: `ProxyConfig.java` and `MessageStoreConfig.java` at the release tags. A test checks each rename against the
+//! key tables.
 
 use super::super::Version;
 use super::ConfigFile::{self, Broker, Proxy};
@@ -16,6 +16,7 @@ pub(crate) struct KeyRename {
     pub(crate) since: Version,
 }
 
+/// Returns a rename that took effect in RocketMQ `5.{minor}.{patch}`.
 const fn renamed_in_v5(minor: u16, patch: u16, file: ConfigFile, old: &'static str, new: &'static str) -> KeyRename {
     KeyRename { file, old, new, since: Version::new(5, minor, patch) }
 }

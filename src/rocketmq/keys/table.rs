@@ -27,7 +27,8 @@ impl ConfigFile {
     /// Returns the classes that read this file. If several have the same key, the first one determines its default.
     ///
     /// Source: `BrokerStartup.java`, `NamesrvStartup.java` and `ControllerStartup.java` of 4.9.3, 5.0.0, 5.1.4, 5.3.3.
-    /// `AuthConfig` is filled from 5.3.0 on; a name server reads the controller's keys only when it embeds one.
+    /// RocketMQ reads `AuthConfig` keys from 5.3.0 on. A name server reads controller keys only if it embeds a
+    /// controller.
     fn config_classes(self, version: Version) -> &'static [ConfigClass] {
         use ConfigClass as C;
         match self {
@@ -103,7 +104,7 @@ impl Table {
         self.keys(ConfigFile::Broker)
     }
 
-    /// Returns why this version lacks a key, or `None` if this version has the key or no version has it.
+    /// Returns why this version lacks a key. Returns `None` if this version has the key, or if the key is unknown.
     pub fn absence(self, file: ConfigFile, name: &str) -> Option<Absence> {
         let ranges = versions_with(file, name);
         if ranges.iter().any(|range| range.contains(self.version)) {
@@ -118,9 +119,9 @@ impl Table {
 /// Why a RocketMQ version does not support a config key: the key was added later or removed earlier.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Absence {
-    /// The key was added in this later version.
+    /// The key is absent until this later version, which added it.
     Until(Version),
-    /// The key was removed in this version.
+    /// The key is absent since this version, which removed it.
     Since(Version),
 }
 

@@ -49,7 +49,8 @@ impl fmt::Display for ValueProblem {
     }
 }
 
-/// Checks a value against `MixAll.properties2Object` (4.9.3 `common/.../MixAll.java:317`), which never reports errors.
+/// Checks that RocketMQ parses a value as intended. RocketMQ's parser, `MixAll.properties2Object`, never reports errors
+/// (4.9.3 `common/.../MixAll.java:317`).
 ///
 /// Surrounding whitespace is rejected for every type: 4.9.3 to 5.1.4 keep it, and later versions trim only strings.
 ///
@@ -87,7 +88,8 @@ fn check_bool(text: &str) -> Result<(), ValueProblem> {
     }
 }
 
-/// Validates hours as `UtilAll.isItTimeToDo` parses them. An unparsable hour aborts every cleanup run.
+/// Returns true for a `;`-separated list of hours from 0 to 23, as `UtilAll.isItTimeToDo` expects. An unparsable hour
+/// aborts every cleanup run.
 fn is_valid_hour_list(text: &str) -> bool {
     text.trim_end_matches(';').split(';').all(|hour| hour.parse::<u8>().is_ok_and(|hour| hour < 24))
 }

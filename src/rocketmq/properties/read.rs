@@ -65,6 +65,7 @@ fn has_line_continuation(text: &str, range: Range<usize>) -> bool {
     backslashes % 2 == 1
 }
 
+/// Parses the entry in the byte range `content`. `lines` and `line` are copied to the result.
 fn parse_entry(text: &str, content: Range<usize>, lines: Range<usize>, line: usize) -> Entry {
     let logical_line = text.get(content.clone()).unwrap_or_default();
     let start = logical_line.len() - logical_line.trim_start_matches(is_whitespace).len();

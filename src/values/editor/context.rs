@@ -70,6 +70,7 @@ pub(super) fn key_at(text: &str, offset: usize) -> Option<(Vec<String>, Range<us
     Some((strip_spec_prefix(text, path)?, range))
 }
 
+/// Returns true if the cursor is in a comment. `before_cursor` is the current line up to the cursor.
 fn is_comment(before_cursor: &str) -> bool {
     before_cursor.trim_start().starts_with('#') || before_cursor.contains(" #")
 }
@@ -139,7 +140,7 @@ fn strip_spec_prefix(text: &str, mut path: Vec<String>) -> Option<Vec<String>> {
     Some(path)
 }
 
-/// Returns the value of a top-level key of the values.
+/// Returns the value of a key at the root of the values, such as `version`.
 pub(super) fn top_level_value<'a>(text: &'a str, key: &str) -> Option<&'a str> {
     let mut start = 0;
     text.split_inclusive('\n').find_map(|content| {
