@@ -25,6 +25,7 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
+/// How long the cluster must run under load without an election, before the test stops masters.
 const LOAD_TIME: Duration = Duration::from_mins(10);
 const PRODUCER_COUNT: usize = 16;
 const MASTER_STOP_COUNT: usize = 3;

@@ -41,7 +41,7 @@ pub const UNTUNED_BENCHMARK: Scenario = Scenario {
     run: compare_with_untuned,
 };
 
-/// The longest allowed pause in sending for untuned brokers and default clients, for which `rmq` promises no limit.
+/// The longest allowed pause in sending with untuned brokers or default clients. `rmq` promises no limit for them.
 pub(super) const MAX_UNTUNED_SEND_GAP: Duration = Duration::from_mins(5);
 
 /// The minimum throughput of a cluster from `rmq`, as a fraction of the throughput without `rmq`'s failover tuning.
@@ -63,6 +63,7 @@ const FAILOVER_TUNING_KEYS: [&str; 12] = [
     "waitTimeMillsInSendQueue",
 ];
 
+/// How often each fault is injected.
 const ROUNDS: usize = 5;
 
 /// How long the master stays disconnected: longer than the controllers' timeout for an unresponsive master.
@@ -71,7 +72,7 @@ const PARTITION_TIME: Duration = Duration::from_secs(20);
 /// The TTL of Java's DNS cache. Within this time, clients connect to a restarted broker at its old address.
 pub(super) const DNS_CACHE_TTL: Duration = Duration::from_secs(30);
 
-/// A function that injects a master failure and then restores the master.
+/// Injects a master failure, and then lets the failed broker recover.
 pub(super) type MasterFault = fn(&Release, &mut Measurements) -> Result<()>;
 
 const SIGTERM_FAULT: (&str, MasterFault) = ("SIGTERM", stop_master);
@@ -80,8 +81,8 @@ const MASTER_CONTROLLER_PARTITION_FAULT: (&str, MasterFault) =
     ("cut off with the leading controller", disconnect_master_and_controller);
 const SIGKILL_FAULT: (&str, MasterFault) = ("kill -9", kill_and_restart_master);
 
-/// The master failures to measure. SIGKILL must come last: the clean shutdown check of a later SIGTERM fault
-/// would otherwise see the killed container's termination and fail.
+/// The master failures to measure, each with its name for the report.
+/// SIGKILL must come last. Otherwise the SIGTERM fault sees the killed container and reports an unclean shutdown.
 pub(super) const MASTER_FAULTS: [(&str, MasterFault); 4] =
     [SIGTERM_FAULT, MASTER_PARTITION_FAULT, MASTER_CONTROLLER_PARTITION_FAULT, SIGKILL_FAULT];
 
@@ -160,11 +161,13 @@ pub(super) fn median(values: &mut [f64]) -> f64 {
     values.get(values.len() / 2).copied().unwrap_or_default()
 }
 
+/// Logs and records the median pause in sending. `gaps` are in seconds, and `name` identifies the fault.
 pub(super) fn report_median_gap(measured: &mut Measurements, name: &str, mut gaps: Vec<f64>) {
     let median = median(&mut gaps);
     log_note(measured, format!("{name}: a median of {median:.1} s without an acknowledgement, of {gaps:.1?}"));
 }
 
+/// Logs `text`, and adds it to the scenario's report.
 pub(super) fn log_note(measured: &mut Measurements, text: String) {
     log_progress(&text);
     measured.notes.push(text);
@@ -189,6 +192,7 @@ fn disconnect_master(release: &Release, _: &mut Measurements) -> Result<()> {
     host.reconnect()
 }
 
+/// Disconnects the master and the leader controller. Reconnects both `PARTITION_TIME` after the failover.
 fn disconnect_master_and_controller(release: &Release, _: &mut Measurements) -> Result<()> {
     let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
     let (_, controller) = leader_controller(release)?;

@@ -71,7 +71,8 @@ fn check_declared_topic_exists(release: &Release) -> Result<()> {
     Assertion::TopicSynced.attribute_error(queues).map(drop)
 }
 
-/// Returns how many of the client's messages the second group has acknowledged. Fails unless that exceeds `before`.
+/// Returns how many of the client's messages the second group has acknowledged. Fails unless the count exceeds
+/// `before`.
 fn count_new_group_acks(traffic: &Traffic, before: usize) -> Result<usize> {
     let sent = traffic.driver().status()?.producing.remove(traffic.topic()).context("nobody sends")?;
     let all = ledger::parse_acked_messages(&sent.file)?;

@@ -53,7 +53,7 @@ impl<'a> GuideSession<'a> {
         Ok(release)
     }
 
-    /// Returns the release that these values files in the shell's directory describe.
+    /// Renders a release from values files in the shell's working directory.
     pub fn render_release(&self, files: &[&str]) -> Result<Release> {
         let paths: Vec<String> = files.iter().map(|file| self.shell.dir.join(file).display().to_string()).collect();
         let arguments: Vec<&str> = paths.iter().flat_map(|path| ["-f", path]).collect();

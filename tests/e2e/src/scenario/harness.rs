@@ -26,7 +26,7 @@ pub const CONTROLLER_MODE_ARGS: [&str; 2] = ["--set", "mode=controller,version=5
 /// The name of the first broker group.
 pub const BROKER_GROUP: &str = "rocketmq-broker";
 
-/// The time for a cluster to become writable. One cluster needs 20 s, but several may share two cores.
+/// How long to wait for a cluster to become writable. One cluster needs 20 s, but several clusters may share two cores.
 const BOOT_TIMEOUT: Duration = Duration::from_mins(4);
 
 /// The RocketMQ cluster that scenarios reuse.
@@ -53,7 +53,7 @@ impl Harness {
         Self { testbed: Arc::new(testbed), shared: None, uses_controllers: false, inputs, failure_logs }
     }
 
-    /// Returns the shared cluster (examples/three-nodes.yaml) once it is healthy, and installs it if necessary.
+    /// Installs the shared cluster from examples/three-nodes.yaml if necessary, and returns it once it is healthy.
     pub fn shared_cluster(&mut self, measured: &mut Measurements) -> Result<&Release> {
         let has_controllers = self.uses_controllers;
         if self.shared.as_ref().is_some_and(|shared| shared.has_controllers != has_controllers) {
@@ -182,6 +182,7 @@ pub fn check_smoke_test(release: &Release) -> Result<()> {
     Assertion::SmokeTest.check(succeeded, || log)
 }
 
+/// Returns how much of `BOOT_TIMEOUT` is left if it started at `since`. The result is at least 5 s.
 fn remaining_boot_time(since: Instant) -> Duration {
     BOOT_TIMEOUT.saturating_sub(since.elapsed()).max(Duration::from_secs(5))
 }

@@ -1,4 +1,4 @@
-//! Brokers with `hostNetwork`.
+//! Tests that clients can reach brokers that use `hostNetwork`.
 
 use anyhow::Result;
 
@@ -33,6 +33,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
+/// Runs the Java sample client on the external network and in another namespace. Both runs must succeed.
 fn run_clients(release: &Release, run_name: &'static str) -> Result<()> {
     let topic = create_topic(release, BROKER_GROUP, TOPIC_TIMEOUT)?;
     let samples = SampleClientRun {

@@ -45,7 +45,7 @@ pub enum ClientKind {
 }
 
 impl ClientKind {
-    /// Returns a client Pod with the library's default settings that uses the cluster's name servers.
+    /// Describes an in-cluster client that uses the release's name servers and the library's default settings.
     pub fn with_defaults(release: &Release) -> Self {
         Self::DefaultSettings { name_servers: internal_name_servers(release), credentials: ["", ""] }
     }
@@ -105,7 +105,8 @@ fn java_tls_env_var(dir: &Path, ca_bundle: &str) -> Result<(String, String)> {
     Ok(("JAVA_TOOL_OPTIONS".to_owned(), format!("{options}{}", file.display())))
 }
 
-/// Picks the client that matches the brokers' version. Older clients wait 3 s if a broker exits during a send.
+/// Returns the path of the client for the brokers' version. An older client would wait 3 s if a broker exited during a
+/// send.
 fn client_path_for_version(by_version: &std::collections::BTreeMap<String, PathBuf>, version: &str) -> Result<PathBuf> {
     by_version.get(version).cloned().with_context(|| format!("no client of RocketMQ {version}"))
 }

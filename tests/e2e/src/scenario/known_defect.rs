@@ -69,8 +69,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     expect_message_loss(result)
 }
 
-/// Succeeds only if messages were lost. Otherwise RocketMQ has fixed the bug, and `rmq` can stop rejecting DLedger on
-/// this version.
+/// Succeeds only if `result` reports lost messages. If `result` is `Ok`, RocketMQ may have fixed the bug.
+/// In that case, `rmq` can stop rejecting DLedger on this version.
 fn expect_message_loss(result: Result<()>) -> Result<()> {
     let Err(error) = result else {
         return Assertion::KnownDefect.check(false, || {

@@ -1,4 +1,4 @@
-//! The master is killed, and then its successor. No acknowledged message is lost.
+//! Kills the master and then the next master, and checks that no acknowledged message is lost.
 
 use anyhow::Result;
 

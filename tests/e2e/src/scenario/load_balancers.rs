@@ -1,4 +1,4 @@
-//! Load balancers whose addresses are unknown until they are provisioned.
+//! Tests external access through load balancers, whose addresses are unknown before provisioning.
 
 use std::path::Path;
 use std::process::Command;
@@ -29,6 +29,7 @@ pub const SCENARIO: Scenario = Scenario {
 /// Values that remove the example's reserved addresses.
 const NO_ADDRESSES_VALUES: &str = "external: {loadBalancer: {addresses: null}}\n";
 
+/// How long to wait until every load balancer has an address.
 const ADDRESS_TIMEOUT: Duration = Duration::from_secs(30);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -49,7 +50,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
-/// Runs the follow-up command that `rmq render` suggests, which writes the load balancers' addresses to a values file.
+/// Runs the follow-up command that `rmq render` prints. The command writes the load balancers' addresses to a values
+/// file.
 fn run_printed_address_command(release: &Release, dir: &Path) -> Result<()> {
     let tools = &release.testbed.tools;
     let render =
@@ -70,6 +72,7 @@ fn run_printed_address_command(release: &Release, dir: &Path) -> Result<()> {
     })
 }
 
+/// Runs the Java sample clients on the external network and in another namespace. Every run must succeed.
 fn run_clients(release: &Release, run_name: &'static str) -> Result<()> {
     let topic = create_topic(release, BROKER_GROUP, TOPIC_TIMEOUT)?;
     let samples = SampleClientRun {

@@ -30,7 +30,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         let applied = String::from_utf8(Assertion::ApiServer.attribute_error(applied)?)?;
         Assertion::ApiServer.check(applied.lines().count() > 1, || format!("{}: {applied}", file.display()))?;
         measured.notes.push(format!("{}: {} objects", file.display(), applied.lines().count()));
-        // No controller runs here that would remove the finalizer of a PersistentVolume.
+        // Remove each PersistentVolume's finalizer, because this control plane has no controller to do so.
         for volume in applied.lines().filter(|name| name.starts_with("persistentvolume/")) {
             let patch = r#"{"metadata":{"finalizers":null}}"#;
             process::capture_stdout(control_plane.kubectl(dir).args([

@@ -20,9 +20,11 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
+/// How often each fault is injected.
 const ROUNDS: usize = 3;
 /// How long the master is frozen: enough for the replicas to consider it failed, but not for the controllers.
 const FREEZE_TIME: Duration = Duration::from_secs(6);
+/// How long the master is partitioned from its replicas.
 const PARTITION_TIME: Duration = Duration::from_secs(12);
 
 /// Enough producers to always have a message in flight. With only one, detecting a loss would depend on luck.
@@ -60,6 +62,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
+/// Waits until the group is healthy again, and records its master epoch under `fault_name`.
 fn await_recovery(release: &Release, measured: &mut Measurements, fault_name: &str) -> Result<()> {
     std::thread::sleep(Duration::from_secs(3));
     faults::await_healthy(release, BROKER_GROUP, 3)?;

@@ -25,10 +25,10 @@ pub const SCENARIO: Scenario = Scenario {
 
 const MESSAGE_KINDS: [&str; 5] = ["normal", "delayed", "timer", "transactional", "retried"];
 
-/// The load time before each failover: enough for messages of every kind to be pending, and for offsets to replicate.
+/// How long clients run before each failover. By then, messages of every kind are pending and offsets have replicated.
 const STEADY_LOAD_TIME: Duration = Duration::from_secs(25);
 
-/// The time for all messages to be delivered. A broker checks open transactions only every 30 s.
+/// How long to wait for all messages to be delivered. A broker checks open transactions only every 30 s.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// The number of retry messages that the two failovers may lose: about half a second's worth. A broker acknowledges a

@@ -49,14 +49,17 @@ pub const FROM_ACL_CLUSTER: Scenario = Scenario {
 };
 
 const GUIDE_PATH: &str = "docs/guides/move.md";
-/// The name of the old release, with whose name servers the new brokers register.
+/// The name of the old release. The new brokers register with its name servers.
 const OLD_RELEASE_NAME: &str = "old";
+/// The addresses of the old release's name servers.
 const NAME_SERVERS: &str = "old-namesrv-0.old-namesrv-headless:9876;old-namesrv-1.old-namesrv-headless:9876";
+/// An empty user name and password, which disable authentication.
 const NO_CREDENTIALS: [&str; 2] = ["", ""];
 const MESSAGE_KINDS: [&str; 5] = ["normal", "ordered", "delayed", "retried", "transactional"];
 /// The longest allowed gap in sending for any message kind, in milliseconds.
 const MAX_GAP_MS: u64 = 5000;
-/// The wait for clients to discover the new brokers. Clients with default settings refresh their routes every 30 s.
+/// How long to wait for clients to discover the new brokers. Clients with default settings refresh their routes every
+/// 30 s.
 const ROUTE_REFRESH_WAIT: Duration = Duration::from_secs(35);
 const READ_TIMEOUT: Duration = Duration::from_mins(2);
 
@@ -187,6 +190,7 @@ struct Migration<'a> {
 }
 
 impl<'a> Migration<'a> {
+    /// Starts clients for every message kind on the old cluster, and opens the guide.
     fn start_clients(old: &'a Release, credentials: [&'static str; 2]) -> Result<Self> {
         let client_kind = ClientKind::DefaultSettings { name_servers: NAME_SERVERS.to_owned(), credentials };
         let clients = Traffic::connect_to_topic(old, MESSAGE_KINDS[0], &client_kind)?;

@@ -227,8 +227,8 @@ pub const ALL: &[&Scenario] = &[
     &doc_commands::SCENARIO,
 ];
 
-/// Returns the named scenarios. Without names, returns the default scenarios for the node mode, or all of that mode's
-/// scenarios if `include_all` is set.
+/// Returns the named scenarios. If `names` is empty, returns the default scenarios for the node mode.
+/// `include_all` adds the scenarios that run only with `--all`.
 pub fn select(names: &[String], include_all: bool, nodes: NodeMode) -> Result<Vec<&'static Scenario>> {
     if let Some(unknown) = names.iter().find(|name| ALL.iter().all(|scenario| scenario.name != name.as_str())) {
         let valid_names: Vec<_> = ALL.iter().map(|scenario| scenario.name).collect();

@@ -34,6 +34,7 @@ pub const PARTITIONED_FROM_CONTROLLERS: Scenario = Scenario {
     run: partition_from_controllers,
 };
 
+/// How long the master stays partitioned.
 const PARTITION_TIME: Duration = Duration::from_secs(30);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {

@@ -31,6 +31,7 @@ const POP_REVIVE_CONSUMER_GROUP: &str = "CID_RMQ_SYS_REVIVE_GROUP";
 
 /// The number of topics and of consumer groups. With 100-character names, their offsets make a table of 2.1 MB.
 const TOPIC_AND_GROUP_COUNT: usize = 100;
+/// The length of each generated topic name and consumer group name.
 const NAME_LENGTH: usize = 100;
 
 const REPLICATION_TIMEOUT: Duration = Duration::from_mins(1);
@@ -59,7 +60,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Pops messages without acknowledging them. Returns the revive service's offset once the master has scheduled a retry.
 ///
-/// Committing the revive offset directly would require creating its consumer group, which no broker does by itself.
+/// The test does not commit the revive offset directly. That would require the revive consumer group, which brokers
+/// never create themselves.
 fn pop_without_ack(cluster: &Cluster, master: &str, topic: &str) -> Result<ConsumerOffsets> {
     let consumer_group = "pop-consumers";
     topics::create_and_await_sync(
@@ -78,7 +80,7 @@ fn pop_without_ack(cluster: &Cluster, master: &str, topic: &str) -> Result<Consu
         .with_field("pollTime", REPLICATION_TIMEOUT.as_millis())
         .with_field("bornTime", SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.as_millis())
         .with_field("initMode", 0);
-    // Pop twice for each of the eight revive queues, which are used in turn: a queue's first entry has offset 0.
+    // The broker uses its eight revive queues in turn. Pop twice per queue, because the first entry has offset 0.
     (0..16).try_for_each(|_| cluster.request(master, &pop).map(drop))?;
     wait_for("revive offset on the master", REPLICATION_TIMEOUT, || {
         let mut offsets = cluster.consumer_offsets(master)?;

@@ -109,7 +109,8 @@ fn run_with_node_addresses(harness: &mut Harness, measured: &mut Measurements) -
     harness.delete_release(&release)
 }
 
-/// Returns the name server list. Name server `i` is exposed on node `i` with its own port, by name or by address.
+/// Returns the name servers as `host:port;host:port`. Name server `i` has the port `first_port + i`. Its host is
+/// `prefix` followed by `i`, or the address of node `i` if `prefix` is empty.
 fn name_servers(prefix: &str, first_port: u16) -> String {
     let server = |(ordinal, (_, address)): (u16, (&str, &str))| {
         let host = if prefix.is_empty() { address.to_owned() } else { format!("{prefix}{ordinal}") };
@@ -118,10 +119,10 @@ fn name_servers(prefix: &str, first_port: u16) -> String {
     (0..).zip(NODES).map(server).collect::<Vec<_>>().join(";")
 }
 
-/// The time for the Pods of an unreachable node to be marked unready, which happens after 12 s without a heartbeat.
+/// How long to wait until the Pods of an unreachable node are marked unready. That takes 12 s without a heartbeat.
 const UNREADY_TIMEOUT: Duration = Duration::from_mins(1);
 
-/// An operation on a node.
+/// Fails or restores the named node.
 type NodeAction = fn(&Release, &str) -> Result<()>;
 
 const DISCONNECT_NODE: NodeAction = |release, node| release.testbed.disconnect_node(node);
@@ -168,7 +169,7 @@ fn fail_nodes_under_load(
         .record_fault(&format!("the API server no longer hears {}, the leader's node, which works on", master.node))?;
     release.testbed.kubelet.set_unreachable(&master.node, true);
     wait_for("Pods that are called not ready", UNREADY_TIMEOUT, || Ok(master.is_marked_unready().then_some(())))?;
-    // Verification reads the messages over new connections, which must work although the Pods are marked unready.
+    // Verification opens new connections to read the messages. They must work although the Pods are marked unready.
     traffic.verify(measured)?;
     release.testbed.kubelet.set_unreachable(&master.node, false);
     Ok(())

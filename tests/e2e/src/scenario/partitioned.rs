@@ -1,6 +1,6 @@
 //! Network partitions in which replicas could trigger a failover while producers still send to the old master.
 //!
-//! A demoted master acknowledges the sends that are waiting for replication, although the new master lacks them.
+//! A demoted master acknowledges messages that still await replication, although the new master does not have them.
 
 use std::sync::Arc;
 use std::thread::sleep;
@@ -52,7 +52,8 @@ const PARTITION_TIME: Duration = Duration::from_secs(8);
 const BRIEF_PARTITION_TIMES: [Duration; 3] =
     [Duration::from_secs(4), Duration::from_millis(4500), Duration::from_secs(5)];
 
-/// The wait after a partition heals. A replica that decided on an election during the partition can request it late.
+/// How long to wait after a partition heals. A replica can still request an election that it chose to start during the
+/// partition.
 const SETTLE_TIME: Duration = Duration::from_secs(15);
 
 const ROUNDS: usize = 2;
@@ -60,6 +61,7 @@ const ROUNDS: usize = 2;
 /// The number of producers in each of the two client Pods.
 const PRODUCERS_PER_CLIENT: usize = 3;
 
+/// Partitions the master from its replicas and the first name server, and checks that no election follows.
 fn partition_from_name_server(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let clients = PartitionClients::connect(harness.shared_cluster(measured)?)?;
     let release = clients.release;
@@ -124,7 +126,8 @@ impl<'a> PartitionClients<'a> {
         Ok(Self { release, remote, local })
     }
 
-    /// Injects a fault while both clients send without pause, then reads every acknowledged message back.
+    /// Runs `fault` on the master's Pod while both clients send without pause. Then reads every acknowledged message
+    /// back.
     fn inject_under_load(
         &self,
         name: &str,

@@ -66,6 +66,7 @@ pub fn pending_reasons(release: &Release) -> Result<Vec<String>> {
     Ok(brokers.filter(|pod| pod["spec"]["nodeName"].is_null()).filter_map(scheduler_message).collect())
 }
 
+/// Returns the message of the Pod's `PodScheduled` condition, which says why the Pod is Pending.
 fn scheduler_message(pod: &Value) -> Option<String> {
     let conditions = pod["status"]["conditions"].as_array()?;
     let scheduled = conditions.iter().find(|condition| condition["type"] == "PodScheduled")?;

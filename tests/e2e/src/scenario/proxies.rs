@@ -1,4 +1,4 @@
-//! Clients that connect only through proxies. No broker is exposed externally.
+//! Tests clients that connect only through proxies. No broker is exposed externally.
 
 use std::time::Duration;
 
@@ -55,6 +55,7 @@ pub(super) fn await_ready(release: &Release) -> Result<()> {
     Assertion::Ready.attribute_error(result)
 }
 
+/// Runs the sample client of each language from each of `CLIENT_LOCATIONS`. Every run must succeed.
 fn run_clients(release: &Release, run_name: &'static str, languages: &[&str]) -> Result<()> {
     let samples = SampleClientRun {
         release,

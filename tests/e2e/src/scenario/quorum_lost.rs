@@ -22,6 +22,7 @@ pub const SCENARIO: Scenario = Scenario {
 /// How long the master may still acknowledge messages that were already replicated.
 const IN_FLIGHT_TIME: Duration = Duration::from_secs(5);
 
+/// How long the test checks that the master acknowledges nothing without a quorum.
 const QUORUM_OUTAGE_TIME: Duration = Duration::from_secs(15);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {

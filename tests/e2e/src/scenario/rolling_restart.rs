@@ -1,4 +1,4 @@
-//! A rolling restart of every server, as in an upgrade.
+//! Tests a rolling restart of every server, as in an upgrade.
 
 use std::collections::BTreeSet;
 

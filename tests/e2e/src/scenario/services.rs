@@ -8,6 +8,7 @@ use anyhow::{Context, Result};
 use crate::process::wait_for;
 use crate::release::Release;
 
+/// How long to wait until a Service lists its Pod as an endpoint.
 const PUBLISH_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Checks that each `NodePort` Service named after a Pod has that Pod as its only endpoint.

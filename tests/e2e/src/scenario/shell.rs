@@ -15,6 +15,7 @@ use crate::testbed::Testbed;
 /// The timeout of one command, in seconds.
 const TIMEOUT_SECONDS: &str = "600";
 
+/// A Bash environment with its own working directory and `PATH`.
 pub struct Shell<'a> {
     pub testbed: &'a Testbed,
     /// The working directory.

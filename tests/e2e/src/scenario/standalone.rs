@@ -24,9 +24,10 @@ const SECOND_BROKER_GROUP: &str = "rocketmq-broker-g1";
 
 /// The send interval before the power loss. At this rate, dirty pages stay below RocketMQ's default flush threshold.
 const SLOW_SEND_INTERVAL: Duration = Duration::from_millis(200);
+/// How long the client sends at `SLOW_SEND_INTERVAL` before the power loss.
 const SLOW_SEND_TIME: Duration = Duration::from_secs(3);
 
-/// Messages acknowledged within this time before the power loss may be lost. It exceeds the documented 500 ms,
+/// Messages acknowledged within this time before the power loss may be lost. The value exceeds the documented 500 ms,
 /// because the test machine is slow.
 const FLUSH_WINDOW_MS: u64 = 1_500;
 

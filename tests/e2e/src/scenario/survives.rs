@@ -88,7 +88,8 @@ const CASES: &[FailureCase] = &[
         name: "controller, one copy",
         source: Rmq(&["-f", "examples/minimal.yaml", "--set", "broker.acknowledge=oneCopy"]),
         broker_count: 3,
-        // Only single-broker failures: if a replica fails too, the outcome depends on which broker is elected.
+        // This case fails only one broker at a time. If a replica fails too, the outcome depends on which broker is
+        // elected.
         failures: &[Master, NodeOfMaster],
     },
     FailureCase {
@@ -133,6 +134,7 @@ struct SurvivesPrediction {
     pause: u64,
     /// What happens to acknowledged messages: `lost` if some can be lost.
     messages: String,
+    /// Why messages can be lost, such as `unflushed`.
     #[serde(default, rename = "lossCauses")]
     loss_causes: Vec<String>,
 }
@@ -141,6 +143,7 @@ struct SurvivesPrediction {
 const PAUSE_TOLERANCE: Duration = Duration::from_secs(10);
 /// How long the master may still acknowledge messages that were already replicated.
 const IN_FLIGHT_TIME: Duration = Duration::from_secs(5);
+/// How long the test checks that nothing is acknowledged, if `rmq survives` predicts that sending stops.
 const OUTAGE_TIME: Duration = Duration::from_secs(25);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {

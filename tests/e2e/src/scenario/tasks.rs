@@ -54,7 +54,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
-/// Lets the consumer group catch up, stops it, and sends [`LAG`] more messages. Returns how many it has consumed.
+/// Lets the consumer group catch up, stops it, and sends [`LAG`] more messages. Returns the number of messages that the
+/// group consumed before it stopped.
 fn create_backlog(guide: &GuideSession, release: &Release) -> Result<u64> {
     let traffic = Traffic::connect_to_topic(release, TOPIC, &ClientKind::InCluster)?;
     let driver = traffic.driver();
@@ -75,13 +76,14 @@ fn send(driver: &Driver, count: u32) -> Result<()> {
     Assertion::InsideSends.check(sent.acknowledged == u64::from(count), || sent.summary())
 }
 
+/// Checks the lag before and after each offset reset in the guide. `consumed` is the result of `create_backlog`.
 fn check_lag_and_resets(guide: &GuideSession, consumed: u64) -> Result<()> {
     let check_lag = |lag: u64| check_output(guide, "lag", &[&format!("Consume Diff Total: {lag} ")]);
     let groups = guide.step_output("groups")?;
     let lists_lag = groups.lines().any(|line| line.starts_with(CONSUMER_GROUP) && line.ends_with(&format!(" {LAG}")));
     Assertion::Commands.check(lists_lag, || format!("{CONSUMER_GROUP} is not listed with lag {LAG}:\n{groups}"))?;
     check_lag(LAG.into())?;
-    // The guide's date precedes every message.
+    // The guide resets the offsets to a date before the first message.
     check_output(guide, "rewind", &["rocketmq-broker 0 0 ", "rocketmq-broker 1 0 "])?;
     check_lag(consumed + u64::from(LAG))?;
     check_output(guide, "skip", &["#brokerName #queueId #offset"])?;
@@ -130,6 +132,7 @@ fn mqadmin(guide: &GuideSession, arguments: &str, expected: &str) -> Result<()> 
     check_contains(arguments, &guide.shell.run(&script, 0)?, &[expected])
 }
 
+/// Runs a step of the guide, and checks that its stdout contains each expected text.
 fn check_output(guide: &GuideSession, step: &str, expected: &[&str]) -> Result<()> {
     check_contains(step, &guide.step_output(step)?, expected)
 }

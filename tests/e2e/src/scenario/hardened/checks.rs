@@ -25,16 +25,16 @@ use crate::scenario::placement::{kubectl_drain, pending_reasons};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::testbed::{NODES, Testbed};
 
-/// The time for the Pods to be scheduled, which normally takes a second.
+/// How long to wait for the Pods to be scheduled. Scheduling normally takes a second.
 const SCHEDULING_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Settings from the brokers' config files, which must be in effect.
+/// Settings that the brokers' config files contain. Each running broker must have applied them.
 const EXPECTED_BROKER_SETTINGS: [&str; 3] =
     ["fileReservedTime=96", "mappedFileSizeCommitLog=16777216", "maxHashSlotNum=10000"];
 /// Keys that RocketMQ 4.9.7 does not read.
 const UNSUPPORTED_KEYS: [&str; 3] = ["storePathConsumerQueue=", "maxHashSlotsNum=", "enableControllerMode="];
 
-/// The UID of the RocketMQ image.
+/// The ID of the user that the RocketMQ image runs as.
 const IMAGE_UID: u32 = 3000;
 
 /// A release of the third-party test chart in its own namespace, after `rmq post-render` has hardened it.
@@ -96,7 +96,7 @@ impl HardenedChart {
         })
     }
 
-    /// Runs the checks that need no running server while only one node is schedulable, and then uncordons all nodes.
+    /// With only one node schedulable, runs the checks that need no running server. Then uncordons all nodes.
     pub fn check_apply_and_placement(&self) -> Result<()> {
         cordon_all_but_one(&self.release.testbed)?;
         self.run_check(Assertion::ApiServer, Self::check_apply_idempotent)?;
@@ -118,6 +118,7 @@ impl HardenedChart {
         self.check_node_drain(traffic, measured)
     }
 
+    /// Checks the testbed's health, and then runs `check`. Reports an error from `check` as a failure of `assertion`.
     fn run_check(&self, assertion: Assertion, check: impl FnOnce(&Self) -> Result<()>) -> Result<()> {
         let begin = Instant::now();
         Assertion::Kubelet.attribute_error(self.release.testbed.ensure_healthy())?;
@@ -246,6 +247,7 @@ impl HardenedChart {
     }
 }
 
+/// Checks that the broker exited on SIGTERM (code 143) and left no `abort` file. Records `took` as its shutdown time.
 fn check_clean_stop(release: &Release, pod: &PodHandle, took: Duration, measured: &mut Measurements) -> Result<()> {
     let termination = release.testbed.kubelet.last_termination(&pod.uid);
     let termination =
@@ -265,7 +267,8 @@ fn check_clean_stop(release: &Release, pod: &PodHandle, took: Duration, measured
     })
 }
 
-/// Returns the restrictions of the `security` hardening pass that a process lacks. For root, only the UID is checked.
+/// Lists the restrictions that the `security` pass should impose but a process lacks. For root, only the UID is
+/// checked. `status` and `mounts` are the contents of the process's files in /proc.
 fn missing_restrictions(status: &str, mounts: &str, uid: u32) -> Vec<String> {
     let field = |name: &str| {
         let value = status.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'));

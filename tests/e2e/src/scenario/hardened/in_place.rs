@@ -1,4 +1,4 @@
-//! Applies `rmq post-render --harden` to a running release of a third-party chart that already stores messages.
+//! Applies `rmq post-render --harden` to a running release of a third-party chart. The brokers already store messages.
 
 use std::time::{Duration, Instant};
 
@@ -28,6 +28,7 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 const NAMESPACE: &str = "in-place";
+/// The namespace for the release whose brokers have an ephemeral store.
 const EPHEMERAL_NAMESPACE: &str = "spared";
 const MESSAGE_COUNT: u32 = 500;
 
@@ -54,7 +55,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     testbed.force_drain_namespace(NAMESPACE)
 }
 
-/// Checks that hardening does not restart brokers whose store is ephemeral, and that sending continues.
+/// Checks that hardening does not restart brokers whose store is ephemeral, and that sending continues. Returns a note
+/// for the report.
 ///
 /// In this test, the brokers' image is from a private registry, their volume is not mounted at the store directory,
 /// and their config sets no store path.

@@ -105,7 +105,7 @@ fn run_omitting_each_pass(harness: &mut Harness, measured: &mut Measurements) ->
     Ok(())
 }
 
-/// Hardens the chart with one pass omitted, and checks that the `expected` assertion then fails.
+/// Hardens the chart without `pass`, and checks that the `expected` assertion fails. Returns a note for the report.
 fn check_fails_without_pass(harness: &Harness, pass: &'static str, expected: Assertion) -> Result<String> {
     log_progress(&format!("without {pass} it must fail at {expected}"));
     let namespace = format!("no-{pass}");

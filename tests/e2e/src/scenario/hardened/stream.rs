@@ -55,7 +55,7 @@ pub fn run_post_render(testbed: &Testbed, yaml: &str, passes: PassSelection) -> 
     Ok(String::from_utf8(printed.stdout)?)
 }
 
-/// Runs `kubectl apply`, with unknown fields and warnings as errors.
+/// Runs `kubectl apply`. Unknown fields and warnings make it fail.
 pub fn apply(testbed: &Testbed, yaml: &str) -> Result<()> {
     kubectl_apply(testbed, yaml, &[]).map(drop)
 }
@@ -67,6 +67,7 @@ pub fn dry_run_apply(testbed: &Testbed, yaml: &str) -> Result<Vec<Value>> {
     list["items"].as_array_mut().map(std::mem::take).context("kubectl printed no list")
 }
 
+/// Runs `kubectl apply` with strict validation, and returns its stdout.
 fn kubectl_apply(testbed: &Testbed, yaml: &str, extra_args: &[&str]) -> Result<Vec<u8>> {
     let file = testbed.scratch.path("apply.yaml");
     std::fs::write(&file, yaml)?;

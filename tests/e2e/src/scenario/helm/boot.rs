@@ -39,6 +39,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Ok(())
 }
 
+/// Installs and tests the chart, sends messages, and checks that they survive an uninstall and a second install.
 fn check_reinstall(helm: &Helm, mut release: Release, measured: &mut Measurements) -> Result<()> {
     let testbed = Arc::clone(&release.testbed);
     install(helm, &mut release, measured)?;

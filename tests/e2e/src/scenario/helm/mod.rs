@@ -144,6 +144,7 @@ impl HelmTest<'_> {
         objects::ensure_unchanged(installed, &self.live_objects(installed)?)
     }
 
+    /// Checks that an upgrade fails and changes no object if it lacks the post-renderer or has invalid values.
     fn check_rejected_upgrade_harmless(&self, installed: &[Value]) -> Result<()> {
         let without_renderer =
             self.helm.expect_failure(&self.helm_args("upgrade", &["--set", VALID_VALUE_OVERRIDE]))?;

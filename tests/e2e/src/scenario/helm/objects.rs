@@ -85,8 +85,8 @@ pub fn ensure_unchanged(before: &[Value], after: &[Value]) -> Result<()> {
     compare::ensure_fields_match(&after, &before)
 }
 
-/// Returns an object without its status, its `resourceVersion`, and the `managedFields` entries of other managers than
-/// Helm.
+/// Returns a copy of an object without its status and its `resourceVersion`.
+/// Only Helm's entries remain in `managedFields`.
 fn without_server_fields(object: &Value) -> Value {
     let mut object = object.clone();
     if let Some(fields) = object.as_object_mut() {
@@ -114,7 +114,7 @@ pub fn list_object_names(testbed: &Testbed, namespace: &str) -> Result<BTreeSet<
     Ok(actual)
 }
 
-/// Fails if the namespace has an unexpected object, other than Pods, PVCs and Helm's release Secrets.
+/// Fails if the namespace has an object that is not in `expected`. Ignores Pods, PVCs and Helm's release Secrets.
 pub fn ensure_no_extra_objects(testbed: &Testbed, namespace: &str, expected: &[Value]) -> Result<()> {
     let expected: BTreeSet<String> = expected.iter().map(kind_and_name).collect();
     let mut actual = list_object_names(testbed, namespace)?;
@@ -136,7 +136,7 @@ pub fn wait_for_pvcs(testbed: &Testbed, namespace: &str, objects: &[Value]) -> R
     })
 }
 
-/// Waits until only the brokers' PVCs, their volumes and the last test Job remain of a release.
+/// Waits until a release's objects are deleted, except for the brokers' PVCs, their volumes and the last test Job.
 pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> Result<()> {
     let groups = objects.iter().filter(|object| object["kind"] == "StatefulSet");
     let with_pvcs = groups.filter(|object| object["spec"]["volumeClaimTemplates"].is_array());

@@ -1,4 +1,5 @@
-//! Manifest edits for the mutation tests. Each edit injects one mistake, everywhere that a faulty template would.
+//! Manifest edits for the mutation tests. Each edit injects one mistake into every object that a faulty template would
+//! affect.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -10,9 +11,10 @@ use super::manifests::{
 /// Adding this offset to a rendered node port gives a node port that is not in use.
 const UNUSED_PORT_OFFSET: u64 = 100;
 
-/// A broker's VIP port, which in-cluster clients and replicas use, is `listenPort` minus this offset.
+/// A broker's VIP port is `listenPort` minus this offset. In-cluster clients and replicas use the VIP port.
 const VIP_PORT_OFFSET: u64 = 2;
 
+/// Replaces the host names in `dLegerPeers` with names that do not resolve.
 pub fn corrupt_peer_names(objects: &mut [Value]) -> Result<()> {
     rewrite_config(objects, "dLegerPeers", |_, line| Some(line.replace("-headless", "-peers")))
 }
@@ -35,10 +37,12 @@ pub fn use_ordered_ready_policy(objects: &mut [Value]) -> Result<()> {
     Ok(())
 }
 
+/// Removes `brokerIP1`, so that each broker advertises its Pod IP.
 pub fn advertise_pod_address(objects: &mut [Value]) -> Result<()> {
     rewrite_config(objects, "brokerIP1", |_, _| None)
 }
 
+/// Changes the node ports of the per-broker Services, so that they differ from the advertised ports.
 pub fn shift_broker_node_ports(objects: &mut [Value]) -> Result<()> {
     let services = broker_services(objects);
     ensure!(!services.is_empty(), "no broker has a Service");
@@ -73,6 +77,7 @@ pub fn remove_vip_port(objects: &mut [Value]) -> Result<()> {
     Ok(())
 }
 
+/// Starts the broker's JVM as a child of `sh`, which does not forward SIGTERM.
 pub fn wrap_java_in_shell(objects: &mut [Value]) -> Result<()> {
     let container = value_at(broker_pod_spec(objects)?, "/containers/0")?;
     let args = [&container["command"], &container["args"]].into_iter().filter_map(|args| args.as_array());
@@ -109,6 +114,7 @@ pub fn set_wrong_controller_port(objects: &mut [Value]) -> Result<()> {
     rewrite_config(objects, "controllerAddr", |_, line| Some(line.replace(":9878", ":9876")))
 }
 
+/// Sets the replication address (`brokerIP2`) to a name that does not resolve.
 pub fn corrupt_replication_address(objects: &mut [Value]) -> Result<()> {
     rewrite_config(objects, "brokerIP2", |_, line| Some(line.replace("-headless", "-copies")))
 }
@@ -132,6 +138,7 @@ pub fn duplicate_broker_address(objects: &mut [Value]) -> Result<()> {
     Ok(())
 }
 
+/// Moves the broker's identity file (`storePathBrokerIdentity`) to the log directory, which is not on the PVC.
 pub fn move_identity_outside_pvc(objects: &mut [Value]) -> Result<()> {
     let elsewhere = "storePathBrokerIdentity=/home/rocketmq/logs/brokerIdentity";
     rewrite_config(objects, "storePathRootDir", |_, line| Some(format!("{line}\n{elsewhere}")))
@@ -156,7 +163,7 @@ pub fn misspell_config_key(objects: &mut [Value]) -> Result<()> {
     rewrite_config(objects, "maxHashSlotNum", |_, line| Some(line.replace("maxHashSlotNum", "maxHashSlotsNum")))
 }
 
-/// Makes the proxy's node port differ from its listen port, which the proxy advertises to remoting clients.
+/// Makes the proxy's node port differ from its listen port. The proxy advertises its listen port to remoting clients.
 pub fn shift_proxy_node_port(objects: &mut [Value]) -> Result<()> {
     let ports =
         value_at(find_object(objects, "Service", "proxy")?, "/spec/ports")?.as_array_mut().context("no ports")?;

@@ -208,7 +208,7 @@ pub const MUTANTS: &[Mutant] = &[
 mod tests {
     use super::*;
 
-    /// Parses a table row into pairs of mutant name and assertion.
+    /// Parses a row of the documentation's mutant table into `(mutant name, assertion)` pairs.
     fn parse_table_row(row: &str) -> Vec<(&str, String)> {
         let names_and_assertion: Vec<&str> = row.split('`').skip(1).step_by(2).collect();
         let (assertion, names) = names_and_assertion.split_last().unwrap();

@@ -57,7 +57,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements, is_selected: fn(&Muta
         }
         check_unmutated_cluster(harness, topology, measured).context("the control, in which no fault is planted")?;
         if topology == ClusterTopology::ControllerMode {
-            // Delete the control cluster first: together with a faulty cluster, it has too many servers for two cores.
+            // Delete the unmutated cluster first: two cores cannot run it together with a faulty cluster.
             harness.delete_shared_cluster()?;
         }
         for mutant in same_topology {
@@ -71,6 +71,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements, is_selected: fn(&Muta
     Ok(())
 }
 
+/// Logs and returns a line that says which assertion detected the mutant, and after how long.
 fn describe_detection(mutant: &Mutant, took: Duration) -> String {
     let text = format!("{} fails at {} after {:.1} s", mutant.name, mutant.assertion, took.as_secs_f64());
     log_progress(&text);

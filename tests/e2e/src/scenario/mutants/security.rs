@@ -67,6 +67,7 @@ fn with_injected_fault(
     outcome
 }
 
+/// Checks that an external client fails once the proxy's node port differs from its listen port.
 fn detect_wrong_node_port(release: &Release, authority: &CertificateAuthority) -> Result<()> {
     let client = |run_name| SampleClientRun { run_name, ..new_sample_run(release, authority, "", "0rders") };
     client("outside").expect_success("java", Location::External, TOPIC)?;
@@ -89,6 +90,7 @@ fn detect_blocked_replication(release: &Release) -> Result<()> {
     faults::await_healthy(release, BROKER_GROUP, 3)
 }
 
+/// Checks that a proxy with wrong credentials does not become ready.
 fn detect_wrong_proxy_credentials(release: &Release) -> Result<()> {
     release.add_secret(WRONG_CREDENTIALS_SECRET, &json!({"username": "admin", "password": "guessed"}))?;
     let old: Vec<String> = release.pods("proxy").iter().map(|pod| pod.uid.clone()).collect();
@@ -105,6 +107,7 @@ fn detect_wrong_proxy_credentials(release: &Release) -> Result<()> {
     proxies::await_ready(release)
 }
 
+/// Checks that a name server presents the TLS Secret's certificate only while TLS test mode is off.
 fn detect_self_signed_certificate(release: &Release) -> Result<()> {
     let secret = release.testbed.client().get("v1", "Secret", Some(&release.namespace), TLS_SECRET_NAME)?;
     let expected = BASE64_STANDARD.decode(secret["data"]["tls.crt"].as_str().context("no certificate")?)?;

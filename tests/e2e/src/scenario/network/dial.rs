@@ -8,7 +8,7 @@ use anyhow::{Result, bail};
 
 use crate::network::Host;
 
-/// The timeout for a response on a busy machine.
+/// How long to wait for an expected response. The value allows for a busy machine.
 pub const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// How long to wait when no response is expected. A response normally arrives within a millisecond.

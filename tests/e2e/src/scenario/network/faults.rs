@@ -1,4 +1,5 @@
-//! Checks how connections to a disconnected host, a failed node and a deleted Pod fail, in-cluster and externally.
+//! Checks how in-cluster and external connections fail if the target is a disconnected host, a failed node or a deleted
+//! Pod.
 
 use anyhow::{Result, ensure};
 

@@ -38,6 +38,7 @@ pub struct Fixture<'pod_a> {
     pub pod_b: Host,
     /// A simulated Pod on `node2`.
     pub pod_c: Host,
+    /// The cluster IP of each Service, by Service name.
     addresses: BTreeMap<String, Ipv4Addr>,
 }
 
@@ -57,7 +58,7 @@ impl<'pod_a> Fixture<'pod_a> {
             }
         }
         fixture.set_endpoints()?;
-        // Wait for the routing rule of the Service `echo`, which is the last rule that the tests depend on.
+        // Wait until the Service `echo` is routed. Its routing rule is the last one that the tests need.
         fixture.await_dial_outcome(None, (fixture.cluster_ip("echo")?, PORT), |outcome| {
             *outcome == DialOutcome::Timeout
         })?;

@@ -55,6 +55,7 @@ fn check_short_names_resolve(fixture: &Fixture) -> Result<()> {
     Ok(())
 }
 
+/// Checks that a host can be added to the Corefile and removed again, and that an invalid Corefile changes nothing.
 fn check_adding_dns_names(fixture: &Fixture) -> Result<()> {
     let mut names = fixture.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner);
     let address = NODE_IPS[0].to_string();

@@ -88,6 +88,7 @@ fn check_balancing_and_affinity(fixture: &Fixture) -> Result<()> {
     })
 }
 
+/// Checks that an external client cannot reach in-cluster addresses, even with a route through a node.
 fn check_internal_addresses_private(fixture: &Fixture) -> Result<()> {
     let outside = fixture.external_host();
     let inside = [fixture.pod_a.address(), fixture.cluster_ip("one")?, GATEWAY_IP, CLUSTER_DNS_IP];

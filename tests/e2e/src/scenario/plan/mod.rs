@@ -35,7 +35,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 const CHANGE_CASES_PATH: &str = "tests/data/plan/changes.txt";
 
-/// The time for a controller to observe a changed object.
+/// How long to wait for a Kubernetes controller to observe a changed workload.
 const OBSERVE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The fields of `rmq plan -o json` that the scenarios verify.
@@ -55,6 +55,7 @@ pub struct Plan {
     unknown: Vec<Value>,
 }
 
+/// One consequence that `rmq plan` predicts, with the affected objects.
 #[derive(Debug, Deserialize)]
 struct Effect {
     severity: String,
@@ -62,13 +63,14 @@ struct Effect {
 }
 
 impl Plan {
-    /// Runs `rmq plan` on two files, with additional flags.
+    /// Runs `rmq plan` with additional flags. `files` holds the old file and then the new file.
     pub fn run(tools: &Tools, files: &[impl AsRef<Path>; 2], flags: &[&str]) -> Result<Self> {
         let [old, new] = files.each_ref().map(|file| file.as_ref().to_str().context("a path that is no text"));
         let printed = manifest::run_rmq(tools, &[&["plan", old?, new?, "-o", "json"], flags].concat(), "")?;
         serde_json::from_str(&printed).context("rmq plan prints something else")
     }
 
+    /// Returns the objects that the API server will reject, according to the plan.
     fn rejected_objects(&self) -> BTreeSet<String> {
         let rejected = self.effects.iter().filter(|effect| effect.severity == "refused");
         rejected.flat_map(|effect| effect.objects.clone()).collect()

@@ -13,7 +13,8 @@ use crate::release::Release;
 use crate::scenario::apply::apply;
 use crate::testbed::Testbed;
 
-/// Applies an example, and runs `rmq plan` from the live objects to the example. Returns `None` if nothing changes.
+/// Applies an example, and compares the live objects with it through `rmq plan`. Returns a description of the reported
+/// changes, or `None` if there are none.
 pub fn describe_unexpected_plan(testbed: &Testbed, example: &str) -> Result<Option<String>> {
     let stem = Path::new(example).file_stem().context("an example without a name")?;
     let namespace = format!("live-{}", stem.display());
