@@ -1,6 +1,6 @@
 //! Collects iterators into B-trees with less code than `Iterator::collect`.
 //!
-//! `collect` sorts the items first, and each instance of the sort adds 3 to 6 kB to the WebAssembly modules.
+//! `collect` sorts the items first. Each monomorphized copy of the sort adds 3 to 6 kB to the WebAssembly modules.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,4 @@
-//! Hosts file entries for external clients, which map each advertised name to a node's address.
+//! Generates hosts file entries for external clients. Each entry maps an advertised name to a node's address.
 
 use std::net::Ipv4Addr;
 use std::ops::Range;
@@ -36,7 +36,7 @@ impl Os {
         }
     }
 
-    /// Returns the command that flushes the DNS cache. Linux needs none: it reads the file at every lookup.
+    /// Returns the command that flushes the DNS cache. Linux needs no flush: it reads the hosts file at every lookup.
     fn flush_command(self) -> Option<&'static str> {
         match self {
             Self::Linux => None,
@@ -77,7 +77,7 @@ pub fn lines(access: &Access, os: Os, form: Form) -> Result<String, Diagnostics>
     })
 }
 
-/// Returns a hosts file with the cluster's entries updated in place, or appended.
+/// Returns the hosts file with the cluster's entries updated in place. Appends the entries if the file has none.
 ///
 /// # Errors
 ///
@@ -104,7 +104,8 @@ pub fn upsert(access: &Access, sources: &Sources, file: SourceId) -> Result<Stri
 ///
 /// # Diagnostics
 ///
-/// RMQ036 for an unmatched marker, or as an info if there are no entries; RMQ007 if the input is not a hosts file.
+/// RMQ036 is an error for an unmatched marker, and an info finding if the file has no entries to remove. RMQ007 means
+/// that the input is not a hosts file.
 pub fn remove(access: &Access, sources: &Sources, file: SourceId) -> Report<String> {
     let markers = Markers::new(&access.release);
     let text = match validated_text(sources, file) {

@@ -32,7 +32,7 @@ impl Markers {
         Self { begin: format!("# BEGIN {id}"), end: format!("# END {id}") }
     }
 
-    /// Returns the info diagnostic that reports that there is no managed block to remove.
+    /// Returns an info diagnostic for a file that has no managed block to remove.
     pub fn nothing_to_remove(&self) -> Diagnostic {
         let message = msg!("nothing to remove for this cluster: marker `{}` not found", self.begin);
         let help = "pass the release name and namespace that you used to add the entries";
@@ -55,7 +55,7 @@ impl Markers {
         all.flat_map(|line| [if line.is_empty() { "" } else { indent }, line, line_end]).collect()
     }
 
-    /// Returns the text with the managed block replaced by these lines, or appended if there is none.
+    /// Returns `text` with `lines` as the content of its managed block. Appends the block if `text` has none.
     ///
     /// # Errors
     ///
@@ -133,7 +133,7 @@ pub(crate) fn include_added_line_break(text: &str, block: Range<usize>) -> Range
     kept.len()..block.end
 }
 
-/// Returns each line with its byte range, including the line break.
+/// Returns each line with its byte range. The range includes the line break.
 pub fn lines(text: &str) -> impl Iterator<Item = (&str, Range<usize>)> {
     let mut start = 0;
     text.split_inclusive('\n').map(move |line| {

@@ -18,8 +18,8 @@ impl Cluster {
             Role::Broker => self.has_broker_agent() || joins_other_cluster,
             Role::Proxy => self.proxies.is_some(),
             Role::Topics => self.topics.is_some(),
-            // The toolbox uses the agent to make a broker group read-only. That is only useful if clients can
-            // switch to another group, in this cluster or in the joined one.
+            // The toolbox uses the agent to make a broker group read-only. That is only useful if clients can switch to
+            // another group, in this cluster or in the cluster that `namesrv.join` refers to.
             Role::Toolbox => self.toolbox.is_some() && (joins_other_cluster || self.groups.len() > 1),
             Role::NameServer | Role::Controller | Role::Console | Role::Exporter | Role::SmokeTest => false,
         }
@@ -30,7 +30,7 @@ impl Cluster {
         matches!(*self.mode, Mode::Controller | Mode::Replicated)
     }
 
-    /// Returns the name of the Java agent's volume in the Pods of a role, chosen not to collide with user volumes.
+    /// Returns the name of the Java agent's volume in the Pods of a role. The name differs from all user volume names.
     pub(crate) fn agent_volume(&self, role: Role) -> String {
         let volumes =
             self.processes().filter(|process| process.role == role).flat_map(|process| &process.workload.extra_volumes);
@@ -40,7 +40,7 @@ impl Cluster {
         )
     }
 
-    /// Returns the Java agent's mount path in the Pods of a role, chosen not to collide with user mounts or the store.
+    /// Returns the Java agent's mount path in the Pods of a role. The path avoids user mounts and the store directory.
     pub(crate) fn agent_dir(&self, role: Role) -> String {
         let mounts = self
             .processes()
@@ -56,7 +56,7 @@ fn string_field<'a>(node: &'a Node, key: &str) -> Option<&'a str> {
     node.get(key)?.as_str()
 }
 
-/// Returns `name`, with a numeric suffix if it is in use. A path also counts as in use if one of its subpaths is.
+/// Returns `name`, with a numeric suffix if `name` is in use. A path is also in use if `in_use` has a path below it.
 fn unique_name(name: &str, in_use: &[&str]) -> String {
     let is_in_use = |name: &str| {
         in_use.iter().filter_map(|other| other.strip_prefix(name)).any(|rest| rest.is_empty() || rest.starts_with('/'))

@@ -27,8 +27,8 @@ impl External {
 
     /// Returns true if brokers connect to each other through their external addresses.
     ///
-    /// A name without a domain resolves to a Service in the namespace. Any other advertised host resolves to a node or
-    /// a load balancer.
+    /// With `advertise: name` and no domain, the name resolves to a Service in the namespace, so the result is false.
+    /// An advertised address, or a name with a domain, refers to a node or a load balancer.
     pub fn brokers_use_external_addresses(&self) -> bool {
         match *self.advertise {
             Advertised::Service => false,
@@ -37,8 +37,8 @@ impl External {
         }
     }
 
-    /// Returns the external address of a `LoadBalancer` Service: the one in the values, else its name under
-    /// `external.domain`. Returns `None` if neither is set.
+    /// Returns the external address of a `LoadBalancer` Service. If the values give no address for the Service, returns
+    /// `<service>.<external.domain>`. Returns `None` if the domain is not set either.
     pub fn load_balancer_at(&self, service: &str) -> Option<ExternalAddress> {
         let dns_name = || (!self.domain.is_empty()).then(|| naming::external_name(service, &self.domain));
         let address = self.load_balancer.addresses.get(service).cloned().or_else(dns_name)?;

@@ -39,7 +39,7 @@ impl<T> Fact<T> {
         self.finding(Severity::Info, code, message)
     }
 
-    /// Returns a `Fact` that holds `value` and keeps this one's field path and location.
+    /// Returns a new `Fact` that holds `value`, with the field path and location of `self`.
     pub fn with<U>(&self, value: U) -> Fact<U> {
         Fact { value, field: self.field.clone(), location: self.location, section: self.section }
     }

@@ -17,7 +17,7 @@ string_enum! {
     }
 }
 
-/// Brokers that share one `brokerName`: a Raft group in DLedger mode.
+/// A broker group: the brokers that share one `brokerName`. In DLedger mode, they form one Raft group.
 #[derive(Clone, Debug)]
 pub struct BrokerGroup {
     /// The index of the group, from 0.
@@ -80,7 +80,7 @@ impl BrokerGroup {
         }
     }
 
-    /// Returns the VIP port of a broker, from which the other replicas sync topics; `None` in standalone mode.
+    /// Returns a broker's VIP port, which the other replicas use to sync topics. Returns `None` in standalone mode.
     pub fn vip_port(&self, member: &Member) -> Option<u32> {
         self.copy_port()?;
         ports::vip(u16::try_from(member.port).ok()?).map(u32::from)

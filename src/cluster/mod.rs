@@ -32,7 +32,6 @@ pub use members::{Advertised, BrokerGroup, Member, Replication};
 pub use resolve::{RequestedRelease, certificate_command, password_command, resolve, secret_command};
 pub use role::Role;
 
-/// Released paths, kept for compatibility.
 use crate::k8s::patch::Patch;
 use crate::k8s::{PortRange, Quantity};
 use crate::rocketmq::Version;
@@ -79,7 +78,7 @@ pub struct Cluster {
     pub accepts_data_loss: Fact<bool>,
     /// The image of name servers, brokers and tools.
     pub image: Image,
-    /// The time zone of all containers, which `deleteWhen` depends on.
+    /// The time zone of all containers. Brokers interpret `deleteWhen` in this time zone.
     pub timezone: String,
     /// The DNS domain of the Kubernetes cluster.
     pub cluster_domain: String,
@@ -195,7 +194,7 @@ pub struct Image {
 }
 
 impl Image {
-    /// Returns the reference with and without the mirror registry.
+    /// Returns `(reference with the mirror registry, upstream reference)`.
     fn mirrored_and_original(&self) -> (String, String) {
         (self.reference.clone(), self.origin.clone())
     }
@@ -204,7 +203,7 @@ impl Image {
 /// One node of the Kubernetes cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterNode {
-    /// The value of its label `kubernetes.io/hostname`.
+    /// The value of the node's label `kubernetes.io/hostname`.
     pub name: Fact<String>,
     /// The address at which external clients reach the node.
     pub address: Fact<String>,
@@ -260,7 +259,7 @@ pub struct Controllers {
     pub peers: Arc<str>,
     /// The addresses that brokers connect to, as `host:port;host:port`.
     pub address_list: Arc<str>,
-    /// The volume size of each controller.
+    /// The size of each controller's volume.
     pub size: Quantity,
 }
 
@@ -275,7 +274,7 @@ pub struct Brokers {
     pub acknowledge: Fact<Acknowledge>,
     /// The number of groups.
     pub groups: Fact<u32>,
-    /// The main port of the first broker of the first group.
+    /// The main port (`listenPort`) of the first broker in the first group.
     pub first_port: Fact<u32>,
     /// The port offset between consecutive brokers of a group.
     pub port_step: Fact<u16>,
@@ -317,7 +316,7 @@ pub struct KnownKeys {
     pub exact: bool,
 }
 
-/// The proxies. Any replica can serve any client.
+/// The proxies. They are interchangeable: every replica can serve every client.
 #[derive(Clone, Debug)]
 pub struct Proxies {
     /// The image, resources and Pod settings.
@@ -330,7 +329,7 @@ pub struct Proxies {
     pub remoting_port: Fact<u16>,
     /// The type of the Service.
     pub service: Fact<ServiceType>,
-    /// The address that external clients connect to; `None` if the proxies are not exposed or it is unknown.
+    /// The address for external clients; `None` if the proxies are not exposed or the address is unknown.
     pub entrance: Option<ExternalAddress>,
     /// The host that proxies advertise to all remoting clients, in-cluster or external.
     pub remoting_host: String,
@@ -369,7 +368,7 @@ pub struct Monitoring {
     pub dashboard: Fact<Dashboard>,
 }
 
-/// The metrics exporter for versions without built-in metrics.
+/// The metrics exporter, for RocketMQ versions that have no built-in metrics.
 #[derive(Clone, Debug)]
 pub struct Exporter {
     /// The image, resources and Pod settings.
@@ -383,7 +382,7 @@ pub struct Exporter {
 pub struct SmokeTest {
     /// The image, resources and Pod settings.
     pub process: Process,
-    /// The timeout in seconds.
+    /// The time limit for the whole smoke test, in seconds.
     pub timeout: u32,
 }
 

@@ -27,7 +27,7 @@ pub(crate) const AGENT_VOLUME: &str = "rmq-agent";
 /// The file name of the agent's jar.
 pub(crate) const AGENT_JAR: &str = "rmq-agent.jar";
 
-/// The name suffix of ConfigMaps for workloads whose probes use the Java agent.
+/// The name suffix of a workload's ConfigMap, if the workload's probes use the Java agent.
 ///
 /// Earlier `rmq` releases stored probe scripts in the ConfigMap without this suffix. Running Pods still execute those
 /// scripts, so an upgrade must create a new ConfigMap instead of changing the old one.
@@ -96,7 +96,8 @@ pub fn config(stateful_set: &str, suffix: &str) -> String {
     format!("{stateful_set}-config{separator}{suffix}")
 }
 
-/// Returns the name of the ConfigMap of a workload whose probes use the agent. `suffix` is as for [`config`].
+/// Returns the ConfigMap name for a workload whose probes use the agent. `suffix` has the same meaning as in
+/// [`config`].
 pub(crate) fn config_map_v2(workload: &str, suffix: &str) -> String {
     config(workload, suffix) + CONFIG_MAP_V2_SUFFIX
 }
@@ -111,7 +112,7 @@ pub fn smoke_test(release: &str, content_hash: &str) -> String {
     format!("{release}-smoke-test-{content_hash}")
 }
 
-/// Returns the name of the Job that creates topics. It includes a content hash, as in [`smoke_test`].
+/// Returns the name of the Job that creates topics. A Job is immutable, so its name includes a content hash.
 pub fn topics(release: &str, content_hash: &str) -> String {
     format!("{release}-topics-{content_hash}")
 }

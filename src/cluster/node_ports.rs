@@ -7,11 +7,13 @@ use crate::values::ServiceType;
 /// The minimum port offset between two brokers, so that no main port collides with another broker's VIP port.
 pub(crate) const MIN_PORT_STEP: u16 = 3;
 
-/// A node port, the name of the Service that uses it (`owner`), and a note on how the number is computed (`formula`).
-/// The number is a `u32` so that a lint rule can report a value above 65535.
+/// A node port that the cluster uses.
 pub(crate) struct NodePort {
+    /// The port number. It is a `u32` so that a lint rule can report a value above 65535.
     pub(crate) port: Fact<u32>,
+    /// The name of the Service that uses the port.
     pub(crate) owner: String,
+    /// A note for diagnostics that explains how the number is computed.
     pub(crate) formula: Message,
 }
 
@@ -57,13 +59,13 @@ pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
     ports
 }
 
-/// Returns the node ports of a valid cluster, each with the field that sets it.
+/// Returns each node port with the path of the field that sets it. The cluster must be valid.
 pub fn in_use(cluster: &Cluster) -> Vec<(u16, String)> {
     let ports = node_ports(cluster).into_iter().map(|node_port| node_port.port);
     ports.filter_map(|port| Some((u16::try_from(port.value).ok()?, port.field))).collect()
 }
 
-/// Returns true if a node port is within the configured range but outside the default range of kube-apiserver.
+/// Returns true if at least one node port is in the configured range but outside the default range of kube-apiserver.
 pub fn needs_other_range(cluster: &Cluster) -> bool {
     let range = &cluster.external.node_port_range;
 

@@ -57,7 +57,8 @@ roles! {
 impl Role {
     /// Returns the role's name with its article, as a translatable message argument.
     ///
-    /// A catalogue entry for a bare name such as `broker` would also translate user input with the same text.
+    /// The article is needed for translation. A catalogue entry for a bare name, such as `broker`, would also translate
+    /// user input that has the same text.
     pub(crate) fn noun_phrase(self) -> Message {
         match self {
             Self::NameServer => msg!("the name server"),

@@ -1,4 +1,4 @@
-//! CoreDNS' built-in plugins, the options of the common ones, and those that were removed.
+//! Lists CoreDNS' built-in plugins, the options of common plugins, and the plugins and options that CoreDNS removed.
 //!
 //! A distribution may build CoreDNS with extra plugins, so an unknown name is never an error.
 //! `cargo xtask test corefile-words` compares these lists with the real CoreDNS.
@@ -33,7 +33,7 @@ pub const OPTIONS: [&str; 10] = [
     "log class",
 ];
 
-/// Removed plugins and options, each with the version that removed it and the help text.
+/// Plugins and options that CoreDNS removed, as (name, version that removed it, help text).
 const REMOVED_FEATURES: [(&str, &str, &str); 8] = [
     ("proxy", "1.5.0", "use `forward` instead"),
     ("federation", "1.7.0", "remove it"),
@@ -61,8 +61,9 @@ pub fn option(plugin: &str, name: &str) -> Option<Diagnostic> {
     check_name(name, &format!("{plugin} {name}"), &msg!("option `{}` in `{}`", name, plugin), known)
 }
 
-/// Reports a plugin or option that is not in the space-separated `known_names`. `qualified_name` is its name in
-/// `REMOVED_FEATURES`, and `subject` describes it in the message.
+/// Reports a plugin or option if `name` is not in the space-separated `known_names`.
+///
+/// `qualified_name` is the key to look up in `REMOVED_FEATURES`. `subject` names the plugin or option in the message.
 fn check_name(name: &str, qualified_name: &str, subject: &Message, known_names: &str) -> Option<Diagnostic> {
     let known_names = || known_names.split(' ');
     if known_names().any(|known_names| known_names == name) {

@@ -59,6 +59,7 @@ pub fn records_with_addresses(access: &Access) -> Result<Vec<(Ipv4Addr, Record)>
     Ok(all_records.into_iter().filter_map(|record| Some((record.address?, record))).collect())
 }
 
+/// Returns the error for a node whose address is a host name. Hosts entries need an IP address.
 fn host_name_error(node: &ClusterNode) -> Diagnostic {
     let message = msg!(
         "hosts entries need an IP address, but the address of node `{}` is the host name `{}`",
@@ -69,6 +70,7 @@ fn host_name_error(node: &ClusterNode) -> Diagnostic {
     node.address.error(code::NODE_WITHOUT_ADDRESS, message).help(help)
 }
 
+/// Returns the DNS record of an endpoint; `None` if the endpoint is not exposed or has no advertised DNS name.
 fn endpoint_record(access: &Access, endpoint: &Endpoint) -> Option<Record> {
     let ExternalEndpoint { name, address, port, .. } = endpoint.outside.clone()?;
     let service = naming::service_fqdn(&endpoint.service, &access.release.namespace, &access.cluster_domain);

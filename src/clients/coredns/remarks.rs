@@ -10,14 +10,15 @@ const PUBLIC_SUFFIXES: [&str; 24] = [
     "dev", "eu", "fr", "in", "info", "io", "net", "net.cn", "org", "org.cn", "uk",
 ];
 
-/// Returns diagnostics about a cluster's names, for the commands that configure the cluster DNS.
+/// Checks `external.domain`, the domain of the advertised DNS names. The commands that configure the cluster DNS print
+/// these diagnostics.
 pub fn check_names(access: &Access, strategy: Strategy) -> Diagnostics {
     let domain = &access.external.domain;
     let diagnostics = if domain.is_empty() { Some(no_domain_info(access)) } else { check_domain(access, strategy) };
     diagnostics.into_iter().collect()
 }
 
-/// Like [`check_names`], but also adds the `NodeLocal DNSCache` reminder from [`node_local`] if there is no error.
+/// Returns the diagnostics of [`check_names`]. If none is an error, adds the reminder from [`node_local`].
 pub fn with_node_local(access: &Access, strategy: Strategy) -> Diagnostics {
     let mut diagnostics = check_names(access, strategy);
     if !diagnostics.has_errors() {
@@ -46,6 +47,7 @@ pub fn node_local(access: &Access, subcommand: &str) -> Diagnostic {
     Diagnostic::info(code::NODE_LOCAL_BYPASS, message).help(help)
 }
 
+/// Reports a domain that conflicts with the cluster domain, ends in `.local`, or is a public suffix.
 fn check_domain(access: &Access, strategy: Strategy) -> Option<Diagnostic> {
     let (domain, cluster_domain) = (&access.external.domain, access.cluster_domain.as_str());
     if is_within_domain(domain, cluster_domain) {

@@ -23,7 +23,7 @@ const REWRITE_INSTRUCTIONS: Localized = Localized(
      此时 NameServer 的端口是 {}，不是节点端口。",
 );
 
-/// The TTL in seconds, so clients see a changed hosts entry within a minute.
+/// The TTL of the DNS records, in seconds. Clients see a changed hosts entry within a minute.
 const TTL: u32 = 60;
 
 /// Lines of a Corefile, without the outer indentation.
@@ -35,7 +35,7 @@ pub struct Snippet {
     pub entries: Vec<String>,
 }
 
-/// Returns the lines for a Corefile. `port` applies to a dedicated server block.
+/// Returns the Corefile lines for a strategy. Only `zone` uses `port`, as the port of its server block.
 ///
 /// # Errors
 ///
@@ -84,7 +84,7 @@ fn hosts_block(entries: &[String]) -> Vec<String> {
     braced_block("hosts", entries.iter().cloned().chain([format!("ttl {TTL}"), "fallthrough".to_owned()]))
 }
 
-/// Returns the server block that makes `NodeLocal DNSCache` forward the advertised names to CoreDNS at `servers`.
+/// Returns a server block for `NodeLocal DNSCache`. The block forwards the advertised names to CoreDNS at `servers`.
 /// `bind` holds the addresses to listen on. If it is empty, the block has no `bind` directive.
 pub(super) fn forwarding_block(
     access: &Access,
@@ -98,7 +98,7 @@ pub(super) fn forwarding_block(
     server_block(access, port, before.into_iter().chain(bind).chain(after).collect())
 }
 
-/// Returns a server block for `external.domain`. Without a domain, each advertised name is a zone, one per line.
+/// Returns a server block with this `body`. Its keys are the results of `zones`, one per line.
 fn server_block(access: &Access, port: u16, body: Vec<String>) -> Result<Vec<String>, Diagnostics> {
     let keys: Vec<String> = zones(access)?.iter().map(|zone| format!("{zone}:{port}")).collect();
     Ok(braced_block(&keys.join(",\n"), body))

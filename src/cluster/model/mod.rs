@@ -28,7 +28,7 @@ pub struct Model {
     pub accepts_data_loss: bool,
     /// The number of name servers in each cluster.
     pub name_servers: Vec<Fact<u32>>,
-    /// The Pods of each set of name servers.
+    /// The name server Pods, with one `PodGroup` for each set of name servers.
     pub registries: Vec<PodGroup>,
     /// The controllers that elect masters.
     pub controllers: Vec<Controllers>,
@@ -49,7 +49,7 @@ pub struct Model {
 }
 
 impl Model {
-    /// Returns `label: reason` for each set of brokers whose config keys could not be checked.
+    /// Lists the sets of brokers whose config keys could not be checked. Each entry has the form `label: reason`.
     pub fn unchecked_configs(&self) -> Vec<String> {
         let reason = |brokers: &Brokers| brokers.config.as_ref().err().or(brokers.keys.as_ref().err()).cloned();
         self.brokers.iter().filter_map(|brokers| Some(format!("{}: {}", brokers.label, reason(brokers)?))).collect()
@@ -91,7 +91,7 @@ pub struct Controllers {
 /// A group of Pods that are replicas of each other.
 #[derive(Clone, Debug, Default)]
 pub struct PodGroup {
-    /// The name of the workload that owns the Pods, or of the first one if there are several.
+    /// The name of the workload that owns the Pods. If several workloads do, this is the name of the first.
     pub name: String,
     /// The Pod names.
     pub pods: Vec<String>,
@@ -106,8 +106,10 @@ pub struct PodGroup {
 }
 
 impl PodGroup {
-    /// Assigns the Pods round-robin to the eligible `nodes` if the placement is forced: there is only one node, or
-    /// anti-affinity spreads the Pods over fewer nodes than Pods. Pods that are already pinned are left unchanged.
+    /// Pins the Pods to the eligible `nodes`, round-robin, if the scheduler has no choice of nodes.
+    ///
+    /// That is the case if only one node is eligible, or if `is_apart` is set and there are fewer nodes than Pods. Pods
+    /// that are already pinned stay unchanged.
     pub(crate) fn restrict_to_nodes(&mut self, nodes: &[String]) {
         let must_share_node = nodes.len() == 1 || (self.is_apart && nodes.len() < self.pods.len());
         if self.nodes.is_empty() && must_share_node {
@@ -116,7 +118,7 @@ impl PodGroup {
     }
 }
 
-/// A set of proxies. Any replica can serve any client.
+/// A set of interchangeable proxies: every replica can serve every client.
 #[derive(Clone, Debug)]
 pub struct Proxies {
     /// The proxy Pods. Their names are placeholders, because a Deployment generates the real ones.
@@ -144,7 +146,7 @@ pub struct Brokers {
     pub anti_affinity: Known<Fact<AntiAffinity>>,
     /// The kind of volume that stores the messages.
     pub store: Known<Fact<PersistenceType>>,
-    /// Set if the store volume is mounted at the wrong path: (mount path, directory that the brokers write to).
+    /// The store volume's mount path and the directory that the brokers write to, if the volume is at the wrong path.
     pub misplaced: Option<(Fact<String>, String)>,
     /// The requested PVC size in bytes.
     pub claim_size: Option<Fact<u64>>,
@@ -152,7 +154,7 @@ pub struct Brokers {
     pub advertised: Known<Fact<Advertised>>,
     /// How the brokers are exposed to external clients.
     pub exposure: Exposure,
-    /// The Pods of each broker group. A group that spans several `Brokers` sets is listed in only one of them.
+    /// The Pods of each broker group. If a group spans several `Brokers` values, only one of them lists the group.
     pub teams: Vec<PodGroup>,
     /// The reason why the broker groups could not be determined. If set, `teams` is empty.
     pub unknown_teams: Option<Message>,
@@ -163,9 +165,9 @@ pub struct Brokers {
 /// The replicas required to acknowledge a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WriteQuorum {
-    /// The minimum number of available brokers for a group to accept messages.
+    /// The number of brokers that must be available for the group to accept messages.
     pub needs: u32,
-    /// The number of brokers that store an acknowledged message while all are available.
+    /// The number of brokers that store each acknowledged message when all brokers are available.
     pub holders: u32,
 }
 
@@ -186,7 +188,7 @@ impl Brokers {
 pub struct Group {
     /// The name of the group in diagnostics: its index, or the name of its workload.
     pub label: String,
-    /// Identifies the name servers that the group registers with. Groups with the same value need distinct names.
+    /// Identifies the name servers that the group registers with. Groups that share name servers need distinct names.
     pub registry: String,
     /// `brokerName`.
     pub name: Fact<String>,
@@ -194,7 +196,7 @@ pub struct Group {
     pub members: Vec<Member>,
     /// `dLegerPeers`.
     pub peers: Option<Fact<String>>,
-    /// The replica count of a workload whose Pods all have the same broker ID; `None` if IDs are unique.
+    /// The number of Pods that share one broker ID because they belong to one workload; `None` if the IDs are unique.
     pub repeated: Option<Fact<u32>>,
 }
 

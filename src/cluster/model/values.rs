@@ -58,7 +58,8 @@ fn apply_node_selector(mut pod_group: PodGroup, process: &Process) -> PodGroup {
     pod_group
 }
 
-/// Returns the name server Pods. With embedded controllers they use the brokers' anti-affinity, otherwise `preferred`.
+/// Returns the name server Pods. They use the brokers' anti-affinity if they embed the controllers, and preferred
+/// anti-affinity otherwise.
 fn name_server_pods(cluster: &Cluster) -> PodGroup {
     let name = naming::name_servers(&cluster.release.name);
     let pods = pod_names(&name, *cluster.name_servers.replicas);
@@ -69,8 +70,8 @@ fn name_server_pods(cluster: &Cluster) -> PodGroup {
     apply_node_selector(pod_group, &cluster.name_servers.process)
 }
 
-/// Builds the proxy model. External access depends on a single node only if exactly one node has the proxies' address.
-/// An address that several nodes share is assumed to fail over.
+/// Builds the model of the proxies. If exactly one node has their external address, external access depends on that
+/// node. An address that several nodes share is assumed to fail over.
 fn model_proxies(cluster: &Cluster, proxies: &crate::cluster::Proxies) -> Proxies {
     let address = proxies.entrance.as_ref().filter(|entrance| entrance.is_node).map(|entrance| &entrance.address);
     let mut nodes = cluster.nodes.iter().filter(|node| Some(&node.address.value) == address);

@@ -33,7 +33,7 @@ pub struct Access {
     pub endpoints: Vec<Endpoint>,
     /// The other endpoints: standalone controllers, proxies, RocketMQ Dashboard and metrics.
     pub services: Vec<Endpoint>,
-    /// True if Kubernetes allocates the name servers' node ports, so that only the live cluster knows them.
+    /// True if Kubernetes allocates the name servers' node ports. The port numbers are then not in the input.
     pub has_chosen_ports: bool,
     /// True if there is a toolbox Pod for `mqadmin`.
     pub has_toolbox: bool,
@@ -93,7 +93,7 @@ impl From<&Cluster> for Access {
 }
 
 impl Access {
-    /// Returns the hosts that a TLS certificate must cover. Pod names are wildcards, so that new Pods are covered too.
+    /// Returns the hosts that a TLS certificate must cover. Wildcards replace Pod names, so new Pods are covered too.
     pub fn hosts(&self) -> BTreeSet<String> {
         let wildcard = |endpoint: &Endpoint| endpoint.fqdn.split_once('.').map(|(_, service)| format!("*.{service}"));
         let service_names = |endpoint: &Endpoint| {
@@ -141,7 +141,7 @@ fn name_server_endpoint(cluster: &Cluster, ordinal: u32) -> Endpoint {
     }
 }
 
-/// Returns a name server's node port endpoint. Every node serves the port, so nodes are reused if there are too few.
+/// Returns a name server's node port endpoint. Nodes are assigned round-robin, because every node serves the port.
 fn name_server_node_endpoint(cluster: &Cluster, pod: &str, ordinal: u32) -> Option<ExternalEndpoint> {
     let node = usize::try_from(ordinal).ok().and_then(|ordinal| cluster.nodes.iter().cycle().nth(ordinal))?;
     let first = u32::from(**cluster.name_servers.first_node_port.as_ref()?);

@@ -30,7 +30,9 @@ pub struct Endpoint {
     /// The port that the process listens on.
     pub port: u32,
     /// The ports for traffic between replicas of the same group, such as replication or Raft.
-    /// For a proxy on a non-default port, the first entry instead says whether the port is gRPC.
+    ///
+    /// A proxy on a non-default port uses this field differently: its first entry is `Listener::Grpc` if `port` serves
+    /// gRPC.
     pub inner: Vec<(Listener, u32)>,
     /// The external address; `None` if the endpoint is not exposed.
     pub outside: Option<ExternalEndpoint>,

@@ -68,7 +68,7 @@ pub struct Reach {
     pub names: Vec<Name>,
     /// The TCP connections that the client opens.
     pub connections: Vec<Connection>,
-    /// The proxy that a gRPC client connects to instead, if one is reachable.
+    /// The connection that a gRPC client opens to a proxy; `None` if no proxy is reachable.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub grpc: Option<Connection>,
 }
@@ -95,7 +95,7 @@ pub enum Resolver {
     ToldClusterDns,
     /// The client's hosts file or DNS server, after the name is added to it.
     HostsFile,
-    /// The network's DNS, which already has this name for a node or a load balancer.
+    /// The DNS server of the client's network. It already resolves the name of the node or load balancer.
     NetworkDns,
 }
 
@@ -174,7 +174,7 @@ impl Access {
         self.endpoints.iter().any(|endpoint| endpoint.role == Role::Broker)
     }
 
-    /// Returns the verdict, reason and remedy for brokers that advertise addresses which only Pods can reach.
+    /// Returns the verdict, reason and remedy when the brokers' advertised addresses are reachable only from Pods.
     fn internal_address_verdict(&self, position: Position) -> (Verdict, Localized, Option<Localized>) {
         match (self.road, position.is_in_cluster()) {
             (ModelSource::Values, true) => (Verdict::Works, reasons::ADVERTISES_POD_FQDNS, None),
@@ -244,6 +244,7 @@ impl Access {
         }
     }
 
+    /// Returns the DNS name that a client at `position` must resolve to reach `endpoint`, if there is one.
     fn required_dns_name(&self, endpoint: &Endpoint, position: Position) -> Option<Name> {
         let is_name_server = endpoint.role == Role::NameServer;
         if position.is_in_cluster() && (is_name_server || *self.external.advertise == Advertised::Service) {
@@ -277,13 +278,14 @@ impl Access {
         }
     }
 
-    /// Returns true if CoreDNS rewrites advertised names to Services for this client. Only in-cluster Pods query it.
+    /// Returns true if CoreDNS rewrites advertised names to Services for this client. Only Pods in the same Kubernetes
+    /// cluster query CoreDNS.
     fn uses_dns_rewrite(&self, position: Position) -> bool {
         *self.dns_strategy == DnsStrategy::Rewrite && position.is_in_cluster()
     }
 
-    /// Returns true if the client connects through a node or load balancer. In-cluster clients reach name servers
-    /// directly; for brokers, it depends on the advertised address.
+    /// Returns true if the client connects to `endpoint` through a node or load balancer. In-cluster clients reach name
+    /// servers directly. The route to a broker depends on its advertised address.
     fn uses_external_address(&self, endpoint: &Endpoint, position: Position) -> bool {
         let is_service = position == Position::SameNamespace && self.external.domain.is_empty();
         let resolves_to_service = is_service || self.uses_dns_rewrite(position);
@@ -295,7 +297,7 @@ impl Access {
     }
 }
 
-/// Returns a Pod or Service name, which the cluster DNS resolves without extra configuration.
+/// Returns the `Name` entry for a Pod or Service. The cluster DNS resolves such a name without extra configuration.
 pub(super) fn cluster_dns_name(name: &str, leads_to: &str) -> Name {
     Name { name: name.to_owned(), leads_to: leads_to.to_owned(), by: Resolver::ClusterDns }
 }

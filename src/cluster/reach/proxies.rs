@@ -31,6 +31,8 @@ impl Access {
     }
 }
 
+/// Returns how a client at `position` connects to `proxy`; `None` if the client is external and the proxy is not
+/// exposed.
 fn reach_via_proxy(proxy: &Endpoint, position: Position) -> Option<Reach> {
     let (host, port, name, reason) = match &proxy.outside {
         _ if position.is_in_cluster() => {

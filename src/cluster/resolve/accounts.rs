@@ -28,6 +28,7 @@ pub(super) fn check_acl_users(input: &ResolveInput<'_>, namespace: &str, diagnos
     }
 }
 
+/// Reports each rule of `user` that does not set exactly one of `topic` and `group`.
 fn check_acl_rules(input: &ResolveInput<'_>, user_index: usize, user: &User, diagnostics: &mut Diagnostics) {
     let is_ambiguous = |rule: &AccessRule| rule.topic.is_empty() == rule.group.is_empty();
     for (rule_index, _) in user.rules.iter().enumerate().filter(|(_, rule)| is_ambiguous(rule)) {

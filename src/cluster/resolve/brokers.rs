@@ -49,7 +49,7 @@ pub(super) fn groups(input: &ResolveInput<'_>, release: &Release, external: &Ext
 fn first_broker_port(input: &ResolveInput<'_>, external: &External) -> Fact<u32> {
     let port = match input.values.broker.port {
         0 => match *external.exposure {
-            // On the host network, a broker must not listen in the node port range: kube-proxy intercepts it.
+            // On the host network, a broker must not use a port in the node port range: kube-proxy intercepts it.
             Exposure::Inside | Exposure::LoadBalancer | Exposure::HostNetwork => ports::BROKER,
             Exposure::NodePort => FIRST_NODE_PORT,
         },
@@ -111,8 +111,8 @@ impl GroupBuilder<'_> {
         }
     }
 
-    /// Returns the replication or Raft port. On the host network, groups can share a node, so each uses its main port
-    /// plus one. Otherwise all groups use the same port.
+    /// Returns the replication or Raft port of a group. On the host network, groups can share a node, so each group
+    /// uses its main port plus one. Otherwise all groups use the same port.
     fn replication_port(&self, group: u32) -> u32 {
         match (*self.external.exposure, self.input.values.mode) {
             (Exposure::HostNetwork, _) => self.main_port(group, 0).saturating_add(1),
@@ -171,6 +171,7 @@ impl GroupBuilder<'_> {
     }
 }
 
+/// Returns the override that `field` selects, or `default` if the override is missing or empty.
 fn override_or_default(
     overrides: Option<&GroupOverride>,
     field: fn(&GroupOverride) -> &String,
@@ -179,7 +180,8 @@ fn override_or_default(
     overrides.map(field).filter(|value| !value.is_empty()).map_or_else(|| default.to_owned(), Clone::clone)
 }
 
-/// Returns `dLegerPeers`. IDs derive from the ordinal: RocketMQ can only parse one character followed by a number.
+/// Returns the value of `dLegerPeers`. Generated peer IDs are `n` plus the ordinal, because RocketMQ can parse only one
+/// character followed by a number.
 fn dledger_peers(overrides: Option<&GroupOverride>, members: &[Member], port: u32) -> String {
     match overrides {
         Some(overrides) if !overrides.peers.is_empty() => overrides.peers.join(";"),

@@ -1,4 +1,4 @@
-//! Resolves the remaining components: name servers, proxies, console, metrics, toolbox and smoke test.
+//! Resolves the name servers, proxies, console, metrics, toolbox and smoke test.
 
 use super::images::mirrored_reference;
 use super::{ResolveInput, pod_addresses, resolve_process};
@@ -69,7 +69,7 @@ pub(super) fn proxies(
     })
 }
 
-/// Returns `address`, or else the address of the first node. Every node serves a node port, so any node will do.
+/// Returns `address`, or the address of the first node if `address` is empty. Every node serves every node port.
 fn node_port_address(input: &ResolveInput<'_>, address: &str) -> Option<ExternalAddress> {
     let first = input.values.nodes.first().map_or("", |node| &node.address);
     let address = [address, first].into_iter().find(|address| !address.is_empty())?;
@@ -108,8 +108,10 @@ pub(super) fn console(input: &ResolveInput<'_>, version: &Fact<Version>) -> Opti
     })
 }
 
-/// Chooses how RocketMQ Dashboard authenticates users. With ACL enabled, users must log in as ACL users.
-/// The Dashboard connects to brokers as the administrator, so a Dashboard-only user could read all ACL passwords.
+/// Chooses how RocketMQ Dashboard authenticates users.
+///
+/// With ACL enabled, the only supported login is that of ACL users. The Dashboard connects to brokers as the
+/// administrator, so a user with a separate Dashboard login could read all ACL passwords.
 fn console_login(values: &Values) -> Login {
     let auth = &values.console.auth;
     match auth.existing_secret.as_str() {

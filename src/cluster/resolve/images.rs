@@ -5,8 +5,8 @@ use crate::cluster::{Fact, Image, image_reference};
 use crate::diagnostic::{Diagnostic, code, msg};
 use crate::rocketmq::{self, Version};
 
-/// Reports an image tag that contradicts `version`. The installation directory is named after the version, so the class
-/// path would be wrong.
+/// Reports an image tag that contradicts `version`. The RocketMQ directory in the image is named after the version, so
+/// a mismatch makes the class path wrong.
 pub(super) fn check_tag_version(input: &ResolveInput<'_>, version: &Fact<Version>) -> Option<Diagnostic> {
     let image = &input.values.image;
     let tag_version = rocketmq::Image::from_reference(&format!("{}:{}", image.repository, image.tag)).version()?;

@@ -38,6 +38,7 @@ struct ResolveInput<'a> {
 }
 
 impl<'a> ResolveInput<'a> {
+    /// Wraps `value` in a `Fact` that has the source location of `field`.
     fn field_fact<T>(&self, field: &str, value: T) -> Fact<T> {
         let location = if self.loaded.is_set(field) { self.loaded.location(field) } else { None };
         Fact { value, field: field.to_owned(), location, section: self.nearest_key_location(field) }
@@ -66,7 +67,8 @@ impl<'a> ResolveInput<'a> {
         Jvm { heap: amount("heap", heap), direct, options: options.to_vec() }
     }
 
-    /// Returns the location of the nearest key in the input, or `None` if that would be the whole file.
+    /// Returns the location of the key of `field`, or else of its nearest parent key in the input. Returns `None` if
+    /// the input contains neither.
     fn nearest_key_location(&self, field: &str) -> Option<Location> {
         self.loaded.key_location(field).filter(|location| Some(*location) != self.loaded.tree.location)
     }
@@ -77,8 +79,8 @@ impl<'a> ResolveInput<'a> {
 }
 
 impl Cluster {
-    /// Returns true if brokers need the coordinator sidecar: in controller mode, or if this version fails to replicate
-    /// consumer offsets.
+    /// Returns true if brokers need the coordinator sidecar. They need it in controller mode. They also need it in
+    /// replicated mode if the RocketMQ version does not replicate consumer offsets.
     fn needs_coordinator(&self) -> bool {
         *self.mode == Mode::Controller
             || (*self.mode == Mode::Replicated && self.version.replicas_miss_consumer_offsets())
@@ -89,9 +91,11 @@ impl Cluster {
         self.needs_coordinator() && self.brokers.coordinator.enabled
     }
 
-    /// Returns true if the broker.conf that a broker started with is also mounted as a single file, for probes to read.
+    /// Returns true if broker.conf is also mounted as a single file. Probes read this file to get the config that the
+    /// broker started with.
     ///
-    /// This mount is unnecessary if the config is merged with a Secret, because an init container then copies it.
+    /// The mount is unnecessary if the config is merged with a Secret, because an init container then copies the
+    /// config.
     pub(crate) fn mounts_startup_config(&self) -> bool {
         let is_merged = self.acl.is_some() || !self.brokers.config_secret.is_empty();
         matches!(*self.mode, Mode::Controller | Mode::Replicated) && !is_merged
@@ -160,7 +164,8 @@ pub fn resolve(loaded: &Loaded, requested: &RequestedRelease) -> Report<Cluster>
     Report::ok(cluster).prepend(diagnostics)
 }
 
-/// Returns false for kubectl's and kustomize's bookkeeping annotations, which must not propagate to rendered objects.
+/// Returns true if the annotation should be copied to rendered objects. The bookkeeping annotations of kubectl and
+/// kustomize must not be copied.
 fn is_propagated_annotation(annotation: &str) -> bool {
     let domain = annotation.split('/').next().unwrap_or_default();
     let kustomize_domains =
@@ -176,8 +181,8 @@ fn resolve_nodes(input: &ResolveInput<'_>) -> Fact<Vec<ClusterNode>> {
     input.multiline_fact("nodes", nodes.collect())
 }
 
-/// Reports nodes without an address when external clients connect through nodes. Clients may be given any node's
-/// address, for a broker, a name server or the console.
+/// Reports each node that has no address, if external clients connect through nodes. Every node needs an address,
+/// because clients may use it to reach a broker, a name server or the console.
 fn check_node_addresses(cluster: &Cluster) -> impl Iterator<Item = Diagnostic> {
     let nodes =
         cluster.nodes.iter().filter(|node| cluster.external.exposure.uses_node_addresses() && node.address.is_empty());

@@ -20,7 +20,8 @@ pub struct RequestedRelease {
     pub helm_namespace: Option<String>,
 }
 
-/// A release name or namespace from the command line or Helm, with the text for reporting a conflict with the document.
+/// A release name or namespace that comes from the command line or Helm. The other fields are for the error that is
+/// reported if the document declares a different value.
 struct RequestedName<'a> {
     /// The release name or namespace.
     text: &'a str,
@@ -33,11 +34,12 @@ impl RequestedRelease {
     /// The name of a cluster when neither the request nor the values give one.
     pub(crate) const DEFAULT_NAME: &str = "rocketmq";
 
-    /// Returns the namespace that the user explicitly requested, for objects that specify none.
+    /// Returns the namespace that the user explicitly requested. It applies to objects that specify no namespace.
     pub fn known_namespace(&self) -> Option<&str> {
         self.namespace.as_deref().or_else(|| self.explicit_helm_namespace())
     }
 
+    /// Returns the namespace from Helm, unless it is `default`. Helm passes `default` when the user specified none.
     fn explicit_helm_namespace(&self) -> Option<&str> {
         self.helm_namespace.as_deref().filter(|text| *text != DEFAULT_NAMESPACE)
     }
@@ -148,6 +150,7 @@ fn check_dns_label(
     Some(Diagnostic::error(code::INVALID_NAME, message).at(declared.and_then(|declared| declared.location)).help(help))
 }
 
+/// Reports a release name that makes a derived object name exceed its Kubernetes length limit.
 fn check_name_lengths(input: &ResolveInput<'_>, release: &Release) -> Option<Diagnostic> {
     let last_group = naming::broker_group(&release.name, input.values.broker.groups.saturating_sub(1));
     let names = [

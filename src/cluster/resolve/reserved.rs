@@ -158,7 +158,9 @@ fn reserved_mount_paths<'a>(cluster: &'a Cluster, names: &ReservedNames) -> Vec<
     names.mount_paths.iter().copied().chain(stores).chain(startup_config).chain([naming::MERGED_CONFIG_DIR]).collect()
 }
 
-/// Reports each item in `list_fields` (such as `extraEnv`) whose `item_key` (such as `name`) is reserved or duplicated.
+/// Reports list items whose name is in `reserved` or is duplicated.
+///
+/// `list_fields` are the lists to check, such as `extraEnv`. `item_key` is the key to compare, such as `name`.
 fn check_names(
     input: &ResolveInput<'_>,
     section: &str,

@@ -62,7 +62,8 @@ fn check_acl_topics(input: &ResolveInput<'_>, cluster: &Cluster, topics: &[Topic
     }
 }
 
-/// Returns why a name is reserved, if RocketMQ creates a topic with this name for the cluster or a broker group.
+/// Returns a note that explains why `topic` is reserved; `None` if it is not. RocketMQ creates topics that are named
+/// after the cluster and after each broker group.
 fn reserved_topic_note(cluster: &Cluster, topic: &str) -> Option<Message> {
     if topic.strip_suffix("_REPLY_TOPIC").unwrap_or(topic) == cluster.cluster_name {
         return Some(msg!("RocketMQ creates a system topic named after each cluster"));

@@ -5,7 +5,7 @@ use crate::cluster::{Advertised, Cluster, Metrics};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::values::{AntiAffinity, Exposure, Mode, PersistenceType, ServiceType, Values};
 
-/// Reports each key that has no effect, and the setting that causes this.
+/// Reports each key that has no effect, and names the setting that makes it ineffective.
 pub(super) fn check_unused_keys(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let mut unused = UnusedKeyChecker { input, values: input.values, cluster, diagnostics };
     unused.check_external();
@@ -25,7 +25,7 @@ struct UnusedKeyChecker<'a> {
 }
 
 impl UnusedKeyChecker<'_> {
-    /// Reports each of `fields` that the user set as having no effect.
+    /// Reports that `fields` have no effect because of `reason`. Skips the fields that the user did not set.
     fn report(&mut self, fields: &[&str], reason: &str) {
         let loaded = self.input.loaded;
         for field in fields.iter().filter(|field| loaded.is_set(field)) {
@@ -35,7 +35,7 @@ impl UnusedKeyChecker<'_> {
         }
     }
 
-    /// Reports every key that the user set in a section as having no effect, except `enabled` and those in `except`.
+    /// Reports that the keys which the user set in `section` have no effect. Skips `enabled` and the keys in `except`.
     fn report_section(&mut self, section: &str, except: &[&str], reason: &str) {
         let entries = self.input.yaml_node_at(section).and_then(|node| node.as_mapping());
         for key in entries.into_iter().flatten().map(|entry| entry.key.as_str()) {
@@ -157,7 +157,8 @@ impl UnusedKeyChecker<'_> {
     fn check_metrics(&mut self) {
         let metrics = &self.values.metrics;
         if !metrics.enabled {
-            // Skip the sections that have their own `enabled` key: a lint rule rejects enabling them without metrics.
+            // Skip the sections that have their own `enabled` key. A lint rule reports them if they are enabled while
+            // metrics are disabled.
             self.report_section("metrics", &["podMonitor", "alerts", "dashboard"], "`metrics.enabled` is false");
         } else if matches!(self.cluster.metrics, Metrics::Brokers(_)) {
             self.report(
