@@ -23,7 +23,7 @@ pub struct Options {
     pub keep: bool,
     /// List the scenarios (`--list`) or their required tools (`--tools`) instead of running them.
     pub list: Option<ListMode>,
-    /// The directory for container logs. By default they are in the scratch directory and kept only on failure.
+    /// The directory for container logs. By default, logs go to the scratch directory and are kept only on failure.
     pub logs: Option<PathBuf>,
     pub inputs: ScenarioInputs,
     /// The file for the JSON report.
@@ -47,11 +47,11 @@ pub struct ScenarioInputs {
     pub commands: Option<PathBuf>,
     /// The old and new values files for the scenario `change`.
     pub change: Option<[PathBuf; 2]>,
-    /// How the `change` scenario handles a StatefulSet whose update the API server rejects.
+    /// What the `change` scenario does if the API server rejects the update of a StatefulSet.
     pub on_rejection: OnRejection,
 }
 
-/// What to do with a StatefulSet whose update the API server rejects.
+/// What to do if the API server rejects the update of a StatefulSet.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum OnRejection {
     /// Leave the StatefulSet unchanged.

@@ -67,7 +67,7 @@ pub fn capture_stdout(command: &mut Command) -> Result<Vec<u8>> {
     Ok(output.stdout)
 }
 
-/// Like [`capture_stdout`], with this text on stdin.
+/// Runs a command with this text on stdin, and returns its stdout. Otherwise like [`capture_stdout`].
 pub fn output_with_stdin(command: &mut Command, stdin: &str) -> Result<Vec<u8>> {
     let name = command.get_program().to_string_lossy().into_owned();
     let piped = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());

@@ -26,7 +26,7 @@ pub struct Release {
     pub name: &'static str,
     /// The rendered manifests.
     pub objects: Vec<Value>,
-    /// When the manifests were applied. Until then, when this value was created.
+    /// The time at which the manifests were applied. Until they are, it is the creation time of this `Release`.
     pub applied: Instant,
     /// The arguments of `rmq render`. Empty if the objects were rendered elsewhere.
     arguments: Vec<String>,
@@ -54,7 +54,7 @@ impl Release {
         Ok(release)
     }
 
-    /// Renders a test-sized cluster and creates its namespace and volume directories, without applying it.
+    /// Renders a test-sized cluster and creates its namespace and volume directories. Does not apply the manifests.
     pub fn prepare(
         testbed: &Arc<Testbed>,
         namespace: &str,
@@ -79,7 +79,7 @@ impl Release {
         Ok(release)
     }
 
-    /// Wraps objects that were rendered elsewhere under the default release name, without applying them.
+    /// Creates a `Release` with the default name from already rendered objects. Does not apply them.
     pub fn from_objects(testbed: &Arc<Testbed>, namespace: &str, objects: Vec<Value>) -> Self {
         Self::from_named_objects(testbed, namespace, Self::DEFAULT_NAME, objects)
     }
@@ -130,7 +130,7 @@ impl Release {
         Ok(())
     }
 
-    /// Creates the directories of local `PersistentVolumes`, a manual step that `rmq render` tells users to do.
+    /// Creates the directories of local `PersistentVolumes`. `rmq render` tells users to do this by hand.
     pub fn create_volume_directories(&self) -> Result<()> {
         for volume in self.objects.iter().filter(|object| object["kind"] == "PersistentVolume") {
             let node = &volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0];
@@ -187,7 +187,7 @@ impl Release {
         Ok(advertisement.with_context(|| format!("{} has no file that advertises it", pod.name))?.1)
     }
 
-    /// Returns each broker's Pod name with the advertised address from its config file.
+    /// Returns (Pod name, advertised `host:port`) for each broker, according to its config file.
     fn advertised_addresses(&self) -> Vec<(String, String)> {
         let configs = self.objects.iter().filter(|object| object["kind"] == "ConfigMap");
         let parse_file = |(file, text): (&String, &Value)| {
@@ -211,7 +211,7 @@ impl Release {
         self.await_job(name)
     }
 
-    /// Creates a Secret in the release's namespace, a manual step that `rmq render` tells users to do.
+    /// Creates a Secret in the release's namespace. `rmq render` tells users to do this by hand.
     pub fn add_secret(&self, name: &str, data: &Value) -> Result<()> {
         let metadata = serde_json::json!({"name": name, "namespace": self.namespace});
         let secret =

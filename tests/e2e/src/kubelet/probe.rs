@@ -155,7 +155,7 @@ fn succeeds_within(command: &mut Command, timeout: Duration) -> bool {
             Err(_) => break,
         }
     }
-    // Kill the probe itself: `nsenter` forwards no signals, and an orphaned probe would block Pod termination.
+    // Kill the child of `nsenter`, which forwards no signals. An orphaned probe would block Pod termination.
     match first_child_pid(child.id()) {
         Some(probe_process) => drop(kill(probe_process, Signal::SIGKILL)),
         None => drop(child.kill()),

@@ -76,7 +76,8 @@ fn assign_pending_addresses(
     Ok(())
 }
 
-/// Returns all load balancer addresses, in an order fixed by the Service name, so that examples can hard-code them.
+/// Returns all load balancer addresses, in the order in which to try them for the Service `name`.
+/// The order depends only on `name`, so that examples can hard-code a Service's address.
 fn candidate_addresses(name: &str) -> impl Iterator<Item = Ipv4Addr> {
     let start = name.bytes().fold(0_u32, |sum, byte| (sum * 37 + u32::from(byte)) % u32::from(POOL_SIZE));
     (FIRST_OCTET..FIRST_OCTET + POOL_SIZE)

@@ -19,7 +19,7 @@ pub struct Network {
 }
 
 impl Network {
-    /// Configures this process's network namespace as the router, and adds these nodes, each as (name, address).
+    /// Configures this process's network namespace as the router, and adds `nodes`. Each node is (name, address).
     pub fn new(nodes: &[(&str, &str)]) -> Result<Self> {
         let address = |(name, address): &(&str, &str)| Ok(((*name).to_owned(), address.parse()?));
         let nodes: BTreeMap<String, Ipv4Addr> = nodes.iter().map(address).collect::<Result<_>>()?;

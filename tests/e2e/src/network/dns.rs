@@ -35,7 +35,7 @@ pub struct ClusterDns {
 }
 
 impl ClusterDns {
-    /// Starts CoreDNS for the API server of a kubeconfig, and waits until it responds.
+    /// Starts CoreDNS and waits until it responds. CoreDNS reaches the API server through `kubeconfig`.
     pub fn start(bin_dir: &Path, dir: &Path, kubeconfig: &Path, additions: &CorefileAdditions) -> Result<Self> {
         run_ip(None, &[format!("addr replace {CLUSTER_DNS_IP}/32 dev lo")])?;
         let (corefile_path, log) = (dir.join("Corefile"), dir.join("coredns.log"));
@@ -52,7 +52,7 @@ impl ClusterDns {
         Ok(server)
     }
 
-    /// Regenerates the Corefile with `additions` and waits for the reload. Fails with CoreDNS's error if it fails.
+    /// Regenerates the Corefile with `additions` and waits for the reload. A failed reload returns CoreDNS's error.
     pub fn set_additions(&mut self, additions: &CorefileAdditions) -> Result<()> {
         self.replace_corefile(&render_corefile(&self.kubeconfig, additions))
     }
@@ -110,8 +110,8 @@ fn write_corefile(path: &Path, corefile: &str) -> Result<()> {
 
 /// Returns a Corefile like the default Corefile of common Kubernetes installers.
 ///
-/// It differs in three ways: it binds one address, TTL and cache are 5 s instead of 30 s, and every external name is
-/// NXDOMAIN.
+/// This Corefile differs in three ways. It binds one address, and TTL and cache are 5 s instead of 30 s. Also, every
+/// external name resolves to NXDOMAIN.
 fn render_corefile(kubeconfig: &Path, additions: &CorefileAdditions) -> String {
     let CorefileAdditions { hosts, server_lines, extra_blocks } = additions;
     let lines: Vec<String> = hosts.iter().map(|(name, address)| format!("        {address} {name}\n")).collect();

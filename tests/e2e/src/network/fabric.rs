@@ -32,6 +32,7 @@ const SYSCTLS: [(&str, &str); 8] = [
 #[derive(Debug)]
 pub struct ClusterRouter {
     external_client: Host,
+    /// The number of Pod veth pairs created so far, which makes each interface name unique.
     veth_count: AtomicU32,
 }
 
@@ -56,7 +57,7 @@ impl ClusterRouter {
         Ok(Self { external_client, veth_count: AtomicU32::new(0) })
     }
 
-    /// Returns the network namespace of the client outside the cluster, which can reach only node addresses.
+    /// Returns the network namespace of the client outside the cluster. That client can reach only node addresses.
     pub fn external_client(&self) -> &Host {
         &self.external_client
     }
@@ -67,7 +68,7 @@ impl ClusterRouter {
         Host::new_pod(name, address, format!("pod{}", self.veth_count.fetch_add(1, Ordering::Relaxed)))
     }
 
-    /// Attaches a real node, which has its own network namespace, and routes its Pod range to it.
+    /// Creates a real node's network namespace, connects it to the router, and routes `pod_range` to the node.
     pub fn attach_real_node(name: &str, address: Ipv4Addr, pod_range: &str) -> Result<Host> {
         let host = Host::new_pod(name, address, name.to_owned())?;
         run_ip(None, &[format!("route add {pod_range} via {address} dev {name} src {GATEWAY_IP}")])?;
@@ -77,7 +78,7 @@ impl ClusterRouter {
         Ok(host)
     }
 
-    /// Routes the connections of test clients to Services through the kube-proxy of a real node.
+    /// Routes the Service CIDR to a real node, so that its kube-proxy handles the test clients' Service traffic.
     pub fn route_services_via(node: &Host) -> Result<()> {
         run_ip(
             None,
@@ -93,7 +94,8 @@ impl ClusterRouter {
 
     /// Forwards traffic for a node's address to `host`, unless a Service rule matches it.
     ///
-    /// Simulated nodes share the router's network namespace, so their `hostNetwork` Pods need a separate one, `host`.
+    /// Simulated nodes share the router's network namespace, so their `hostNetwork` Pods run in another namespace.
+    /// `host` is the address of that namespace.
     pub fn forward_node_to(node: Ipv4Addr, host: Ipv4Addr) -> Result<()> {
         run_nft(&format!(
             "add element ip fabric behind {{ {node} : {host} }}\nadd element ip fabric before {{ {host} : {node} }}"

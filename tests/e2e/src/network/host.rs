@@ -89,7 +89,7 @@ impl Host {
         command
     }
 
-    /// Runs a closure in this network namespace. Sockets that it opens stay in the namespace after it returns.
+    /// Runs `action` in this network namespace. Sockets that `action` opens stay in the namespace afterwards.
     pub fn in_namespace<T: Send>(&self, action: impl FnOnce() -> T + Send) -> Result<T> {
         // `setns` affects one thread, so a new thread leaves the caller's namespace unchanged.
         let enter = || -> Result<T> {

@@ -9,7 +9,8 @@ use anyhow::{Context, Result, bail};
 /// Serializes `nft` calls: `nft` fails if the ruleset changes between its read and its write.
 static NFT_LOCK: Mutex<()> = Mutex::new(());
 
-/// Runs a batch of `ip` commands in the named network namespace, or else in the current one. Stops at a failure.
+/// Runs a batch of `ip` commands in the named network namespace, or in the current one if `netns` is `None`.
+/// Stops at the first command that fails.
 pub fn run_ip(netns: Option<&str>, commands: &[String]) -> Result<()> {
     let mut command = Command::new("ip");
     if let Some(netns) = netns {

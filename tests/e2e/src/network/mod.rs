@@ -34,7 +34,8 @@ pub const POD_CIDR: &str = "10.244.0.0/16";
 /// The CIDR of the nodes and the external client.
 pub const NODE_CIDR: &str = "192.168.1.0/24";
 
-/// The router's address in the Pod CIDR: the Pods' default gateway, and the source of probes and masqueraded traffic.
+/// The router's address in the Pod CIDR, which is the Pods' default gateway.
+/// Probes and masqueraded traffic come from this address.
 pub const GATEWAY_IP: Ipv4Addr = Ipv4Addr::new(10, 244, 0, 1);
 
 /// The address of the external client.

@@ -186,7 +186,7 @@ impl EndpointSlice {
         checked().with_context(|| format!("the network of e2e: EndpointSlice {}", namespaced_name(object)))
     }
 
-    /// Returns the endpoints of a Service port, matched by port name.
+    /// Returns (endpoint, its first address, target port) for each endpoint of the Service port `port_name`.
     pub fn endpoints(&self, port_name: &str) -> impl Iterator<Item = (&Endpoint, Ipv4Addr, u16)> {
         let ports = self.ports.iter().flatten().filter(move |port| port.name.as_deref().unwrap_or("") == port_name);
         ports.flat_map(|port| {
@@ -222,7 +222,7 @@ fn deserialize_object<T: DeserializeOwned>(object: &Value) -> Result<T> {
     T::deserialize(object).context("a field is not what is expected, or not supported here")
 }
 
-/// Fails if a field has an unsupported value.
+/// Fails if `value` is set and is not in `supported`. `field` names the field in the error.
 fn ensure_supported(field: &str, value: Option<&String>, supported: &[&str]) -> Result<()> {
     match value {
         Some(value) if !supported.contains(&value.as_str()) => {

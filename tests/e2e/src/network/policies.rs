@@ -10,8 +10,8 @@ use serde_json::Value;
 
 use super::{GATEWAY_IP, POD_CIDR, objects};
 
-/// Returns the nftables rule that allows kubelet probes. It excludes masqueraded traffic by its packet mark,
-/// because both come from the gateway address.
+/// Returns the nftables rule that allows kubelet probes. Probes and masqueraded traffic both come from the gateway
+/// address, so the rule excludes masqueraded traffic by its packet mark.
 fn allow_probes_rule() -> String {
     format!("ip saddr {GATEWAY_IP} meta mark and 0x4000 == 0 accept")
 }
@@ -66,7 +66,7 @@ fn policy_nft_rules(policy: &Value, pods: &[Value]) -> Result<Vec<String>> {
     Ok(rules)
 }
 
-/// Returns the source addresses of a policy peer, or `None` if it selects no Pod.
+/// Returns a policy peer's source addresses in nftables syntax, or `None` if the peer selects no Pod.
 fn peer_addresses(policy: &Value, peer: &Value, pods: &[Value]) -> Result<Option<String>> {
     if peer["namespaceSelector"] == serde_json::json!({}) {
         return Ok(Some(POD_CIDR.to_owned()));

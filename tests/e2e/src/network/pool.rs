@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicU16, Ordering};
 
 use anyhow::{Result, ensure};
 
-/// The last two octets of 10.244.1.0, where Pod IPs start. Lower addresses are reserved for the router.
+/// The start of the Pod IP range, 10.244.1.0, as its last two octets. Lower addresses are reserved for the router.
 const FIRST_ADDRESS: u16 = 0x0100;
 
 /// The Pod IP allocator. It never reuses an address, so that a packet for a deleted Pod cannot reach another Pod.

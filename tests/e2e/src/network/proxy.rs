@@ -27,6 +27,7 @@ const WATCHED_KINDS: [(&str, &str); 5] = [
 /// Maintains the nftables rules for Services and NetworkPolicies.
 #[derive(Debug, Default)]
 pub struct ServiceProxy {
+    /// The rules that are currently installed, or `None` before the first sync.
     applied: Option<Ruleset>,
 }
 
@@ -58,6 +59,7 @@ impl ServiceProxy {
         handle
     }
 
+    /// Applies updates to an object cache and syncs the nftables rules, until the channel closes.
     fn process_updates(mut self, updates: &Receiver<KindUpdate>) -> Result<()> {
         let mut cache: BTreeMap<&'static str, BTreeMap<String, Value>> = BTreeMap::new();
         while let Ok(first) = updates.recv() {
@@ -111,7 +113,7 @@ fn watch(client: &Client, (api_version, kind): (&str, &'static str), updates: &S
     }
 }
 
-/// A handle to the running kube-proxy simulation, through which its failure can be detected.
+/// Reports whether the running kube-proxy simulation has failed.
 #[derive(Clone, Debug, Default)]
 pub struct ProxyHandle {
     failure: Arc<Mutex<Option<String>>>,

@@ -14,7 +14,7 @@ const MASQUERADE_MARK: &str = "meta mark set meta mark or 0x4000";
 
 /// The nftables base chains, each as (name, hook, rule).
 ///
-/// Service traffic that got no DNAT is rejected here, before the router's rules (fabric.rs) would drop it.
+/// These chains reject Service traffic that matched no DNAT rule, before the router's rules (fabric.rs) can drop it.
 const BASE_CHAINS: [(&str, &str, &str); 7] = [
     ("prerouting", "nat hook prerouting priority dstnat", "jump services"),
     ("output", "nat hook output priority -100", "jump services"),
@@ -195,7 +195,7 @@ impl Ruleset {
     }
 }
 
-/// Returns the name of a session affinity set. It includes the timeout, because a set's timeout is immutable.
+/// Returns the name of a session affinity set. The name includes the timeout, which is immutable for a set.
 fn affinity_set_name(endpoint_chain: &str, seconds: u32) -> String {
     format!("clients/{seconds}/{endpoint_chain}")
 }
@@ -212,7 +212,8 @@ mod tests {
     use super::*;
     use crate::network::backends;
 
-    /// Returns the rules for Service `mq/a` at 10.96.1.1:80 with these `spec` fields, and endpoints on nodes n1, n2, ….
+    /// Returns the rules for Service `mq/a` at 10.96.1.1:80. `fields` are added to the Service's `spec`.
+    /// The `endpoints` are on the nodes n1, n2 and so on.
     fn sample_ruleset(fields: &Value, endpoints: &[&str]) -> Ruleset {
         let mut spec = json!({"type": "NodePort", "clusterIP": "10.96.1.1"});
         spec["ports"] = json!([{"port": 80, "nodePort": 30080, "protocol": "TCP"}]);

@@ -2,9 +2,10 @@
 //!
 //! Every kubelet uses `/kubepods`, so each node gets its own cgroup as the root of a cgroup namespace. With v1 it is a
 //! child of the caller's cgroup, whose limits then apply. With v2, a cgroup that has processes cannot delegate
-//! controllers, so the parent is the nearest ancestor that does.
+//! controllers, so the parent is the nearest ancestor that delegates them.
 //!
-//! Cgroups outlive their processes, so the `e2e` process outside the sandbox removes them, also for interrupted runs.
+//! Cgroups outlive their processes, so the `e2e` process outside the sandbox removes them.
+//! That process also removes the cgroups that interrupted runs have left.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -19,7 +20,7 @@ use crate::sandbox::mount_tmpfs;
 
 const CGROUP_ROOT: &str = "/sys/fs/cgroup";
 
-/// The name of a run's cgroup is this prefix and the PID of its outermost process.
+/// The prefix of a run's cgroup name. The PID of the run's outermost process follows it.
 const RUN_CGROUP_PREFIX: &str = "rmq-e2e-";
 
 /// The environment variable that holds the PID of the run's outermost process.
@@ -31,12 +32,13 @@ const REQUIRED_CONTROLLERS: [&str; 4] = ["cpu", "cpuset", "memory", "pids"];
 /// A cgroup in one hierarchy.
 #[derive(Clone, Debug, Deserialize, PartialEq, Eq, Serialize)]
 pub struct Cgroup {
-    /// The controllers of a v1 hierarchy as /proc/self/cgroup names them; empty for v2.
+    /// The controllers of a v1 hierarchy, as listed in /proc/self/cgroup. Empty for v2.
     controllers: String,
     path: PathBuf,
 }
 
 /// Returns the parent cgroup for a test run in each hierarchy under `cgroup_root`.
+/// `proc_self_cgroup` is the content of /proc/self/cgroup.
 fn parent_cgroups(proc_self_cgroup: &str, cgroup_root: &Path) -> Result<Vec<Cgroup>> {
     let entries = proc_self_cgroup.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
     let join_relative = |hierarchy: &Path, path: &str| hierarchy.join(path.trim_start_matches('/'));
@@ -100,13 +102,14 @@ impl Cgroup {
         Ok(self)
     }
 
+    /// Moves this process into the cgroup.
     fn join(&self) -> Result<()> {
         fs::write(self.path.join("cgroup.procs"), "0").with_context(|| format!("cannot join {}", self.path.display()))
     }
 }
 
-/// Moves this process into the cgroups of a node, and mounts them as the roots of their hierarchies in a read-only
-/// `/sys`.
+/// Moves this process into the cgroups of a node. Then mounts each cgroup as the root of its hierarchy, in a
+/// read-only `/sys`.
 pub fn enter(cgroups: &[Cgroup]) -> Result<()> {
     cgroups.iter().try_for_each(Cgroup::join)?;
     unshare(CloneFlags::CLONE_NEWCGROUP).context("cannot create a cgroup namespace")?;
@@ -193,7 +196,7 @@ fn remove_recursively(group: &Path) {
 mod tests {
     use super::*;
 
-    /// Returns the parent cgroups found in a mock /sys/fs/cgroup with these files, each as `controllers:path`.
+    /// Creates a mock /sys/fs/cgroup from `files`. Returns each parent cgroup found there as `controllers:path`.
     fn parents_in_mock_root(name: &str, proc_self_cgroup: &str, files: &[(&str, &str)]) -> Result<Vec<String>> {
         let cgroup_root = std::env::temp_dir().join(format!("rmq-cgroup-{}-{name}", std::process::id()));
         for (file, text) in files {

@@ -10,14 +10,14 @@ use super::init::NodeSpec;
 use crate::network::CLUSTER_DNS_IP;
 use crate::network::dns::CLUSTER_DOMAIN;
 
-/// The Pod CIDR of all real nodes. Test clients are outside it, so kube-proxy masquerades their connections.
+/// The Pod CIDR of all real nodes. Test clients are outside this CIDR, so kube-proxy masquerades their connections.
 const CLUSTER_CIDR: &str = "10.244.128.0/17";
 
 pub(super) fn pod_range(node_index: u8) -> String {
     format!("10.244.{}.0/24", 128 + node_index)
 }
 
-/// Writes the configuration of containerd and of its network plugin, and returns the command that starts it.
+/// Writes the configuration of containerd and of its CNI plugin. Returns the command that starts containerd.
 pub(super) fn configure_containerd(spec: &NodeSpec) -> Result<Command> {
     let (networks, file) = (spec.root.join("cni"), spec.root.join("containerd.toml"));
     let ipam = json!({"type": "host-local", "subnet": spec.pod_range});

@@ -1,4 +1,4 @@
-//! PID 1 of a real node: it isolates the node from the host, starts its programs and reaps orphans.
+//! PID 1 of a real node. It isolates the node from the host, starts the node's programs and reaps orphaned processes.
 
 use std::fs::{self, File};
 use std::net::Ipv4Addr;

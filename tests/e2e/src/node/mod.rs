@@ -1,6 +1,6 @@
 //! Real nodes: the kubelet, containerd, runc and kube-proxy, each node in its own namespaces and cgroups.
 //!
-//! Each node is connected to the `ClusterRouter`, which routes its Pod CIDR to it. [`init`] is its PID 1.
+//! The `ClusterRouter` routes each node's Pod CIDR to that node. [`init`] is the PID 1 of each node.
 //!
 //! **Invariant:** a node changes nothing outside its namespaces, except for the cgroups that it creates ([`cgroup`]).
 
@@ -39,6 +39,7 @@ pub enum NodeMode {
 #[derive(Debug)]
 pub struct RealNodes {
     daemons: Mutex<Vec<Daemon>>,
+    /// Keeps the nodes' network namespaces alive.
     _hosts: Vec<Host>,
 }
 
@@ -53,7 +54,7 @@ pub struct NodeLauncher<'a> {
 }
 
 impl RealNodes {
-    /// Starts the nodes and waits until the scheduler can use all of them.
+    /// Starts the nodes and waits until the scheduler can use all of them. Each node is (name, address).
     pub fn start(launcher: &NodeLauncher<'_>, node_addresses: &[(&str, &str)]) -> Result<Self> {
         let client = &launcher.control_plane.client;
         create_dns_service(client)?;

@@ -102,6 +102,7 @@ impl Prometheus {
     }
 }
 
+/// Returns the `data` field of a Prometheus API response. Fails if the response reports an error.
 fn response_data(mut response: ureq::http::Response<ureq::Body>) -> Result<Value> {
     let mut body: Value = response.body_mut().read_json().context("Prometheus answered no JSON")?;
     ensure!(body["status"] == "success", "Prometheus refuses: {}", body["error"]);
@@ -121,6 +122,7 @@ fn validate_rules(bin_dir: &Path, dir: &Path, rules: &Value) -> Result<()> {
     process::capture_stdout(Command::new(bin_dir.join("promtool")).args(["check", "rules"]).arg(&file)).map(drop)
 }
 
+/// Divides the `for` duration of every rule by `ALERT_SPEEDUP_FACTOR`.
 fn shorten_durations(mut rules: Value) -> Result<Value> {
     for group in rules["groups"].as_array_mut().context("rules without groups")? {
         for rule in group["rules"].as_array_mut().context("a group without rules")? {

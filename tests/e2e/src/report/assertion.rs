@@ -1,7 +1,7 @@
 //! Named assertions.
 //!
-//! Each deliberately broken manifest (a mutant) must fail one specific assertion. An error therefore carries its
-//! assertion as a value, which survives any added context.
+//! Each deliberately broken manifest (a mutant) must fail one specific assertion. An error therefore stores the failed
+//! assertion as a typed value, which can still be read after context is added to the error.
 
 use std::fmt;
 
@@ -78,7 +78,7 @@ assertions! {
     Budget = "budget",
     /// A changed config file restarts the Pods that mount it.
     Rollout = "rollout",
-    /// Text and Pods that a configuration change does not concern remain unchanged.
+    /// A configuration change leaves unrelated text and Pods unchanged.
     Unchanged = "unchanged",
     /// The simulated kubelet supports everything in the manifests.
     Kubelet = "kubelet",
@@ -98,7 +98,7 @@ assertions! {
     Footprint = "footprint",
     /// A known upstream bug still reproduces.
     KnownDefect = "known-defect",
-    /// A broker group rejects writes without a quorum, and accepts them again with one.
+    /// A broker group rejects writes without a quorum, and accepts them again once the quorum is restored.
     Quorum = "quorum",
     /// Prometheus scrapes every series that an alert or a Grafana panel queries, and every panel has data.
     Series = "series",
@@ -112,7 +112,7 @@ impl Assertion {
         if condition { Ok(()) } else { Err(AssertionFailure { assertion: self, detail: detail() }.into()) }
     }
 
-    /// Converts an error into a failure of this assertion, unless it is already the failure of an assertion.
+    /// Converts an error into a failure of this assertion. An error that already names an assertion is unchanged.
     pub fn attribute_error<T>(self, result: Result<T>) -> Result<T> {
         result.map_err(|error| match AssertionFailure::assertion_of(&error) {
             Some(_) => error,

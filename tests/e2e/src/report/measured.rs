@@ -50,7 +50,7 @@ pub struct Measurements {
     /// The processes that were stopped.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub stops: Vec<ContainerStop>,
-    /// The peak RSS of each container in MiB.
+    /// The highest peak RSS of a Pod's containers in MiB, by Pod name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub memory: BTreeMap<String, u64>,
     /// Free-form notes.
@@ -88,7 +88,7 @@ impl Measurements {
 pub struct FaultImpact {
     /// The description of the fault.
     pub name: String,
-    /// The longest interval without an acknowledgement that is attributed to the fault.
+    /// The longest pause in acknowledgements that this fault accounts for.
     pub gap: Seconds,
 }
 

@@ -1,4 +1,4 @@
-//! Reads a whole topic and compares it with the acknowledged messages. The read is retried while any is missing.
+//! Reads a whole topic and compares it with the acknowledged messages. Reads again while messages are missing.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -50,6 +50,7 @@ fn audit_once(driver: &Driver, topic: &str, acknowledged: &[AckedMessage], timeo
     })
 }
 
+/// Reconciles the acknowledged messages with the messages listed in `file`, which were read from the topic.
 fn compare_with_acknowledged(
     acknowledged: &[AckedMessage],
     contents: &TopicContents,

@@ -51,7 +51,7 @@ pub fn replica_state(controller: SocketAddr, group: &str) -> Result<ReplicaState
     Ok(body.replicas_info_table.remove(group).unwrap_or_default())
 }
 
-/// Elects the broker that advertises `address` as master. It must be in the `SyncStateSet`.
+/// Makes the broker at the advertised `address` the master. That broker must be in the `SyncStateSet`.
 pub fn elect_master(controller: SocketAddr, cluster: &str, group: &str, address: &str) -> Result<()> {
     let state = replica_state(controller, group)?;
     let replica = state.in_sync_replicas.iter().find(|replica| replica.broker_address == address);

@@ -34,7 +34,8 @@ fn quote_numeric_keys(text: &str) -> String {
     out
 }
 
-/// Returns the length of a string literal with its quotes, or of the whole text if the literal is unterminated.
+/// Returns the length of the string literal at the start of `text`, including its quotes.
+/// For an unterminated literal, returns the length of `text`.
 fn string_literal_length(text: &str) -> usize {
     let mut is_escaped = false;
     for (at, character) in text.char_indices().skip(1) {
@@ -48,6 +49,7 @@ fn string_literal_length(text: &str) -> usize {
     text.len()
 }
 
+/// Returns the length of the number at the start of `text`.
 fn number_length(text: &str) -> usize {
     let is_number = |character: char| character.is_ascii_digit() || "+-.eE".contains(character);
     text.find(|character| !is_number(character)).unwrap_or(text.len())

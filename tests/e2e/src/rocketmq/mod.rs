@@ -8,7 +8,7 @@
 //! controllers   queries the `SyncStateSet` and requests elections (RocketMQ 5)
 //! driver        controls the Java test client, which runs for a whole scenario
 //! ledger        compares acknowledged with readable messages, and measures gaps in sending
-//!   audit       drains a topic and compares, until nothing is missing or the timeout expires
+//!   audit       rereads a topic until no acknowledged message is missing or the timeout expires
 //! ```
 //!
 //! In printed messages, "leader" means the master of a broker group in any mode, and "member" any of its brokers.

@@ -67,7 +67,7 @@ pub struct ClusterInfoSnapshot {
 }
 
 impl ClusterInfoSnapshot {
-    /// Returns the group with this name. It is empty if no broker has registered.
+    /// Returns the group with this name, or an empty group if none of its brokers has registered.
     pub fn group(&self, name: &str) -> BrokerGroup {
         self.groups.get(name).cloned().unwrap_or_default()
     }
@@ -84,6 +84,7 @@ impl fmt::Display for ClusterInfoSnapshot {
 /// An admin client for a RocketMQ cluster.
 pub struct Cluster<'a> {
     name_servers: Vec<SocketAddr>,
+    /// Resolves the host names that brokers advertise.
     resolve: &'a dyn Fn(&str) -> Option<IpAddr>,
 }
 
@@ -157,7 +158,8 @@ impl<'a> Cluster<'a> {
         Ok(body.queue_datas.into_iter().map(|queues| queues.broker_name).collect())
     }
 
-    /// Waits until all name servers report the same master for a broker group, other than the address `former_master`.
+    /// Waits until all name servers report the same master for a broker group, and returns its address.
+    /// A master at the address `former_master` does not count.
     pub fn wait_for_master(&self, group: &str, former_master: Option<&str>, timeout: Duration) -> Result<String> {
         let other = former_master.map_or_else(String::new, |former_master| format!(" other than {former_master}"));
         self.poll_name_servers(&format!("{group} has a leader{other}"), timeout, |views| {
@@ -168,7 +170,7 @@ impl<'a> Cluster<'a> {
         })
     }
 
-    /// Waits until all name servers report the same `count` brokers for a group, including a master.
+    /// Waits until all name servers report the same brokers for a group: `count` brokers, one of them the master.
     pub fn wait_for_brokers(&self, group: &str, count: usize, timeout: Duration) -> Result<BrokerGroup> {
         self.poll_name_servers(&format!("{group} has {count} members and a leader"), timeout, |views| {
             let brokers = views.first()?.group(group);

@@ -25,7 +25,9 @@ fn start_mock_name_server(responses: &'static [&'static str]) -> SocketAddr {
     address
 }
 
+/// The timeout for waits that are expected to fail.
 const SHORT_TIMEOUT: Duration = Duration::from_millis(300);
+/// The timeout for waits that are expected to succeed.
 const LONG_TIMEOUT: Duration = Duration::from_secs(20);
 
 #[test]

@@ -1,4 +1,4 @@
-//! Controls the driver, the Java test client in tests/e2e/java, through its stdin and stdout.
+//! Controls the Java test client in tests/e2e/java, called the driver, through its stdin and stdout.
 //!
 //! One driver runs for a whole scenario, so its producers and consumers outlive broker restarts.
 
@@ -43,7 +43,8 @@ const START_TIMEOUT: Duration = Duration::from_mins(1);
 /// The timeout for commands that do not contact the cluster.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// The timeout for stopping: a producer finishes its current send, and a consumer unregisters from its brokers.
+/// The timeout for stopping a producer or consumer. A producer first finishes its current send, and a consumer first
+/// unregisters from its brokers.
 const STOP_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The settings of a driver, the Java test client.
@@ -74,7 +75,7 @@ pub struct Driver {
     dir: PathBuf,
 }
 
-/// The reply channels of pending commands by ID, or `None` after the driver has exited.
+/// The reply channel of each pending command, by command ID. `None` after the driver has exited.
 type ReplyChannels = Arc<Mutex<Option<BTreeMap<u64, Sender<Value>>>>>;
 
 /// A command that was sent to the Java test client and awaits its reply.
@@ -196,7 +197,7 @@ impl Driver {
         self.run_command(&format!("drain {topic} {}", timeout.as_secs()), timeout + Duration::from_mins(1))
     }
 
-    /// Starts producing and consuming each of these message types, on a topic that is named after the type.
+    /// Starts a producer and a consumer for each message type. Each type uses a topic that is named after it.
     pub fn start_mixed_workload(&self, message_types: &[&str]) -> Result<MixedWorkload> {
         self.run_command(&format!("mixture start {}", message_types.join(",")), STOP_TIMEOUT)
     }
@@ -236,6 +237,7 @@ impl Driver {
         Ok(PendingReply { driver: self, command: command.to_owned(), reply })
     }
 
+    /// Returns the error message for a driver that exited before it replied to `command`, with the tail of its stderr.
     fn exit_message(&self, command: &str) -> String {
         let log = std::fs::read_to_string(self.dir.join("stderr.log")).unwrap_or_default();
         let lines: Vec<&str> = log.lines().collect();

@@ -34,9 +34,9 @@ pub fn find_longest_gap(ack_times_ms: &[u64], started_ms: u64, stopped_ms: u64) 
     intervals_between_acks(ack_times_ms, started_ms, stopped_ms).into_iter().max_by_key(Gap::length).unwrap_or_default()
 }
 
-/// Returns, for each fault, the longest interval without acknowledgements (gap) that is attributed to it.
+/// Returns the longest gap of each fault. A gap is an interval without acknowledgements.
 ///
-/// A gap is attributed to every fault that occurs during it or, if there is none, to the last fault before it.
+/// A gap belongs to every fault that is injected during the gap. If there is none, it belongs to the preceding fault.
 pub fn longest_gap_per_fault(ack_times_ms: &[u64], started_ms: u64, stopped_ms: u64, faults: &[Fault]) -> Vec<Gap> {
     let mut longest = vec![Gap::default(); faults.len()];
     for gap in intervals_between_acks(ack_times_ms, started_ms, stopped_ms) {

@@ -54,7 +54,7 @@ pub fn parse_acked_messages(file: &Path) -> Result<Vec<AckedMessage>> {
     })
 }
 
-/// Returns the IDs of acknowledged messages that are missing from a consumer's file of received IDs.
+/// Returns the IDs of acknowledged messages that a consumer never received. `received_file` lists the received IDs.
 pub fn never_received_ids(acknowledged: &[AckedMessage], received_file: &Path) -> Result<Vec<String>> {
     let ids: BTreeSet<String> = parse_tsv_file(received_file, |fields| Some(fields.concat()))?.into_iter().collect();
     let missing = acknowledged.iter().filter(|message| !ids.contains(&message.id));

@@ -30,7 +30,8 @@ pub struct Reconciliation {
 }
 
 impl Reconciliation {
-    /// Compares acknowledged with read messages. `min_offsets` has each queue's minimum offset, by broker group and ID.
+    /// Compares the acknowledged messages with the messages that were read back.
+    /// `min_offsets` maps (broker group, queue ID) to the queue's minimum offset.
     pub fn new(
         acknowledged: &[AckedMessage],
         read: &[ReadMessage],
