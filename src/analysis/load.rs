@@ -71,13 +71,14 @@ pub(crate) fn discover(sources: &Sources, files: &[SourceId]) -> (Inventory, Vec
 
 impl<'a> LoadedInput<'a> {
     /// Returns the inventory and the parsed documents, so that the caller need not run [`discover`] on the same files.
-    /// Returns `None` if the input has items other than manifests and invalid YAML, because [`discover`] would differ.
+    /// Returns `None` if the input has items other than manifests and invalid YAML, because [`discover`] would then
+    /// give a different result.
     pub(crate) fn into_discovered(self) -> Option<(Inventory, Vec<Node>)> {
         let is_same = self.items.iter().all(|item| matches!(item, InputItem::Manifest(_) | InputItem::Invalid(_)));
         is_same.then_some((self.inventory, self.trees))
     }
 
-    /// Removes and returns each workload that a later document of the same file redefines, the last one first.
+    /// Removes each workload that a later document of the same file redefines. Returns them in reverse input order.
     ///
     /// `kubectl apply` keeps the last definition too. Items of a `List` are not removed.
     pub(crate) fn remove_redefined_workloads(&mut self) -> Vec<Workload> {
@@ -153,8 +154,9 @@ impl<'a> LoadedInput<'a> {
         true
     }
 
+    /// Rebuilds `inventory` from the manifests in `items`.
     fn run_discovery(&mut self) {
-        // Frees the result of an earlier run, and its generated ConfigMap.
+        // Discard the result of an earlier run, including its generated ConfigMap.
         self.inventory = Inventory::default();
         self.trees.truncate(self.documents.len());
         let mut finder = Finder::default();

@@ -21,6 +21,7 @@ pub(super) const MANIFEST_CHECKS: &[Check] = &manifest_checks();
 /// All suppressions, each with the number of the rule whose finding triggers it.
 pub(super) const SUPPRESSIONS: &[(u16, Suppression)] = &collect_suppressions();
 
+/// The array that `MODEL_RULES` refers to.
 const MODEL_RULE_TABLE: [ModelRule; TABLE_LENGTHS.model_rules] = model_rules();
 const TABLE_LENGTHS: TableLengths = table_lengths();
 

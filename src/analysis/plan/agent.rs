@@ -1,4 +1,4 @@
-//! Assesses changes to `rmq`'s Java agent: its ConfigMap, a new JAR, and migration from the shell scripts it replaced.
+//! Assesses changes to `rmq`'s Java agent: a changed ConfigMap, a new JAR, or a switch from the legacy shell scripts.
 
 use serde_json::Value;
 
@@ -17,7 +17,7 @@ const REPLACES_SCRIPTS_REASON: &str = "the Java agent replaces these scripts";
 const LEGACY_SCRIPT_NAMES: [&str; 6] =
     ["broker.sh", "coordinator.sh", "group.sh", "positions.sh", "proxy.sh", "remoting.sh"];
 
-/// The digest of the script that the last `rmq` release without the agent ran in the init container `join`.
+/// The digest of the script in the `join` init container, as of the last `rmq` release without the agent.
 const JOIN_SCRIPT_DIGEST: &str = "15991987cad89113e4109628629ebca1";
 
 pub(super) fn is_agent_config_map(object: &Value) -> bool {
@@ -27,7 +27,8 @@ pub(super) fn is_agent_config_map(object: &Value) -> bool {
         && object.at("binaryData").field(AGENT_JAR).is_string()
 }
 
-/// Assesses a legacy script that an upgrade to the agent removes, or a rollback restores; `None` for any other file.
+/// Assesses a legacy script that is removed by an upgrade to the agent, or restored by a rollback.
+/// Returns `None` for any other file.
 pub(super) fn assess_script(pair: &ObjectPair<'_>, file: &str) -> Option<Verdict> {
     let [old, new] =
         [&pair.old, &pair.new].map(|resource| resource.object.identity.name.ends_with(CONFIG_MAP_V2_SUFFIX));
@@ -64,6 +65,8 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
     }
 }
 
+/// Assesses a volume whose new ConfigMap is `config_map`. Returns `None` if that ConfigMap is in the input but is not
+/// the agent's.
 fn assess_volume(pair: &ObjectPair<'_>, config_map: &str) -> Option<Verdict> {
     let Some(object) = pair.new.side.objects_named("ConfigMap", config_map).next() else {
         return Some(unknown(msg!("{} `{}` may have changed, and it is not in the input", "ConfigMap", config_map)));
@@ -71,7 +74,7 @@ fn assess_volume(pair: &ObjectPair<'_>, config_map: &str) -> Option<Verdict> {
     is_agent_config_map(&object.value()).then_some(Verdict::Harmless("the new Pods run this build of the agent"))
 }
 
-/// Assesses a changed argument of the agent that `rmq` derives from other settings; `None` for any other argument.
+/// Assesses a changed agent argument whose value `rmq` derives from other settings; `None` for any other argument.
 fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
     match path {
         ["args", "--copy-offsets"] => {
@@ -103,7 +106,8 @@ fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> O
     }
 }
 
-/// Returns true if a change of a container only replaces a script with the agent, or the reverse.
+/// Returns true if a change in the container `name` only replaces a script with the agent, or the reverse.
+/// `containers` is `[old, new]`, and `path` is relative to the container.
 fn replaces_script(containers: [&Value; 2], name: &str, path: &[&str], change: &Change<'_>) -> bool {
     match path {
         ["volumeMounts", directory] => directory.starts_with(AGENT_DIR),
@@ -119,7 +123,7 @@ fn replaces_script(containers: [&Value; 2], name: &str, path: &[&str], change: &
             let is_known = |text: &String| text == "join" || digest::hex(text.as_bytes()) == JOIN_SCRIPT_DIGEST;
             change.values().iter().all(|value| value.as_ref().is_some_and(is_known))
         }
-        // Earlier releases started the proxy's JVM from a script. Without it, every positional argument shifts.
+        // Earlier releases started the proxy's JVM from a script. Removing the script shifts every positional argument.
         ["args"] | ["args" | "command", _] if name == "proxy" => {
             let [old, new] = containers.map(|container| {
                 let all = ["command", "args"].into_iter().flat_map(|list| positional_arguments(container.items(list)));
@@ -136,7 +140,8 @@ pub(super) fn command_line(container: &Value) -> impl Iterator<Item = &str> {
     container.items("command").iter().chain(container.items("args")).filter_map(Value::as_str)
 }
 
-/// Returns the name of the check that a probe or hook runs, as `probe.sh` calls it. Also recognises legacy commands.
+/// Returns the name of the `probe.sh` check that a probe or hook runs, such as `live`.
+/// A legacy command yields the name of the equivalent check.
 fn probe_check_name(command: &Value) -> Option<&str> {
     let args: Vec<&str> = command.as_array()?.iter().filter_map(Value::as_str).collect();
     match args.as_slice() {

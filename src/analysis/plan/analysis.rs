@@ -15,6 +15,7 @@ use crate::diagnostic::source::Sources;
 use crate::values::Mode;
 use crate::yaml::Node;
 
+/// The lint, survival and connectivity results for one set of manifests.
 #[derive(Clone, Default)]
 pub(super) struct Analysis {
     pub(super) findings: Vec<Finding>,
@@ -44,6 +45,7 @@ pub(super) struct ObjectCounts {
     pub(super) services: usize,
 }
 
+/// Whether clients at one network position can connect to the cluster.
 #[derive(Clone, Copy)]
 pub(super) struct ClientReachability {
     pub(super) position: Position,
@@ -77,6 +79,7 @@ impl ReplicaGroup {
     }
 }
 
+/// Returns `NAMESPACE/POD`.
 fn pod_key(workload: &Workload, pod: &str) -> String {
     format!("{}/{pod}", workload.identity.namespace.as_deref().unwrap_or(""))
 }
@@ -127,6 +130,8 @@ impl Analysis {
         analysis
     }
 
+    /// Adds the broker groups of `model` to `groups`, and indexes them by Pod. Skips brokers whose mode or write quorum
+    /// is unknown.
     fn add_groups(&mut self, inventory: &Inventory, model: &Model) {
         let workloads = inventory
             .parts
@@ -150,8 +155,7 @@ impl Analysis {
         }
     }
 
-    /// Returns the broker group of a Pod. `workload` belongs to the other set of manifests, so its namespace may be
-    /// unset.
+    /// Returns the broker group of a Pod from the other set of manifests. The namespace of `workload` may be unset.
     pub(super) fn find_matching_group(&self, workload: &Workload, pod: &str) -> Option<&ReplicaGroup> {
         let index = match workload.identity.namespace {
             None => self.group_by_pod_name.get(pod),
@@ -163,7 +167,7 @@ impl Analysis {
         self.groups.get(*index?)
     }
 
-    /// Returns the broker group of a Pod in the namespace of a workload, with its index.
+    /// Returns the index and the broker group of the Pod named `pod` in the namespace of `workload`.
     pub(super) fn group_of_pod(&self, workload: &Workload, pod: &str) -> Option<(usize, &ReplicaGroup)> {
         let index = *self.group_by_pod_key.get(&pod_key(workload, pod))?;
         Some((index, self.groups.get(index)?))

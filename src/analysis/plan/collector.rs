@@ -28,6 +28,7 @@ struct RankedEffect {
     listed: BTreeSet<String>,
 }
 
+/// Collects verdicts and effects, and builds the `Assessment` from them.
 #[derive(Default)]
 pub(super) struct EffectCollector {
     /// The assessment being built. Its `effects` stay empty until [`Self::into_assessment`] sorts and adds them.
@@ -37,6 +38,7 @@ pub(super) struct EffectCollector {
     /// How many objects are removed or could not be compared.
     pub(super) other_differences: usize,
     entries: Vec<RankedEffect>,
+    /// The position of each effect in `entries`, by its severity, message and guide.
     index: BTreeMap<(Severity, Message, Option<&'static str>), usize>,
 }
 
@@ -59,7 +61,7 @@ impl EffectCollector {
         }
     }
 
-    /// Adds an effect on an object, or merges it into an equal effect on other objects.
+    /// Adds an effect on `object`. If an equal effect is already recorded, merges the new effect into that one.
     pub(super) fn add(&mut self, rank: Rank, object: &str, mut effect: Effect) {
         let changes = std::mem::take(&mut effect.changes);
         let key = (effect.severity, effect.message.clone(), effect.guide);
@@ -95,6 +97,7 @@ impl EffectCollector {
 }
 
 impl ChangeNote {
+    /// Formats the note as `OBJECT: CHANGE: REASON`, omitting the empty parts.
     fn message(&self) -> Message {
         let segments = [self.object.as_str(), self.change.as_str()].into_iter().filter(|segment| !segment.is_empty());
         let subject = segments.collect::<Vec<_>>().join(": ");

@@ -63,13 +63,14 @@ impl<'a> Comparison<'a> {
 
     /// Returns true if the old manifests are `kubectl get` output that omits this kind, so its old state is unknown.
     pub(super) fn live_objects_omit_kind(&self, kind: &str) -> bool {
-        // `kubectl get all` lists Services and these kinds. If the input has a Service, assume that they were listed
-        // too.
+        // `kubectl get all` lists these kinds together with Services. If the input has a Service, assume that the
+        // command also listed these kinds.
         let is_in_all = matches!(kind, "DaemonSet" | "Deployment" | "Job" | "CronJob" | "HorizontalPodAutoscaler");
         self.old.is_live && !self.old.kinds.contains(kind) && !(is_in_all && self.old.kinds.contains("Service"))
     }
 
-    /// Returns true if, after the change, any broker that can become master has write permission (`brokerPermission`).
+    /// Returns true if at least one broker can become master and has write permission (`brokerPermission`) after the
+    /// change.
     pub(super) fn has_writable_group(&self) -> bool {
         let is_writable = |(workload, component): (&Workload, &DiscoveredComponent)| {
             let pod = workload.pod_name(0);
@@ -95,7 +96,7 @@ impl<'a> Comparison<'a> {
     }
 }
 
-/// Returns whether any broker authenticates clients; `None` if a config file that could enable it is unknown.
+/// Returns whether at least one broker authenticates clients; `None` if that depends on an unknown config file.
 fn requires_acl(side: &Side<'_>) -> Option<bool> {
     let mut required = Some(false);
     for (_, component) in side.workloads_with_role(Role::Broker) {
@@ -132,7 +133,7 @@ impl<'a> ObjectVersion<'a> {
         self.components().find(|component| component.role == role)
     }
 
-    /// Returns the component label, if `rmq` rendered the object.
+    /// Returns the value of the object's component label, if `rmq` rendered the object.
     pub(super) fn component_label(&self) -> Option<&str> {
         self.side.component_label(&self.value)
     }

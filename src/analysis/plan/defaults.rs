@@ -7,7 +7,8 @@ use serde_json::Value;
 
 use super::json::{Lookup, scalar_to_string};
 
-/// Returns true for an entry of a free-form map, such as a label. It has no default, and `""` differs from absence.
+/// Returns true for an entry of a free-form map, such as a label. Such an entry has no default, and an empty value
+/// differs from an absent one.
 pub(super) fn is_free_form(path: &[&str]) -> bool {
     matches!(
         path,
@@ -37,6 +38,7 @@ fn default_pull_policy(image: &str) -> &'static str {
     if name.ends_with(":latest") || !name.contains([':', '@']) { "Always" } else { "IfNotPresent" }
 }
 
+/// Returns the default of a field that is not part of a Pod spec, such as `replicas`.
 fn object_default(kind: &str, path: &[&str]) -> Option<&'static str> {
     let path = path.strip_prefix(&["spec"]).unwrap_or(path);
     Some(match (kind, path) {
@@ -74,6 +76,7 @@ fn object_default(kind: &str, path: &[&str]) -> Option<&'static str> {
     })
 }
 
+/// Returns the default of a field in a Pod spec, such as `dnsPolicy`.
 fn pod_default(path: &[&str]) -> Option<&'static str> {
     Some(match path {
         [.., "ports", _, "protocol"] => "TCP",

@@ -34,7 +34,7 @@ pub(super) struct Change<'a> {
     pub(super) segments: Vec<PathSegment<'a>>,
     pub(super) old: &'a Value,
     pub(super) new: &'a Value,
-    /// The API server's default for the field, which applies to the version that omits it.
+    /// The API server's default for the field. It stands in for `old` or `new` if that value is unset.
     default: Option<String>,
     /// True if `old` and `new` are lists whose common items are in a different order.
     pub(super) is_reordered: bool,
@@ -120,7 +120,8 @@ impl Change<'_> {
     }
 }
 
-/// Formats a change. `old` and `new` are each absent (`None`), present but not printable (`Some(None)`), or a value.
+/// Formats a change. In `old` and `new`, `None` means that the field is absent, and `Some(None)` means that its value
+/// must not be printed.
 #[expect(clippy::option_option, reason = "the three cases are documented")]
 pub(super) fn format_change(name: &str, old: Option<Option<&str>>, new: Option<Option<&str>>) -> String {
     let is_secret = name.rsplit('.').next().is_some_and(|key| redact::is_secret_name(key) && key != "secretName");
@@ -135,6 +136,7 @@ pub(super) fn format_change(name: &str, old: Option<Option<&str>>, new: Option<O
     }
 }
 
+/// Returns the first line of `text`, cut to 80 characters. An ellipsis marks omitted text.
 fn abbreviate(text: &str) -> String {
     const MAX_CHARS: usize = 80;
     let start: String = text.chars().take_while(|ch| *ch != '\n').take(MAX_CHARS).collect();
@@ -152,15 +154,17 @@ pub(super) fn changes<'a>(kind: &str, is_built_in: bool, old: &'a Value, new: &'
     differ.changes
 }
 
+/// Walks the old and the new version of an object, and collects their differences.
 struct Differ<'a, 'k> {
     kind: &'k str,
     is_built_in: bool,
+    /// The path of the field that is being compared.
     segments: Vec<PathSegment<'a>>,
     changes: Vec<Change<'a>>,
 }
 
 impl<'a> Differ<'a, '_> {
-    /// Records the differences between two values. `parents` holds the old and the new value that contain them.
+    /// Records the differences between two values. `parents` holds the containing value of each, as `[old, new]`.
     fn compare(&mut self, [old, new]: [&'a Value; 2], parents: [&Value; 2]) {
         if old == new {
             return;
@@ -256,7 +260,7 @@ impl<'a> Differ<'a, '_> {
     }
 }
 
-/// Returns the items of a list with the keys that identify them across versions.
+/// Pairs each list item with a key, which matches the item to its counterpart in the other version of the list.
 fn key_list_items<'a>(field_name: &str, items: &'a [Value]) -> Vec<(String, &'a Value)> {
     let key = |(index, item): (usize, &'a Value)| {
         let name = match field_name {
@@ -269,7 +273,7 @@ fn key_list_items<'a>(field_name: &str, items: &'a [Value]) -> Vec<(String, &'a 
     make_keys_unique(items.iter().enumerate().map(key))
 }
 
-/// Returns command-line arguments, each keyed by its option or else by its position among the positional arguments.
+/// Pairs each command-line argument with a key: its option name, or its index among the positional arguments.
 fn key_arguments(items: &[Value]) -> Vec<(String, &Value)> {
     let (mut keyed, mut position, mut rest) = (Vec::new(), 0.., items.iter());
     let mut is_secret = false;
@@ -296,7 +300,7 @@ pub(super) fn positional_arguments(items: &[Value]) -> impl Iterator<Item = &str
         .filter_map(|(_, item)| item.as_str())
 }
 
-/// Returns a JVM option or long option without its value.
+/// Returns the name of a JVM option or long option, without the value.
 pub(super) fn option_name(argument: &str) -> Option<&str> {
     let sized = ["-Xms", "-Xmx", "-Xmn", "-Xss", "-Xlog"].into_iter().find(|option| argument.starts_with(option));
     let is_named = ["-D", "-X", "--"].iter().any(|prefix| argument.starts_with(prefix));

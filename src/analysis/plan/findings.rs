@@ -20,7 +20,7 @@ pub(super) struct Finding {
 }
 
 impl Finding {
-    /// Returns the severity in a plan of a finding that the change introduces.
+    /// Returns the plan severity of this finding, assuming that the change introduces it.
     /// A warning is a future risk. An error counts as an outage, unless its rule has a more specific severity.
     /// `is_auxiliary` is true if the finding is about an object that carries no client messages, such as the dashboard.
     pub(super) fn severity(&self, is_auxiliary: bool) -> Severity {
@@ -61,7 +61,8 @@ impl Finding {
 /// Collects lint diagnostics, and keeps only the fields that a plan compares.
 #[derive(Default)]
 pub(super) struct FindingCollector {
-    /// Every diagnostic. Info diagnostics have no `Finding`, but are kept because they can be the root cause of one.
+    /// Every diagnostic. An info diagnostic has no `Finding`, but is kept because it can be the root cause of a warning
+    /// or error.
     reported: Vec<(Code, Option<Location>, Option<Finding>)>,
     messages: BTreeSet<Arc<Message>>,
 }

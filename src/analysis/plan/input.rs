@@ -7,6 +7,7 @@ use crate::diagnostic::source::{SourceId, Sources};
 use crate::k8s::documents::{self, Document, Identity};
 use crate::yaml::{self, Node};
 
+/// Calls `visit` with each object in `files` and the document that contains it. Lists are expanded to their items.
 pub(super) fn for_each_object(
     sources: &Sources,
     files: &[SourceId],
@@ -28,7 +29,7 @@ pub(super) fn remove_status(object: &mut Node) {
     }
 }
 
-/// Returns the objects of a document, which may be a list of lists, without copying them.
+/// Returns the objects of a document without copying them. The document may be a `List`, which may contain more lists.
 fn flatten_lists(document: Node) -> Vec<Node> {
     let (mut objects, mut pending) = (Vec::new(), vec![document]);
     while let Some(mut node) = pending.pop() {

@@ -1,4 +1,4 @@
-//! Lookups in Kubernetes objects as JSON, in which an absent field is `null`.
+//! Looks up fields in Kubernetes objects that are parsed as JSON. An absent field yields `null`.
 
 use serde_json::Value;
 
@@ -18,6 +18,7 @@ pub(super) trait Lookup {
         self.at(path).as_array().map_or(&[], Vec::as_slice)
     }
 
+    /// Returns the string at a dot-separated path.
     fn text(&self, path: &str) -> Option<&str> {
         self.at(path).as_str()
     }
@@ -56,7 +57,8 @@ pub(super) fn to_u32(value: &Value) -> Option<u32> {
     u32::try_from(value.as_u64()?).ok()
 }
 
-/// Resolves a number or a percentage of `total`. Kubernetes rounds some fields up and others down.
+/// Resolves a number or a percentage of `total`. `rounds_up` selects the rounding, because Kubernetes rounds some
+/// fields up and others down.
 pub(super) fn resolve_int_or_percent(value: &Value, total: u32, rounds_up: bool) -> Option<u32> {
     let Some(text) = value.as_str() else { return to_u32(value) };
     let hundredths = text.strip_suffix('%')?.parse::<u32>().ok()?.checked_mul(total)?;

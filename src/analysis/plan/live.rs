@@ -52,6 +52,7 @@ pub(super) struct Status {
 }
 
 impl Status {
+    /// Records the live state of a Node, Pod, Service, StatefulSet or Deployment.
     pub(super) fn record_object(&mut self, identity: &Identity, object: &Value) {
         match identity.kind.as_str() {
             "Node" if object.at("spec.unschedulable") == true => {
@@ -119,7 +120,7 @@ pub(super) fn was_applied(object: &Value) -> bool {
         || !object.at("metadata.labels").field("kustomize.toolkit.fluxcd.io/name").is_null()
 }
 
-/// Drops the diffs that an apply would not cause: fields set by the API server or by another field manager.
+/// Drops the changes that an apply would not make, because the API server or another field manager set the field.
 pub(super) fn retain_effective_changes(
     changes: &mut Vec<Change<'_>>,
     old: &Value,
@@ -191,8 +192,8 @@ fn is_tool_key(key: &str) -> bool {
     TOOL_KEY_PREFIXES.iter().any(|prefix| key.starts_with(prefix))
 }
 
-/// Guesses whether a field that only the live object has belongs to another field manager. Used without
-/// `managedFields`.
+/// Guesses whether another field manager set a field that exists only in the live object.
+/// The guess is needed if the object has no record of the last apply.
 fn is_managed_by_others(object: &Value, path: &[&str]) -> bool {
     // Annotations configure load balancers and ingress controllers, so their removal must be reported.
     let is_configured = object.text("spec.type") == Some("LoadBalancer") || object.text("kind") == Some("Ingress");
@@ -208,6 +209,7 @@ fn is_managed_by_others(object: &Value, path: &[&str]) -> bool {
 enum FieldOwnership<'a> {
     /// The `fieldsV1` of the applying manager.
     ManagedFields(&'a Value),
+    /// The parsed `last-applied-configuration` annotation.
     LastApplied(Value),
     /// No record is available: `kubectl get` omits `managedFields` unless it is given `--show-managed-fields`.
     Unrecorded,
@@ -226,6 +228,8 @@ impl<'a> FieldOwnership<'a> {
         largest.filter(|fields| fields.is_object()).map_or(Self::Unrecorded, Self::ManagedFields)
     }
 
+    /// Returns true if the last apply set the changed field, so an apply that omits the field removes it.
+    /// If the last apply is not recorded, the result is a guess.
     fn owns(&self, object: &Value, change: &Change<'_>) -> bool {
         let path = change.path();
         match self {

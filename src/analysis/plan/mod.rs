@@ -44,7 +44,7 @@ string_enum! {
     Severity {
         /// Minor: clients are not affected.
         Small = "small",
-        /// Objects are orphaned, or the change takes effect only later or never.
+        /// Objects are orphaned, or the change is deferred or never takes effect.
         Behind = "behind",
         /// Some clients must be reconfigured.
         Clients = "clients",
@@ -112,7 +112,8 @@ pub struct Assessment {
     pub restarts: Vec<String>,
     /// How many changed, added or removed objects are unrelated to RocketMQ.
     pub unrelated: usize,
-    /// The kinds that the live objects omit, and whose new objects are harmless regardless of their old state.
+    /// The kinds that were not compared, because the live objects omit them. The new objects of these kinds are
+    /// harmless regardless of their old state.
     pub not_compared: Vec<String>,
     /// The index of a second effect to show in the summary line. Set only if the first effect is a routine restart.
     #[serde(skip)]

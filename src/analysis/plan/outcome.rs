@@ -17,6 +17,7 @@ use crate::cluster::reach::{self, Position};
 use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 
+/// Reports regressions in connectivity, authentication, lint findings and fault tolerance.
 pub(super) fn assess(comparison: &Comparison<'_>, transition: &Transition<'_>, collector: &mut EffectCollector) {
     report_blocked_connections(comparison, collector);
     // If the live objects omit ConfigMaps or Services, the old state is incomplete and would show false regressions.
@@ -34,6 +35,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &Transition<'_>, c
     }
 }
 
+/// Adds `effect` to every broker workload of the new manifests.
 fn record_on_all_brokers(comparison: &Comparison<'_>, rank: Rank, effect: &Effect, collector: &mut EffectCollector) {
     for (workload, _) in comparison.new.workloads_with_role(Role::Broker) {
         collector.add(rank, &label(&workload.identity.kind, &workload.identity.name), effect.clone());
@@ -68,7 +70,8 @@ fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut Ef
     }
 }
 
-/// Identifies a finding across versions: its code, the object's kind and name, and (for errors) the message template.
+/// Matches a finding in the old manifests to the same finding in the new ones. The key consists of the code, the
+/// object's kind and name, and the message template if the finding is an error.
 type FindingKey<'a> = (u16, Option<[&'a str; 2]>, Option<&'a str>);
 
 fn finding_key<'a>(side: &'a Side<'_>, finding: &'a Finding) -> FindingKey<'a> {
@@ -86,7 +89,7 @@ fn report_new_findings(comparison: &Comparison<'_>, transition: &Transition<'_>,
     }
     for finding in &comparison.new.analysis.findings {
         let object = finding.object.and_then(|index| comparison.new.objects.get(index));
-        // A finding in a new object is no regression if the old manifests already had a finding with the same code.
+        // A finding in a new object is not a regression if the old manifests already had a finding with the same code.
         let is_repeated = codes.contains(&finding.code.number)
             && object.is_none_or(|object| comparison.old.find_matching_object(&object.identity).is_none());
         // Lint cannot attribute config files to a workload without Pods.
@@ -189,7 +192,7 @@ fn report_lost_fault_tolerance(comparison: &Comparison<'_>, collector: &mut Effe
         }
         return;
     };
-    // Newly added proxies have no clients yet, so their failure is no regression.
+    // Newly added proxies have no clients yet, so their failure is not a regression.
     let had_proxies = comparison.old.workloads_with_role(Role::Proxy).next().is_some();
     let is_newly_cut_off = |reason| {
         !old.cut_off.contains(reason) && (had_proxies || !matches!(reason, CutOff::NoProxy | CutOff::AtProxies))

@@ -42,7 +42,8 @@ pub(super) fn changes_immutable_field(pair: &ObjectPair<'_>, change: &Change<'_>
         }
         ("Service", ["spec", "clusterIP"]) => {
             let types = [old, new].map(|service| service.text("spec.type").unwrap_or("ClusterIP"));
-            // An omitted `clusterIP` keeps its value, but a kept `None` is valid only for the Service type `ClusterIP`.
+            // If the manifest omits `clusterIP`, the Service keeps its old value. An old value of `None` is valid only
+            // for the Service type `ClusterIP`.
             !types.contains(&"ExternalName")
                 && (!change.is_removal() || (change.old == "None" && types.last() != Some(&"ClusterIP")))
         }
@@ -117,7 +118,7 @@ pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>])
     }
 }
 
-/// Returns the rejection of an object that newly violates the schema of its kind.
+/// Returns a rejection effect if the new object violates the schema of its kind, and the violation is new.
 pub(super) fn find_schema_violation(old: Option<&ObjectVersion<'_>>, new: &ObjectVersion<'_>) -> Option<Effect> {
     let error = new
         .object
@@ -127,12 +128,12 @@ pub(super) fn find_schema_violation(old: Option<&ObjectVersion<'_>>, new: &Objec
     Some(Effect::new(Severity::Refused, msg!("Kubernetes will reject this: {}", error)))
 }
 
-/// Tracks which Service owns each node port as Services are applied in order. Removed Services keep theirs until
-/// pruned.
+/// Tracks which Service owns each node port while the Services are applied in order. A removed Service keeps its node
+/// ports until it is pruned.
 pub(super) struct NodePorts(pub(super) BTreeMap<u32, Identity>);
 
 impl NodePorts {
-    /// Applies a Service, and returns its rejection if another Service still holds one of its node ports.
+    /// Simulates applying a Service. Returns a rejection effect if another Service still holds one of its node ports.
     pub(super) fn apply(&mut self, old: Option<&ObjectVersion<'_>>, new: &ObjectVersion<'_>) -> Option<Effect> {
         let ports = |resource: &ObjectVersion<'_>| -> Vec<u32> {
             resource
@@ -154,7 +155,7 @@ impl NodePorts {
             );
             return Some(effect.with_changes(vec![format!("nodePort {port}: Service {}", owner.name)]));
         }
-        // A Service keeps its node ports if the manifest omits them, unless its type has none.
+        // If the manifest omits the node ports, a Service keeps its existing ones, unless its type has no node ports.
         let keeps_ports =
             requested.is_empty() && matches!(new.value.text("spec.type"), Some("NodePort" | "LoadBalancer"));
         for port in old.map(ports).into_iter().flatten().filter(|_| !keeps_ports) {

@@ -35,9 +35,9 @@ pub(super) struct References {
     hosts: BTreeSet<String>,
     /// The names of the PVCs that `volumeClaimTemplates` create, without the ordinal.
     pvc_prefixes: BTreeSet<String>,
-    /// The indexes of the workloads, by each `key=value` of their Pods' labels.
+    /// Maps each Pod label, as `key=value`, to the indexes of the workloads whose Pods have it.
     workloads_by_label: BTreeMap<String, Vec<usize>>,
-    /// The object indexes of the Services that select RocketMQ Pods, by the last `key=value` of the selector.
+    /// The object indexes of the Services that select RocketMQ Pods, keyed by the last `key=value` of each selector.
     services: BTreeMap<String, Vec<usize>>,
     /// True if the RocketMQ operator creates Pods. It mounts ConfigMaps that no manifest refers to.
     has_operator: bool,
@@ -89,7 +89,7 @@ impl References {
         references
     }
 
-    /// Adds the dot-separated parts of the host of every `HOST:PORT` in a text.
+    /// Finds every `HOST:PORT` in `text`, and adds the DNS labels of its host to `hosts`.
     fn add_hosts(&mut self, text: &str) {
         let tokens = text.split(|ch: char| !ch.is_ascii_alphanumeric() && !matches!(ch, '-' | '.' | ':'));
         let hosts = tokens.filter_map(|token| token.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok()));
@@ -135,7 +135,7 @@ pub(super) fn required_objects(workload: &Value) -> Vec<(&'static str, &str)> {
     needed
 }
 
-/// Returns true if an object belongs to the cluster, is needed by its Pods, or selects them.
+/// Returns true if an object belongs to the RocketMQ cluster, is needed by RocketMQ Pods, or selects such Pods.
 pub(super) fn is_related(side: &Side<'_>, object: &Object, value: &Value) -> bool {
     let (kind, name) = (object.identity.kind.as_str(), object.identity.name.as_str());
     if side.workload(object).is_some() || side.component_label(value).is_some() {
@@ -170,7 +170,7 @@ pub(super) fn is_related(side: &Side<'_>, object: &Object, value: &Value) -> boo
     }
 }
 
-/// Returns the RocketMQ workloads that a selector of an object matches.
+/// Returns the RocketMQ workloads that `selector` matches. `object` is the object that contains the selector.
 pub(super) fn selected_workloads<'a>(
     side: &'a Side<'_>,
     object: &'a Object,

@@ -28,6 +28,7 @@ pub(super) enum Strategy {
 }
 
 impl Strategy {
+    /// Reads the update strategy from the manifest of a workload that has `replicas` Pods.
     pub(super) fn new(workload: &Value, replicas: u32) -> Self {
         let is_deployment = workload.at("kind") == "Deployment";
         let strategy = workload.at(if is_deployment { "spec.strategy" } else { "spec.updateStrategy" });
@@ -53,6 +54,7 @@ impl Strategy {
         matches!(self, Self::Rolling { partition: 1.., .. })
     }
 
+    /// Returns how many Pods the strategy stops at once; 0 for `Manual`.
     pub(super) fn max_unavailable(self) -> u32 {
         if let Self::Rolling { unavailable, .. } = self { unavailable } else { 0 }
     }
@@ -118,6 +120,7 @@ impl<'a> Rollout<'a> {
     }
 }
 
+/// Returns true if a broker workload has the configuration of the failover benchmark in docs/modes.md.
 fn matches_failover_benchmark(resource: &ObjectVersion<'_>) -> bool {
     let Some((component, workload)) = resource.component(Role::Broker).zip(resource.workload()) else { return false };
     let has_arg = |field: &str, arg: &str| {
@@ -147,7 +150,7 @@ fn matches_failover_benchmark(resource: &ObjectVersion<'_>) -> bool {
 /// Which servers are down at the worst moment of all concurrent rollouts.
 struct RolloutOutage<'a> {
     comparison: &'a Comparison<'a>,
-    /// The Pods that are down in each broker group, by its index.
+    /// The number of Pods that are down in each broker group, keyed by the group's index.
     down: BTreeMap<usize, u32>,
     /// The broker groups whose master restarts without a failover.
     masterless_groups: BTreeSet<usize>,
@@ -208,6 +211,8 @@ impl<'a> RolloutOutage<'a> {
         self.pods_by_role.get(&role).map_or((0, 0), |(total, down)| (*total, total.saturating_sub(*down)))
     }
 
+    /// Returns the effect of one broker rollout on producers. `show_measured_pause` lets the message quote the
+    /// benchmark.
     fn assess_broker_restart(&self, rollout: &Rollout<'_>, show_measured_pause: bool) -> (Severity, Message) {
         let (new, unready) = (rollout.new, rollout.unready_pod_count(self.comparison));
         if rollout.strategy.max_unavailable() == 0 {
@@ -315,7 +320,8 @@ fn assess_broker_surge(comparison: &Comparison<'_>, workload: &Workload) -> (Sev
 }
 
 /// Reports the effect of each rollout on clients.
-/// This runs after all other checks: the measured failover pause is shown only if no other change can prolong it.
+/// Call this after all other checks, because the measured failover pause is shown only if no other change can prolong
+/// the pause.
 pub(super) fn assess(comparison: &Comparison<'_>, rollouts: &[Rollout<'_>], collector: &mut EffectCollector) {
     let outage = RolloutOutage::new(comparison, rollouts);
     let (controllers, controllers_up) = outage.total_and_running_pods(Role::Controller);

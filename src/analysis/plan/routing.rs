@@ -10,6 +10,7 @@ use crate::cluster::{Listener, Role};
 use crate::collect::CollectOrdered;
 use crate::diagnostic::msg;
 
+/// Reports the Services whose connections the change breaks, and the client addresses that stop working.
 pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_>, collector: &mut EffectCollector) {
     for component in
         comparison.old.inventory.parts.iter().filter(|component| {
@@ -58,6 +59,7 @@ struct ServiceRoute<'a> {
 }
 
 impl ServiceRoute<'_> {
+    /// Returns the effect if the Service stops reaching the server, because of a removal, a selector or a port change.
     fn find_breakage(&self) -> Option<Effect> {
         let (comparison, service) = (self.comparison, self.service);
         let ([old, new], [component, _]) = (self.workloads, self.components);
@@ -81,7 +83,7 @@ impl ServiceRoute<'_> {
         selector.or_else(|| ports.find_map(|port| self.assess_port_change(port, new_service)))
     }
 
-    /// Returns the effect if the new selector misses the old or the new Pods.
+    /// Returns the effect if the new selector fails to match the old Pods or the new Pods.
     /// `is_advertised` is true for an external Service through which clients reach a broker.
     fn assess_selector_change(&self, new_service: &Service, is_advertised: bool) -> Option<Effect> {
         let [component, _] = self.components;
@@ -114,12 +116,14 @@ impl ServiceRoute<'_> {
         Some(if is_used { effect } else { Effect { severity: Severity::Clients, ..effect } })
     }
 
-    /// Returns the container port that a Service port reaches in the old (0) or new (1) Pods.
+    /// Returns the container port that a Service port targets. `side_index` is 0 for the old Pods and 1 for the new
+    /// Pods.
     fn target_port(&self, side_index: usize, port: &ServicePort) -> Option<u16> {
         self.components.get(side_index)?.container.as_ref()?.target_port(port)
     }
 
-    /// Returns whether the old (0) or new (1) server accepts clients on a port; `None` if its config is unknown.
+    /// Returns whether the server accepts clients on `port`; `None` if its config is unknown.
+    /// `side_index` is 0 for the old server and 1 for the new server.
     fn listens_on(&self, side_index: usize, port: Option<u16>) -> Option<bool> {
         let listeners = [self.comparison.old, self.comparison.new]
             .get(side_index)?
@@ -172,13 +176,15 @@ impl ServiceRoute<'_> {
 /// An address that clients are configured with.
 struct ClientAddress {
     text: String,
-    /// Lookup keys, primary key first. The address keeps working if any key equals the primary key of a new address.
+    /// The keys that identify the address, with the primary key first. The address keeps working if at least one of its
+    /// keys is the primary key of an address in the new manifests.
     keys: Vec<String>,
     is_external: bool,
     /// The object index of the Service with this address; `None` for a DNS name of a headless Service.
     service: Option<usize>,
 }
 
+/// Returns every address through which clients can reach the servers of a role.
 fn client_addresses(side: &Side<'_>, role: Role) -> Vec<ClientAddress> {
     let mut addresses = Vec::new();
     for (workload, _) in side.workloads_with_role(role).filter(|(workload, _)| workload.count() > 0) {
@@ -209,13 +215,15 @@ fn headless_addresses(service: &Service, workload: &Workload) -> Vec<ClientAddre
     pods.chain([name.clone()]).map(address).collect()
 }
 
+/// Returns the in-cluster and external addresses of a Service that is not headless. Skips metrics ports.
 fn service_addresses(service: &Service) -> Vec<ClientAddress> {
     let mut addresses = Vec::new();
     for port in service.ports.iter().filter(|port| !is_metrics_port(port)) {
         let internal = format!("{}:{}", service.identity.name, port.port);
         let external_keys = match (service.kind.as_str(), port.node_port.as_deref()) {
             ("LoadBalancer", _) => Some(vec![format!("LoadBalancer {internal}")]),
-            // The Service name is a second key: a manifest that omits `nodePort` keeps the assigned node port.
+            // Add a second key with the Service name, because a manifest that omits `nodePort` keeps the assigned node
+            // port.
             ("NodePort", number) => Some(
                 number
                     .map(|number| format!("NodePort {number}"))

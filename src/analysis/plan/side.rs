@@ -1,4 +1,4 @@
-//! One side of a change, that is, the old or the new manifests: their objects, and the RocketMQ servers among them.
+//! The old or the new manifests of a change, called a side, with their objects and RocketMQ servers.
 
 use std::cell::OnceCell;
 use std::cmp::Ordering;
@@ -52,7 +52,7 @@ pub(super) struct Object {
     pub(super) place: ObjectPath,
     /// The object without its status, as compact JSON text. The parsed form takes ten times the memory.
     pub(super) json: Box<str>,
-    /// The first way in which the object violates the schema of its kind.
+    /// The object's first schema violation, if it has one.
     pub(super) schema_error: Option<Box<Message>>,
 }
 
@@ -92,8 +92,8 @@ impl<'a> Side<'a> {
         Ok([Self::read_filtered(old.0, &[old.1], None, before)?, Self::read_filtered(new.0, &[new.1], None, after)?])
     }
 
-    /// Returns a copy of these live objects, keeping only those that applying `desired` would update or prune. Returns
-    /// `None` unless `self` holds live objects and `desired` holds plain manifests.
+    /// Returns a copy of these live objects that contains only those that an apply of `desired` would update or prune.
+    /// Returns `None` unless `self` holds live objects and `desired` holds plain manifests.
     pub(super) fn restricted_to(&self, desired: &Side<'_>) -> Option<Self> {
         if !self.is_live || desired.is_live {
             return None;
@@ -204,7 +204,8 @@ impl<'a> Side<'a> {
 
     /// Returns the object in these manifests that has the given identity. The last duplicate wins, as in an apply.
     pub(super) fn find_matching_object(&self, identity: &Identity) -> Option<&Object> {
-        // Kinds such as Deployment have moved out of the API group `extensions`, so that group matches any other.
+        // Kinds such as Deployment have moved out of the API group `extensions`, so treat `extensions` as equal to
+        // every group.
         let is_same_group = |object: &&Object| {
             let groups = [identity.group(), object.identity.group()];
             groups.contains(&"extensions") || identity.group() == object.identity.group()
@@ -224,7 +225,8 @@ impl<'a> Side<'a> {
         self.search_objects(|other| (other.kind.as_str(), other.name.as_str()).cmp(&(kind, name)))
     }
 
-    /// Returns the objects for which `compare` returns `Equal`, by binary search. It must order as [`sort_key`] does.
+    /// Returns the objects for which `compare` returns `Equal`. The search is binary, so `compare` must be consistent
+    /// with [`sort_key`].
     fn search_objects(&self, compare: impl Fn(&Identity) -> Ordering) -> ObjectIter<'_> {
         let order = |index: &usize| self.objects.get(*index).map(|object| compare(&object.identity));
         let [start, end] = [Ordering::Equal, Ordering::Greater]
@@ -254,7 +256,8 @@ impl<'a> Side<'a> {
             .filter_map(|component| Some((self.inventory.workload(component)?, component)))
     }
 
-    /// Returns the component label of an object that `rmq` rendered. `managed-by` is unreliable: Helm overwrites it.
+    /// Returns the component label of an object that `rmq` rendered.
+    /// The `managed-by` label cannot identify such an object, because Helm overwrites that label.
     pub(super) fn component_label<'v>(&self, object: &'v Value) -> Option<&'v str> {
         let labels = object.at("metadata.labels");
         let is_rendered = self.has_rmq_objects && labels.field("app.kubernetes.io/name") == "rocketmq";

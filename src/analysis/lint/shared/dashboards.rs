@@ -1,4 +1,4 @@
-//! Exposure of the RocketMQ Dashboard.
+//! Checks whether the RocketMQ Dashboard is exposed outside the Kubernetes cluster.
 
 use crate::analysis::lint::context::LintContext;
 use crate::analysis::lint::server::Server;

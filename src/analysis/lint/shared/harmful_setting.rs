@@ -1,4 +1,4 @@
-//! Config lines that look harmless but are not. A rule declares one with `Check::Setting`.
+//! Config lines that look harmless but are harmful. A rule declares such a line with `Check::Setting`.
 
 use crate::analysis::lint::settings::ServerConfig;
 use crate::cluster::{ConfigEntry, Role};

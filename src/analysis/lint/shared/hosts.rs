@@ -19,7 +19,8 @@ pub(crate) fn is_loopback(host: &str) -> bool {
         || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback() || address.is_unspecified())
 }
 
-/// Returns true for a placeholder that was not replaced by a host: `x.x.x.x`, `<your IP>`, `{公网IP}`, `NODE_IP`.
+/// Returns true for a placeholder that was not replaced by a host, such as `x.x.x.x`, `<your IP>` or `NODE_IP`.
+/// The placeholder can also be in braces, as in `{公网IP}`.
 pub(crate) fn is_placeholder(host: &str) -> bool {
     let lower = host.to_ascii_lowercase();
     let is_name = host.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-_:[]".contains(&byte));
@@ -79,12 +80,12 @@ impl<'a> DnsName<'a> {
     }
 }
 
-/// Returns true if the Pod can resolve names without the cluster DNS.
+/// Returns true if the Pod sets `hostAliases` or `dnsConfig`, so it may resolve names without the cluster DNS.
 fn has_custom_dns(server: &Server<'_>) -> bool {
     server.pod.get("hostAliases").is_some() || server.pod.get("dnsConfig").is_some()
 }
 
-/// Returns why `host`, which names a Pod in the manifests, does not resolve to that Pod.
+/// Returns why `host` does not resolve, if it is meant to name a Pod in the manifests.
 pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, host: &str) -> Option<AddressProblem> {
     if has_custom_dns(server) {
         return None;
@@ -106,7 +107,7 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
     // Service may be in another file.
     let is_wrong = name.pod.map_or(!context.inventory.services.is_empty(), |_| name.service != service);
     if ordinal >= workload.count() {
-        // Only a warning, because the other addresses in the list can still respond.
+        // Report only a warning, because the other addresses in the list can still respond.
         return Some((
             Severity::Warning,
             msg!("Pod `{}` does not exist, because `replicas` is {}", pod, workload.count()),
@@ -117,8 +118,8 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
         .then(|| (Severity::Error, msg!("`{}` is not the Pod's DNS name", host), msg!("use `{}`", correct_name)))
 }
 
-/// Returns the problem if `host` names a Service that does not exist. Skipped unless the input has a Service that
-/// selects `server`, because the Services may be in another file.
+/// Returns a problem if `host` names a Service that does not exist.
+/// Returns `None` if no Service in the input selects `server`, because the Services may then be in another file.
 pub(crate) fn service_name_problem(
     context: &LintContext<'_>,
     server: &Server<'_>,

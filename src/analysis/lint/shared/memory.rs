@@ -20,7 +20,8 @@ pub(crate) fn minimum_usage(jvm: &Jvm) -> u64 {
     heap_and_direct_bytes(jvm).saturating_add(MIN_JVM_OVERHEAD_BYTES)
 }
 
-/// Returns the bytes that a JVM needs: heap and direct memory, plus an overhead of 20 % and at least 64 MiB.
+/// Returns the bytes that a JVM needs: heap and direct memory, plus an overhead. The overhead is 20 %, but at least 64
+/// MiB.
 pub(crate) fn expected_usage(jvm: &Jvm) -> u64 {
     let memory = heap_and_direct_bytes(jvm);
     memory.saturating_add((memory / 5).max(MIN_JVM_OVERHEAD_BYTES))
@@ -30,7 +31,7 @@ fn heap_and_direct_bytes(jvm: &Jvm) -> u64 {
     jvm.heap.saturating_add(jvm.direct.as_ref().map_or(0, |direct| direct.value))
 }
 
-/// Formats bytes in `Gi` if that is exact, and otherwise like [`format_mebibytes`].
+/// Formats bytes in `Gi` if they are a whole number of GiB, and otherwise like [`format_mebibytes`].
 pub(crate) fn format_size(bytes: u64) -> String {
     if bytes > 0 && bytes.is_multiple_of(1 << 30) { format!("{}Gi", bytes >> 30) } else { format_mebibytes(bytes) }
 }

@@ -1,5 +1,5 @@
-//! Finds calls to RocketMQ programs at the wrong path. Official images keep the programs in one directory, which is not
-//! in `PATH`.
+//! Finds commands that call a RocketMQ program at the wrong path.
+//! Official images keep the programs in one directory, which is not in `PATH`.
 
 use crate::analysis::discovery::volume::{self, absolute, is_literal_path};
 use crate::analysis::discovery::{Image, is_shell, shell};
@@ -17,8 +17,8 @@ pub(crate) fn rocketmq_home(server: &Server<'_>) -> Option<String> {
     })
 }
 
-/// Returns the path by which a command calls `program`, if the image has no executable at that path.
-/// `home` is RocketMQ's installation directory. The command is the shell `script` if there is one, and else `args`.
+/// Returns the path with which a command calls `program`, if the image has no executable at that path.
+/// `home` is RocketMQ's installation directory. The function searches `script`, or `args` if there is no script.
 pub(crate) fn find_wrong_program_path<'a>(
     server: &Server<'_>,
     home: &str,

@@ -3,11 +3,11 @@
 use crate::analysis::lint::settings::{ServerConfig, has_placeholder};
 use crate::cluster::{ConfigEntry, Role};
 
-/// For brokers and for controllers: the key of the server's own ID, and the key of its peer list.
+/// Pairs of config keys, one pair for brokers and one for controllers: the server's own Raft ID, and its peer list.
 const PEER_KEYS: [(&str, &str); 2] =
     [("dLegerSelfId", "dLegerPeers"), ("controllerDLegerSelfId", "controllerDLegerPeers")];
 
-/// Returns the name of the self-ID key and the config entry that lists the peers, if the server is a Raft peer.
+/// For a Raft peer, returns the name of the key that holds its own ID, and the config entry that lists all peers.
 pub(crate) fn peer_list(config: &ServerConfig) -> Option<(&'static str, &ConfigEntry)> {
     let [broker_keys, controller_keys] = PEER_KEYS;
     let (id_key, key) = match config.role {

@@ -15,7 +15,7 @@ fn split_addresses(addresses: &str) -> BTreeSet<&str> {
     list
 }
 
-/// Returns true if the host of an address is the DNS name of a Service in the manifests, or of a Pod behind one.
+/// Returns true if the host in `address` names a Service in the manifests, or a Pod that such a Service selects.
 fn is_in_manifests(side: &Side<'_>, address: &str) -> bool {
     let host = address.split(':').next().unwrap_or(address);
     host.split('.').take(2).any(|name| side.has_object("Service", name))
@@ -36,7 +36,7 @@ pub(super) fn assess_domain_change(old: &str, new: &str) -> Option<Verdict> {
     Some(harmful(Severity::Stop, message))
 }
 
-/// Assesses a changed list of name servers.
+/// Assesses a changed list of name servers. `values` is `[old, new]`.
 pub(in crate::analysis::plan) fn assess_name_server_list(
     comparison: &Comparison<'_>,
     values: &[Option<String>; 2],

@@ -21,6 +21,7 @@ pub(in crate::analysis::plan) const PERM_WRITE: u64 = 2;
 const SAFE_THREAD_POOL_SIZES: RangeInclusive<u64> = 4..=64;
 
 impl ChangedSetting<'_> {
+    /// Returns `[old, new]` as numbers, or `None` if either value is missing or not a number.
     fn old_and_new_numbers(&self) -> Option<[u64; 2]> {
         let [old, new] = self.values.each_ref().map(|value| value.as_deref()?.parse().ok());
         Some([old?, new?])
@@ -140,8 +141,8 @@ fn assess_timer_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
             msg!("Timer messages with a delay above {} seconds are rejected", new)
         }),
         "timerPrecisionMs" => unknown(msg!("pending timer messages were scheduled with the old value")),
-        // Pending timer messages are not affected: each timer log entry already records whether its message must be
-        // rolled.
+        // Pending timer messages are not affected. Each timer log entry already records whether its message must be
+        // rolled, that is, rewritten to the commit log.
         "timerRollWindowSlot" if new_timer_settings(context).is_some_and(TimerConfig::rolls_within_retention) => {
             Verdict::Harmless("timer messages are rewritten before their retention expires")
         }

@@ -50,7 +50,7 @@ struct ChangedSetting<'a> {
     values: [Option<String>; 2],
 }
 
-/// Pairs the old and new config files of a workload's servers. Returns `None` if any of the files is unknown.
+/// Pairs the old and new config files of a workload's servers. Returns `None` if at least one file is unknown.
 pub(super) fn file_pairs<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'_>) -> Option<Vec<FilePair<'a>>> {
     record_renamed_config_maps(pair, transition);
     let [before, after] = pair.workloads()?;
@@ -106,6 +106,7 @@ fn mounted_config_map_names<'a>(pair: &ObjectPair<'a>) -> Vec<[&'a str; 2]> {
     sources.flatten().map(|(old, new)| [old.name.as_str(), new.name.as_str()]).collect()
 }
 
+/// Records in `transition` each ConfigMap that replaces a differently named one in a volume of the workload.
 fn record_renamed_config_maps(pair: &ObjectPair<'_>, transition: &mut Transition<'_>) {
     let Some([before, after]) = pair.workloads() else { return };
     for [old, new] in mounted_config_map_names(pair).into_iter().filter(|[old, new]| old != new) {
@@ -234,7 +235,8 @@ pub(super) fn assess_file(
         let (map, config_map) = resource.side.inventory.config_map_at(&resource.object.place)?;
         Some(FileId { map, entry: config_map.entries.iter().position(|entry| entry.key == name)? })
     });
-    // True if all workloads that read the file are themselves added or removed. Their assessment then covers the file.
+    // Returns true if every workload that reads the file is itself added or removed. The assessment of those workloads
+    // then covers the file.
     let is_unpaired = |resource: &ObjectVersion<'_>, other: &ObjectVersion<'_>, id| {
         let mut readers = resource
             .side
@@ -267,7 +269,8 @@ pub(super) fn assess_file(
     vec![(change.text(), verdict)]
 }
 
-/// Returns true for `users.yml`, the ACL file that `rmq` adds or removes when ACL is switched on or off.
+/// Returns true if `name` is `rmq`'s ACL file, `users.yml`, and the change switches ACL on or off.
+/// `rmq` adds or removes the file with that switch.
 fn is_acl_file(pair: &ObjectPair<'_>, name: &str) -> bool {
     pair.is_rendered_by_rmq() && name == "users.yml" && pair.comparison.changed_acl_requirement().is_some()
 }

@@ -10,10 +10,11 @@ use crate::diagnostic::msg;
 
 /// How a list of peers changes.
 enum MembershipChange {
-    /// The same number of peers, with other ids or addresses.
+    /// Peers have different IDs or addresses, so neither list merely extends the other.
     Replaced,
     /// Peers are removed, but the rest still form a quorum of the old list, even while one of them restarts.
     ShrunkSafely,
+    /// Peers are removed, and the rest lose the quorum of the old list, at least while one of them restarts.
     Shrunk,
     /// Peers are added. The new peers, which have no data, are a minority.
     Grown,

@@ -58,7 +58,7 @@ pub(super) fn assess_eviction_policy(pdb: &ObjectVersion<'_>) -> Verdict {
     }
 }
 
-/// Returns true if the Pods that an old PodDisruptionBudget protects still exist afterwards.
+/// Returns true if an old PodDisruptionBudget protects Pods that still exist after the change.
 pub(super) fn still_selects_pods(comparison: &Comparison<'_>, pdb: &ObjectVersion<'_>) -> bool {
     selected_workloads(comparison.new, pdb.object, &json::parse_selector(pdb.value.at("spec.selector")))
         .next()

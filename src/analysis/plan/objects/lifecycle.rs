@@ -11,6 +11,7 @@ use crate::analysis::plan::workload::scaling;
 use crate::analysis::plan::{Effect, Severity, side, topics};
 use crate::diagnostic::msg;
 
+/// Returns true for a `PodMonitor`, `ServiceMonitor` or `PrometheusRule`, or a ConfigMap with a Grafana dashboard.
 pub(super) fn is_monitoring(resource: &ObjectVersion<'_>) -> bool {
     let is_dashboard =
         resource.kind() == "ConfigMap" && !resource.side.references().objects.contains(&resource.object.label());
@@ -73,6 +74,7 @@ pub(super) fn assess_network_policy(comparison: &Comparison<'_>) -> Verdict {
     }
 }
 
+/// Records the effect of an object that the new manifests no longer contain.
 pub(super) fn assess_removed(
     comparison: &Comparison<'_>,
     old: &ObjectVersion<'_>,
@@ -97,7 +99,7 @@ pub(super) fn assess_removed(
     collector.add(Rank::Routine, &old.object.label(), Effect::new(Severity::Behind, message));
 }
 
-/// Assesses what happens if a removed object is pruned; `None` if the new manifests do not need the object.
+/// Assesses the deletion of a removed object by pruning; `None` if the new manifests do not need the object.
 fn assess_pruning(comparison: &Comparison<'_>, old: &ObjectVersion<'_>) -> Option<Verdict> {
     let (name, references) = (&old.object.identity.name, comparison.new.references());
     let is_bound =

@@ -92,12 +92,13 @@ pub(in crate::analysis::plan) fn pod_verdict(pair: &ObjectPair<'_>, path: &[&str
     }
 }
 
+/// Returns true if an annotation key looks like a checksum that restarts the Pods when their config changes.
 pub(in crate::analysis::plan) fn is_checksum(key: &str) -> bool {
     key.contains("checksum") || key.ends_with("-hash")
 }
 
-/// Assesses a changed checksum annotation. It is harmless only if the ConfigMaps or Secrets it may hash are in the
-/// input.
+/// Assesses a changed checksum annotation. The change is harmless only if the input contains the ConfigMaps or Secrets
+/// that the checksum may cover.
 fn assess_checksum(pair: &ObjectPair<'_>, key: &str) -> Verdict {
     let is_missing = |(kind, name): &(&str, &str)| {
         (*kind == "ConfigMap" || (*kind == "Secret" && key.contains("secret")))

@@ -17,6 +17,7 @@ use super::verdict::{NOT_ASSESSED, Verdict};
 use super::{Effect, Severity, agent};
 use crate::diagnostic::msg;
 
+/// Records the effect of each added, changed or removed object, except for RocketMQ workloads that exist on both sides.
 pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_>, collector: &mut EffectCollector) {
     let mut node_ports = NodePorts(comparison.old.status.node_ports.clone());
     for (old, new) in comparison.objects_to_apply() {
@@ -70,6 +71,7 @@ fn assess_update(
     }
 }
 
+/// Records the verdict on each changed field. Pod template changes of an auxiliary workload become one restart effect.
 fn record_changes(
     pair: &ObjectPair<'_>,
     changes: &[Change<'_>],
@@ -92,6 +94,7 @@ fn record_changes(
     }
 }
 
+/// Returns the verdict on any change to an object of the dashboard, exporter or toolbox.
 pub(super) fn assess_auxiliary_change() -> Verdict {
     Effect::new(
         Severity::Small,
@@ -141,8 +144,8 @@ fn assess_creation(
     }
     match lifecycle::assess_added(comparison, &resource) {
         verdict if !is_kind_missing => collector.record(&label, String::new(), verdict),
-        // The old state of this kind is unknown. That is acceptable if the new object is harmless, except for the kinds
-        // below.
+        // The old state of this kind is unknown. If the new object is harmless, its old state does not matter, except
+        // for the kinds below.
         Verdict::Harmless(_)
             if !matches!(
                 resource.kind(),
@@ -160,7 +163,7 @@ fn assess_creation(
     }
 }
 
-/// Returns the API server's rejection of an object that violates its schema or requests a node port that is in use.
+/// Returns a rejection effect if the object violates its schema, or requests a node port that is in use.
 fn find_api_rejection(
     old: Option<&ObjectVersion<'_>>,
     new: &ObjectVersion<'_>,

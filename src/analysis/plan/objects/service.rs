@@ -79,6 +79,8 @@ pub(super) fn newly_exposed_verdict() -> Verdict {
     harmful(Severity::Small, msg!("These objects expose RocketMQ or RocketMQ Dashboard outside the Kubernetes cluster"))
 }
 
+/// Returns true if the Service `new` still has the old `port`, with the same number, `targetPort` and node port.
+/// An omitted node port counts as unchanged.
 fn is_port_unchanged(port: &ServicePort, new: &Service) -> bool {
     let node_port = |port: &ServicePort| port.node_port.as_deref().copied();
     new.ports.iter().any(|other| {
