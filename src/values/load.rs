@@ -74,7 +74,8 @@ impl Input {
         }
     }
 
-    /// Returns the merge precedence. As in Helm, it does not depend on the order on the command line.
+    /// Returns the merge precedence: a higher number overrides a lower one. As in Helm, the precedence depends on the
+    /// type of input, not on its position in the command line.
     fn precedence(&self) -> u8 {
         match self {
             Self::File(_) | Self::Document { .. } | Self::Item { .. } => 0,
@@ -104,12 +105,13 @@ pub struct Loaded {
 }
 
 impl Loaded {
-    /// Returns the location of a value, or of its nearest ancestor that an input sets.
+    /// Returns the source location of the value at `path`. If no input sets that value, uses the nearest ancestor that
+    /// is set.
     pub fn location(&self, path: &str) -> Option<Location> {
         path::walk(&self.tree, path).node.location
     }
 
-    /// Returns the location of a key, or of its nearest ancestor key.
+    /// Returns the source location of the key at `path`. If no input has that key, uses the nearest ancestor key.
     pub fn key_location(&self, path: &str) -> Option<Location> {
         path::walk(&self.tree, path).entry.and_then(|entry| entry.key_location).or_else(|| self.location(path))
     }

@@ -1,4 +1,5 @@
-//! The values that configure a cluster: user input, merged as in Helm, validated per field and filled in with defaults.
+//! The values that configure a cluster. This module merges the user's inputs as Helm does, validates each field and
+//! applies defaults.
 //!
 //! Inputs → merged tree → validation against the field table → [`Values`].
 //! Cross-field checks and knowledge of RocketMQ's behaviour belong in later stages, not here.

@@ -94,6 +94,7 @@ impl Printer<'_> {
     }
 }
 
+/// Returns true for a scalar, an empty mapping or an empty list.
 fn is_leaf(node: &Node) -> bool {
     match &node.value {
         Value::Mapping(mapping) => mapping.is_empty(),

@@ -1,5 +1,5 @@
-//! Generates the values file for `rmq init`: the most commonly set fields with their descriptions, and a pinned
-//! version.
+//! Generates the values file for `rmq init`. The file pins the RocketMQ version, and lists the most commonly set fields
+//! with their descriptions.
 
 use std::fmt::Write;
 
@@ -151,7 +151,7 @@ impl StarterWriter {
         self.write_field("", path, &write::block(&Node::generated(default), 0));
     }
 
-    /// Writes a field below its description. `comment_prefix` is `# ` for a commented-out example, else empty.
+    /// Writes a field below its description. `comment_prefix` is `# ` for a commented-out example, and empty otherwise.
     fn write_field(&mut self, comment_prefix: &str, path: &str, value: &str) {
         self.write_description(path);
         self.write_line(indent_of(path), &format!("{comment_prefix}{}: {value}", last_path_segment(path)));
@@ -215,6 +215,7 @@ fn display_width(text: &str) -> usize {
     text.chars().map(|character| if character.is_ascii() { 1 } else { 2 }).sum()
 }
 
+/// Returns the indentation of the field at a dotted path: two spaces per level.
 fn indent_of(path: &str) -> usize {
     path.matches('.').count() * 2
 }

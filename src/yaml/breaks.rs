@@ -1,7 +1,9 @@
-//! Unicode line breaks (NEL, LS, PS), which end a line in Kubernetes (YAML 1.1) but not in our parser (YAML 1.2).
+//! Handles the Unicode line breaks NEL (U+0085), LS (U+2028) and PS (U+2029). They end a line in Kubernetes (YAML 1.1),
+//! but not in the parser that `rmq` uses (YAML 1.2).
 //!
-//! They are replaced with line feeds before parsing, so both parsers see the same structure. Inside a scalar, only NEL
-//! becomes a line feed, while LS and PS are preserved. This module therefore decodes the scalars that contain them.
+//! This module replaces them with line feeds before parsing, so that both parsers see the same structure. Inside a
+//! scalar, Kubernetes converts only NEL to a line feed, and keeps LS and PS. This module therefore decodes such scalars
+//! itself.
 
 use crate::diagnostic::msg;
 use std::ops::Range;
@@ -93,6 +95,7 @@ fn skip_first_char(text: &str) -> &str {
     rest.as_str()
 }
 
+/// Writes line feeds, LS and PS as the escape sequences of a double-quoted scalar.
 fn escape_breaks(breaks: &str) -> String {
     breaks.replace('\n', "\\n").replace('\u{2028}', "\\L").replace('\u{2029}', "\\P")
 }
@@ -102,6 +105,7 @@ fn normalize_break(ch: char) -> char {
     if matches!(ch, '\u{2028}' | '\u{2029}') { ch } else { '\n' }
 }
 
+/// Decodes a quoted scalar with the YAML parser. Returns `None` if parsing fails.
 fn unescape(quoted: &str) -> Option<String> {
     let mut decoded = None;
     let sink = |item: event::SpannedEvent<'_>| {

@@ -63,7 +63,8 @@ impl<'de> Deserializer<'de> for &'de Node {
         }
     }
 
-    /// Calls only `visit_map`, so that the derived `visit_seq` of each struct stays out of the WebAssembly modules.
+    /// Reads a struct from a mapping or a list. Both cases call `visit_map`, so that the WebAssembly modules need not
+    /// include each struct's derived `visit_seq`.
     fn deserialize_struct<V: Visitor<'de>>(
         self,
         _name: &'static str,

@@ -17,7 +17,7 @@ pub(super) struct ValuesDocument {
 
 /// Returns the first non-empty document of a file, or the first document if all are empty.
 ///
-/// The error is the byte offset at which parsing failed.
+/// The error holds the byte offset at which parsing failed, if that offset is known.
 pub(super) fn parse_values_document(text: &str) -> Result<ValuesDocument, Option<usize>> {
     let source = Sources::new().add("", "");
     let parse_span = |span| {

@@ -31,7 +31,7 @@ pub fn edit(text: &str, path: &FieldPath, value: Option<Node>) -> Result<Vec<Edi
     Ok(edits.into_iter().map(shift).collect())
 }
 
-/// Returns the path to delete: the outermost ancestor whose only content is the value at `path`, or `path` itself.
+/// Returns the path to delete. If deleting `path` would leave its ancestors empty, returns the outermost such ancestor.
 fn outermost_removable_path(document: &ValuesDocument, mut path: FieldPath) -> FieldPath {
     loop {
         let mut parent = path.clone();

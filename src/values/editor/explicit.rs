@@ -1,4 +1,4 @@
-//! The values that a file sets explicitly, and the defaults that follow from its mode.
+//! Reads the values that a file sets explicitly, and the defaults that depend on its `mode`.
 
 use super::context::top_level_value;
 use super::document;

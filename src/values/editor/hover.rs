@@ -72,6 +72,7 @@ fn config_key_hover(text: &str, name: &str, range: Range<usize>) -> Option<Hover
     })
 }
 
+/// Formats a version range in Chinese.
 fn format_range_zh(range: &VersionRange) -> String {
     match (range.first, range.last) {
         (None, None) => "所有版本".to_owned(),

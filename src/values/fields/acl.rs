@@ -34,7 +34,7 @@ section! {
 }
 
 section! {
-    /// A permission of an ACL user. Either `topic` or `group` is empty.
+    /// A permission of an ACL user on one topic or consumer group. A rule sets either `topic` or `group`, not both.
     AccessRule;
     "topic" topic: String = Kind::optional_text(&format::RESOURCE),
         "The topic that the rule applies to, or `*` for all topics.",

@@ -18,7 +18,7 @@ pub const COMMON: &[Field] = Workload::FIELDS;
 section! {
     /// User customizations of a component's Pods and related objects.
     ///
-    /// The lists hold Kubernetes API objects verbatim.
+    /// The list fields hold Kubernetes API objects exactly as the user wrote them.
     Workload {
         resources: Resources,
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -81,7 +81,7 @@ pub(super) const PROBES_FIELD: &[Field] = &[Field::new(
 )];
 
 section! {
-    /// User overrides for the generated probes. Each is a mapping, which is empty if unset.
+    /// The user's overrides for the generated probes. Each field is a mapping, which is empty if the user sets nothing.
     Probes;
     "startup" startup: Node = Kind::Object(Fragment::Probe),
         "Fields to override in the container's `startupProbe`.",

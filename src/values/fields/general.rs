@@ -10,7 +10,8 @@ use crate::values::schema::{Kind, format};
 use crate::values::{Mode, PullPolicy};
 use crate::yaml::{FieldPath, Node, Value};
 
-/// Returns the field whose default differs in this mode, as (field path, default), if there is one.
+/// Returns the path and default of the field that has a special default in this mode. A mode has at most one such
+/// field.
 pub(in crate::values) fn mode_default(mode: Mode) -> Option<(FieldPath, Value)> {
     match mode {
         Mode::Controller | Mode::Replicated => None,
@@ -19,7 +20,8 @@ pub(in crate::values) fn mode_default(mode: Mode) -> Option<(FieldPath, Value)> 
     }
 }
 
-/// Returns the mode to use if `mode` is unset. RocketMQ 4 has no controllers, so it defaults to DLedger.
+/// Returns the mode to use if `mode` is unset: `dledger` for RocketMQ 4, which has no controllers, and `controller`
+/// otherwise.
 pub(in crate::values) fn implied_mode(version: Option<&str>) -> Mode {
     if version.is_some_and(|version| version.starts_with("4.")) { Mode::Dledger } else { Mode::Controller }
 }

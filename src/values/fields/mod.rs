@@ -2,12 +2,14 @@
 
 /// Declares a section of the values: a struct, and the `FIELDS` that drive its validation, defaults and documentation.
 ///
-/// Each field is written as `"key" field: Type = kind, "English", "Chinese";`. A trailing `hidden` marks it as secret.
-/// Both descriptions are user-visible output.
+/// Each field is written as `"key" field: Type = kind, "English", "Chinese";`. A trailing `hidden` marks the field as
+/// secret. Users see both descriptions.
 ///
-/// Struct fields listed in braces after the name get no entry in `FIELDS`; components use this for the shared
-/// `workload` field. `+ entry;` does the opposite: it adds an entry to `FIELDS` without a struct field. Components use
-/// it for `resources`, whose defaults differ per component.
+/// A struct field in braces after the section's name gets no entry in `FIELDS`. Components declare their shared
+/// `workload` field this way.
+///
+/// A line `+ entry;` adds an entry to `FIELDS` without a struct field. Components declare `resources` this way, because
+/// its defaults differ per component.
 macro_rules! section {
     (
         $(#[$attribute:meta])+

@@ -29,7 +29,7 @@ section! {
 }
 
 section! {
-    /// How Prometheus discovers the servers.
+    /// The settings of the `PodMonitor`, through which Prometheus discovers the Pods to scrape.
     PodMonitor;
     "enabled" enabled: bool = Kind::Switch(false),
         "Whether to create the PodMonitor.",
@@ -68,7 +68,7 @@ section! {
 }
 
 section! {
-    /// The separate exporter that 4.9.x needs.
+    /// The Prometheus exporter for RocketMQ 4.9.x, which has no built-in metrics.
     Exporter { #[serde(flatten)] workload: Workload };
     "image" image: String = Kind::optional_text(&format::IMAGE),
         "The exporter image. There is no default, because RocketMQ does not publish one.",
@@ -88,7 +88,7 @@ section! {
 }
 
 section! {
-    /// The Deployment in which `mqadmin` is run.
+    /// The Deployment in which users run `mqadmin`.
     Toolbox { #[serde(flatten)] workload: Workload };
     "enabled" enabled: bool = Kind::Switch(true),
         "Whether to deploy the toolbox Pod for `mqadmin`.",

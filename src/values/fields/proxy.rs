@@ -31,6 +31,7 @@ section! {
     "jvm" jvm: Jvm = Kind::Section(&[&[heap_field("512Mi"), JVM_OPTIONS_FIELD]]),
         "JVM settings for the proxies.",
         "Proxy 的 JVM 设置。";
-    // A proxy must query a name server within three seconds of starting. With TLS and less CPU, it can time out.
+    // A starting proxy must query a name server within three seconds. With TLS, that query can time out if the proxy
+    // has less CPU than this default.
     + resources_field(&[&[requests_field(&[("cpu", "500m"), ("memory", "1Gi")]), limits_field(&[])]]);
 }

@@ -1,4 +1,4 @@
-//! Applies defaults to the merged user values, so that every field has a value, in definition order.
+//! Applies defaults to the merged user values. The result has every field, in definition order.
 //!
 //! A value without a source location is a default. `null` selects the default of a field, or of every field in a
 //! section. There is one exception: as in Helm, an explicit `limits: null` removes the default limits. An empty
@@ -41,6 +41,7 @@ fn value_or_default(kind: &Kind, user_value: Option<&Node>) -> Node {
     }
 }
 
+/// Merges the user's quantities over `defaults`. An explicit `null` removes one entry, or the whole default map.
 fn merge_quantities(defaults: &[(&str, &str)], user_value: Option<&Node>) -> Node {
     let mut mapping = Mapping::new();
     let keeps_default = user_value.is_none_or(|node| !is_null(node) || node.is_omitted());
@@ -65,6 +66,7 @@ fn list_with_defaults(fields: Fields, user_value: &Node) -> Node {
     Node { value: filled_items.into(), location: user_value.location }
 }
 
+/// Applies `transform` to each value of a mapping, and drops the entries that are null.
 fn map_non_null_values(user_value: &Node, transform: impl Fn(&Node) -> Node) -> Node {
     let mut mapping = Mapping::new();
     for entry in user_value.as_mapping().into_iter().flatten().filter(|entry| !is_null(&entry.value)) {

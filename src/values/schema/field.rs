@@ -48,7 +48,7 @@ pub enum Kind {
         /// The maximum.
         max: i64,
     },
-    /// A string. It is required if it has no default, and may be empty only if the default is empty.
+    /// A string. A field without a default is required. The string may be empty only if the default is empty.
     Text {
         /// The value to use if the field is unset; `None` makes the field required.
         default: Option<&'static str>,
@@ -129,7 +129,7 @@ impl Kind {
         Self::Number { default: Some(default), min: 1, max: 65_535 }
     }
 
-    /// Returns the field type for a port number, where 0 means that `rmq` or Kubernetes chooses the port.
+    /// Returns the field type for an optional port number. The value 0 lets `rmq` or Kubernetes choose the port.
     pub const fn optional_port(default: i64) -> Self {
         Self::Number { default: Some(default), min: 0, max: 65_535 }
     }

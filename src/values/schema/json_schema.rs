@@ -11,8 +11,8 @@ type JsonMembers = Vec<(&'static str, Value)>;
 
 /// Returns the JSON Schema for `fields`, with descriptions in the given language. The output is deterministic.
 ///
-/// The schema accepts everything that [`read`](super::read) accepts. Only `rmq` itself validates Kubernetes types and
-/// formats that have no pattern. `null` means unset.
+/// The schema accepts everything that [`read`](super::read) accepts. It does not check Kubernetes types, or formats
+/// that have no pattern; only `rmq` checks those. `null` means unset.
 pub fn schema(fields: Fields, title: &str, description: &str, language: Language) -> String {
     let draft = "http://json-schema.org/draft-07/schema#".into();
     let mut root = vec![("$schema", draft), ("title", title.into()), ("description", description.into())];
@@ -95,7 +95,7 @@ fn map_schema(key_format: &Format, value_schema: JsonMembers) -> JsonMembers {
     ]
 }
 
-/// Returns the default of a field, if it has one. A section has none: its fields have their own.
+/// Returns the default of a field, if it has one. A section has no default, because each of its fields has its own.
 pub fn default(kind: &Kind) -> Option<Value> {
     match kind {
         Kind::Section(_) | Kind::Any => None,

@@ -16,8 +16,8 @@ pub(crate) fn merge(base: &mut Mapping, overlay: Mapping) {
     }
 }
 
-/// Warns about each empty key (`broker:`) in `overlay` that unsets values in `base`.
-/// This typically happens when the user comments out all children of the key.
+/// Warns if a key without a value in `overlay`, such as `broker:`, unsets values in `base`. This typically happens when
+/// the user comments out all children of the key.
 pub(crate) fn empty_key_warnings(base: &Mapping, overlay: &Mapping, path: &str) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for entry in overlay {

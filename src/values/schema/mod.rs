@@ -1,5 +1,5 @@
-//! Merges and validates user-written YAML mappings, applies defaults and generates documentation, all from a table of
-//! field definitions.
+//! Processes user-written YAML mappings according to a table of field definitions. This module merges and validates the
+//! mappings, applies defaults and generates documentation.
 //!
 //! Only the field tables and the string formats know about RocketMQ.
 

@@ -40,6 +40,7 @@ pub(crate) fn walk<'a>(root: &'a Node, path: &str) -> PathLookup<'a> {
     walk
 }
 
+/// Returns the child that a key or list index selects. For a mapping, also returns the child's entry.
 fn child_at_segment<'a>(node: &'a Node, segment: &str) -> Option<(&'a Node, Option<&'a Entry>)> {
     if let Some(items) = node.as_sequence() {
         return Some((items.get(segment.parse::<usize>().ok()?)?, None));

@@ -9,7 +9,8 @@ use crate::yaml::{Node, Value};
 /// Kubernetes lists whose items have a `name` and a user-defined `value`.
 const NAME_VALUE_LIST_FIELDS: [&str; 2] = ["env", "httpHeaders"];
 
-/// Returns a copy of `node` with every secret masked. `key` is the node's key, which may itself indicate a secret.
+/// Returns a copy of `node` with every secret masked. `key` is the node's key: a name such as `password` marks the node
+/// as secret.
 pub fn without_secrets(key: &str, node: &Node) -> Node {
     let mut masked = node.clone();
     Masker::default().mask_untyped_entry(key, &mut masked);
@@ -23,10 +24,11 @@ pub(crate) fn mask(fields: Fields, node: &mut Node) -> Vec<Location> {
     masker.locations
 }
 
+/// Masks the secrets in a tree of values, and records their source locations.
 #[derive(Default)]
 struct Masker {
     locations: Vec<Location>,
-    /// Whether to also mask free text in `command`, `args` and ConfigMap `data`, except tokens known to be safe.
+    /// Whether to also mask free text in `command`, `args` and ConfigMap `data`. Known safe tokens stay visible.
     masks_commands: bool,
 }
 

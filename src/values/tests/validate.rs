@@ -37,6 +37,7 @@ pub(super) fn load_valid_values(text: &str) -> Loaded {
     load(&sources, &inputs).value.unwrap_or_else(|| panic!("{text}: {:?}", formatted_findings(text)))
 }
 
+/// Checks cases of the form (input, expected diagnostics), in the format of `formatted_findings`.
 pub(super) fn assert_findings(cases: &[(&str, &str)]) {
     for (text, want) in cases {
         assert_eq!(formatted_findings(text).join("\n"), *want, "{text}");

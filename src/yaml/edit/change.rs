@@ -113,7 +113,8 @@ fn child_or_insert<'a>(node: &'a mut Node, step: &Step) -> Result<&'a mut Node, 
     }
 }
 
-/// Replaces the list items in the range `replaced` with `items`. The range is relative to the index that ends `path`.
+/// Replaces a range of list items with `items`. `path` ends with a list index, and `replaced` is relative to that
+/// index: `0..1` replaces the item, and `0..0` inserts before it.
 fn splice(node: &mut Node, path: &FieldPath, replaced: Range<usize>, items: &[Node]) -> Result<(), CannotEdit> {
     let mut parent = path.clone();
     let Some(Step::Index(index)) = parent.pop() else { return Err(CannotEdit::NoSuchPlace) };

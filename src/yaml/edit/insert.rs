@@ -42,6 +42,7 @@ pub(super) fn plan_insertion(
     Ok(vec![tree.build_edit(end..end, &format!("\n{indent}{entry}"))])
 }
 
+/// Returns the edit that inserts `value` as child number `index` of a flow collection (`{…}` or `[…]`).
 fn flow_insertion_edit(parent: &SyntaxNode, step: &Step, value: &Node, index: usize) -> Edit {
     let mut text = String::new();
     if let Step::Key(name) = step {

@@ -3,9 +3,9 @@
 //! A change is translated into byte-range replacements. Inserted text uses the surrounding line endings and
 //! indentation.
 //!
-//! A trailing comment belongs to its key and is kept when the value is replaced. Comment lines directly above a key or
-//! item, in the same column, are removed with it; a blank line detaches them. Comments above the first key of the
-//! document are its header and are always kept.
+//! A trailing comment belongs to its key and is kept when the value is replaced. Removing a key or item also removes
+//! the comment lines directly above it, if they start in the same column. A blank line detaches those comments.
+//! Comments above the first key are the document's header and are always kept.
 //!
 //! **Invariant:** an edit is returned only after the edited text has been reparsed and yields the expected value.
 
@@ -52,7 +52,7 @@ string_enum! {
         Tagged = "the field's path has a YAML tag",
         /// The key is duplicated.
         Duplicated = "the key is duplicated",
-        /// The entry has an explicit `?` key, or another layout than `key: value` or `- item`.
+        /// The entry is not written as `key: value` or `- item`. For example, it has an explicit `?` key.
         UnusualLayout = "the field uses unusual YAML syntax",
         /// Reparsing the edited text would not yield the expected value.
         NotReadBack = "an in-place edit would change the meaning",
@@ -112,7 +112,8 @@ pub fn apply_changes(text: &str, changes: &[Change]) -> Result<String, CannotEdi
     }
 }
 
-/// Returns the edits that apply all changes to a document. `before` is its parsed tree, `expected` the result.
+/// Returns the edits that apply all changes to a document. `before` is the parsed `text`, and `expected` is the tree
+/// after the changes.
 ///
 /// # Errors
 ///
@@ -132,8 +133,10 @@ pub fn plan_all(text: &str, before: &Node, changes: &[Change], expected: &Node) 
     Ok(vec![single_diff_edit(text, &after)])
 }
 
-/// Makes the changes independent of each other, so that all can be planned against the original text. The path of each
-/// `Set` is cut after its first missing key or index, and `Set` changes that then share a path are merged.
+/// Makes the changes independent of each other, so that all can be planned against the original text.
+///
+/// The path of each `Set` is cut after its first missing key or index. If several `Set` changes then have the same
+/// path, they are merged.
 fn coalesce_changes(before: &Node, changes: &[Change], expected: &Node) -> Vec<Change> {
     let hoist = |change: &Change| match change {
         Change::Set(path, value) => append_as_insert(before, path, value).unwrap_or_else(|| {
@@ -259,7 +262,8 @@ fn edits_for_change(
     }
 }
 
-/// Truncates `path` after its first missing step, and wraps `value` in collections for the removed steps.
+/// Shortens `path` so that only its last step is missing in `before`. Wraps `value` in one mapping or list for each
+/// removed step. For example, if `a` is missing, `a.b = 1` becomes `a = {b: 1}`.
 fn hoist_to_missing_step(before: &Node, path: &FieldPath, value: &Node) -> (FieldPath, Node) {
     let (mut path, mut value) = (path.clone(), value.clone());
     while before.at(&path).is_none() {

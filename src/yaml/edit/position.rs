@@ -37,6 +37,7 @@ impl SyntaxTree<'_> {
         Ok((entry, self.line_end_after_value(parent.child(index)?.range.end.max(entry.indicator_end))?))
     }
 
+    /// Returns the position of the key in `range`. Fails unless only spaces and dashes precede it, and a colon follows.
     fn key_position(&self, range: &Range<usize>) -> Result<EntryPosition, CannotEdit> {
         let before = self.line_prefix(range.start);
         let rest = self.text.get(range.end..).unwrap_or_default();
@@ -65,6 +66,7 @@ impl SyntaxTree<'_> {
         Ok(EntryPosition { start, indicator_end: start + 1, column, is_list_item: true })
     }
 
+    /// Returns the offset of the first `-` that starts a line at `column`. Skips the first line of `search_range`.
     fn find_dash(&self, search_range: Range<usize>, column: usize) -> Option<usize> {
         let mut line = self.next_line_start(search_range.start);
         while line < search_range.end {
@@ -108,7 +110,8 @@ impl SyntaxTree<'_> {
         if rest.is_empty() || rest.starts_with('#') { Ok(end) } else { Err(CannotEdit::UnusualLayout) }
     }
 
-    /// Returns the start of the comment lines attached to the entry at `offset`, or of the entry's line if it has none.
+    /// Returns the offset of the comment lines attached to the entry at `offset`. Without such comments, returns the
+    /// start of the entry's line.
     pub(super) fn attached_comments_start(&self, offset: usize) -> usize {
         let column = self.line_prefix(offset).len();
         let mut start = self.line_start(offset);

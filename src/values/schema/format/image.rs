@@ -87,7 +87,8 @@ fn is_registry_host(component: &str) -> bool {
     component.contains(['.', ':']) || component == "localhost"
 }
 
-/// Parses a reference, but rejects one such as `Apache/rocketmq`, which runtimes would pull from a host named `Apache`.
+/// Parses a reference, and rejects it if its registry looks like a Docker Hub user name. For example, container
+/// runtimes would pull `Apache/rocketmq` from a host named `Apache`.
 fn parse_unambiguous(text: &str) -> Option<Reference<'_>> {
     Reference::parse(text).filter(|reference| reference.registry.is_none_or(is_registry_host))
 }
@@ -125,7 +126,8 @@ fn is_repository_path(text: &str) -> bool {
     text.len() <= 255 && text.split('/').all(is_path_component)
 }
 
-/// Returns true for lower-case letters and digits, separated by one `.`, one or two `_`, or any number of `-`.
+/// Returns true for one component of a repository path: groups of lower-case letters and digits. Between two groups,
+/// the separator is `.`, `_`, `__` or one or more `-`.
 fn is_path_component(text: &str) -> bool {
     let is_alphanumeric = |ch: char| ch.is_ascii_lowercase() || ch.is_ascii_digit();
     let is_separator = |part: &str| matches!(part, "." | "_" | "__") || part.bytes().all(|byte| byte == b'-');

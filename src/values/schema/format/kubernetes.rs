@@ -92,7 +92,7 @@ fn check_quantity(text: &str) -> Result<(), FormatError> {
     })
 }
 
-/// Returns true if the suffix would be valid in a different letter case.
+/// Returns true if a quantity's suffix matches a known suffix when case is ignored, as in `2gi`.
 fn has_wrong_case(text: &str) -> bool {
     let number = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     let suffix = text.get(number.len()..).unwrap_or_default().to_ascii_lowercase();

@@ -52,6 +52,7 @@ impl Format {
     }
 }
 
+/// Returns `FormatError::Plain` unless `is_valid` is true.
 fn require(is_valid: bool) -> Result<(), FormatError> {
     if is_valid { Ok(()) } else { Err(FormatError::Plain) }
 }
@@ -83,7 +84,7 @@ fn has_no_control_chars(text: &str) -> bool {
     !text.chars().any(char::is_control)
 }
 
-/// Returns true for one to `max_digits` digits.
+/// Returns true if `text` consists of at least one and at most `max_digits` digits.
 fn is_number(text: &str, max_digits: usize) -> bool {
     (1..=max_digits).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit())
 }

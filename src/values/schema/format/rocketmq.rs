@@ -135,8 +135,8 @@ fn check_jvm_option(text: &str) -> Result<(), FormatError> {
     )
 }
 
-/// Returns true if the JVM option takes a string value, which may contain spaces.
-/// The JVM fails to start if any other option contains a space.
+/// Returns true if the JVM option takes a string value. Only such options may contain spaces: a space in another option
+/// stops the JVM from starting.
 fn option_allows_spaces(first_word: &str) -> bool {
     match first_word.strip_prefix("-XX:") {
         Some(flag) => flag.split_once('=').is_some_and(|(_, value)| {
@@ -168,7 +168,8 @@ pub const DURATION: Format = Format {
     check: |text| require(seconds(text).is_some()),
 };
 
-/// A scrape interval. It must be well below five minutes, after which Prometheus considers a series stale.
+/// A Prometheus scrape interval. It must be well below five minutes, because Prometheus treats a series as stale after
+/// five minutes without a sample.
 pub const INTERVAL: Format = Format {
     expected: "a duration of at most two minutes",
     help: "use an integer followed by `s`, such as `30s`",

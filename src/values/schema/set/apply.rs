@@ -40,6 +40,7 @@ fn merge_json_object(tree: &mut Mapping, text: &str, source: SourceId) -> Result
     Ok(())
 }
 
+/// Stores an assignment's value at its path under `node`, and creates missing mappings and lists on the way.
 fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result<(), Diagnostics> {
     let null = Node { value: Value::Null, location: value.location };
     let mut previous: Option<&Segment> = None;
@@ -53,7 +54,7 @@ fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result
             Step::Key(_) => (Value::Mapping(Mapping::new()), "a mapping"),
             Step::Index(_) => (Value::Sequence(Vec::new()), "a list"),
         };
-        // As in Helm, a key also replaces a list item that is not a mapping.
+        // As in Helm, `a[0].b=1` replaces the item `a[0]` with a mapping if the item has another type.
         if node.value == Value::Null || (is_item && matches!(step, Step::Key(_)) && node.as_mapping().is_none()) {
             *node = Node { value: empty, location };
         }

@@ -21,7 +21,7 @@ use crate::yaml::{Node, Step, Value};
 
 /// The maximum list index, as in Helm.
 const MAX_INDEX: usize = 65_536;
-/// The maximum number of dots, and of list indexes, in one path. Helm limits only the dots.
+/// The maximum number of dots in one path, as in Helm. Unlike Helm, `rmq` applies the same limit to list indexes.
 const MAX_DEPTH: usize = 30;
 
 /// One `path=value` assignment in a `--set` expression.

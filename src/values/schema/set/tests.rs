@@ -4,6 +4,7 @@ use super::*;
 use crate::diagnostic::source::Sources;
 use crate::yaml::Mapping;
 
+/// Applies the expression `text` to the JSON object `base`, and returns the result as JSON.
 fn apply_set_expression(base: &str, text: &str, syntax: &ValueSyntax) -> Result<String, Diagnostics> {
     let base: Node = serde_json::from_str(base).expect("a tree");
     let mut tree = base.as_mapping().expect("a mapping").clone();
@@ -12,6 +13,7 @@ fn apply_set_expression(base: &str, text: &str, syntax: &ValueSyntax) -> Result<
     Ok(serde_json::to_string(&tree).expect("JSON"))
 }
 
+/// Checks cases of the form (base JSON, expression, expected JSON). `None` means that the expression must fail.
 fn assert_set_results(cases: &[(&str, &str, Option<&str>)], syntax: &ValueSyntax) {
     for (base, text, want) in cases {
         let got = apply_set_expression(base, text, syntax);

@@ -16,7 +16,7 @@ use crate::k8s::schema::{Fragment, check_fragment};
 use crate::yaml::typo::is_lookalike;
 use crate::yaml::{Entry, Node, Value};
 
-/// Returns the problems of the tree in source order. Only the first 1,000 that are encountered are reported.
+/// Returns the diagnostics for the tree, in source order. Only the first 1,000 problems found are reported.
 ///
 /// # Diagnostics
 ///
@@ -139,6 +139,7 @@ impl Validator<'_> {
         });
     }
 
+    /// Validates the keys of a map against `key_format`, and its non-null values with `check_value`.
     fn check_entries(&mut self, target: FieldValue, key_format: &Format, check_value: impl Fn(&mut Self, FieldValue)) {
         for entry in target.node.as_mapping().into_iter().flatten() {
             let path = join(target.path, &entry.key);
@@ -150,6 +151,7 @@ impl Validator<'_> {
         }
     }
 
+    /// Validates a list item or map value that must be a mapping with these fields.
     fn check_mapping_item(&mut self, fields: Fields, target: FieldValue) {
         match target.node.value {
             Value::Mapping(_) => self.check_section(fields, target.node, target.path),

@@ -50,7 +50,7 @@ impl Validator<'_> {
         }
     }
 
-    /// Validates an item of a list of strings.
+    /// Validates an item of a list of strings. Also warns if the item contains two JVM options.
     pub(super) fn check_string_list_item(&mut self, target: FieldValue, format: &'static Format) {
         self.check_string_element(target, format);
         if target.node.as_str().is_some_and(|text| format.accepts(text) && contains_second_option(text)) {

@@ -16,8 +16,8 @@ pub(super) fn unknown_key_error(root_fields: Fields, fields: Fields, entry: &Ent
         .path(path)
 }
 
-/// The number of unrelated top-level keys (not even a typo of a known field) at which the values are assumed to be
-/// for another Helm chart. Unrelated keys must also be the majority.
+/// The number of unrelated top-level keys that indicates values for another Helm chart. A key is unrelated if it is
+/// neither a known field nor a typo of one. Most of the top-level keys must also be unrelated.
 const MIN_UNRELATED_KEYS: usize = 3;
 
 /// Returns a single diagnostic, instead of one per key, if the values were written for another Helm chart.
