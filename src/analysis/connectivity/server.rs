@@ -17,7 +17,7 @@ pub(super) struct Server<'a> {
     pub(super) ordinal: u32,
     /// The Services that select the Pod; those that select only this Pod come first.
     pub(super) services: Vec<&'a Service>,
-    /// The server's ports from its config or, if that is unknown, the default ports that its container declares.
+    /// The server's ports. If its config is unknown, these are the default ports that its container declares.
     ports: ListenPorts,
     /// False if the manifests do not contain the server's configuration.
     pub(super) is_config_known: bool,
@@ -87,6 +87,7 @@ impl<'a> Server<'a> {
         Some(value.trim().to_owned()).filter(|value| !value.is_empty())
     }
 
+    /// Returns true if a config key is set to `true`.
     pub(super) fn is_enabled(&self, key: &str) -> bool {
         self.setting(key).is_some_and(|value| value.eq_ignore_ascii_case("true"))
     }
@@ -111,12 +112,13 @@ impl<'a> Server<'a> {
         self.node().is_some()
     }
 
+    /// Returns the node that the Pod is pinned to, if any.
     pub(super) fn node(&self) -> Option<&'a str> {
         self.inventory.node_of(self.workload, self.ordinal)
     }
 
-    /// Returns the name server addresses. Precedence: the `-n` option, the config file, environment variables, JVM
-    /// properties.
+    /// Returns the name server addresses from the first source that sets them. The order is: the `-n` option, the
+    /// config file, environment variables, JVM properties.
     pub(super) fn name_server_list(&self) -> Option<String> {
         let environment = self.environment()?;
         let option = || self.component.program()?.option(&["-n", "--namesrvAddr"]).map(str::to_owned);
@@ -134,7 +136,7 @@ impl<'a> Server<'a> {
         )
     }
 
-    /// Returns the last value of a JVM system property; `prefix` ends with `=`.
+    /// Returns the last value of a JVM system property. `prefix` is the property name followed by `=`.
     pub(super) fn jvm_property(&self, prefix: &str) -> Option<String> {
         let environment = self.environment()?;
         let (overriding_variables, other_variables): (Vec<_>, Vec<_>) =
@@ -148,7 +150,7 @@ impl<'a> Server<'a> {
         rest.trim_start_matches(['"', '\'']).split([' ', '"', '\'', '\n']).next().map(str::to_owned)
     }
 
-    /// Infers the ports of a server for which [`Inventory::listen_ports`] has no result, from config keys and defaults.
+    /// Infers the server's ports from config keys and defaults. Used if [`Inventory::listen_ports`] returns `None`.
     fn inferred_ports(&self) -> ListenPorts {
         let declared =
             || self.component.container.iter().flat_map(|container| &container.ports).map(|(_, port)| **port);

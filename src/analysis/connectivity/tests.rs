@@ -1,4 +1,4 @@
-//! The connections between components that NetworkPolicies deny.
+//! Tests which connections between components NetworkPolicies deny.
 
 use super::*;
 use crate::analysis::discovery::Finder;

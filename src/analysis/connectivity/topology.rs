@@ -13,6 +13,7 @@ pub(super) const MAX_FAN_OUT: usize = 32;
 /// Once this many servers are collected, each remaining workload contributes only its first Pod.
 const MAX_SERVERS: usize = 20_000;
 
+/// An index of the servers in the manifests, and of the Services that route to them.
 pub(super) struct Topology<'a> {
     pub(super) inventory: &'a Inventory,
     pub(super) documents: &'a [Node],
@@ -87,7 +88,7 @@ impl<'a> Topology<'a> {
         }
     }
 
-    /// Returns false for an `ExternalName` Service, and for one that a later document replaces.
+    /// Returns false if the Service has type `ExternalName`, or if a later document redefines it.
     fn routes_to_pods(&self, service: &Service) -> bool {
         let last = self.service(service.identity.namespace.as_deref(), &service.identity.name);
         service.kind.as_str() != "ExternalName" && last.is_some_and(|last| last.place == service.place)
@@ -112,12 +113,13 @@ impl<'a> Topology<'a> {
         self.object(&service.place)?.get("spec")?.get(field)
     }
 
-    /// Returns true if the `spec` field named `policy`, such as `externalTrafficPolicy`, is `Local` in a Service.
+    /// Returns true if a traffic policy of the Service is `Local`. `policy` names the field, such as
+    /// `externalTrafficPolicy`.
     pub(super) fn is_traffic_policy_local(&self, service: &Service, policy: &str) -> bool {
         self.service_spec_field(service, policy).and_then(Node::as_str) == Some("Local")
     }
 
-    /// Looks up a Service by name. An omitted namespace, in the argument or in the Service, matches any namespace.
+    /// Looks up a Service by name. Namespaces are compared only if both the argument and the Service have one.
     pub(super) fn service(&self, namespace: Option<&str>, name: &str) -> Option<&'a Service> {
         let named = self.services.get(name)?;
         let exact = named.get(&namespace).or_else(|| named.get(&None));
@@ -142,7 +144,7 @@ impl<'a> Topology<'a> {
         self.tcp_ports(service).filter(|candidate| server.target_port(candidate) == Some(port)).collect()
     }
 
-    /// Parses a host as a Pod in `namespace` would resolve it; `None` if it is not a name of the cluster DNS.
+    /// Parses `host` as a cluster DNS name, as seen from `namespace`. Returns `None` for any other host.
     pub(super) fn parse_cluster_dns_name(&self, host: &str, namespace: Option<&str>) -> Option<ClusterDnsName<'a>> {
         let labels: Vec<&str> = host.trim_end_matches('.').split('.').collect();
         let svc = labels.iter().skip(2).position(|label| *label == "svc").map(|index| index + 2);
@@ -200,8 +202,8 @@ impl<'a> Topology<'a> {
         if servers.is_empty() { Resolution::Unreachable } else { Resolution::Servers(servers) }
     }
 
-    /// Returns true if the input has any Service. If not, the user may have left Services out, so a missing one is no
-    /// error.
+    /// Returns true if the input has at least one Service. Otherwise the user may have omitted all Services, so a
+    /// missing Service is not an error.
     pub(super) fn has_services(&self) -> bool {
         !self.inventory.services.is_empty()
     }

@@ -8,7 +8,8 @@ use std::collections::BTreeMap;
 use crate::cluster::Role;
 use crate::cluster::reach::{Access, Endpoint, ExternalEndpoint};
 
-/// Merges the endpoints that the values declare with those in the rendered manifests, before and after the patches.
+/// Merges the endpoints from the values (`declared`) with those from the rendered manifests. `unpatched` and `patched`
+/// describe the manifests before and after the user's patches.
 pub(super) fn merge(declared: Access, unpatched: &Access, patched: Access) -> Access {
     let mut external = declared.external;
     let (before, after) = (&unpatched.external, &patched.external);
@@ -19,7 +20,8 @@ pub(super) fn merge(declared: Access, unpatched: &Access, patched: Access) -> Ac
     }
     let mut endpoints = merge_endpoints(declared.endpoints, &unpatched.endpoints, &patched.endpoints);
     let mut services = merge_endpoints(declared.services, &unpatched.services, &patched.services);
-    // Add load balancers whose address is not in the values. Skip this if a broker lacks the address it must advertise.
+    // Add the load balancers that have no address in the values, but only if every broker has an external address. A
+    // broker must advertise that address.
     if endpoints.iter().all(|endpoint| endpoint.role != Role::Broker || endpoint.outside.is_some()) {
         add_load_balancers(endpoints.iter_mut(), &patched.endpoints);
     }
@@ -79,7 +81,7 @@ fn merge_endpoints(declared: Vec<Endpoint>, unpatched: &[Endpoint], patched: &[E
     merged.chain(unrecognised.cloned()).collect()
 }
 
-/// Gives each endpoint without an external address that of the matching endpoint in `discovered`.
+/// If an endpoint has no external address, copies the address from the matching endpoint in `discovered`.
 fn add_load_balancers<'e>(endpoints: impl Iterator<Item = &'e mut Endpoint>, discovered: &[Endpoint]) {
     let discovered = index_endpoints(discovered);
     for endpoint in endpoints.filter(|endpoint| endpoint.outside.is_none()) {

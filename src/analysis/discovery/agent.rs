@@ -9,7 +9,7 @@ pub(crate) fn mounted_file_name(path: &str) -> Option<&str> {
     number.chars().all(|ch| ch == '-' || ch.is_ascii_digit()).then_some(name)
 }
 
-/// Returns the JVM option that loads the agent, without its arguments; `None` for any other option.
+/// If `argument` is the `-javaagent:` option that loads the agent, returns the part before `=`.
 pub(crate) fn jvm_option(argument: &str) -> Option<&str> {
     argument
         .split('=')
@@ -17,7 +17,7 @@ pub(crate) fn jvm_option(argument: &str) -> Option<&str> {
         .filter(|option| option.strip_prefix("-javaagent:").and_then(mounted_file_name) == Some(AGENT_JAR))
 }
 
-/// Returns the agent's arguments, if a container's command and arguments start the agent.
+/// If `command_line` runs the agent's `run.sh`, returns the arguments of that script.
 pub(crate) fn arguments<'a, I: Iterator<Item = &'a str>>(mut command_line: I) -> Option<I> {
     (command_line.next()? == "bash" && mounted_file_name(command_line.next()?)? == "run.sh").then_some(command_line)
 }

@@ -95,7 +95,8 @@ impl ByNamespace {
         self.0.get(key).map_or(0, |indexes| indexes.all.as_slice().len())
     }
 
-    /// Returns the indexes under these keys in ascending order, without those of other namespaces.
+    /// Returns the indexes under these keys in ascending order. Omits objects in a different namespace, unless
+    /// `namespace` is `None`.
     pub(super) fn get(&self, namespace: Option<&str>, keys: impl IntoIterator<Item = String>) -> MergedIndexes<'_> {
         let mut lists = Vec::new();
         for indexes in keys.into_iter().filter_map(|key| self.0.get(key.as_str())) {

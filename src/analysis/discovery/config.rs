@@ -49,6 +49,7 @@ enum ParsedContent {
 pub(crate) struct JsonError {
     /// The line of the syntax error, counted from 1.
     pub(crate) line: usize,
+    /// True if the text ends before the JSON is complete.
     pub(crate) is_truncated: bool,
 }
 
@@ -241,7 +242,7 @@ impl ConfigText {
         self.key.ends_with("rmq-proxy.json") && matches!(self.content(), ParsedContent::Json(_)) && !is_template
     }
 
-    /// Returns the keys, each once.
+    /// Returns the distinct keys of the file.
     pub(crate) fn keys(&self) -> BTreeSet<&str> {
         match self.content() {
             ParsedContent::Properties(settings) => settings.iter().map(|setting| setting.key.as_str()).collect(),
@@ -329,8 +330,8 @@ impl Inventory {
         self.file(id)?.get(key)
     }
 
-    /// Returns the value of a config key if it is the same for all Pods of a component; `None` if it differs or is
-    /// unknown.
+    /// Returns the value of a config key that is the same for all Pods of a component. Returns `None` if the value
+    /// differs between Pods or is unknown.
     pub fn common_setting(&self, component: &DiscoveredComponent, key: &str) -> Option<String> {
         let Config::Files(files) = &component.config else { return None };
         let mut values = files.iter().map(|file| self.setting(*file, key));

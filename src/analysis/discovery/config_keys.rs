@@ -58,7 +58,7 @@ impl Deref for ConfigEntries {
 /// The keys that enable master election.
 pub(crate) const ELECTION_KEYS: [&str; 2] = ["enableControllerMode", "enableDLegerCommitLog"];
 
-/// Returns the entries of all config files of a component, without the duplicates that per-Pod files have.
+/// Returns the entries of all config files of a component. An entry that several per-Pod files share appears once.
 ///
 /// Many charts mount a config template that a startup script fills in. The template's entries are included, except
 /// those with placeholders.
@@ -98,7 +98,8 @@ pub(crate) fn file_entries(sources: &Sources, file: &ConfigText) -> Vec<ConfigEn
 /// Translates offsets in the text of a config file to locations in the input that holds the file.
 pub(crate) struct ConfigLocator {
     text_location: Option<Location>,
-    /// The offset in the text and the input location of each line, after its indentation. Empty for a quoted scalar.
+    /// For each line, the offset in the text and the location in the input, both without indentation. Empty if lines
+    /// cannot be mapped, as in a quoted scalar.
     lines: Vec<(usize, Location)>,
 }
 
@@ -132,7 +133,7 @@ impl ConfigLocator {
     }
 }
 
-/// Returns the location of each line of a whole file or a literal block scalar; empty for any other scalar style.
+/// Returns the location of each line of a text. Empty unless the text is a whole file or a literal block scalar.
 fn line_locations(sources: &Sources, text_location: Location) -> Vec<Location> {
     let Some(source) = sources.get(text_location.source) else { return Vec::new() };
     let is_file = text_location.span.range() == (0..source.text.len());

@@ -1,4 +1,4 @@
-//! The facts about one container.
+//! Reads one container from a manifest, and determines which config file each of its programs reads.
 
 use super::evidence::{self, Evidence, Weight};
 use super::fact::fact;
@@ -34,7 +34,8 @@ pub struct Container {
     pub(crate) host_ports: Vec<(u16, u16)>,
     /// The container's volume mounts.
     pub mounts: Vec<Mount>,
-    /// The mounts of the Pod's init containers, if an init container may have generated this container's config file.
+    /// The mounts of the Pod's init containers. Empty unless an init container may generate this container's config
+    /// file.
     pub(super) init_mounts: Vec<Mount>,
     /// The home directory of the container's user, if known.
     pub home: Option<String>,
@@ -48,8 +49,8 @@ pub struct Container {
     pub memory: Memory,
     /// The `brokerName` from an environment variable, for images that generate their own config file.
     pub broker_name: Option<String>,
-    /// The `brokerId` and `brokerRole` that environment variables set, as key-value pairs. Images and scripts that
-    /// generate the config file read them.
+    /// The `brokerId` and `brokerRole` from environment variables, as pairs of config key and value. Some images and
+    /// scripts generate the config file from these variables.
     pub told: Vec<(&'static str, String)>,
     /// The evidence that the container belongs to RocketMQ.
     pub(super) evidence: Vec<Evidence>,
@@ -62,7 +63,8 @@ pub struct Container {
 pub(super) enum ConfigArg {
     /// No config file.
     None,
-    /// Candidate pairs of `ConfigMap` name and key. [`POD_NAME_PLACEHOLDER`] in a key represents the Pod name.
+    /// The `ConfigMap` entries that may provide the file, as pairs of `ConfigMap` name and key.
+    /// [`POD_NAME_PLACEHOLDER`] in a key represents the Pod name.
     ConfigMapKeys(Vec<(String, String)>),
     /// The default `broker.conf` in the official image.
     ImageDefault,
@@ -70,7 +72,7 @@ pub(super) enum ConfigArg {
     Unknown(&'static str),
     /// An unknown file that is not generated from a mounted file. Holds the reason why it is unknown.
     UnknownUnmounted(&'static str),
-    /// A path that does not exist in the official image.
+    /// A path that does not exist in the official image. Holds the reason why the config is unknown.
     Missing(&'static str),
 }
 
@@ -183,8 +185,8 @@ impl Container {
         self.image.as_ref().is_some_and(|image| image.is_official() || image.name == "rocketmq")
     }
 
-    /// Returns true if the home directory is `/home/rocketmq` or `/root`: in official images, mirrors and operator
-    /// images.
+    /// Returns true if the home directory is `/home/rocketmq` or `/root`. This holds for official images, their
+    /// mirrors, and the broker image of the RocketMQ operator.
     pub(super) fn has_standard_home(&self) -> bool {
         const OPERATOR_IMAGE: &str = "apacherocketmq/rocketmq-broker";
         self.has_usual_layout || self.image.as_ref().is_some_and(|image| image.reference.starts_with(OPERATOR_IMAGE))
@@ -195,7 +197,8 @@ impl Container {
         self.config_args.iter().any(|arg| matches!(arg, ConfigArg::Missing(_)))
     }
 
-    /// Returns true if the container has enough evidence to be a RocketMQ candidate before `ConfigMaps` are read.
+    /// Returns true if the container may run RocketMQ. This check runs before `ConfigMaps` are read, so weak evidence
+    /// is enough if the container mounts a `ConfigMap`.
     pub(super) fn may_be_rocketmq(&self, volumes: &[Volume]) -> bool {
         let is_config_map_mount = |mount: &Mount| {
             let volume = volumes.iter().find(|volume| volume.name == mount.volume);
@@ -219,7 +222,7 @@ impl Container {
         })
     }
 
-    /// Returns the working directory of a program: that of the container, after any `cd` commands before the program.
+    /// Returns a program's working directory. Starts in the container's directory, and applies each preceding `cd`.
     pub fn working_directory(&self, program: &Program) -> Option<String> {
         let line = self.start.line.as_ref().map_or("", |line| &line.text);
         let commands = shell::read(line).commands;
@@ -227,6 +230,7 @@ impl Container {
         before.fold(self.starts_in.clone(), |directory, command| volume::directory_after(directory, &command.words))
     }
 
+    /// Determines which file a program's config option refers to, from its working directory and the volume mounts.
     fn resolve_config_arg(&self, program: &Program, variables: &Variables, volumes: &[Volume]) -> ConfigArg {
         let Some(argument) = program.config_path() else {
             return match program.role {

@@ -1,4 +1,4 @@
-//! The arguments and environment variables of a container, and the JVM options in both.
+//! A container's arguments and environment variables, and the JVM options that they contain.
 
 use super::files::ConfigFileIndex;
 use super::{Image, Workload};
@@ -15,8 +15,8 @@ pub struct Environment {
     pub words: Vec<Fact<String>>,
     /// The container's environment variables. If a name is duplicated, the later definition wins.
     pub variables: Vec<Variable>,
-    /// True if `variables` may be incomplete, because `envFrom` has a Secret, a prefix, or a `ConfigMap` that is not in
-    /// the input.
+    /// True if `variables` may be incomplete. That happens if `envFrom` uses a Secret, a prefix, or a `ConfigMap` that
+    /// is not in the input.
     pub has_more: bool,
     /// The `ConfigMaps` in `envFrom`.
     env_from_maps: Vec<String>,
@@ -98,7 +98,7 @@ impl Environment {
         self.variables.splice(..0, from_maps);
     }
 
-    /// Returns the effective variable of this name.
+    /// Returns the last definition of the variable `name`.
     pub fn get(&self, name: &str) -> Option<&Variable> {
         self.variables.iter().rfind(|variable| variable.name == name)
     }
@@ -138,8 +138,8 @@ impl Environment {
         })
     }
 
-    /// Returns the strings that can hold JVM options: the values of variables that satisfy `reaches_jvm` or that the
-    /// command line refers to, followed by the command line.
+    /// Returns the strings that can hold JVM options: first variable values, then the command line. A variable is
+    /// included if `reaches_jvm` accepts its name, or if the command line refers to it.
     ///
     /// Later strings override earlier ones.
     fn option_strings(&self, reaches_jvm: impl Fn(&str) -> bool) -> impl Iterator<Item = &Fact<String>> {

@@ -25,11 +25,11 @@ pub(super) struct ConfigFileIndex<'a> {
     cache: RefCell<MountCache>,
 }
 
-/// The namespace and name of a `ConfigMap`, with the keys that a mount exposes; `None` for all keys.
+/// One `ConfigMap` mount: the namespace, the name, and the exposed keys. The keys are `None` if all are exposed.
 type MountedKeys = (Option<String>, String, Option<Vec<String>>);
 
-/// The `ConfigMap` mounts of one container, and the indexes in [`ConfigFileIndex::candidates`] of the files that they
-/// expose.
+/// A container's `ConfigMap` mounts, and the config files that they expose. Each file is an outer and an inner index
+/// into [`ConfigFileIndex::candidates`].
 type MountCache = (Vec<MountedKeys>, Vec<(usize, usize)>);
 
 impl<'a> ConfigFileIndex<'a> {
@@ -74,7 +74,7 @@ impl<'a> ConfigFileIndex<'a> {
         cache.1.iter().filter_map(|(map, file)| self.candidates.get(*map)?.get(*file)).collect()
     }
 
-    /// Returns the config files that these mounts expose, as sorted indexes into `candidates`.
+    /// Returns the config files that these mounts expose, as sorted pairs of outer and inner index into `candidates`.
     fn exposed_config_files(&self, mounts: &[MountedKeys]) -> Vec<(usize, usize)> {
         let mut files = BTreeSet::new();
         for (namespace, name, keys) in mounts {

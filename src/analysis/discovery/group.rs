@@ -58,7 +58,7 @@ impl Inventory {
         }
     }
 
-    /// Returns the `brokerName` from an environment variable or a config template, for an unknown config file.
+    /// Infers `brokerName` from an environment variable or a config template. Used if the config file is unknown.
     fn infer_broker_name(&self, broker: &DiscoveredComponent) -> Option<String> {
         let container = broker.container.as_ref()?;
         let is_literal =
@@ -84,8 +84,8 @@ impl Inventory {
         setting("brokerRole").map_or_else(has_id, |role| role.trim() == "SLAVE")
     }
 
-    /// Returns the workloads whose Pods are replicas of the Pods of `workload`, including `workload` itself: a broker
-    /// group, or a set of name servers or controllers.
+    /// Returns the workloads that form one replication group with `workload`, including `workload` itself. The group is
+    /// a broker group, or a set of name servers or controllers.
     ///
     /// # Errors
     ///
@@ -109,7 +109,8 @@ impl Inventory {
         Ok(self.group_workloads(workload, self.broker_group_key(broker)?))
     }
 
-    /// Returns a key for the cluster and the group that all Pods of a broker belong to.
+    /// Returns a key that identifies a broker's group by `brokerClusterName` and `brokerName`. Fails with the reason if
+    /// its Pods are not known to form one group.
     pub(super) fn broker_group_key(&self, broker: &DiscoveredComponent) -> Result<String, Message> {
         match &broker.config {
             Config::None => Err("no config file sets `brokerName`, so each Pod is its own broker group".into()),
@@ -122,7 +123,8 @@ impl Inventory {
         }
     }
 
-    /// Returns true if several Pods read one config file and elect no master, so they all have the same `brokerId`.
+    /// Returns true if a broker's Pods share one `brokerId`: they read the same config file and have no master
+    /// election.
     fn pods_share_broker_id(&self, broker: &DiscoveredComponent, files: &[FileId]) -> bool {
         let is_elected =
             ELECTION_KEYS.iter().any(|key| self.common_setting(broker, key).is_some_and(|flag| is_true(&flag)));
@@ -143,7 +145,8 @@ impl Inventory {
         self.pods_share_broker_id(broker, files) && has_name && is_same_start && !has_own_name_server
     }
 
-    /// Returns the broker groups that span several of the matching workloads. A workload can appear in several groups.
+    /// Returns the broker groups that span several workloads. Only workloads that satisfy `predicate` count. A workload
+    /// can appear in several groups.
     ///
     /// Workloads with an unknown `brokerName` are combined, because they may belong to one group.
     pub fn split_groups(&self, predicate: impl Fn(&Workload) -> bool) -> Vec<SplitGroup<'_>> {
@@ -178,9 +181,9 @@ impl Inventory {
         }
     }
 
-    /// Returns true if `dLegerPeers` has as many entries as the workload has Pods, so that the Pods are the Raft group.
+    /// Returns true if the workload's Pods form a whole Raft group, because `dLegerPeers` has one entry for each Pod.
     ///
-    /// This also applies to a config template that a startup script completes.
+    /// If the config file is unknown, reads `dLegerPeers` from the config template.
     fn is_complete_raft_group(&self, broker: &DiscoveredComponent, workload: &Workload) -> bool {
         let files = broker.config_files_or_templates();
         let peers = |file: &FileId| self.setting(*file, "dLegerPeers").map(|peers| peers.split(';').count());

@@ -34,7 +34,7 @@ pub(super) fn home_directory(
         None | Some(IMAGE_UID) if is_official => IMAGE_HOME,
         // The JVM sets `user.home` to `?` for a UID that is not in `/etc/passwd`. That path matches no volume mount.
         Some(_) if is_official => "?",
-        // The default user of another image is inferred from the mounts, or from the layout of an official image.
+        // For an unofficial image, infer the default user from the mounts, or from an official directory layout.
         None if mounts.iter().any(|mount| Path::new(&mount.path).starts_with(ROOT_HOME)) => ROOT_HOME,
         None if install_dir.is_some_and(layout::is_in_install_directory) => IMAGE_HOME,
         _ => return None,

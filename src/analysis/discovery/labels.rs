@@ -44,7 +44,8 @@ impl Selector {
         includes(labels, &self.labels) && self.expressions.iter().all(|expression| expression.matches(labels))
     }
 
-    /// Returns true if this selector is at least as broad as the `matchLabels` of `other`.
+    /// Returns true if this selector matches every Pod that has the `matchLabels` of `other`. Always false if this
+    /// selector has `matchExpressions`.
     pub fn covers(&self, other: &Self) -> bool {
         self.expressions.is_empty() && includes(&other.labels, &self.labels)
     }
@@ -58,7 +59,7 @@ impl Expression {
         Some(Self { key: text("key")?, operator: text("operator")?, values })
     }
 
-    /// An unknown operator never matches.
+    /// Returns true if the labels satisfy this expression. An unknown operator never matches.
     fn matches(&self, labels: &Labels) -> bool {
         let value = labels.get(&self.key);
         let is_in = value.is_some_and(|value| self.values.contains(value));

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use super::labels::{Labels, Selector};
 use super::{Inventory, Workload};
 
-/// The most workloads in a broker group that are compared individually. Larger groups are summarized.
+/// A broker group with more workloads than this is summarized, instead of compared workload by workload.
 const MAX_SMALL_GROUP_WORKLOADS: usize = 20;
 
 /// A summary of a broker group that spans many workloads.
@@ -20,7 +20,7 @@ pub struct LargeGroup {
     pub selector: Option<Selector>,
 }
 
-/// The groups by namespace and name, each with the labels that all its Pods share.
+/// The broker groups by namespace and name. Each value holds the summary, and the labels that all its Pods share.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LargeGroups(BTreeMap<(Option<String>, String), (LargeGroup, Labels)>);
 

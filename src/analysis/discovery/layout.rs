@@ -8,7 +8,7 @@ use crate::rocketmq::Version;
 
 /// The installation directory in official images, without the version suffix.
 const INSTALL_PREFIX: &str = "/home/rocketmq/rocketmq-";
-/// A placeholder for the version of an official image whose tag has none.
+/// The placeholder that replaces the version if the tag of an official image contains no version.
 const UNKNOWN_VERSION: &str = "?";
 
 /// Returns the installation directory, if the image or the manifest reveals it.
@@ -41,7 +41,7 @@ pub(super) fn is_default_broker_conf(path: &str) -> bool {
     file.is_some_and(|(_, file)| file == "conf/broker.conf")
 }
 
-/// Returns true if the relative `path` could point into `mount_path` when the working directory is unknown.
+/// Returns true if the relative `path` could point into `mount_path`. Used if the working directory is unknown.
 pub(super) fn may_match_mount(mount_path: &str, path: &str) -> bool {
     let end = path.trim_start_matches(['.', '/']);
     let directory = end.rsplit_once('/').map(|(directory, _)| directory);

@@ -28,7 +28,7 @@ impl Inventory {
             return None;
         }
         match component.role {
-            // An embedded controller opens an additional port, so the list would be incomplete.
+            // An embedded controller opens an additional port. Return `None` instead of an incomplete list.
             Role::NameServer if is_true(setting("enableControllerInNamesrv")) => None,
             Role::NameServer => Some(vec![(Listener::Main, parse_port(setting("listenPort"), ports::NAME_SERVER)?)]),
             Role::Broker => broker_ports(version, &setting),
@@ -61,7 +61,7 @@ pub(super) fn pod_config_file(component: &DiscoveredComponent, ordinal: u32) -> 
     }
 }
 
-/// Parses a port. A value that is not a number falls back to the default, as in RocketMQ.
+/// Parses a port. An absent or non-numeric value gives `default`, as in RocketMQ. An out-of-range number gives `None`.
 fn parse_port(value: Option<String>, default: u16) -> Option<u16> {
     match value {
         None => Some(default),
@@ -93,7 +93,7 @@ fn broker_ports(version: Option<Version>, setting: &dyn Fn(&str) -> Option<Strin
     Some(listeners)
 }
 
-/// Returns the port of one peer in `n0-host:port;n1-host:port`.
+/// Returns the port of the peer `self_id`. `peers` has the form `n0-host:port;n1-host:port`.
 fn raft_port(peers: &str, self_id: &str) -> Option<u16> {
     let peer = peers.split(';').find(|peer| peer.split('-').next() == Some(self_id.trim()))?;
     peer.trim().rsplit_once(':')?.1.parse().ok()

@@ -49,6 +49,7 @@ impl LiveObjects {
     }
 }
 
+/// Returns whether the `Ready` condition of a Pod or Node is true; `None` if the condition is absent.
 fn ready_condition(status: &Node) -> Option<bool> {
     let is_ready = |condition: &&Node| condition.get("type").and_then(Node::as_str) == Some("Ready");
     let value = status.items("conditions").iter().find(is_ready)?.get("status")?;

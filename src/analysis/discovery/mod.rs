@@ -1,10 +1,12 @@
 //! Finds the RocketMQ components in third-party manifests, and records the source location of each fact.
 //!
 //! A [`Cluster`](crate::cluster::Cluster) is complete, because values have a default for every field. Third-party
-//! manifests leave much unspecified, so they have their own model: [`Inventory`] holds only what was read, never a
+//! manifests leave much unspecified, so they have their own model, [`Inventory`]. It holds only what was read, never a
 //! guess. Config files are kept as text, and unknown facts are explicit ([`Config::Unknown`], no version, no replica
-//! count). For every example, a test checks that discovery recovers the groups, replicas, listeners and addresses of
-//! the `Cluster` from its rendered manifests.
+//! count).
+//!
+//! A test renders every example and runs discovery on the manifests. Discovery must recover the groups, replicas,
+//! listeners and addresses of the `Cluster`.
 //!
 //! A [`Finder`] receives documents one at a time and keeps the extracted facts, not the parsed YAML. [`evidence`]
 //! defines when a container counts as a RocketMQ component.
@@ -154,7 +156,7 @@ pub struct Unclassified {
 }
 
 impl Inventory {
-    /// Removes every workload whose index is not in a sorted list.
+    /// Keeps only the workloads whose index is in `sorted_indexes`.
     pub(crate) fn retain_workloads(&mut self, sorted_indexes: &[usize]) {
         self.parts.retain_mut(|component| {
             sorted_indexes.binary_search(&component.workload).map(|new| component.workload = new).is_ok()
@@ -175,8 +177,8 @@ impl Inventory {
         self.workloads.get(component.workload)
     }
 
-    /// Returns the files of all `ConfigMaps` that a component mounts; `None` if a mounted volume's content is not in
-    /// the input.
+    /// Returns the files of all `ConfigMaps` that a component mounts. Returns `None` if the input lacks the content of
+    /// a mounted volume.
     pub fn files_in(&self, component: &DiscoveredComponent) -> Option<Vec<&ConfigText>> {
         let (workload, container) = (self.workload(component)?, component.container.as_ref()?);
         let mut files = Vec::new();
@@ -192,7 +194,7 @@ impl Inventory {
         Some(files)
     }
 
-    /// Returns true if a mounted file of the RocketMQ Dashboard requires a login, or if its files are unknown.
+    /// Returns true if a mounted file enables the login of RocketMQ Dashboard, or if the mounted files are unknown.
     pub fn may_require_login(&self, component: &DiscoveredComponent) -> bool {
         let requires_login = |line: &str| {
             let line = line.trim().to_ascii_lowercase();
@@ -217,7 +219,7 @@ impl DiscoveredComponent {
         if let Config::Files(files) = &self.config { files } else { &[] }
     }
 
-    /// Returns the value that an environment variable gives a config key. Applies only if the config file is unknown.
+    /// Returns the value of a config key from an environment variable. Always `None` if the config file is known.
     pub fn env_setting(&self, key: &str) -> Option<&str> {
         if !matches!(self.config, Config::Unknown(_)) {
             return None;
@@ -226,7 +228,7 @@ impl DiscoveredComponent {
         container.told.iter().find(|(name, _)| *name == key).map(|(_, value)| value.as_str())
     }
 
-    /// Returns the mounted files from which a startup script probably generates the unknown config file.
+    /// Returns the config templates: mounted files that a startup script probably turns into the unknown config file.
     pub fn templates(&self) -> &[FileId] {
         let is_unknown = matches!(self.config, Config::Unknown(_));
         if is_unknown && self.can_read_mounted { &self.mounted } else { &[] }

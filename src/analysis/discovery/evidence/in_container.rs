@@ -35,7 +35,7 @@ const ROLE_BY_NAME: [(&str, Role); 11] = [
     ("broker", Role::Broker),
 ];
 
-/// Images that contain only one role, by the last segment of their repository.
+/// The images that run only one role, each with that role. The name is the last segment of the repository.
 const ROLE_BY_IMAGE: [(&str, Role); 9] = [
     ("rocketmq-dashboard", Role::Console),
     ("rocketmq-console", Role::Console),
@@ -98,7 +98,8 @@ pub(in crate::analysis::discovery) fn collect_from_container(
     collected
 }
 
-/// The entrypoint of newer official images reads the role from its first argument or from `NODE_ROLE`.
+/// Returns the roles that the first argument and `NODE_ROLE` select, each with a description and its YAML node. The
+/// entrypoint of newer official images reads the role from these two places.
 fn entrypoint_roles<'a>(container: &Container, node: view::Container<'a>) -> Vec<(Role, Message, &'a Node)> {
     let role = |word: &str| match word {
         "nameserver" => Some(Role::NameServer),
@@ -120,6 +121,7 @@ fn env_entry<'a>(container: view::Container<'a>, name: &str) -> Option<&'a Node>
     container.env().iter().find(|entry| entry.get("name").and_then(Node::as_str) == Some(name))
 }
 
+/// Returns weak evidence if `name` suggests a role. `describe` builds the text of the evidence from `name`.
 fn name_evidence(name: &str, describe: impl Fn(&str) -> Message, node: view::Container<'_>) -> Option<Evidence> {
     let lower = name.to_ascii_lowercase();
     let (_, role) = ROLE_BY_NAME.iter().find(|(word, _)| lower.contains(word))?;

@@ -1,4 +1,4 @@
-//! The evidence that identifies a container as a RocketMQ component, and how much is enough.
+//! Defines the evidence that identifies a container as a RocketMQ component, and how much evidence is required.
 //!
 //! - Strong evidence is enough alone: a command that starts the program, a single-role image, or a resource of the
 //!   RocketMQ operator.
@@ -75,7 +75,7 @@ pub enum Verdict {
     Stranger,
 }
 
-/// Weighs the evidence of a container, and returns its RocketMQ roles or why it has none.
+/// Classifies a container by its evidence.
 pub fn weigh(evidence: &[Evidence]) -> Verdict {
     let strong = evidence.iter().filter(|item| item.weight == Weight::Strong).filter_map(|item| item.role);
     let mut strong_roles: Vec<Role> = Vec::new();
@@ -107,8 +107,8 @@ fn is_all_in_one(evidence: &[Evidence]) -> bool {
 
 /// Returns the role with the most evidence; `None` on a tie.
 fn best_supported_role(evidence: &[Evidence]) -> Option<Role> {
-    // Several roles often mount one ConfigMap with the config files of all roles, so ignore config evidence if it
-    // suggests more than one role.
+    // Ignore config evidence that suggests more than one role: charts often mount one ConfigMap with the config files
+    // of all roles.
     let is_shared = evidence.iter().filter(|item| item.sign == EvidenceKind::Config).count() > 1;
     let relevant = || evidence.iter().filter(|item| !is_shared || item.sign != EvidenceKind::Config);
     let sum = |role| relevant().filter(|item| item.role == Some(role)).map(|item| item.weight as u32).sum::<u32>();

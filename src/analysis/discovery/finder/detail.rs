@@ -16,7 +16,7 @@ pub(crate) enum DetailLevel {
 }
 
 impl DetailLevel {
-    /// Saves memory by replacing a value with its clone, which has no spare capacity. `Full` skips this.
+    /// Saves memory by returning a clone of `value`, which has no spare capacity. At `Full`, returns `value` itself.
     pub(super) fn shrink<T: Clone>(self, value: T) -> T {
         if self == Self::Full { value } else { value.clone() }
     }

@@ -1,4 +1,4 @@
-//! `ConfigMaps` that Pods mount but the input does not define, as when kustomize generates them from files.
+//! Finds `ConfigMaps` that Pods mount but the input does not define. For example, kustomize may generate them.
 
 use super::{CandidateWorkload, Finder};
 use crate::analysis::discovery::ObjectPath;

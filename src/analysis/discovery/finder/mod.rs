@@ -38,6 +38,7 @@ pub struct Finder {
     services: Vec<Service>,
     ingresses: Vec<Ingress>,
     budgets: Vec<DisruptionBudget>,
+    /// The position and identity of each `ConfigMap`. `finish` reads the content of those in use.
     maps: Vec<(ObjectPath, Identity)>,
     node_volumes: LocalVolumeNodes,
     /// The requested size of each standalone PVC.
@@ -47,6 +48,7 @@ pub struct Finder {
     betas: Vec<(Fact<String>, Identity)>,
     /// The names of the storage classes that provision block volumes.
     disks: BTreeSet<String>,
+    /// The node ports, each with the first Service that uses it.
     node_ports: BTreeMap<u16, Identity>,
     workload_facts: BTreeMap<ObjectPath, WorkloadFacts>,
     live: LiveObjects,
@@ -178,8 +180,7 @@ impl Finder {
         });
     }
 
-    /// Builds the inventory. `read_document` returns a document by its index, and is called for the `ConfigMaps` in
-    /// use.
+    /// Builds the inventory. Calls `read_document` with a document index to load each `ConfigMap` that a workload uses.
     pub fn finish(mut self, read_document: &mut dyn FnMut(usize) -> Option<Node>) -> Inventory {
         self.remove_owned_workloads();
         autoscaler::apply_to_workloads(
@@ -263,7 +264,7 @@ fn index_by_config_map<'a>(workloads: impl Iterator<Item = &'a Workload> + Clone
     used
 }
 
-/// Returns true if any workload in the index refers to this `ConfigMap`.
+/// Returns true if at least one workload in `workloads_by_map` refers to `map`.
 fn is_referenced(workloads_by_map: &ByNamespace, map: &Identity) -> bool {
     workloads_by_map.get(map.namespace.as_deref(), [map.name.clone()]).next().is_some()
 }

@@ -1,4 +1,4 @@
-//! Sidecars of a server. They often share its image, config files and variables, but are not a second server.
+//! Recognizes sidecars. A sidecar often shares a server's image, config files and variables, but is not a server.
 
 use crate::analysis::discovery::container::Container;
 use crate::analysis::discovery::evidence::{EvidenceKind, Weight};
@@ -6,7 +6,7 @@ use crate::cluster::Role;
 
 const SERVER_ROLES: [Role; 4] = [Role::NameServer, Role::Controller, Role::Broker, Role::Proxy];
 
-/// Returns, for each container of a Pod, the roles to rule out because the container is only a sidecar of that server.
+/// Returns the roles to rule out for each container of a Pod. A sidecar cannot have the role of its server.
 pub(super) fn excluded_roles(containers: &[Container]) -> Vec<Vec<Role>> {
     let (mut command_roles, mut strong_roles) = (Vec::new(), Vec::new());
     for evidence in
@@ -24,7 +24,7 @@ pub(super) fn excluded_roles(containers: &[Container]) -> Vec<Vec<Role>> {
             _ if is_exporter(container) && containers.len() > 1 => SERVER_ROLES.into(),
             // Without a command, the entrypoint of a RocketMQ image can start a server.
             (true, false) => Vec::new(),
-            // Of two containers with the same image, only a command shows which one is the server.
+            // If two containers have the same image, only the command shows which one is the server.
             (true, true) => command_roles.clone(),
             (false, _) => strong_roles.clone(),
         }

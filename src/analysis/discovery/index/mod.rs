@@ -24,6 +24,7 @@ pub(super) struct InventoryIndex {
     services: ByNamespace,
     /// The NodePort and `LoadBalancer` Services, by the rarest label in their selector.
     external: ByNamespace,
+    /// Services by name.
     service_names: ByNamespace,
     /// Ingresses by their backend Services.
     ingresses: ByNamespace,
@@ -74,7 +75,7 @@ fn file_key(id: FileId) -> String {
     format!("{}/{}", id.map, id.entry)
 }
 
-/// Returns the keys under which a workload is indexed, and under which the objects that select it are looked up.
+/// Returns a workload's index keys. The same keys find the Services and `PodDisruptionBudgets` that may select it.
 fn lookup_keys(workload: &Workload) -> Vec<String> {
     let mut keys: Vec<String> = workload.labels.iter().map(|(key, value)| label_key(key, value)).collect();
     keys.extend([label_key(POD_NAME, &workload.identity.name), MATCH_ALL_KEY.to_owned()]);
@@ -147,7 +148,8 @@ impl InventoryIndex {
         }
     }
 
-    /// Indexes a component by the config files that it reads and mounts, and a broker also by its group.
+    /// Indexes a component by the config files that it reads and mounts. Also indexes a broker by its group.
+    ///
     /// `position` is the component's index in `Inventory::parts`. `seen_group_members` holds the pairs of workload and
     /// group that are already indexed.
     fn add_component(
@@ -209,7 +211,8 @@ impl InventoryIndex {
         keys.min_by_key(|key| self.workloads.count(key)).unwrap_or_default()
     }
 
-    /// Returns the distinct workloads in the namespace of `workload` that a selector matches, with their indexes.
+    /// Returns the distinct workloads that `selector` matches, with their indexes. Searches the namespace of
+    /// `workload`.
     fn selected_workloads<'a>(
         &'a self,
         inventory: &'a Inventory,

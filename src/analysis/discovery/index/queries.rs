@@ -25,8 +25,8 @@ impl Inventory {
         self.index.get_or_init(|| InventoryIndex::new(self))
     }
 
-    /// Returns true if a document has a RocketMQ workload, a `ConfigMap` that such a workload uses, or a Service that
-    /// may select such a workload.
+    /// Returns true if the inventory holds an object from this document: a RocketMQ workload, one of its `ConfigMaps`,
+    /// or a Service. Services count only if the input has a RocketMQ workload.
     pub fn has_document(&self, document: usize) -> bool {
         fn has<T>(items: &[T], document: usize, path_of: impl Fn(&T) -> &ObjectPath) -> bool {
             let position = items.partition_point(|item| path_of(item).document < document);
@@ -54,7 +54,7 @@ impl Inventory {
         self.components_at(&workload.place)
     }
 
-    /// Returns the workloads in the namespace of `workload` that a selector matches.
+    /// Returns the workloads that `selector` matches in the namespace of `workload`.
     /// If a workload is defined twice, only the first definition is returned.
     pub fn workloads_of<'a>(
         &'a self,
@@ -108,7 +108,7 @@ impl Inventory {
         self.index().readers.get(None, [file_key(id)]).filter_map(|position| self.parts.get(position))
     }
 
-    /// Returns the first component that mounts this config file and has the role that the file is for.
+    /// Returns the first component that mounts this config file. The component's role must match the file's role.
     pub fn first_mounting_component(&self, id: FileId) -> Option<&DiscoveredComponent> {
         self.parts.get(self.index().components_by_mounted_file.get(None, [file_key(id)]).next()?)
     }
@@ -135,7 +135,7 @@ impl Inventory {
         services.filter(|service| service.selects(workload))
     }
 
-    /// Returns a NodePort or `LoadBalancer` Service for the workload, preferring one that selects only this Pod.
+    /// Returns a NodePort or `LoadBalancer` Service for the workload. Prefers one that selects only the Pod `ordinal`.
     pub fn external_service<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a Service> {
         let external = |keys| self.selecting_services(&self.index().external, workload, keys);
         let mut per_pod = external(vec![label_key(POD_NAME, &workload.identity.name)]);
@@ -144,7 +144,7 @@ impl Inventory {
             .or_else(|| external(lookup_keys(workload)).next())
     }
 
-    /// Returns the backend reference of an Ingress that routes to Pods of the workload.
+    /// Finds an Ingress that routes to the workload's Pods, and returns the name of its backend Service.
     pub fn ingress_to(&self, workload: &Workload) -> Option<&Fact<String>> {
         self.services_of(workload).find_map(|service| {
             let name = &service.identity.name;

@@ -13,7 +13,7 @@ pub(super) struct BrokerGroups {
     groups: BTreeMap<usize, Known<Vec<Group>>>,
 }
 
-/// A broker group: its Pods, and its number of distinct `brokerId`s.
+/// A broker group: its Pods, and the number of distinct `brokerId` values among them.
 #[derive(Clone, Debug)]
 pub(super) struct Group {
     /// The Pods of the group, with the master first.
@@ -129,10 +129,12 @@ impl<'a> GroupBuilder<'a> {
         }
     }
 
-    /// Groups the brokers whose names a script or the image generates. Returns the brokers left ungrouped, and why.
+    /// Groups the brokers whose `brokerName` a script or the image generates. Returns the component index of each
+    /// broker that stays ungrouped, with the reason.
     ///
-    /// A lone broker Pod is its own group. If each workload sets one `brokerId` for all its Pods, then its Pods must be
-    /// in different groups, or they would be the same broker. In that case, Pods with the same ordinal form a group.
+    /// If a namespace has only one such Pod, that Pod is its own group. Otherwise, workloads that mount the same files
+    /// are grouped only if each sets a different `brokerId`. The Pods of one workload share that ID, so they must be in
+    /// different groups. Pods with the same ordinal therefore form a group.
     fn group_unnamed_brokers(&mut self) -> Vec<(usize, Message)> {
         let mut unknown = Vec::new();
         for (namespace, brokers) in std::mem::take(&mut self.unnamed) {
@@ -207,13 +209,13 @@ impl<'a> BrokerPodsPerNode<'a> {
         Self { nodes }
     }
 
-    /// Returns a key such that all broker Pods whose groups have the same key run on distinct nodes; `None` if these
-    /// Pods have no such guarantee.
+    /// Returns the anti-affinity key of a broker group. Two Pods never share a node if their groups have the same key.
+    /// Returns `None` if nothing keeps `pods` on separate nodes. `nodes` holds their nodes if all are pinned.
     fn anti_affinity_key(&self, pods: &[BrokerPod<'_>], nodes: Option<&[String]>) -> Option<String> {
         if nodes.is_some_and(|nodes| nodes.iter().all(|node| self.nodes.get(node.as_str()) == Some(&1))) {
             return Some("node".to_owned());
         }
-        // Pods that both match a selector and have required anti-affinity to that selector never share a node.
+        // Pods never share a node if each one matches a selector and has required anti-affinity to it.
         let workload = pods.first()?.workload;
         let is_shared = |selector: &&Selector| {
             let is_exclusive =

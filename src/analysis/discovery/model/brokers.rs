@@ -85,7 +85,7 @@ impl ModelBuilder<'_> {
         }
     }
 
-    /// Returns the RocketMQ version from the image tag or, for a private image, from the version label that `rmq` sets.
+    /// Returns the RocketMQ version from the image tag. An unofficial image falls back to the version label of `rmq`.
     fn version(&self, workload: &Workload, image: Option<&Fact<Image>>) -> Known<Fact<Version>> {
         let image = image.ok_or("its container has no image")?;
         let version =
@@ -93,7 +93,7 @@ impl ModelBuilder<'_> {
         Ok(image.with(version.ok_or("the image tag contains no version")?))
     }
 
-    /// Returns the size in bytes of the PVC that holds the broker's store, or probably holds it.
+    /// Returns the size in bytes of the broker's store PVC. If the store volume is unknown, uses the most likely one.
     fn claim_size(&self, component: &DiscoveredComponent) -> Option<Fact<u64>> {
         let likely = || self.inventory.workload(component)?.volume(self.inventory.likely_store(component)?);
         self.inventory.store_volume(component).map_or_else(|_| likely(), |(_, volume)| volume)?.claim_size.clone()
@@ -108,7 +108,7 @@ fn cannot_share_node(workload: &Workload, other: &Workload) -> bool {
     workload.node.is_some() && other.node.is_some() && workload.node != other.node
 }
 
-/// Returns a broker's settings: its config file, overridden by the variables that a script or the image applies.
+/// Returns a broker's config entries. `brokerId` and `brokerRole` from environment variables override the config file.
 fn effective_settings(component: &DiscoveredComponent, config: &Known<ConfigEntries>) -> Known<ConfigEntries> {
     let fact = |text: &str| Fact { value: text.to_owned(), field: "env".to_owned(), location: None, section: None };
     let from_env = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, component.env_setting(key)?)));

@@ -179,8 +179,8 @@ fn replication_mode(config: &ConfigEntries, replicas: u32) -> Mode {
     }
 }
 
-/// Returns the Pods of a name server or proxy workload. Preferred anti-affinity is enough to set `is_apart`, but only
-/// required anti-affinity sets `circle`, the anti-affinity key.
+/// Returns the Pods of a name server or proxy workload. Preferred or required anti-affinity sets `is_apart`. Only
+/// required anti-affinity sets `circle`, which is the anti-affinity key.
 fn stateless_pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
     let mut group = pod_group(inventory, workload);
     group.circle = group.is_apart.then(|| workload.identity.key());
@@ -206,7 +206,7 @@ fn pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
     group
 }
 
-/// Returns the group of a workload whose config files share one `brokerName`.
+/// Returns the broker group of a workload; `None` unless its config files set exactly one `brokerName`.
 fn build_broker_group(workload: &Workload, config: &ConfigEntries) -> Option<Group> {
     let mut names = config.values_of("brokerName");
     let name = names.next().filter(|_| names.next().is_none())?.clone();
@@ -232,7 +232,7 @@ fn build_broker_group(workload: &Workload, config: &ConfigEntries) -> Option<Gro
     })
 }
 
-/// Returns a key that identifies the name servers that the brokers register with. Clusters can share name servers.
+/// Returns a key for the name servers of a broker workload. Several clusters can share the same name servers.
 fn name_server_key(workload: &Workload, config: &ConfigEntries) -> String {
     let value_of = |key: &'static str| config.values_of(key).next().map(|value| value.trim().to_owned());
     let namespace = &workload.identity.namespace;
@@ -244,6 +244,7 @@ fn name_server_key(workload: &Workload, config: &ConfigEntries) -> String {
     }
 }
 
+/// Returns `count` with the location of the workload's replica count, for diagnostics.
 fn replica_count_fact(workload: &Workload, count: u32) -> Fact<u32> {
     match &workload.replicas {
         Some(replicas) => workload_fact(workload, count, &replicas.field, replicas.location),
