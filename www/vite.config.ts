@@ -1,7 +1,10 @@
 import { defineConfig } from "vite";
 import { presets } from "./build/presets.mjs";
 
-/** The site's Content-Security-Policy. The single-file build has its own. Both are tested with a negative control. */
+/**
+ * The site's Content-Security-Policy. The single-file build has a separate policy.
+ * The tests of both policies include a negative control.
+ */
 export const POLICY = [
   "default-src 'none'",
   "script-src 'self' 'wasm-unsafe-eval'",

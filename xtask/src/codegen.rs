@@ -1,5 +1,5 @@
-//! `cargo xtask codegen`: generates the rule and values documentation in both languages, the Rust lists that follow
-//! from the rules, the version in `plugin.yaml`, and some files of the Helm chart.
+//! `cargo xtask codegen`: generates the rule and values documentation in both languages. It also generates the rule
+//! lists in Rust code, the version in `plugin.yaml`, and some files of the Helm chart.
 //!
 //! The sources are `doc.md`, `bad.yaml` and `bad*.snap` in each rule's directory, and the field table. `--check`
 //! compares instead of writing.
@@ -41,6 +41,7 @@ pub fn run(args: &[String]) -> Result<()> {
     }
 }
 
+/// Writes the generated files, and deletes `orphans`, the pages of rules that no longer exist.
 fn write_files(root: &Path, files: &GeneratedFiles, orphans: &[String]) -> Result<()> {
     for (path, text) in files {
         let path = root.join(path);
@@ -105,8 +106,8 @@ fn cluster_diagram(root: &Path, language: Language) -> Result<String> {
     Ok(diagram::svg(&Diagram::from_cluster(&cluster, &report.diagnostics), options))
 }
 
-/// Sets the crate's version in a plugin manifest. Helm installs a checkout unmodified, so the version must be
-/// committed.
+/// Returns a Helm plugin manifest with `version` set to the crate's version.
+/// Helm installs a checkout unmodified, so the version must be committed.
 fn with_version(manifest: &str) -> String {
     let version = concat!("version: ", env!("CARGO_PKG_VERSION"));
     let line = |line: &str| if line.starts_with("version:") { version.to_owned() } else { line.to_owned() };

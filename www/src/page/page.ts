@@ -136,7 +136,7 @@ export class Page {
     const mode = await detectMode(this.#engine, text);
     const before = this.#store.state;
     this.#setInput(text, mode, file === undefined ? { origin: "paste" } : { origin: "file", file });
-    // Open the first tab, which shows the manifests' findings. On a narrow screen, the editor tab would hide them.
+    // Open the first tab, which shows the findings. On a narrow screen, an open editor tab would hide them.
     if (mode === "post-render" && before.mode !== mode) this.#store.update({ tab: DEFAULT_STATE.tab });
     // Loading identical text triggers no new preview, so redraw the current one to end the pending state.
     if (!inputsDiffer(before, this.#store.state)) this.#resultPane?.redraw();
@@ -149,7 +149,7 @@ export class Page {
     this.#store.update(mode === "cluster" ? { mode, baseline: { ...source, text: editor.text } } : { mode });
   }
 
-  /** Switches the mode. Post-render mode opens on the editor if there are no manifests yet. */
+  /** Switches the mode. Switching to post-render mode opens the editor tab if there are no manifests yet. */
   #switchMode(mode: Mode): void {
     const isEmpty = mode === "post-render" && this.#store.state.stream.trim() === "";
     this.#store.update({ mode, ...(isEmpty ? { tab: VALUES_TAB } : {}) });
@@ -223,7 +223,7 @@ export class Page {
     if (state.options["nodes"] !== before.options["nodes"]) void this.#previewSource.refresh();
   }
 
-  /** Offers to restore the state that a share link has replaced. */
+  /** Renders a notice that offers to restore the state from before the user opened a share link. */
   #renderBackupNotice(): HTMLElement {
     const { t } = this.#createContext();
     const dismiss = () => {

@@ -24,7 +24,7 @@ export function createPasteBox(context: AppContext, pane: HTMLElement, { openWiz
   const loadButton = button(t("boxGo"), submit, { hidden: true });
   const paste = (event: ClipboardEvent) => {
     const text = event.clipboardData?.getData("text/plain") ?? "";
-    // Load a paste immediately only if the box is empty. Otherwise it is only part of what the user is typing.
+    // Load pasted text immediately only if the box is empty. Otherwise the user is still composing the input.
     if (field.value !== "" || text.trim() === "") return;
     event.preventDefault();
     loadText(text);

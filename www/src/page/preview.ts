@@ -9,7 +9,10 @@ import { additionalFindings } from "../tabs/components";
 import { toClusterInput, MANIFESTS_FILE } from "./context";
 import { mayContainK8sObjects } from "./detect";
 
-/** `manifests`: the objects rendered from values. `stream`: third-party manifests, linted and post-rendered. */
+/**
+ * The output of a preview. Kind `manifests` holds the objects that were rendered from values.
+ * Kind `stream` holds third-party manifests and the results of linting and post-rendering them.
+ */
 export type PreviewResult =
   | { kind: "manifests"; output: string; objects: RenderedObject[] }
   | {

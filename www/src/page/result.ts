@@ -8,9 +8,13 @@ import { failureMessage, type Preview, type PreviewSource } from "./preview";
 import { TABS } from "../tabs/index";
 import type { Tab, TabView } from "../tabs/tab";
 
-/** The state of the panel. `pending`: an update is running. `stale`: it shows the result of an earlier input. */
+/**
+ * Whether the panel is up to date. `pending`: an update is running. `fresh`: the result matches the input.
+ * `stale`: the result belongs to an earlier input. `none`: there is no result to show.
+ */
 type Freshness = "pending" | "fresh" | "stale" | "none";
 
+/** The media query that matches a narrow screen. */
 const NARROW_QUERY = "(max-width: 760px)";
 
 export class ResultPane {

@@ -6,6 +6,7 @@ import type { Finding } from "../engine/protocol";
 import type { MessageKey } from "../i18n/index";
 import type { AppContext } from "./context";
 
+/** Each severity, with the singular and the plural message for its count. */
 const SEVERITIES: readonly (readonly [Finding["severity"], MessageKey, MessageKey])[] = [
   ["error", "oneError", "errors"],
   ["warning", "oneWarning", "warnings"],

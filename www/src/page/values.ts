@@ -19,7 +19,7 @@ export interface FileActions extends InputActions {
   resetToExample(): void;
 }
 
-/** Notes appear only after typing pauses for this long, so that lines do not shift at every keystroke. */
+/** Inline findings appear after typing pauses for this long, so that lines do not shift at every keystroke. */
 const NOTES_DELAY_MS = 500;
 
 export class ValuesPane {

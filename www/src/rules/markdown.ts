@@ -4,7 +4,7 @@ import type { Nodes, Parents } from "mdast";
 import { fromMarkdown } from "mdast-util-from-markdown";
 import { h } from "../dom";
 
-/** Headings are demoted: the document's title becomes an `h2`. */
+/** Renders Markdown as DOM nodes. Headings are demoted, so the document's title becomes an `h2`. */
 export function renderMarkdown(markdown: string): (Node | string)[] {
   return renderChildren(fromMarkdown(markdown));
 }

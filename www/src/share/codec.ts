@@ -3,7 +3,7 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
 import { parseState, type State } from "../state/state";
 
-/** The URL fragment prefixes of share links: to the full UI, or to the card with a client's connection details. */
+/** The URL fragment prefixes of share links. `page` opens the full UI; `card` opens only the connection card. */
 const PREFIXES = { page: "#s=", card: "#connect=" };
 
 export type LinkTarget = keyof typeof PREFIXES;

@@ -6,6 +6,7 @@ import { currentInputFile, type AppContext } from "../page/context";
 import type { State } from "../state/state";
 import { encodeFragment, MAX_LINK_LENGTH, type LinkTarget } from "./codec";
 
+/** How long the status message stays visible after a link is copied. */
 const STATUS_DURATION_MS = 12_000;
 
 export class ShareLink {
@@ -26,7 +27,7 @@ export class ShareLink {
     if (fragment.length > MAX_LINK_LENGTH) return setChildren(this.status, t("shareTooLong", fragment.length), " ", downloadButton);
     if (this.target === "page") history.replaceState(history.state, "", fragment);
     const { href } = new URL(fragment, location.href);
-    // If copying fails, show the link without a timeout, so that the user can copy it manually.
+    // If copying fails, keep the link on screen, so that the user can copy it manually.
     if (!(await copy(href))) return setChildren(this.status, `${t("shareFailed")} ${href}`);
     // A file: URL works only on this machine.
     if (location.protocol === "file:") setChildren(this.status, t("shareFile"), " ", downloadButton);

@@ -3,6 +3,7 @@
 export type Mode = "cluster" | "post-render";
 export type View = "form" | "yaml";
 
+/** Where a baseline can come from. `questions` is the setup wizard, and `visit` is the user's previous visit. */
 const ORIGINS = ["example", "questions", "file", "paste", "link", "visit", "editor"] as const;
 
 /** The earlier version of the cluster, with which the Plan tab compares the current values. */
@@ -52,7 +53,7 @@ export const DEFAULT_STATE: State = {
   options: {},
 };
 
-/** Parses a state from untrusted JSON. If it has no `baseline`, its values become the baseline, labelled `origin`. */
+/** Parses a state from untrusted JSON. `baseline` defaults to the parsed values, with the given `origin`. */
 export function parseState(json: unknown, origin: "link" | "visit"): State {
   const fields = (typeof json === "object" && json !== null ? json : {}) as Record<string, unknown>;
   const text = (name: keyof State, fallback: string) => (typeof fields[name] === "string" ? (fields[name] as string) : fallback);

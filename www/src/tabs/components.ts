@@ -24,7 +24,7 @@ export function commandBlock(context: AppContext, text: string): HTMLElement {
   return h("div", { class: "command" }, h("pre", { tabindex: 0 }, h("code", {}, text)), copyButton(context, () => text));
 }
 
-/** A read-only text with copy and download buttons, and its findings. */
+/** Shows read-only output with its findings, and buttons to copy and download the output. */
 export class OutputView {
   readonly element: HTMLElement;
   readonly #viewer = new Viewer();
@@ -43,7 +43,10 @@ export class OutputView {
     this.element = h("div", { class: "output-text" }, this.#actions, this.#findings, this.#viewer.host, this.#infoFindings);
   }
 
-  /** Shows a text with errors and warnings above it, and info findings below. Without a text, shows only findings. */
+  /**
+   * Shows `text` with errors and warnings above it and info findings below. `file` names the download.
+   * If `text` is undefined, only the findings are shown.
+   */
   show(text: string | undefined, label: string, file: string, findings: readonly Finding[] = [], syntax: Syntax = "yaml"): void {
     this.#fileName = file;
     const notes = (isInfo: boolean) => findings.filter(({ severity }) => (severity === "info") === isInfo).map((finding) => renderNote(this.#context, finding));

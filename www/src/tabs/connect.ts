@@ -61,7 +61,7 @@ class ConnectView implements TabView {
     this.element.append(this.#nodesForm.element, h("div", { class: "title" }, h("h2", {}, t("connectFrom")), this.#shareButton), link.status, this.#locationChooser, this.#reachabilitySection, this.#details);
   }
 
-  /** The state to share with a client's developer: the values and this tab's options, for the connection card. */
+  /** The state for a link to the connection card. It holds the values and this tab's options. */
   get #sharedState(): State {
     const { values, name, namespace, options } = this.#context.store.state;
     return { ...DEFAULT_STATE, values, name, namespace, tab: ID, options: { nodes: options["nodes"] ?? {}, [ID]: { ...options[ID], from: this.#clientLocation } } };
@@ -113,7 +113,8 @@ class ConnectView implements TabView {
     const { t, language, engine, store } = this.#context;
     const { reach, reasonZh, remedyZh, diagnostics } = await engine.run("reach", { cluster: toClusterInput(preview.state), from: this.#clientLocation }, "reach");
     this.#details.hidden = reach === undefined;
-    // For third-party manifests, show why reachability is unknown, or else the lint findings about addresses.
+    // These notes appear only for third-party manifests. If reachability is unknown, they explain why.
+    // Otherwise they are the lint findings about addresses.
     const relevant = reach === undefined ? diagnostics : preview.findings.filter(({ code, from }) => diagnostics.some((diagnostic) => diagnostic.code === code && diagnostic.from === from));
     const notes = (preview.state.mode === "cluster" ? [] : relevant).map((finding) => renderNote(this.#context, finding));
     if (reach === undefined) return void setChildren(this.#reachabilitySection, ...(mayContainK8sObjects(preview.state.stream) ? notes : [h("p", {}, t("reachUnknown"))]));

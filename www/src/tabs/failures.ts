@@ -10,7 +10,7 @@ import type { AppContext } from "../page/context";
 const ID = "map";
 
 export class FailureSimulationPanel {
-  /** Shown above the map: what is down, the outcome and a reset button, or a usage hint if nothing is down. */
+  /** The banner above the map. It shows the failures, their outcome and a reset button, or else a usage hint. */
   readonly banner = h("p", { hidden: true });
   readonly element: HTMLElement;
   readonly #context: AppContext;

@@ -11,13 +11,13 @@ type PostRenderPreview = Extract<PreviewResult, { kind: "stream" }>;
 
 const SEVERITY_ORDER: readonly Finding["severity"][] = ["error", "warning", "info"];
 
-/** For input that Helm or Kustomize must render first: the key of a hint message, and the command to run. */
+/** The hint and the command to show when the input must first be rendered by Helm or Kustomize. */
 const RENDER_TOOL_HINTS = {
   helm: ["needsHelm", "helm template RELEASE CHART -f values.yaml"],
   kustomize: ["needsKustomize", "kubectl kustomize ."],
 } as const;
 
-/** Returns a note for each finding. Without findings, says whether anything was checked. */
+/** Renders each finding as a note. If there are no findings, renders a message on whether anything was checked. */
 export function renderFindings(context: AppContext, findings: readonly Finding[], { input, lintCoverage, postRendered }: PostRenderPreview): HTMLElement[] {
   const { t, store } = context;
   const notes = SEVERITY_ORDER.flatMap((severity) => findings.filter((finding) => finding.severity === severity)).map((finding) => {

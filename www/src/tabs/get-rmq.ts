@@ -6,6 +6,7 @@ import type { AppContext } from "../page/context";
 import { showModal } from "../rules/dialog";
 import { commandBlock } from "./components";
 
+/** The steps of the dialog. Each has a message and the shell commands to run. */
 const STEPS: readonly (readonly [MessageKey, string])[] = [
   ["getPlugins", "cargo xtask install\nkubectl rmq version"],
   ["getUninstall", "cargo xtask uninstall"],

@@ -20,7 +20,7 @@ const SMOKE_TEST_FILE = "smoke-test.yaml";
 
 const ARGOCD_APPLICATION_FILE = "application.yaml";
 
-/** Matches the names of the files in an installation step that the web UI can generate for download. */
+/** Finds file names in an installation step. Matches only files that the web UI can generate for download. */
 const FILE_NAME_PATTERN = /(?<=[ /])(values|manifests|smoke-test|application)\.yaml|(?<= \.\/)rocketmq-[\w.-]+\.tgz/g;
 
 const PHASE_TITLES: readonly (readonly [InstallStep["phase"], MessageKey])[] = [["before", "stepsBefore"], ["apply", "stepsApply"], ["try", "stepsTry"]];
@@ -79,7 +79,7 @@ class InstallView implements TabView {
     return h("li", {}, h("p", {}, ...renderInlineCode((isChinese ? step.aboutZh : step.about) + punctuation)), this.#downloadButtons(method, step), ...commands);
   }
 
-  /** Returns a download button for each file that this installation step is the first to use. */
+  /** Returns a download button for each file that `step` uses, unless an earlier step already uses the file. */
   #downloadButtons(method: InstallMethod, step: InstallStep): HTMLElement {
     const { t } = this.#context;
     const filesIn = ({ about, text }: InstallStep): string[] => (about.includes(ARGOCD_APPLICATION_FILE) ? about : text).match(FILE_NAME_PATTERN) ?? [];

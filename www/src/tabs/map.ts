@@ -64,7 +64,7 @@ class MapView implements TabView {
     setChildren(this.#details, h("h2", {}, t("leftToDo")), h("ol", {}, ...items), button(t("allSteps"), () => store.update({ tab: "install" }), { class: "link" }));
   }
 
-  /** Returns the findings that a badge on the map counts, in the order in which the badge lists them. */
+  /** Returns the findings of a map badge, in the badge's order. */
   #findingsAt({ findings: refs }: MapItem): Finding[] {
     const all = this.#preview?.findings ?? [];
     return [...new Set(refs.flatMap(({ code, line }) => all.filter((finding) => finding.code === code && (line === null || (finding.line ?? 1) === line))))];

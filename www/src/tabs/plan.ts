@@ -1,4 +1,4 @@
-/** The Plan tab: like `rmq plan`, reports how changing from the earlier values (the baseline) affects a cluster. */
+/** The Plan tab. Like `rmq plan`, it reports the effect of going from the baseline to the current values. */
 
 import { button, setChildren, h, renderInlineCode } from "../dom";
 import { DiffView } from "../editor/diff";
@@ -67,7 +67,7 @@ class PlanView implements TabView {
     this.#viewer.destroy();
   }
 
-  /** Shows a diff from the earlier values to the current values. Manifests and unchanged values get no diff. */
+  /** Shows a diff from the baseline to `values`, unless the baseline holds manifests or equals `values`. */
   #showBaseline({ text, origin, file = "" }: Baseline, values: string): void {
     const { t } = this.#context;
     this.#origin.textContent = t(ORIGIN_LABELS[origin], file);

@@ -44,7 +44,7 @@ function brokerSection({ loss, data }: Answers): YamlLine[] {
   return ["broker:", ...(isTrial ? trialResources : []), "  persistence:", data === "local" && "    type: local", isTrial && "    size: 3Gi"];
 }
 
-/** Returns the `proxy` values for gRPC clients. Remoting clients bypass the proxy, as some fail through it. */
+/** Returns the `proxy` values for gRPC clients. Remoting clients bypass the proxy, which breaks some of them. */
 function proxySection({ loss, clients, library }: Answers, t: Translate): YamlLine[] {
   if (library === "classic") return [];
   return [
@@ -61,7 +61,7 @@ function aclSection({ accounts: enabled }: Answers): YamlLine[] {
   ];
 }
 
-/** Returns the values of a minimal trial cluster. Two name servers avoid lint rule RMQ201, and can share a node. */
+/** Returns the values of a minimal trial cluster. It has two name servers to satisfy RMQ201; they can share a node. */
 function trialSection({ loss }: Answers): YamlLine[] {
   return loss === "trial" ? ["namesrv:", "  replicas: 2", "  jvm: {heap: 128Mi}", "", "console:", "  enabled: false"] : [];
 }

@@ -12,7 +12,7 @@ use crate::support::build::{self, Profile};
 
 const CLUSTER_MANIFESTS: &str = include_str!("../../../tests/data/lint/healthy.yaml");
 
-/// Writes an input of the given size under the given name, and returns the arguments that read it.
+/// Takes a file name and a size, writes a benchmark input, and returns the paths to pass to `rmq`.
 type InputWriter = fn(&str, usize) -> Result<Vec<PathBuf>>;
 
 /// The benchmark cases: a label, the larger input size, the `rmq` arguments, and the function that writes the input.
@@ -69,6 +69,7 @@ pub fn run_benchmark() -> Result<bool> {
     Ok(within_budget)
 }
 
+/// Writes one file with `count` entries, and returns its path as the only list element.
 fn write_repeated(name: &str, count: usize, make_entry: impl Fn(usize) -> String) -> Result<Vec<PathBuf>> {
     Ok(vec![write_input(name, &(0..count).map(make_entry).collect::<String>())?])
 }
@@ -126,6 +127,7 @@ fn write_cluster_directories(name: &str, count: usize) -> Result<PathBuf> {
     Ok(root)
 }
 
+/// Writes `count` copies of the same cluster, each in its own directory, and returns the file paths.
 fn write_cluster_files(name: &str, count: usize) -> Result<Vec<PathBuf>> {
     let root = write_cluster_directories(name, count)?;
     Ok((0..count).map(|index| root.join(index.to_string()).join("mq.yaml")).collect())

@@ -10,7 +10,7 @@ use crate::process;
 use crate::support::build;
 use crate::tools::go::{self, BuildMode};
 
-/// Returns Helm in this version, built with the default compiler flags.
+/// Builds Helm from `go_package` with the default compiler flags, and returns the path of the executable.
 pub fn install_optimised(go_package: &str) -> Result<PathBuf> {
     prerequisites::require(&[Prerequisite::Go])?;
     go::ensure_installed("helm", go_package, BuildMode::Default)
@@ -28,7 +28,7 @@ pub fn template_command(helm: &Path, extra_objects: usize) -> Command {
     command
 }
 
-/// Returns how many extra objects the benchmark chart needs to render `object_count` in total, or 0 if it has enough.
+/// Returns how many objects the benchmark chart must add to reach `object_count`, or 0 if it already has enough.
 pub fn extra_objects_needed(helm: &Path, object_count: usize) -> Result<usize> {
     let fixed = count_objects(&process::output(&mut template_command(helm, 0))?);
     Ok(object_count.saturating_sub(fixed))

@@ -16,7 +16,7 @@ use crate::tools::go::HELM_PACKAGES;
 const MAX_MODULE_BYTES: u64 = 3_000_000;
 /// The CPU budget of the first invocation after installation.
 const MAX_COLD_CPU: Duration = Duration::from_secs(2);
-/// The CPU budget of later invocations, as a multiple of `helm version`.
+/// The CPU budget of each invocation after the first, as a multiple of the CPU time of `helm version`.
 const MAX_HELM_VERSION_RATIO: f64 = 2.5;
 
 const COLD_RUN_COUNT: usize = 5;

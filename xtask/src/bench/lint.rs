@@ -17,9 +17,11 @@ use crate::tools::go::{self, BuildMode, KUBECONFORM};
 const CLUSTER_MANIFESTS: &str = include_str!("../../../tests/data/lint/healthy.yaml");
 const CLUSTER_COUNT: usize = 2000;
 const RUN_COUNT: usize = 5;
+/// The maximum factor by which CPU time may grow when the input is four times as large.
 const MAX_GROWTH_RATIO: f64 = 4.4;
 /// The Go module that contains the Kubernetes `OpenAPI` specification.
 const KUBERNETES_GO_MODULE: &str = "k8s.io/kubernetes@v1.35.6";
+/// For each kind, the name of its schema file and the name of its definition in the `OpenAPI` specification.
 const SCHEMA_DEFINITIONS: [(&str, &str); 3] = [
     ("configmap-v1", "io.k8s.api.core.v1.ConfigMap"),
     ("service-v1", "io.k8s.api.core.v1.Service"),

@@ -56,6 +56,7 @@ pub fn run(args: &[String]) -> Result<()> {
     ensure_budgets_met(is_render_met && is_post_render_met && is_linear && is_lint_met && is_plugin_met)
 }
 
+/// Runs the post-render and scaling benchmarks, and returns whether every budget is met.
 fn benchmark_post_render() -> Result<bool> {
     streams::check_all_images_rewritten()?;
     Ok(streams::run_benchmark()? & scale::run_benchmark()?)
@@ -65,6 +66,7 @@ fn ensure_budgets_met(within_budget: bool) -> Result<()> {
     if within_budget { Ok(()) } else { bail!("a budget is missed") }
 }
 
+/// Compares the CPU time of `rmq render` with the baselines, and returns whether every budget is met.
 fn benchmark_render_cpu(run_count: usize) -> Result<bool> {
     let subjects = Programs::build()?.subjects()?;
     let samples = measure::measure_interleaved(&subjects, run_count)?;
@@ -105,7 +107,7 @@ impl Programs {
         })
     }
 
-    /// Returns the subjects: empty and rmq in both profiles, the launcher, then both versions of Helm.
+    /// Returns the subjects in this order: the empty process and `rmq` in both profiles, the launcher, Helm 3, Helm 4.
     fn subjects(self) -> Result<Vec<BenchmarkSubject>> {
         let mut subjects = Vec::new();
         for (path, profile) in self.empty_process.into_iter().zip(PROFILES) {
@@ -128,7 +130,7 @@ impl Programs {
     }
 }
 
-/// Runs the command once to count the objects that it prints.
+/// Creates a benchmark subject. Runs the command once to count the objects that it prints.
 fn benchmark_subject(name: String, make_command: impl Fn() -> Command + 'static) -> Result<BenchmarkSubject> {
     let object_count = helm::count_objects(&process::output(&mut make_command())?);
     Ok(BenchmarkSubject { name, object_count, make_command: Box::new(make_command) })

@@ -11,15 +11,17 @@ use crate::support::build::Profile;
 use crate::support::npm;
 use crate::{process, web};
 
-/// The budgets of the first load in compressed bytes: for WebAssembly, and for all other files together.
+/// The download budget for WebAssembly on the first page load, in compressed bytes.
 const MAX_WASM_BYTES: usize = 650_000;
+/// The download budget for all other files together, in compressed bytes.
 const MAX_NON_WASM_BYTES: usize = 250_000;
-/// The maximum latency from keystroke to preview, as a multiple of the latency with an echo worker.
+/// The budget of each scenario: the latency from keystroke to preview, divided by the latency with an echo worker.
 const MAX_TYPING_LATENCY_RATIOS: [(&str, f64); 2] = [("default cluster", 2.0), ("100 broker groups", 6.0)];
 
 /// The output of tests/page/bench.mjs.
 #[derive(Debug, Deserialize)]
 struct Measurements {
+    /// The Chromium version.
     chromium: String,
     typing: Vec<TypingLatency>,
     cold: ColdLoad,

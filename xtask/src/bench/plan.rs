@@ -17,7 +17,8 @@ const LARGE_INPUT_BYTES: usize = 10 << 20;
 /// The maximum peak memory per byte of input.
 const MAX_MEMORY_RATIO: f64 = 15.0;
 
-/// The name of an input, and a function that returns its old and new manifests for a number of broker workloads.
+/// A case's name and its generator. The generator takes the path of `rmq` and the number of broker workloads.
+/// It returns the old and the new manifests.
 type Case = (&'static str, fn(&Path, usize) -> Result<[String; 2]>);
 
 const CASES: [Case; 2] =

@@ -17,8 +17,9 @@ const OBJECT_COUNTS: [usize; 2] = [500, 2000];
 pub(super) const MAX_GROWTH_RATIO: f64 = 4.4;
 pub(super) const RUN_COUNT: usize = 5;
 
-/// The size in bytes of the list in the memory benchmark. Peak memory is limited to a multiple of it.
+/// The size in bytes of the YAML list in the memory benchmark.
 const LARGE_LIST_BYTES: usize = 60 << 20;
+/// The maximum peak memory per byte of that YAML list.
 const MAX_MEMORY_RATIO: f64 = 2.0;
 
 /// A row's name, a function that generates an input of a given size, and the arguments before the file name.
@@ -136,6 +137,7 @@ fn broker_stateful_set(index: usize) -> String {
     )
 }
 
+/// Returns one `List` object that holds `count` broker StatefulSets.
 fn broker_list_manifest(count: usize) -> String {
     let items: Vec<String> = (0..count).map(broker_stateful_set).collect();
     format!("{{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [\n{}\n]}}\n", items.join(",\n"))

@@ -69,6 +69,7 @@ pub fn run_benchmark() -> Result<bool> {
 }
 
 impl Case {
+    /// Writes the manifests and the config files for `rmq` and kustomize, and returns their directory.
     fn write_input_files(&self) -> Result<PathBuf> {
         let dir = build::target().join("bench").join(self.name.replace([' ', '%'], "-"));
         std::fs::create_dir_all(&dir)?;
@@ -96,6 +97,7 @@ impl Case {
         command
     }
 
+    /// Prints the CPU time of `rmq` and of the baseline program, and returns whether the budget is met.
     fn benchmark_cpu(&self, rmq: &Path, kustomize: &Path, dir: &Path) -> Result<bool> {
         let rmq_subject = benchmark_subject(&self.post_render_command(rmq, dir));
         let (baseline, run_count) = match self.budget {
@@ -125,6 +127,7 @@ impl Case {
         Ok(within_budget)
     }
 
+    /// Prints the peak memory of `rmq` per byte of input, and returns whether the budget is met.
     fn benchmark_memory(&self, rmq: &Path, empty_program: &Path, dir: &Path) -> Result<bool> {
         let size = std::fs::metadata(dir.join("in.yaml"))?.len();
         let rmq_bytes = measure::measure_peak_memory(&self.post_render_command(rmq, dir))?;
@@ -149,12 +152,13 @@ fn benchmark_subject(command: &Command) -> BenchmarkSubject {
     BenchmarkSubject { name: String::new(), object_count: 0, make_command: Box::new(make_command) }
 }
 
+/// Appends a workload at every `WORKLOAD_INTERVAL`-th index, and a ConfigMap otherwise.
 fn push_mixed_document(out: &mut String, index: usize) {
     if index.is_multiple_of(WORKLOAD_INTERVAL) { push_workload(out, index) } else { push_config_map(out, index) }
 }
 
-/// Appends an unrelated CRD. It has strings from real charts that could be false positives in the post-renderer's
-/// text search for RocketMQ.
+/// Appends a CRD that is unrelated to RocketMQ. It contains strings from real charts that the post-renderer's
+/// text search could mistake for RocketMQ.
 fn push_crd(out: &mut String, index: usize) {
     let _ = write!(
         out,

@@ -47,8 +47,8 @@ pub fn generate(root: &Path) -> Result<GeneratedFiles> {
     Ok(files.into_iter().map(|(name, text)| (format!("{CHART_DIR}/{name}"), text)).collect())
 }
 
-/// Returns the chart's values.yaml: the `rmq init` output, commented out after `version`. Helm would pass any other
-/// key to `rmq` as if the user had set it.
+/// Returns the chart's values.yaml: the `rmq init` output, with every line after `version` commented out.
+/// Helm passes each uncommented key to `rmq` as if the user had set it.
 fn values_file() -> String {
     let starter = values::starter(&Starter {
         language: Language::English,
@@ -67,7 +67,7 @@ fn values_file() -> String {
     let pinned = lines.iter().position(|line| line.starts_with("version:")).map_or(0, |line| line + 1);
     let (head, rest) = lines.split_at(pinned);
     let commented = rest.iter().map(|line| if line.is_empty() { String::new() } else { format!("# {line}") });
-    // Leave `mode` unset: its default depends on `version`, so users who pin an old version keep their current mode.
+    // Leave `mode` unset, because its default depends on `version`. Users who pin an old version then keep their mode.
     let kept = head.iter().map(|line| if line.starts_with("mode:") { format!("# {line}") } else { (*line).to_owned() });
     let lines: Vec<String> = kept.chain(commented).collect();
     format!("{VALUES_HEADER}{}\n", lines.join("\n"))
@@ -107,7 +107,7 @@ fn into_json_object(value: Value) -> Map<String, Value> {
     if let Value::Object(map) = value { map } else { Map::new() }
 }
 
-/// Returns the defaults of the values that the template of the smoke test reads.
+/// Returns the defaults of the values in `SMOKE_TEST_VALUE_POINTERS`, as JSON.
 fn smoke_test_defaults() -> Result<String> {
     let mut sources = Sources::new();
     let loaded = values::load(&sources, &[]).value.context("the default values are invalid")?;

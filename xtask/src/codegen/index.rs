@@ -11,6 +11,7 @@ use rmq::i18n::{Language, chinese};
 
 use super::rules::read_rule_doc;
 
+/// The title and first paragraph of the page, in English and Chinese.
 const INTRODUCTION: [&str; 2] = [
     "# Errors and warnings\n\n`rmq explain RMQ504` prints the cause and the fix for a code. An error stops `rmq` from \
      rendering; a warning or an info finding does not. For errors of RocketMQ clients, see [Client \

@@ -52,7 +52,7 @@ const INTRO_ZH: &str = "\
 /// Sections that several components have. They are documented once, and each component lists only its defaults.
 const SHARED_SECTIONS: [&str; 3] = ["jvm", "resources", "probes"];
 
-/// Collects the paths of the values sections that include the fields common to all components.
+/// Appends to `paths` the path of each section that includes `COMMON`, the fields that all components share.
 fn collect_common_sections(fields: Fields, path: &str, paths: &mut Vec<String>) {
     for field in fields.iter().filter(|field_set| !is_common_field_set(field_set)).copied().flatten() {
         let path = if path.is_empty() { field.name.to_owned() } else { format!("{path}.{}", field.name) };
@@ -86,6 +86,7 @@ impl ReferencePage {
         self.write_table(fields, &child_path_prefix(&field.kind, path));
     }
 
+    /// Writes the table of `fields`. Writes only a blank line if the table would have no rows.
     fn write_table(&mut self, fields: Fields, path: &str) {
         let before = self.out.len();
         self.write_line("");
@@ -99,6 +100,7 @@ impl ReferencePage {
         self.write_line("");
     }
 
+    /// Writes the rows of `fields`. Top-level sections are queued in `pending_sections` instead.
     fn write_rows(&mut self, fields: Fields, path: &str) {
         let is_top = path.is_empty();
         let slices = fields.iter().filter(|field_set| is_top || !is_common_field_set(field_set));
@@ -111,6 +113,7 @@ impl ReferencePage {
         }
     }
 
+    /// Writes the row of a field and the rows of its children. A shared section gets only its defaults.
     fn write_field(&mut self, field: &'static Field, path: &str) {
         if SHARED_SECTIONS.contains(&field.name) {
             return self.write_component_defaults(field, path);

@@ -43,11 +43,12 @@ pub(super) fn read_rule_doc(root: &Path, code: Code, language: Language) -> Resu
     read(&root.join(RULES_DIR).join(module_name(code)).join(language.pick("doc.md", "doc.zh.md")))
 }
 
+/// Returns the name of a rule's Rust module, which is also the name of its directory.
 fn module_name(code: Code) -> String {
     code.name.replace('-', "_")
 }
 
-/// Replaces the end of `lint.md`, from the first rule heading, with a section for each manifest-only rule.
+/// Returns `lint.md` with a new section for each manifest-only rule. Keeps only the text before the first rule.
 fn with_rule_sections(page: &str, root: &Path, language: Language) -> Result<String> {
     let (introduction, _) = page.split_once("\n### RMQ").context("lint.md has no rule section")?;
     let mut page = introduction.to_owned();

@@ -16,6 +16,7 @@ interface Values {
 }
 
 const DEFAULT_REPLICAS = 3;
+/** The start of the default NodePort range in Kubernetes. */
 const FIRST_NODE_PORT = 30000;
 
 export class NoDnsEntriesView {
@@ -40,6 +41,7 @@ export class NoDnsEntriesView {
   }
 }
 
+/** Returns the message that explains why these values need no DNS entries. */
 function noDnsReason({ external }: Values): MessageKey {
   const type = external?.type ?? "none";
   if (type === "none") return "dnsWhyService";
@@ -47,7 +49,7 @@ function noDnsReason({ external }: Values): MessageKey {
   return (external?.domain ?? "") === "" ? "dnsWhyBalancers" : "dnsWhyExternalDns";
 }
 
-/** Returns the edits that make brokers advertise host names. That needs node ports, and a node for each replica. */
+/** Returns the edits that make brokers advertise host names. They enable node ports and list a node per replica. */
 function editsToAdvertiseNames(tree: unknown, defaults: [string, unknown][]): ValueEdit[] {
   const values = tree as Values;
   const { nodes, external, broker } = values;

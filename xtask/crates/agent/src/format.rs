@@ -11,7 +11,7 @@ use crate::{project, tools};
 /// The internal javac packages that google-java-format needs the JVM to export.
 const JAVAC_PACKAGES: [&str; 6] = ["api", "code", "file", "parser", "tree", "util"];
 
-/// Formats these files and directories, or all of `agent/` if there are none.
+/// Formats the files and directories in `paths`, or all of `agent/` if `paths` is empty.
 pub fn format_in_place(paths: &[&str]) -> Result<()> {
     let mut files = if paths.is_empty() { project::java_files()? } else { Vec::new() };
     for path in paths.iter().map(PathBuf::from) {

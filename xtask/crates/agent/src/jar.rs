@@ -18,7 +18,7 @@ Main-Class: dev.rmq.agent.Launcher
 Premain-Class: dev.rmq.agent.Launcher
 ";
 
-/// Builds the jar. An unchanged file is not rewritten, because cargo would rebuild `rmq`.
+/// Builds the jar and writes it only if it changed, because any write makes cargo rebuild `rmq`.
 pub fn update_committed_jar() -> Result<()> {
     let jar = build()?;
     let path = project::agent_path(JAR_FILE_NAME);
@@ -47,7 +47,7 @@ fn build() -> Result<Vec<u8>> {
     }
     entries.sort();
     let (launcher, nested): (Vec<_>, Vec<_>) = entries.into_iter().partition(|(name, _)| name == LAUNCHER_CLASS_PATH);
-    // `JarInputStream` finds the manifest only at the start.
+    // `JarInputStream` finds the manifest only at the start of the archive.
     let mut outer = vec![("META-INF/MANIFEST.MF".to_owned(), MANIFEST.into())];
     outer.extend(launcher);
     outer.push((NESTED_JAR_PATH.to_owned(), zip::build_archive(&nested, Method::Stored)?));

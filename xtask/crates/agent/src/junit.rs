@@ -9,7 +9,7 @@ use common::process;
 use crate::project::{self, ScratchDir};
 use crate::{compile, tools};
 
-/// Runs the test classes with these simple or qualified names, or all of them if there are none.
+/// Runs the test classes that `args` lists by simple or qualified name. Runs all classes if `args` lists none.
 ///
 /// Arguments that start with `-D` set system properties.
 pub fn run(args: &[&str]) -> Result<()> {
@@ -39,6 +39,7 @@ fn test_classes() -> Result<Vec<(String, PathBuf)>> {
     Ok(classes)
 }
 
+/// Keeps the classes that match `names`, or all classes if `names` is empty. Fails if a name matches no class.
 fn select_classes<T>(mut classes: Vec<(String, T)>, names: &[&str]) -> Result<Vec<(String, T)>> {
     let matches = |class: &str, name: &str| class == name || class.ends_with(&format!(".{name}"));
     ensure!(!classes.is_empty(), "agent/test has no test classes");
@@ -55,6 +56,7 @@ fn select_classes<T>(mut classes: Vec<(String, T)>, names: &[&str]) -> Result<Ve
 mod tests {
     use super::*;
 
+    /// Selects from two sample classes, and returns their numbers: 1 for `JsonTest`, 2 for `ClientTest`.
     fn selected(names: &[&str]) -> Result<Vec<u8>> {
         let classes = vec![("a.JsonTest".to_owned(), 1), ("a.b.ClientTest".to_owned(), 2)];
         Ok(select_classes(classes, names)?.into_iter().map(|(_, number)| number).collect())

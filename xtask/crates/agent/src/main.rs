@@ -59,7 +59,7 @@ fn run(args: &[&str]) -> Result<()> {
     }
 }
 
-/// Runs every check, also after one has failed.
+/// Runs every check, even if an earlier check fails.
 fn run_all_checks() -> Result<()> {
     let mut failed = Vec::new();
     for (name, check) in CHECKS {

@@ -1,4 +1,4 @@
-//! The files of `agent/`, and temporary directories for what is compiled from them.
+//! Locates the files in `agent/`, and creates temporary directories for compiler output.
 
 use std::path::{Path, PathBuf};
 
@@ -30,7 +30,7 @@ pub fn java_files() -> Result<Vec<PathBuf>> {
     Ok([find_files(&agent_path("src"), "java")?, find_files(&agent_path("test"), "java")?].concat())
 }
 
-/// Returns a path relative to `root`, with the same separator on every operating system.
+/// Returns `path` relative to `root`, with its components joined by `separator` on every operating system.
 pub fn relative_name(path: &Path, root: &Path, separator: &str) -> Result<String> {
     let parts: Vec<_> = path.strip_prefix(root)?.iter().map(|part| part.to_string_lossy()).collect();
     Ok(parts.join(separator))

@@ -23,7 +23,7 @@ pub enum Method {
     Deflated = 8,
 }
 
-/// Returns an archive of these names and contents, without directory entries or file attributes.
+/// Builds an archive from pairs of file name and contents. It has no directory entries or file attributes.
 pub fn build_archive(entries: &[(String, Vec<u8>)], method: Method) -> Result<Vec<u8>> {
     let (mut archive, mut directory) = (Vec::new(), Vec::new());
     for (name, contents) in entries {

@@ -17,10 +17,11 @@ pub fn root() -> Result<PathBuf> {
     Ok(root)
 }
 
-/// Returns the cache directory of a tool, named after a hash of `cache_key`, which lists all build inputs.
+/// Returns the cache directory of a tool, and calls `build` to fill it if it does not exist yet.
+/// The directory is named after a hash of `cache_key`, which must list all build inputs.
 ///
-/// An existing directory is always complete, because `build` fills a temporary one that is renamed afterwards. If
-/// several processes request the same directory, one creates it and the others wait.
+/// An existing directory is always complete, because `build` fills a staging directory that is renamed afterwards.
+/// If several processes request the same directory, one creates it and the others wait.
 pub fn get_or_build(tool: &str, cache_key: &[&str], build: impl FnOnce(&Path) -> Result<()>) -> Result<PathBuf> {
     let root = root()?;
     let name = format!("{tool}-{}", hash_cache_key(cache_key));

@@ -10,7 +10,8 @@ use crate::{cache, process};
 const COPY_DEPENDENCIES_GOAL: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies";
 const GET_ARTIFACT_GOAL: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:get";
 
-/// Returns the directory with the runtime dependencies of a POM. `title` is shown in the progress output.
+/// Downloads the runtime dependencies of `pom` into the cache of `tool`, and returns their directory.
+/// `pom` is the text of a `pom.xml`. `title` is shown in the progress output.
 pub fn fetch_dependencies(tool: &str, title: &str, pom: &str) -> Result<PathBuf> {
     let dir = cache::get_or_build(tool, &[COPY_DEPENDENCIES_GOAL, pom], |dir| {
         let pom_path = dir.join("pom.xml");

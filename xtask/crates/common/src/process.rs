@@ -13,7 +13,7 @@ pub fn project_root() -> PathBuf {
     manifest.ancestors().nth(3).unwrap_or(manifest).to_path_buf()
 }
 
-/// Returns a command for the cargo that started this program, run in the root of the work tree.
+/// Returns a `cargo` command that runs in the root of the work tree. It uses the cargo that started this program.
 pub fn cargo() -> Command {
     let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     command.current_dir(project_root());

@@ -24,6 +24,7 @@ fn main() -> ExitCode {
     ExitCode::SUCCESS
 }
 
+/// Prints the visible environment variables, then tries to read, list and stat each path.
 fn try_read(paths: &[String]) {
     for (name, value) in std::env::vars() {
         println!("variable {name}={value}");
@@ -58,7 +59,7 @@ fn try_write(paths: &[String]) {
     }
 }
 
-/// For each path after the first, creates a file at the first path and renames it to that path.
+/// Creates a temporary file at `paths[0]` and renames it, once for each remaining path as the destination.
 fn try_rename(paths: &[String]) {
     let Some((temporary, files)) = paths.split_first() else { return };
     for file in files {

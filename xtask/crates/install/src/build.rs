@@ -72,7 +72,7 @@ fn print_progress_until(start: Instant, status: impl Fn() -> String, mut is_done
 }
 
 impl Progress {
-    /// Runs `cargo build`, and returns the executable. Stops early if the other build has failed.
+    /// Runs `cargo build`, and returns the executable. Stops early if the concurrent build has failed.
     fn build_executable(&self, args: &str) -> Result<PathBuf> {
         let result = self.run_cargo(args);
         self.has_failed.fetch_or(result.is_err(), Relaxed);

@@ -49,7 +49,7 @@ pub fn check_installable(layout: &InstallLayout) -> Result<()> {
     Ok(())
 }
 
-/// Installs the plugins. Returns each symbolic link, with what occupied its path before the installation.
+/// Installs the plugins. Returns each command link, and the state of its path before the installation.
 pub fn install(layout: &InstallLayout, plugins: &BuiltPlugins) -> Result<Vec<(CommandLink, LinkPathState)>> {
     check_installable(layout)?;
     for launcher in layout.launcher_paths() {

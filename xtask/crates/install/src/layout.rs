@@ -28,8 +28,8 @@ pub struct CommandLink {
     pub target: PathBuf,
     /// The description that the installation summary prints.
     pub purpose: &'static str,
-    /// Whether installation fails if another program, such as the native `rmq`, has this name. If false, the link is
-    /// skipped instead.
+    /// Whether installation fails if another program, such as the native `rmq`, occupies `path`.
+    /// If false, the installer skips this link instead.
     pub is_required: bool,
 }
 
@@ -69,7 +69,8 @@ impl InstallLayout {
         self.helm_4_plugins_dir().join(POST_RENDERER)
     }
 
-    /// Returns the kubectl and Helm launchers. Each needs its own copy of the module: Helm 4 rejects links in a plugin.
+    /// Returns the paths of the kubectl launcher and the Helm launcher.
+    /// Each launcher needs its own copy of the module, because Helm 4 rejects symbolic links in a plugin.
     pub fn launcher_paths(&self) -> [PathBuf; 2] {
         [self.kubectl_plugin_dir().join(KUBECTL_PLUGIN_NAME), self.helm_plugin_dir().join("bin").join(POST_RENDERER)]
     }

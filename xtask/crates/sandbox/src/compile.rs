@@ -8,7 +8,7 @@ use rmq_launcher::{artifact, engine};
 use sha2::{Digest, Sha256};
 use wasmtime::Engine;
 
-/// Compiles a module for the launcher on a platform such as `aarch64-linux`, unless the output is up to date.
+/// Compiles `module` to machine code for `platform`, such as `aarch64-linux`. Does nothing if `output` is up to date.
 pub fn compile(module: &Path, output: &Path, platform: &str) -> Result<()> {
     ensure!(output.ends_with(artifact::FILE_NAME), "the launcher looks for {}", artifact::FILE_NAME);
     let wasm = fs::read(module).with_context(|| format!("no {}", module.display()))?;
@@ -46,7 +46,7 @@ fn target_triple(platform: &str) -> Result<String> {
     Ok(format!("{arch}-{vendor_and_os}"))
 }
 
-/// Returns the cache key of the output: the module, the compiler and its settings, and the footer's fields.
+/// Returns the cache key of `rmq.cwasm`. It covers the module, the compiler settings, the version and the platform.
 fn cache_key(engine: &Engine, wasm: &[u8], platform: &str) -> String {
     use std::hash::{DefaultHasher, Hash as _, Hasher as _};
     let mut settings = DefaultHasher::new();

@@ -13,7 +13,8 @@ use wasmtime::Engine;
 use crate::compile::compile;
 use crate::{KUBECTL_LAUNCHER_NAME, replace_executable};
 
-/// The launcher's arguments with the guest's action after `--`, and the exact lines that the guest must print.
+/// Each case has a launcher command line and the exact lines that the guest must print.
+/// The guest's action follows `--` in the command line.
 const FILE_ACCESS_CASES: &[(&str, &[&str])] = &[
     ("render -- see / . .. /etc /etc/passwd values.yaml {} {}/values.yaml out /proc/self/environ", &[]),
     ("render -f - --context . -- see . values.yaml", &[]),
@@ -104,6 +105,7 @@ impl Fixture {
         Ok(Self { work_dir: root.join("place"), root: root.to_owned() })
     }
 
+    /// Recreates the working directory with its initial files.
     fn reset(&self) -> Result<()> {
         if self.work_dir.is_dir() {
             fs::remove_dir_all(&self.work_dir)?;

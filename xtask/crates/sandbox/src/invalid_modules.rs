@@ -109,6 +109,7 @@ fn compile_without_time_limit() -> Result<Vec<u8>> {
 /// An empty WebAssembly module.
 const EMPTY_WASM_MODULE: &[u8] = b"\0asm\x01\0\0\0";
 
+/// Checks that the launcher exits with 2 and a one-line error that contains `expected` and suggests the native `rmq`.
 fn check_rejected(program: &Path, expected: &str) -> Result<()> {
     let output = Command::new(program).arg("version").output()?;
     let stderr = String::from_utf8_lossy(&output.stderr);

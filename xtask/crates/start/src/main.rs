@@ -44,7 +44,7 @@ usage: cargo xtask TASK
   rocketmq VERSION       adds the keys of a RocketMQ version from its jars
   keys [--check]         writes the RocketMQ key tables from the published jars; --check compares them";
 
-/// Messages that long tasks print before anything is compiled.
+/// The name of each long task, and the message that it prints before anything is compiled.
 const TASK_INTRODUCTIONS: [(&str, &str); 2] = [
     (
         "test",
