@@ -11,10 +11,9 @@ pub type Translate = fn(&str) -> Option<String>;
 /// The functions that translate a report or a table. Each returns `None` to keep the English text.
 #[derive(Clone, Copy, Debug)]
 pub struct Translator {
-    /// Translates a fixed text, or a template whose `{}` placeholders it must keep.
+    /// Translates a fixed text or a template. The translation of a template must keep its `{}` placeholders.
     ///
-    /// Also the fallback when the `sentence` field returns `None`: this function then receives the formatted English
-    /// text.
+    /// If `sentence` returns `None` for a message, this function receives the message as formatted English text.
     pub text: Translate,
     /// Translates a [`Message`] by looking up its template and filling in its arguments.
     pub sentence: fn(&Message) -> Option<String>,
@@ -33,7 +32,7 @@ impl Translator {
         }
     }
 
-    /// Returns a translator that passes every message to `text` as formatted English.
+    /// Returns a translator that formats every message in English, and then passes the result to `text`.
     pub(super) fn from_text(text: Translate) -> Self {
         Self { text, sentence: |_| None }
     }
@@ -50,7 +49,7 @@ impl Translator {
 
     /// Translates a template, and inserts its arguments verbatim.
     ///
-    /// Use this for unquoted user input. [`Self::message`] would translate an argument that equals a catalogue entry.
+    /// Use this for unquoted user input, which [`Self::message`] would translate if it matched a catalogue entry.
     pub(super) fn format(self, template: &'static str, args: &[&str]) -> String {
         let mut text = String::new();
         for (index, piece) in self.translate_text(template).split("{}").enumerate() {
@@ -63,7 +62,7 @@ impl Translator {
     /// Formats the old or new value of a change. Only placeholders such as "nothing" are translated, never user input.
     pub(super) fn format_change_value(self, value: Option<&str>) -> String {
         let Some(value) = value else { return self.translate_text("nothing") };
-        // `PlannedChange` summarizes a multi-line value as "a text of N lines", so match that string to translate it.
+        // `PlannedChange` summarizes a multi-line value as "text with N lines", so match that string to translate it.
         match value.strip_prefix("text with ").and_then(|rest| rest.strip_suffix(" lines")) {
             Some(count) => self.format("text with {} lines", &[&one_line(count)]),
             None => one_line(value),

@@ -38,10 +38,12 @@ pub fn access(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -
     connectivity(sources, inputs, release).map(|connectivity| connectivity.access)
 }
 
-/// Returns the addresses of a cluster and what stops clients from connecting. The inputs are values or any manifests.
+/// Returns the addresses of a cluster, and the obstacles that keep clients from connecting.
+///
+/// The inputs are values, or manifests from any chart.
 ///
 /// # Diagnostics
-/// For values, reports the diagnostics of [`super::cluster_without_notes`], and patch errors as warnings.
+/// For values, reports the diagnostics of [`super::cluster_without_notes`]. Errors in user patches become warnings.
 /// For manifests, reports the lint findings about addresses, and RMQ063 for each broker whose addresses are unknown.
 ///
 /// # Examples
@@ -69,7 +71,8 @@ pub fn connectivity(sources: &Sources, inputs: &[Input], release: &RequestedRele
     };
     let loaded = load(sources, &files);
     let findings = lint::address_findings(sources, &loaded);
-    // `load` skips a whole file that looks like a Helm template. Rerun discovery then, to use its valid documents.
+    // `load` skips a whole file if it looks like a Helm template. In that case, rerun discovery to use the file's valid
+    // documents.
     let (mut inventory, trees) = loaded.into_discovered().unwrap_or_else(|| discover(sources, &files));
     let selection = select_cluster(&mut inventory, &trees, release);
     let unknown = inventory
@@ -82,7 +85,8 @@ pub fn connectivity(sources: &Sources, inputs: &[Input], release: &RequestedRele
     Report::from(connectivity).prepend(omitted).prepend(selection).prepend(findings)
 }
 
-/// If the inventory has several independent clusters, keeps only the first that matches the requested release.
+/// Reduces the inventory to one cluster: the first that matches the requested release, or else the first in the input.
+/// Returns a warning unless exactly one cluster matches.
 fn select_cluster(inventory: &mut Inventory, trees: &[Node], release: &RequestedRelease) -> Diagnostics {
     let clusters = connectivity::clusters(inventory, trees);
     let is_requested = |broker: &Workload| {
@@ -109,6 +113,7 @@ fn select_cluster(inventory: &mut Inventory, trees: &[Node], release: &Requested
     warning.into_iter().collect()
 }
 
+/// Computes the connectivity of a cluster that values describe, from the manifests that it renders.
 fn from_values(cluster: &Cluster) -> Report<Connectivity> {
     let namespace = Some(cluster.release.namespace.as_str());
     let Report { value: objects, diagnostics } = super::render_patched(cluster, &[]);

@@ -1,5 +1,6 @@
-//! Backward compatibility for user patches and extra volumes that predate `rmq`'s Java agent, which replaced its shell
-//! scripts.
+//! Keeps older user patches and extra volumes working.
+//!
+//! They were written before `rmq` replaced its shell scripts with a Java agent.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +9,7 @@ use crate::cluster::naming::{AGENT_VOLUME, CONFIG_MAP_V2_SUFFIX};
 use crate::k8s::view::POD_SPEC_PATH;
 use crate::yaml::{FieldPath, Node, Value};
 
-/// The leading `args` of the proxy container in earlier releases, which started it through `bash`.
+/// The leading `args` of the proxy container in earlier `rmq` releases, which started the proxy through `bash`.
 const LEGACY_PROXY_ARGS: [&str; 3] = ["/etc/rocketmq/proxy.sh", "start", "java"];
 
 /// Returns `object` with only its metadata replaced by that of `patched`.
@@ -23,7 +24,8 @@ pub(super) fn with_metadata_of(mut object: Node, patched: Option<&Node>) -> Node
     object
 }
 
-/// Restores the agent's volume, mounts and JVM option where a patch has replaced their whole list.
+/// Restores the agent's volume, volume mounts and JVM option in `patched`.
+/// A patch drops them if it replaces the whole list that contains them.
 pub(super) fn restore_in_pod_spec(original: &Node, patched: &mut Node) {
     let path = FieldPath::from(POD_SPEC_PATH);
     let Some((original, patched)) = original.at(&path).zip(patched.at_mut(&path)) else { return };
@@ -42,6 +44,8 @@ pub(super) fn restore_in_pod_spec(original: &Node, patched: &mut Node) {
     }
 }
 
+/// Copies the agent's JVM option from the container `original` to `patched`, if `patched` runs `java` and lacks it.
+/// Also removes `LEGACY_PROXY_ARGS` from the start of the arguments.
 fn restore_jvm_option(original: &Node, patched: &mut Node) {
     let is_option = |argument: &&Node| argument.as_str().and_then(agent::jvm_option).is_some();
     let Some(option) = original.items("args").iter().find(is_option) else { return };
@@ -57,7 +61,7 @@ fn restore_jvm_option(original: &Node, patched: &mut Node) {
     }
 }
 
-/// Returns true if a volume refers to a ConfigMap by a name that it had in earlier `rmq` releases.
+/// Returns true if a volume refers to a ConfigMap by one of `former_names`, the names from earlier `rmq` releases.
 pub(super) fn uses_former_name(volumes: &[Node], former_names: &BTreeSet<String>) -> bool {
     let projected =
         volumes.iter().filter_map(|volume| volume.get("projected")).flat_map(|projected| projected.items("sources"));
@@ -68,7 +72,7 @@ pub(super) fn uses_former_name(volumes: &[Node], former_names: &BTreeSet<String>
         .any(|name| former_names.contains(name))
 }
 
-/// Updates the volumes of a workload that refer to a ConfigMap by a name that it had in earlier `rmq` releases.
+/// Replaces each of `former_names` in the volumes of a workload with the ConfigMap's current name.
 pub(super) fn update_config_map_names(workload: &mut Node, former_names: &BTreeSet<String>) {
     let volumes = workload.at_mut(&FieldPath::from(POD_SPEC_PATH)).and_then(|pod| items_mut(pod, "volumes"));
     let rename = |source: &mut Node| {
@@ -85,6 +89,7 @@ pub(super) fn update_config_map_names(workload: &mut Node, former_names: &BTreeS
     }
 }
 
+/// Appends `item` to the existing list `parent[key]`, unless the list has an item with the same `name`.
 fn append_if_missing(parent: &mut Node, key: &str, item: &Node) {
     if let Some(items) = items_mut(parent, key).filter(|items| items.iter().all(|other| name(other) != name(item))) {
         items.push(item.clone());

@@ -8,7 +8,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, msg};
 use crate::k8s::documents::{self, Origin};
 use crate::yaml::{Node, Value};
 
-/// Adds a note to each finding that names the Helm template it came from.
+/// Adds a note to each finding. The note names the Helm template that rendered the finding's object.
 ///
 /// If that template is among `templates`, the note also names the Helm values that produce the line.
 #[doc(hidden)]
@@ -29,7 +29,8 @@ pub fn add_chart_origins(sources: &Sources, findings: &Diagnostics, templates: &
         .collect()
 }
 
-/// Returns the source template of each document in the files with findings, keyed by the document's start offset.
+/// Maps each document in the files with findings to the Helm template that produced it.
+/// The key is the document's file and start offset.
 fn templates_by_offset(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(SourceId, usize), Option<String>> {
     let files: BTreeSet<SourceId> = findings.iter().filter_map(|finding| Some(finding.location?.source)).collect_set();
     let mut origins = BTreeMap::new();
@@ -44,7 +45,9 @@ fn templates_by_offset(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(S
     origins
 }
 
-/// Returns the Helm values that produce the line at a location, if `file` is `template` and the match is unambiguous.
+/// Returns the Helm values that produce the rendered line at `location`.
+///
+/// Returns `None` unless `file` holds the Helm template named `template`, and the match is unambiguous.
 fn find_source_values(sources: &Sources, file: SourceId, template: &str, location: Location) -> Option<String> {
     let (source, (_, relative_path)) = (sources.get(file)?, template.rsplit_once("/templates/")?);
     source.name.replace('\\', "/").strip_suffix(relative_path)?.strip_suffix("templates/")?;

@@ -1,4 +1,4 @@
-//! The CoreDNS configuration that resolves the names of a cluster, printed alone or merged into a live Corefile.
+//! Generates the CoreDNS configuration that resolves a cluster's names, either alone or merged into a live Corefile.
 
 use crate::clients::coredns::merge::{self, MergeAction};
 use crate::clients::coredns::{self, Strategy, remarks};
@@ -12,12 +12,14 @@ use crate::i18n::Language;
 pub struct MergedCorefile {
     /// The merged text.
     pub text: String,
-    /// The old and new text to diff. Both are the bare Corefile if the manifest stores it as a quoted string, and the
-    /// whole input otherwise.
+    /// The old and the new text, for a diff. Normally, each is the whole input.
+    /// If the manifest stores the Corefile as a quoted string, each is only the Corefile.
     pub compared: (String, String),
 }
 
-/// Returns the commented Corefile lines that resolve the names of a cluster. `strategy` defaults to that of the values.
+/// Returns the Corefile lines that resolve the names of a cluster, with explanatory comments.
+///
+/// `strategy` defaults to the DNS strategy in the values.
 ///
 /// # Diagnostics
 /// Reports the diagnostics of [`coredns::snippet_with_comments`] and [`remarks::with_node_local`].
@@ -82,6 +84,7 @@ pub fn merge_corefile(
     })
 }
 
+/// Puts the merged `corefile` back into the input that contained the old one.
 fn merge_result(input: &merge::CorefileInput<'_>, corefile: String) -> Result<MergedCorefile, Diagnostics> {
     let (before, text) = (input.with(&input.corefile)?, input.with(&corefile)?);
     let compared = if input.is_quoted() { (input.corefile.clone(), corefile) } else { (before, text.clone()) };

@@ -47,7 +47,7 @@ pub(super) fn classify(object: &Object<'_>) -> Result<Option<RmqResource>, Diagn
     }
 }
 
-/// Returns the documents that can contain a `RocketMQCluster`. This searches the text, without parsing it.
+/// Returns the documents whose text mentions `RocketMQCluster`. The documents are not parsed.
 pub(super) fn candidate_documents(sources: &Sources, file: SourceId) -> Vec<Document<'_>> {
     let mut documents = documents::split(file, sources.text(file)).unwrap_or_default();
     documents.retain(|document| document.content().contains(values::KIND));
@@ -91,7 +91,7 @@ pub(super) struct ExpandedCluster {
     pub(super) node_ports: Vec<(u16, String)>,
 }
 
-/// Renders the cluster of a document. `add_test_hook` adds the smoke test as a Helm hook.
+/// Renders the cluster that `input` describes. If `add_test_hook` is true, adds the smoke test as a Helm hook.
 pub(super) fn expand(
     sources: &Sources,
     input: Input,
@@ -142,7 +142,7 @@ pub(super) fn qualified_names(rendered: &[Rendered]) -> Vec<String> {
     rendered.iter().map(|object| format!("{}/{}", object.kind, object.name)).collect()
 }
 
-/// Returns the charts that already have a test hook.
+/// Returns the names of the Helm charts that already have a test hook among `documents`.
 pub(super) fn charts_with_test_hooks(documents: &[Document<'_>]) -> BTreeSet<String> {
     let mentions_hook = |document: &Document<'_>| document.content().contains("helm.sh/hook");
     let mut charts = BTreeSet::new();

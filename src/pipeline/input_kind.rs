@@ -14,7 +14,8 @@ pub(super) enum InputKind {
     Manifests(Vec<SourceId>),
 }
 
-/// Determines whether the inputs are values, `RocketMQCluster` documents (as the `rmq` chart renders), or manifests.
+/// Determines whether the inputs are values, `RocketMQCluster` documents, or other manifests.
+/// The `rmq` Helm chart renders a `RocketMQCluster` document.
 pub(super) fn classify_inputs(
     sources: &Sources,
     inputs: &[Input],
@@ -36,6 +37,7 @@ pub(super) fn classify_inputs(
     })
 }
 
+/// Returns each `RocketMQCluster` in a file, with the input that loads it as values.
 fn cluster_objects(sources: &Sources, file: SourceId) -> Vec<(Identity, Input)> {
     let mut clusters = Vec::new();
     for document in expand::candidate_documents(sources, file) {
@@ -55,7 +57,7 @@ fn cluster_objects(sources: &Sources, file: SourceId) -> Vec<(Identity, Input)> 
     clusters
 }
 
-/// Returns the warning that only one of several clusters is described.
+/// Returns a warning that the output shows only the cluster `selected`. Returns no warning for a single cluster.
 pub(super) fn several_clusters_warning(clusters: &[(Identity, Input)], selected: &Identity) -> Diagnostics {
     let message = msg!("the input contains {} independent clusters; showing {}", clusters.len(), selected);
     let warning =
@@ -78,7 +80,8 @@ pub(super) fn manifest_files(sources: &Sources, inputs: &[Input]) -> Result<Vec<
     Ok(files)
 }
 
-/// Returns true if a file has a Kubernetes object. [`classify_inputs`] later reads a `RocketMQCluster` as values.
+/// Returns true if a file contains a Kubernetes object.
+/// A `RocketMQCluster` counts as one, although [`classify_inputs`] later reads it as values.
 fn contains_manifests(sources: &Sources, file: SourceId) -> bool {
     let documents = documents::split(file, sources.text(file)).unwrap_or_default();
     documents.iter().any(|document| document.read().is_ok_and(|node| is_manifest(&node)))

@@ -23,7 +23,7 @@ use crate::yaml::Node;
 /// The API group of `KubeBlocks`, whose operator generates the RocketMQ Pods.
 const KUBEBLOCKS_API_GROUP: &str = "apps.kubeblocks.io";
 
-/// A values file with at least this many unknown keys, not counting typos, is assumed to belong to another chart.
+/// The number of unknown keys at which a values file is assumed to belong to another chart. Typos do not count.
 const MIN_UNRELATED_KEYS: usize = 3;
 
 /// The result of linting files.
@@ -31,7 +31,7 @@ const MIN_UNRELATED_KEYS: usize = 3;
 pub struct LintReport {
     /// The findings, sorted by location.
     pub findings: Diagnostics,
-    /// The number of values files, config files and RocketMQ components checked. If it is 0, nothing was linted.
+    /// The number of checked values files, config files and RocketMQ components. If it is 0, nothing was linted.
     pub seen: usize,
     /// The objects whose config keys could not be checked, each with the reason.
     pub unseen: Vec<String>,
@@ -63,7 +63,7 @@ pub fn lint(sources: &Sources, files: &[SourceId]) -> LintReport {
     lint_loaded(sources, &mut load(sources, files))
 }
 
-/// As [`lint`], but returns `None` as soon as two files define the same workload.
+/// Lints files like [`lint`], but returns `None` as soon as two files define the same workload.
 #[cfg(feature = "cli")]
 pub(crate) fn lint_unless_duplicates(sources: &Sources, files: &[SourceId]) -> Option<LintReport> {
     let mut defined = BTreeSet::new();
@@ -75,7 +75,8 @@ pub(crate) fn lint_unless_duplicates(sources: &Sources, files: &[SourceId]) -> O
     (files.len() == 1 || files.iter().all(is_new)).then(|| lint(sources, files)).filter(|linted| !linted.has_twins)
 }
 
-/// As [`lint`], for files that are already loaded. Overridden workloads are reported and removed from `loaded`.
+/// Lints files that are already loaded.
+/// If a workload is defined again, the overridden definition is reported and removed from `loaded`.
 pub(super) fn lint_loaded(sources: &Sources, loaded: &mut LoadedInput<'_>) -> LintReport {
     let overridden = loaded.remove_redefined_workloads();
     let mut result = check_items(sources, loaded);
@@ -106,7 +107,7 @@ pub(super) fn lint_loaded(sources: &Sources, loaded: &mut LoadedInput<'_>) -> Li
     result
 }
 
-/// Returns the errors in the input, and the lint findings about addresses as warnings.
+/// Returns the findings about each input file itself, followed by the address findings, lowered to warnings.
 pub(super) fn address_findings(sources: &Sources, loaded: &LoadedInput<'_>) -> Diagnostics {
     let mut findings = check_items(sources, loaded).findings;
     let mut about_addresses =
@@ -116,10 +117,10 @@ pub(super) fn address_findings(sources: &Sources, loaded: &LoadedInput<'_>) -> D
     findings
 }
 
-/// Lowers errors to warnings, so that the addresses are still printed.
+/// Lowers errors to warnings, so that the command can still print the addresses.
 pub(super) fn cap_at_warning(findings: &Diagnostics) -> Diagnostics {
     let cap = |finding: &Diagnostic| {
-        // No client can connect to a loopback address, so that stays an error.
+        // A finding about a loopback address stays an error, because no client can connect to that address.
         let limit = if finding.code == rules::loopback_address::CODE { Severity::Error } else { Severity::Warning };
         Diagnostic { severity: finding.severity.min(limit), ..finding.clone() }
     };
@@ -169,6 +170,7 @@ fn check_items(sources: &Sources, loaded: &LoadedInput<'_>) -> LintReport {
     result
 }
 
+/// Lints a values file into `result`. If the file appears to belong to another chart, records it as skipped instead.
 fn check_values(sources: &Sources, file: SourceId, trees: &[Node], result: &mut LintReport) {
     let only_tree = if let [tree] = trees { Some(tree) } else { None };
     let findings = values::lint_values(sources, Input::File(file), only_tree);

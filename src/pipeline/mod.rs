@@ -76,7 +76,9 @@ pub struct ImageUse {
     pub used_by: Vec<String>,
 }
 
-/// Renders the cluster that the inputs describe. `only` selects objects by `KIND/NAME` or component; empty selects all.
+/// Renders the cluster that the inputs describe.
+///
+/// `only` selects objects by `KIND/NAME` or by component. If it is empty, all objects are rendered.
 ///
 /// # Diagnostics
 /// Reports the diagnostics of [`values::load`], [`cluster::resolve`] and [`check_cluster`], and RMQ020 when `only`
@@ -209,7 +211,8 @@ fn nothing_selected_error(selector: &str, objects: &[Rendered]) -> Diagnostic {
 }
 
 /// Lists the images of a cluster. Images of user-added containers are pulled as written, without the mirror registry.
-/// `patch_images` yields pairs of component and image reference.
+///
+/// `patch_images` yields a component name and an image reference for each container in the patched objects.
 fn image_uses(cluster: &Cluster, patch_images: impl Iterator<Item = (String, String)>) -> Vec<ImageUse> {
     let mut uses = Vec::new();
     for process in cluster.processes() {

@@ -1,4 +1,4 @@
-//! Rendered objects that are too large for the API server or for etcd.
+//! Reports rendered objects that are too large for the API server or for etcd.
 
 use super::patch;
 use crate::cluster::Role;
@@ -51,7 +51,7 @@ fn check_object_size(object: &Rendered) -> Option<Diagnostic> {
     }))
 }
 
-/// Returns a lower bound of the size in protobuf, in which each string has a tag and a length.
+/// Returns a lower bound of a node's size in bytes when stored as protobuf. Each string adds a tag and a length byte.
 fn stored_size(node: &Node) -> usize {
     match &node.value {
         Value::String(text) => text.len() + 2,

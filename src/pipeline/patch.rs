@@ -69,7 +69,7 @@ pub(super) fn matches_target(object: &Rendered, target: &Target) -> bool {
         && is_component
 }
 
-/// Parses a rendered object without locations, which would be mistaken for locations in the values.
+/// Parses a rendered object and drops its source locations. Diagnostics would mistake them for locations in the values.
 pub(super) fn parse_without_locations(text: &str) -> Option<Node> {
     let source = Sources::new().add("", "");
     let mut node = yaml::parse(source, text, Span::new(0, text.len()), Duplicates::Refuse).ok()?;
@@ -105,7 +105,8 @@ fn check_schema(object: &Node) -> Diagnostics {
     crate::k8s::schema::check(object).iter().map(with_help).collect()
 }
 
-/// Reports a patch that matches no object. The smoke test is rendered only on request, but is always a valid target.
+/// Returns an error if a patch matches no object.
+/// The smoke test is always a valid target, although it is rendered only on request.
 fn check_target_exists(cluster: &Cluster, patch: &Patch, objects: &[Rendered]) -> Diagnostics {
     let all = match render::render(cluster, &["smoke-test".to_owned()]) {
         Ok(all) => all,
@@ -125,7 +126,7 @@ fn check_target_exists(cluster: &Cluster, patch: &Patch, objects: &[Rendered]) -
     Diagnostic::error(code::PATCH_WITHOUT_TARGET, message).at(patch.location).path(field).help(help).into()
 }
 
-/// Suggests a correction for the first field of the target that matches no object.
+/// Suggests a correction for a misspelt `kind`, `name` or `component` in a patch target, checked in that order.
 fn did_you_mean(target: &Target, objects: &[Rendered]) -> Option<Message> {
     let suggest = |value: &Option<String>, candidates: Vec<&str>| {
         let value = value.as_ref().filter(|value| !candidates.contains(&value.as_str()))?;
@@ -138,7 +139,7 @@ fn did_you_mean(target: &Target, objects: &[Rendered]) -> Option<Message> {
         .or_else(|| suggest(&target.component, Component::names().collect()))
 }
 
-/// Returns the images of the containers in an object, each with the name of its component.
+/// Returns a pair of component name and image reference for each container in an object.
 pub(super) fn images(object: &Rendered) -> Vec<(String, String)> {
     let mut images = Vec::new();
     let mut pending: Vec<Node> = parse_without_locations(&object.text).into_iter().collect();

@@ -10,7 +10,7 @@ use crate::post_render::Config;
 use crate::values::Input;
 use crate::yaml::{FieldPath, Node};
 
-/// Returns the effects of a change from one description of a cluster to another: values, or manifests of any chart.
+/// Returns the effects of changing a cluster from `old` to `new`. Each input is values, or manifests from any chart.
 ///
 /// # Diagnostics
 /// Reports the diagnostics of [`super::render()`] for values, and RMQ064 if the inputs describe different clusters.
@@ -71,8 +71,9 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
     Ok(plan::assess(&old, &new))
 }
 
-/// Converts an input to manifests: renders values, or expands `RocketMQCluster` documents as the post-renderer does.
-/// `manifest_file` is the file of `input` if it holds manifests. Generated manifests are added to `rendered`.
+/// Converts an input to manifests. Values are rendered, and `RocketMQCluster` documents are post-rendered.
+///
+/// `manifest_file` is the file of `input`, or `None` if `input` is values. Generated manifests are added to `rendered`.
 fn to_manifests(
     sources: &Sources,
     input: &Input,
@@ -97,7 +98,7 @@ fn to_manifests(
     Ok(ManifestSource::Rendered(rendered.add("", text)))
 }
 
-/// Returns the release name and namespace of a cluster in a file that matches `requested`.
+/// Finds a cluster in `file` that matches `requested`, and returns its release name and namespace.
 /// If several clusters match, the one with the default release name is preferred.
 ///
 /// A cluster is recognised by the name of its first broker group, because Helm overwrites the label `managed-by`.

@@ -13,11 +13,13 @@ pub(super) struct MappingReader<'a> {
     pub(super) label: String,
     pub(super) warnings: &'a mut Warnings,
     entries: BTreeMap<String, Item>,
+    /// The entries that a later entry with the same key replaced.
     overridden: Vec<(String, Item)>,
 }
 
 impl<'a> MappingReader<'a> {
-    /// Opens a mapping, or reports that the item is not one. The last of two equal keys wins, as in RocketMQ.
+    /// Returns a reader for `item`. If `item` is not a mapping, reports a warning and returns `None`.
+    /// If a key is duplicated, the last entry wins, as in RocketMQ.
     pub(super) fn open(item: Item, label: &str, warnings: &'a mut Warnings) -> Option<Self> {
         let Content::Map(written) = item.content else {
             warnings.add_with_detail(Reason::WrongType, label, &item.location.to_string());
@@ -35,7 +37,7 @@ impl<'a> MappingReader<'a> {
         self.entries.remove(key)
     }
 
-    /// Like [`Self::take`], but treats null, `""`, `[]` and `{}` as unset.
+    /// Removes and returns an entry, like [`Self::take`]. Returns `None` if the value is null, `""`, `[]` or `{}`.
     pub(super) fn take_non_empty(&mut self, key: &str) -> Option<Item> {
         self.take(key).filter(|item| !item.is_empty())
     }

@@ -26,10 +26,10 @@ const UNSUPPORTED_SETTING_DEFAULTS: [(&str, &str); 8] = [
 
 #[derive(Default)]
 pub(super) struct Groups {
-    /// `consumeMessageOrderly` of each group, on the first broker that has the group.
+    /// Maps each group to its `consumeMessageOrderly` setting, as read from the first broker that has the group.
     is_ordered_by_group: BTreeMap<String, bool>,
-    /// The groups whose consumption is disabled on some broker. They are not imported, because that would re-enable
-    /// them.
+    /// The groups whose consumption is disabled on at least one broker.
+    /// They are not imported, because importing them would re-enable consumption.
     blocked_groups: BTreeSet<String>,
 }
 

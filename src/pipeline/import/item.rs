@@ -36,6 +36,7 @@ pub(super) enum Content {
 }
 
 impl Content {
+    /// Returns the content of an unquoted scalar: `Null` for the YAML spellings of null, and `Plain` otherwise.
     pub(super) fn unquoted(text: &str) -> Self {
         if matches!(text, "" | "~" | "null" | "Null" | "NULL") { Self::Null } else { Self::Plain(text.to_owned()) }
     }
@@ -50,7 +51,7 @@ impl Item {
         }
     }
 
-    /// Returns a non-negative Java `int` in decimal notation: `8`, `"8"` or `8.0`.
+    /// Parses the item as a non-negative Java `int` in decimal notation, such as `8`, `"8"` or `8.0`.
     pub(super) fn as_non_negative_int(&self) -> Option<i64> {
         let text = self.text()?;
         crate::yaml::parse_int(text.strip_suffix(".0").unwrap_or(text))
@@ -64,7 +65,7 @@ impl Item {
             || self.as_bool().is_some_and(|flag| flag.to_string() == text)
     }
 
-    /// Returns a boolean in the spellings that all of RocketMQ's loaders accept.
+    /// Parses the item as a boolean. Only spellings that all of RocketMQ's loaders accept are recognised.
     pub(super) fn as_bool(&self) -> Option<bool> {
         let is_plain = matches!(self.content, Content::Plain(_));
         match self.text()? {
@@ -90,7 +91,8 @@ impl Item {
         }
     }
 
-    /// Returns the value for a message. Never call it for an ACL file, where any value may be a password.
+    /// Returns the value as text for a diagnostic. Never call this for an ACL file, where every value may be a
+    /// password.
     pub(super) fn display_value(&self) -> &str {
         self.text().unwrap_or(if self.is_null() { "null" } else { "…" })
     }

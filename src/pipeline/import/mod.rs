@@ -32,7 +32,7 @@ use reasons::Reason;
 use topics::Topics;
 use warnings::Warnings;
 
-/// A file must have one of these top-level keys.
+/// An importable file must have at least one of these top-level keys.
 const IMPORTABLE_KEYS: [&str; 4] =
     ["topicConfigTable", "subscriptionGroupTable", "accounts", "globalWhiteRemoteAddresses"];
 /// Top-level keys with version counters and timestamps, which the import ignores without a warning.
@@ -51,8 +51,9 @@ pub struct Imported {
 ///
 /// # Diagnostics
 ///
-/// RMQ001 and RMQ008 for files that cannot be read, RMQ016 if `release` cannot start the name of a Secret, and RMQ045
-/// for every entry that is not imported exactly.
+/// - RMQ001 and RMQ008 for files that cannot be read.
+/// - RMQ016 if `release` is not a valid prefix for Secret names.
+/// - RMQ045 for every entry that is not imported exactly.
 ///
 /// # Examples
 /// ```
@@ -93,7 +94,7 @@ struct Importer<'a> {
     topics: Topics,
     groups: Groups,
     accounts: Accounts,
-    /// The text of each document with topics that was read so far, to detect a file that is passed twice.
+    /// The text of each topic document read so far. It is used to detect a file that is passed twice.
     seen_documents: BTreeSet<&'a str>,
 }
 
@@ -142,7 +143,7 @@ fn names(rows: &[Value]) -> Vec<&str> {
     names.collect()
 }
 
-/// Returns a list, or null for an empty one, so that its key is left out.
+/// Returns `items` as a list, or null if `items` is empty. A key with a null value is omitted from the output.
 fn list_or_null(items: Vec<Value>) -> Value {
     if items.is_empty() { Value::Null } else { list(items) }
 }

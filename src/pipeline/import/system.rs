@@ -11,7 +11,7 @@ use crate::collect::CollectOrdered;
 pub(super) const DEFAULT_CLUSTER: &str = "DefaultCluster";
 pub(super) const REPLY_TOPIC_SUFFIX: &str = "_REPLY_TOPIC";
 pub(super) const RETRY_PREFIX: &str = "%RETRY%";
-/// The bit of `perm` that lets producers create topics from this one.
+/// The bit of a topic's `perm` that lets producers use the topic as a template for auto-created topics.
 const PERM_INHERIT: i64 = 1;
 
 const SYSTEM_TOPICS: [&str; 15] = [
@@ -31,9 +31,9 @@ const SYSTEM_TOPICS: [&str; 15] = [
     "rmq_sys_INDEX",
     "rmq_sys_wheel_timer",
 ];
-/// A topic prefix that is followed by the cluster name.
+/// The prefix of the revive topic. The rest of its name is the cluster name.
 const REVIVE_TOPIC_PREFIX: &str = "rmq_sys_REVIVE_LOG_";
-/// A topic prefix that is followed by the broker name.
+/// The prefix of the broker member topic. The rest of its name is the broker name.
 const BROKER_MEMBER_TOPIC_PREFIX: &str = "rmq_sys_SYNC_BROKER_MEMBER_";
 
 const SYSTEM_GROUPS: [&str; 13] = [
@@ -93,7 +93,7 @@ pub(super) fn find_system_topics(table: &BTreeMap<String, Item>) -> BTreeSet<Str
 
 /// Returns the names that match `is_certain`.
 ///
-/// If none match, as in RocketMQ 4, falls back to the name that matches `is_likely`, but only if exactly one does.
+/// In RocketMQ 4, no name is certain. If none is certain and exactly one matches `is_likely`, returns that name.
 fn select_certain_or_likely<'a>(
     names: &[&'a str],
     is_certain: impl Fn(&str) -> bool,

@@ -19,6 +19,7 @@ const PERM_READ: i64 = 4;
 const PERM_WRITE: i64 = 2;
 const PERM_READ_WRITE: i64 = PERM_READ | PERM_WRITE;
 
+/// The topic attributes that need no warning, each with RocketMQ's default value.
 const DEFAULT_ATTRIBUTES: [(&str, &str); 3] =
     [("cleanup.policy", "DELETE"), ("queue.type", "SimpleCQ"), ("reserve.time", "-1")];
 
@@ -103,7 +104,7 @@ fn take_queue_count(fields: &mut MappingReader<'_>, key: &str) -> Option<i64> {
     item.as_non_negative_int()
 }
 
-/// Returns the read and write bits of `perm`. An unreadable value permits nothing.
+/// Removes `perm`, and returns its read and write bits. An invalid value is reported, and permits nothing.
 fn take_permission_bits(fields: &mut MappingReader<'_>) -> i64 {
     let Some(item) = fields.take("perm") else { return PERM_READ_WRITE };
     let detail = format!("perm: {}", item.display_value());
@@ -134,7 +135,8 @@ fn take_message_type(fields: &mut MappingReader<'_>) -> MessageType {
     message_type
 }
 
-/// Returns the `topics` entry for one topic: queue counts are summed over all brokers, and permissions are intersected.
+/// Returns the entry in `topics` for one topic, or `None` if the topic allows neither producing nor consuming.
+/// Queue counts are summed over all brokers, and permissions are intersected.
 fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Value> {
     let first = brokers.first()?;
     for other in brokers {
@@ -147,7 +149,7 @@ fn to_value(name: &str, brokers: &[Topic], warnings: &mut Warnings) -> Option<Va
     }
     let sum = |count: fn(&Topic) -> Option<i64>| brokers.iter().filter_map(count).reduce(i64::saturating_add);
     let (read, write) = (sum(|topic| topic.read_queues.or(topic.write_queues)), sum(|topic| topic.write_queues));
-    // A topic without read queues or write queues cannot be consumed or produced to, whatever `perm` says.
+    // Regardless of `perm`, consuming needs a read queue, and producing needs a write queue.
     let usable = |queues, bit| if queues == Some(0) { 0 } else { bit };
     let granted = brokers.iter().fold(PERM_READ_WRITE, |bits, topic| bits & topic.permission);
     let allow = match granted & (usable(read, PERM_READ) | usable(write, PERM_WRITE)) {

@@ -7,11 +7,12 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Message, MessageArg, code, msg}
 
 /// A warning lists up to this many entries in full. A longer list goes into a comment after the values.
 const MAX_LISTED: usize = 50;
-/// How many entries of a longer list the warning shows.
+/// The number of entries that a warning shows if it has more than `MAX_LISTED`.
 const MAX_EXAMPLES: usize = 5;
 /// Names and details are cut after this many characters. No valid topic name is longer.
 const MAX_TEXT_CHARS: usize = 160;
 
+/// The formatted entries that were not imported exactly, grouped by reason.
 #[derive(Default)]
 pub(super) struct Warnings(BTreeMap<Reason, BTreeSet<String>>);
 

@@ -1,4 +1,5 @@
-//! Reports NetworkPolicies that certainly block traffic that RocketMQ needs: one finding for each policy.
+//! Reports NetworkPolicies that block RocketMQ's required traffic. Each policy gets at most one finding.
+//! Traffic that is only possibly blocked is not reported.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,7 +32,7 @@ impl BlockedTraffic {
     }
 }
 
-/// Returns a finding for each NetworkPolicy that blocks traffic that RocketMQ needs.
+/// Returns a finding for each NetworkPolicy that blocks required RocketMQ traffic.
 /// The findings are warnings, because another policy outside the input can allow the traffic.
 pub(super) fn report_blocking_policies(inventory: &Inventory, trees: &[Node]) -> Diagnostics {
     let mut policies = BTreeMap::new();

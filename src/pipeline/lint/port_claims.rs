@@ -1,5 +1,5 @@
-//! The ports that manifests and `RocketMQCluster` documents claim on nodes: node ports, host ports and the host
-//! network.
+//! Collects the ports that manifests and `RocketMQCluster` documents occupy on nodes.
+//! These are node ports, host ports, and ports on the host network.
 
 use std::collections::BTreeMap;
 
@@ -31,13 +31,14 @@ pub(super) struct PortClaim {
 pub(super) enum Placement {
     /// Every node, because the port is the node port of a Service.
     Service,
+    /// An unknown node: the Pod can be scheduled on each of them.
     AnyNode,
-    /// The nodes that match these scheduling constraints.
+    /// The nodes that match this `nodeSelector` and node affinity, serialized as YAML.
     Matching(String),
     Node(String),
 }
 
-/// Returns the ports that the manifests occupy on nodes, followed by those of the `RocketMQCluster` documents.
+/// Returns the ports that the manifests occupy on nodes, followed by the ports of the `RocketMQCluster` documents.
 pub(super) fn collect_port_claims(
     sources: &Sources,
     inventory: &Inventory,
@@ -60,6 +61,7 @@ pub(super) fn collect_port_claims(
     claims
 }
 
+/// Renders a `RocketMQCluster`, and returns the ports that its objects occupy. Returns `None` if rendering fails.
 fn cluster_document_claims(sources: &Sources, document: &Document<'_>, tree: &Node) -> Option<Vec<PortClaim>> {
     let manifests = pipeline::render(sources, &[expand::document_input(document)], &RequestedRelease::default(), &[]);
     let (inventory, trees) = rendered::discover(&manifests.value?.objects);
@@ -123,6 +125,7 @@ fn manifest_claims(inventory: &Inventory, trees: &[Node]) -> Vec<PortClaim> {
     claims
 }
 
+/// Returns the ports that a component occupies on the node of the Pod with this ordinal.
 fn host_ports(inventory: &Inventory, workload: &Workload, component: &DiscoveredComponent, ordinal: u32) -> Vec<u16> {
     let Some(container) = &component.container else { return Vec::new() };
     if !workload.is_on_host_network {
@@ -134,7 +137,7 @@ fn host_ports(inventory: &Inventory, workload: &Workload, component: &Discovered
     }
 }
 
-/// Returns the nodes on which the Pods of a workload may run, if they are not pinned to one node.
+/// Returns the placement to use for those Pods of a workload that are not pinned to a single node.
 fn unpinned_placement(workload: &Workload, component: &DiscoveredComponent, trees: &[Node]) -> Placement {
     let constraints = || {
         let mut path = component.container.as_ref()?.path.clone();
@@ -149,8 +152,10 @@ fn unpinned_placement(workload: &Workload, component: &DiscoveredComponent, tree
         .map_or(Placement::AnyNode, Placement::Matching)
 }
 
-/// Returns a key for each workload that identifies its cluster. The key is the release name, or else the group of
-/// workloads that share name servers, or else `brokerClusterName`.
+/// Returns one key per workload. Workloads with the same key belong to the same RocketMQ cluster.
+///
+/// The key is the release name if `rmq` rendered the workload. Otherwise it identifies the workloads that share name
+/// servers. The last fallback is `brokerClusterName`.
 fn cluster_keys(inventory: &Inventory, trees: &[Node]) -> Vec<String> {
     let mut connected = BTreeMap::new();
     for (number, workloads) in connectivity::clusters(inventory, trees).into_iter().enumerate() {

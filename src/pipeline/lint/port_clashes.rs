@@ -1,4 +1,4 @@
-//! Reports conflicts over node ports and host ports: between two clusters, or two workloads pinned to the same node.
+//! Reports node port and host port conflicts between two clusters, or between two workloads pinned to the same node.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,8 @@ const MAX_LISTED_PORTS: usize = 8;
 /// Each use of a port is compared with at most this many earlier uses on the same nodes, which keeps the check linear.
 const MAX_COMPARED_CLAIMS: usize = 8;
 
-/// Returns one finding for each pair of clusters, unless `existing_findings` already reports the clash.
+/// Returns one finding for each pair of clusters whose ports conflict.
+/// Conflicts that `existing_findings` already reports are skipped.
 pub(super) fn report_clashes(
     inventory: &Inventory,
     claims: &[PortClaim],
@@ -52,7 +53,7 @@ pub(super) fn report_clashes(
         let mut listed: Vec<String> = ports.iter().take(MAX_LISTED_PORTS).map(u16::to_string).collect();
         listed.extend((ports.len() > MAX_LISTED_PORTS).then(|| "…".to_owned()));
         let diagnostic = if are_both_node_ports(claim, other) {
-            // Across files this is only a warning, because the files may target different Kubernetes clusters.
+            // A conflict between two files is only a warning, because they may target different Kubernetes clusters.
             let is_one_file = claim.location.map(|at| at.source) == other.location.map(|at| at.source);
             let message = msg!("the API server rejects node ports that are already in use: {}", listed.join(", "));
             Diagnostic::new(if is_one_file { Severity::Error } else { Severity::Warning }, node_port_clash, message)
@@ -74,6 +75,7 @@ fn are_both_node_ports(claim: &PortClaim, other: &PortClaim) -> bool {
     claim.placement == Placement::Service && other.placement == Placement::Service
 }
 
+/// Returns true if two claims conflict. The caller has checked that they use the same port on overlapping nodes.
 fn is_clash(inventory: &Inventory, claim: &PortClaim, other: &PortClaim) -> bool {
     let namespaces = claim.object.namespace.as_ref().zip(other.object.namespace.as_ref());
     let is_same_namespace = namespaces.is_none_or(|(ours, theirs)| ours == theirs);

@@ -55,7 +55,7 @@ pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) 
     findings
 }
 
-/// The findings of rendered objects.
+/// Rendered objects as one YAML file, with the lint findings in that file.
 struct RenderedFindings {
     yaml: MultiDocumentYaml,
     findings: Diagnostics,
@@ -112,7 +112,8 @@ impl OriginFinder<'_> {
         }
     }
 
-    /// Returns the key that sets a line of broker.conf, and the location of its value.
+    /// Finds the values entry that sets a line of `broker.conf`. Returns the origin of its key and its value's
+    /// location.
     fn locate_config_key(&self, line: &str) -> Option<(Origin, Option<Location>)> {
         let (key, _) = line.split_once('=')?;
         let brokers = &self.cluster.brokers;
@@ -120,7 +121,7 @@ impl OriginFinder<'_> {
         Some((Origin { location: entry.key.location, path: Some(entry.key.field.clone()) }, entry.value.location))
     }
 
-    /// Returns the location of the value that was rendered as `text`, or else of the role's section in the values.
+    /// Finds the field of the values that was rendered as `text`. Falls back to the role's section of the values.
     fn locate_field(&self, role: Option<Role>, text: Option<&str>) -> Origin {
         let Some(role) = role else { return Origin { location: self.tree.and_then(|tree| tree.location), path: None } };
         let text = text.map(|text| text.trim_matches(['"', '\'']));
@@ -131,7 +132,7 @@ impl OriginFinder<'_> {
         find(role.section()).or_else(|| find("image")).unwrap_or_else(|| self.locate_section(role.section()))
     }
 
-    /// Returns the top-level key of a section, or the start of the values if they lack it.
+    /// Returns the location of a section's top-level key. Falls back to the start of the values if the key is absent.
     fn locate_section(&self, path: &str) -> Origin {
         let mut entries = self.tree.and_then(Node::as_mapping).into_iter().flat_map(crate::yaml::Mapping::iter);
         let first = entries.next();
@@ -141,7 +142,8 @@ impl OriginFinder<'_> {
     }
 }
 
-/// Returns the location of a string that equals `text`, or is the tag of the image reference `text`.
+/// Finds a string in `node` that equals `text`, and returns its location.
+/// If `text` is an image reference, a string that equals its tag also matches.
 fn find_scalar(node: &Node, text: &str) -> Option<Location> {
     match &node.value {
         Value::Mapping(mapping) => mapping.iter().find_map(|entry| find_scalar(&entry.value, text)),

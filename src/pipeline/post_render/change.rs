@@ -21,7 +21,7 @@ pub struct ChangedObject {
     pub added: Vec<AddedObject>,
     /// The changes that the passes skipped, each with the reason.
     pub left: Vec<Skipped>,
-    /// Why the object's document was reserialized instead of edited in place; `None` if it was not reserialized.
+    /// The reason why the object's document was reserialized. `None` if it was edited in place or not at all.
     pub anew: Option<CannotEdit>,
 }
 
@@ -54,7 +54,7 @@ pub(super) struct DocumentResult<'a> {
 ///
 /// # Errors
 ///
-/// If the written text would not parse back to the planned tree.
+/// Fails if the written text would not parse back to the planned YAML.
 pub(super) fn apply_passes<'a>(
     passes: &[&'static Pass],
     context: &Context<'_>,
@@ -100,7 +100,7 @@ pub(super) fn write_changes<'a>(
     documents::rewrite(document, node, changes).map(Some).map_err(|error| cannot_write_error(document, error))
 }
 
-/// Appends new objects to the list that contains `object`, so that one document stays one document.
+/// Returns the changes that append `new_objects` to the list that contains `object`. No new document is created.
 ///
 /// `list_lengths` tracks the length of each list, including objects appended by earlier calls.
 fn append_to_list(

@@ -13,7 +13,7 @@ use crate::yaml::{FieldPath, Node};
 /// The object names and node ports of the clusters seen so far.
 #[derive(Default)]
 pub(super) struct UsedNamesAndPorts {
-    /// The index of the cluster that uses each object name or node port.
+    /// Maps each object name and node port to the index in `clusters` of the first cluster that uses it.
     owners: BTreeMap<String, usize>,
     clusters: Vec<ClusterDocument>,
 }
@@ -30,7 +30,8 @@ impl UsedNamesAndPorts {
     ///
     /// # Diagnostics
     ///
-    /// `CONTRADICTION` for the first name, or else the first node port, that another cluster already uses.
+    /// Reports `CONTRADICTION` if another cluster already uses one of them. Only the first conflict is reported, and
+    /// names are checked before node ports.
     pub(super) fn register(&mut self, node: &Node, origin: &Origin, expanded: &ExpandedCluster) -> Diagnostics {
         let current = ClusterDocument {
             identity: Identity::from_object(node),

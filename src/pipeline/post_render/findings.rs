@@ -16,8 +16,8 @@ pub(super) fn with_template_note(diagnostic: Diagnostic, subject: &str, origin: 
 
 /// Lowers a syntax error to a warning if the document is unrelated to RocketMQ. Kubernetes will report the error later.
 ///
-/// The error is kept if a pass may change the document. Otherwise an image could silently stay unrewritten, and fail to
-/// pull in an air-gapped cluster.
+/// The error is kept if a pass may change the document. Otherwise the pass could silently miss an image reference, and
+/// the image pull would fail in an air-gapped cluster.
 pub(super) fn downgrade_if_unrelated(document: &Document<'_>, diagnostic: &Diagnostic, may_change: bool) -> Diagnostic {
     let diagnostic = diagnostic.clone().secret();
     if may_change {
@@ -44,8 +44,10 @@ pub(super) fn nested_in_list_error(object: &Object<'_>) -> Diagnostic {
     error.help("move it to its own YAML document, separated by `---`")
 }
 
-/// Reports a document that is not a YAML mapping. A `RocketMQCluster` with non-ASCII spaces after its colons parses
-/// as a string. That case is an error, because the cluster would be missing from the output.
+/// Reports a document that is not a YAML mapping. This is normally a warning.
+///
+/// A `RocketMQCluster` parses as a string if it has non-ASCII spaces after its colons. That case is an error, because
+/// the cluster would be missing from the output.
 pub(super) fn not_a_mapping_finding(document: &Document<'_>, node: &Node, value: &Value) -> Diagnostic {
     let message = msg!("the document is {}, not an object", value.type_name());
     let diagnostic = Diagnostic::warning(code::NOT_A_MAPPING, message).at(node.location).secret();

@@ -83,7 +83,8 @@ pub fn post_render(
 /// Any other line may be a password piped in by mistake.
 const ERROR_MARKERS: [&str; 4] = ["Error", "error", "ERROR", "not found"];
 
-/// Points at the text that was received instead of manifests, usually an error message of the previous command.
+/// Returns the error for input without Kubernetes objects. It points at the first line of content.
+/// That line is usually an error message from the previous command in the pipe.
 fn no_object_error(source: SourceId, text: &str) -> Diagnostic {
     let is_blank = |line: &&str| documents::is_empty(line.as_bytes());
     let start = text.split_inclusive('\n').take_while(is_blank).map(str::len).sum();
@@ -94,8 +95,10 @@ fn no_object_error(source: SourceId, text: &str) -> Diagnostic {
     if ERROR_MARKERS.iter().any(|word| line.contains(word)) { error } else { error.secret() }
 }
 
-/// As [`post_render`], but may omit [`PostRendered::objects`] and [`PostRendered::edits`], which can need more memory
-/// than the input. They are complete after hardening and for a `ResourceList`. Does not try the fast path.
+/// Post-renders like [`post_render`], but saves memory and does not try the fast path.
+///
+/// The result may omit [`PostRendered::objects`] and [`PostRendered::edits`], which can be larger than the input.
+/// Both are complete if hardening passes ran, or if the input is a `ResourceList`.
 #[cfg(feature = "cli")]
 pub(crate) fn post_render_without_report(
     sources: &Sources,
@@ -106,7 +109,7 @@ pub(crate) fn post_render_without_report(
     run(sources, input, config, release, WalkMode::OutputOnly)
 }
 
-/// As [`post_render`], but parses every document in full. Tests compare the fast paths with it.
+/// Post-renders like [`post_render`], but parses every document in full. Tests check the fast paths against its result.
 ///
 /// # Diagnostics
 ///
@@ -135,7 +138,8 @@ fn run(
     walk(sources, input, config, release, mode)
 }
 
-/// Returns the documents that can contain a `RocketMQCluster` as inputs, so that diagnostics can mask their secrets.
+/// Returns one input for each document that may contain a `RocketMQCluster`.
+/// Callers use these inputs to mask the clusters' secrets in diagnostics.
 #[doc(hidden)]
 pub fn cluster_documents(sources: &Sources, input: SourceId) -> Vec<Input> {
     let text = sources.text(input);

@@ -33,8 +33,9 @@ impl PostRendered {
         })
     }
 
-    /// Runs the lint rules that need only the cluster model on the input. Their findings do not block the output.
-    /// [`lint`](crate::pipeline::lint()) has more rules.
+    /// Lints the input of post-rendering. The findings do not block the output.
+    ///
+    /// Only the rules that work on the cluster model run here. [`lint`](crate::pipeline::lint()) has more rules.
     pub fn lint(&self, sources: &Sources) -> Diagnostics {
         let mut findings = lint::check_model(&Model::from_manifests(&self.found, sources));
         findings.sort();
@@ -51,7 +52,7 @@ pub(super) enum OutputSegment {
     Generated(String),
 }
 
-/// A `RocketMQCluster` document and the objects that it expanded to.
+/// A `RocketMQCluster` document and the objects that were rendered from it.
 #[derive(Clone, Debug)]
 pub struct Expansion {
     /// The identity of the `RocketMQCluster` document.
@@ -60,6 +61,6 @@ pub struct Expansion {
     pub origin: Origin,
     /// The objects, as `KIND/NAME`.
     pub objects: Vec<String>,
-    /// Why the `ResourceList` with these objects was reserialized instead of edited in place; `None` if it was not.
+    /// The reason why the enclosing `ResourceList` was reserialized. `None` if it was not reserialized.
     pub anew: Option<CannotEdit>,
 }

@@ -94,7 +94,8 @@ fn to_values_input(list: &ResourceList<'_>, node: &Node) -> Input {
     Input::Item { source: list.document.source, node: node.clone() }
 }
 
-/// Returns the `RocketMQCluster` that a kustomize generator receives as its `functionConfig`, unless it is an item too.
+/// Returns the `functionConfig` if it is a `RocketMQCluster`, as it is for a kustomize generator.
+/// Returns `None` if the same cluster is also one of the items.
 fn function_config_cluster<'a>(list: &'a ResourceList<'_>) -> Option<&'a Node> {
     let node = list.function_config().filter(|node| is_cluster(node))?;
     let identity = Identity::from_object(node);
@@ -104,7 +105,8 @@ fn function_config_cluster<'a>(list: &'a ResourceList<'_>) -> Option<&'a Node> {
 /// The planned changes to the items of a `ResourceList`.
 #[derive(Default)]
 struct ItemChanges {
-    /// The items that are removed, replaced or expanded as a whole, by index. The passes skip these items.
+    /// The whole-item changes by item index: a removal, a replacement or an expansion. `None` keeps the item as it is.
+    /// The passes skip all of these items.
     replaced: BTreeMap<usize, Option<Change>>,
     /// The objects to append to the list.
     appended: Vec<Node>,
@@ -158,10 +160,11 @@ impl PostRenderer<'_> {
         None
     }
 
-    /// Renders a `RocketMQCluster`, and plans where its objects go: in place of its item, after its item (local
-    /// config), or at the end of the list (`functionConfig`).
+    /// Renders a `RocketMQCluster`, and plans where its objects go.
     ///
-    /// `index` is the cluster's position among the items, or `None` for the `functionConfig`.
+    /// `index` is the cluster's position among the items, or `None` if the cluster is the `functionConfig`.
+    /// The objects normally replace the cluster's item. If the item is marked as local config, they follow it.
+    /// The objects of a `functionConfig` go at the end of the list.
     fn expand_item(&mut self, list: &ResourceList<'_>, index: Option<usize>, node: &Node, items: &mut ItemChanges) {
         let expanded =
             expand::expand(self.sources, to_values_input(list, node), self.release, false).take(&mut self.diagnostics);
@@ -191,7 +194,7 @@ impl PostRenderer<'_> {
         items.replaced.insert(index, change);
     }
 
-    /// Runs the passes on a rendered object. Returns it with the objects that they add.
+    /// Runs the passes on a rendered object. Returns the changed object, followed by the objects that the passes add.
     fn apply_passes_to_object(&mut self, object: Node) -> Vec<Node> {
         let (identity, path) = (Identity::from_object(&object), FieldPath::root());
         let plan = self.plan(&Object { identity: identity.clone(), path: path.clone(), node: &object });
@@ -214,6 +217,7 @@ impl PostRenderer<'_> {
         }
     }
 
+    /// Applies the planned changes to the list, and appends the result to the output.
     fn write_list(&mut self, list: &ResourceList<'_>, items: ItemChanges) {
         let ItemChanges { replaced, appended, plans } = items;
         let mut changes: Vec<Change> = plans.iter().flat_map(|(path, _, plan)| plan.in_document(path)).collect();
@@ -272,7 +276,8 @@ fn update_existing_item(list: &ResourceList<'_>, object: &Node, items: &mut Item
     true
 }
 
-/// Copies the annotations by which kustomize or kpt tracks an item: its file, index and ID.
+/// Returns a copy of `object` with the tracking annotations of `item`.
+/// kustomize and kpt use these annotations to record an item's file, index and ID.
 fn with_tool_annotations(object: &Node, item: &Node) -> Node {
     let mut new = object.clone();
     let path = FieldPath::from(["metadata", "annotations"]);

@@ -44,7 +44,7 @@ pub(super) fn check_restarts(inventory: &Inventory, objects: &mut [ChangedObject
     warnings
 }
 
-/// Returns the keys of the objects that have a matching change.
+/// Returns the identity keys of the objects that have at least one change for which `matches` is true.
 fn objects_with_change(objects: &[ChangedObject], matches: impl Fn(&PlannedChange) -> bool) -> BTreeSet<String> {
     let mut keys = BTreeSet::new();
     let objects = objects.iter().filter(|object| object.changes.iter().any(&matches));
@@ -89,7 +89,8 @@ fn join_names(names: &[String]) -> Message {
     }
 }
 
-/// Returns the command that pauses the rollout of a workload, and how to resume it.
+/// Returns the `kubectl` command that pauses a workload's rollout, and a hint on how to resume it.
+/// Returns `None` unless the workload is a StatefulSet or a Deployment.
 fn pause_command(workload: &Identity) -> Option<(String, &'static str)> {
     let namespace = workload.namespace.as_ref().map(|name| format!(" -n {}", shell_quote(name))).unwrap_or_default();
     let name = shell_quote(&workload.name);
@@ -103,7 +104,7 @@ fn pause_command(workload: &Identity) -> Option<(String, &'static str)> {
     }
 }
 
-/// Warns about the largest group of Pods that the added anti-affinity puts on distinct nodes.
+/// Warns how many nodes the added anti-affinity needs. The warning names the group of Pods that needs the most nodes.
 fn node_count_warning(inventory: &Inventory, gains_anti_affinity: impl Fn(&Workload) -> bool) -> Option<Diagnostic> {
     let count = |workload: &&Workload| {
         if let Some(large_group) = inventory.large_group(workload) {

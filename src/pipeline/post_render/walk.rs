@@ -27,6 +27,7 @@ pub(super) enum WalkMode {
     OutputOnly,
 }
 
+/// Post-renders the input, which is multi-document YAML or a `ResourceList`.
 pub(super) fn walk(
     sources: &Sources,
     input: SourceId,
@@ -65,6 +66,7 @@ pub(super) struct PostRenderer<'a> {
     skippable: Vec<bool>,
     /// True if the passes need the inventory of the whole input, so that discovery runs first.
     needs_inventory: bool,
+    /// Discovers the RocketMQ components in the documents.
     pub(super) finder: Finder,
     /// The index of the current document.
     current_document: usize,
@@ -136,7 +138,7 @@ impl PostRenderer<'_> {
         }
         for (index, document) in documents.iter().enumerate() {
             self.process_document(document, documents.get(index + 1));
-            // The restart check after hardening reads the changes.
+            // Drop the recorded changes to save memory, unless the restart check after hardening needs them.
             if self.mode == WalkMode::OutputOnly && !self.needs_inventory {
                 self.result.objects.clear();
                 self.result.edits.clear();
@@ -181,7 +183,7 @@ impl PostRenderer<'_> {
     fn may_change(&self, document: &Document<'_>) -> bool {
         let text = document.content();
         let has_global_pass = self.passes.iter().any(|pass| !pass.extent.is_hardening());
-        // YAML escapes can hide a keyword from the text search, so also parse any document not proven unrelated.
+        // YAML escapes can hide a keyword from the text search, so parse every document not proven unrelated.
         let may_conceal = || has_global_pass && !self.is_unrelated && !documents::is_unrelated(text.as_bytes());
         match self.mode {
             WalkMode::Full => !self.passes.is_empty(),

@@ -1,4 +1,4 @@
-//! The accounts in `plain_acl.yml` (ACL 1.0): permissions become values, and passwords become Secrets.
+//! Imports the accounts in `plain_acl.yml` (ACL 1.0). Permissions become values, and passwords become Secrets.
 //!
 //! Sources: `PlainPermissionManager` of RocketMQ 4.9.7, and `PlainPermissionChecker` of 5.3.2.
 
@@ -25,8 +25,9 @@ pub(super) use secrets::check_release_name;
 pub(super) struct Accounts {
     /// True if the input has an ACL file. The new cluster then needs ACL, even if no account can be imported.
     is_enabled: bool,
-    /// The definitions of each account, in input order.
+    /// One list per account, in input order. A list has several entries if the account is defined more than once.
     definitions: Vec<Vec<Account>>,
+    /// Maps an account name to its index in `definitions`.
     index_by_name: BTreeMap<String, usize>,
 }
 
@@ -57,6 +58,7 @@ impl Accounts {
         }
     }
 
+    /// Removes the list `key` from the document and returns its items. If the key is present, ACL counts as enabled.
     fn take_list_field(&mut self, document: &mut MappingReader<'_>, key: &str) -> Vec<Item> {
         let Some(item) = document.take(key) else { return Vec::new() };
         self.is_enabled = true;
@@ -68,8 +70,9 @@ impl Accounts {
         Vec::new()
     }
 
-    /// Returns the `acl` section of the values, and the Secrets as YAML. `imported_names` is `[topics, consumer
-    /// groups]`.
+    /// Returns the `acl` section of the values, and the Secrets as YAML.
+    ///
+    /// `imported_names` holds the names of the imported topics, then the names of the imported consumer groups.
     pub(super) fn into_values_and_secrets(
         self,
         release: &str,

@@ -17,9 +17,10 @@ pub(super) const PUB: Actions = 1;
 pub(super) const SUB: Actions = 2;
 pub(super) const PUB_SUB: Actions = PUB | SUB;
 
-/// The permissions for topics, or those for consumer groups.
+/// An account's permissions for one resource type: topics or consumer groups.
 #[derive(Default, PartialEq)]
 pub(super) struct ResourcePermissions {
+    /// The actions allowed on a resource that has no entry in `by_name`.
     pub(super) default: Actions,
     pub(super) by_name: BTreeMap<String, Actions>,
 }
@@ -45,17 +46,19 @@ impl Permissions {
                 _ => permissions.report_malformed(key, &list, fields),
             }
         }
-        // RocketMQ 4 applies the permissions of an administrator only if it has named rules.
+        // RocketMQ 4 restricts an administrator only if the account has rules for named resources.
         if is_admin && !has_rules {
             (permissions.topics.default, permissions.groups.default) = (PUB_SUB, PUB_SUB);
         }
         permissions
     }
 
+    /// Returns the permissions that the ACL file key `groupPerms` or `topicPerms` configures.
     fn resource_permissions_mut(&mut self, key: &str) -> &mut ResourcePermissions {
         if key == "groupPerms" { &mut self.groups } else { &mut self.topics }
     }
 
+    /// Adds one `NAME=PERMISSION` rule from the list `key`, which is `groupPerms` or `topicPerms`.
     fn add_rule(&mut self, key: &str, rule: &Item, fields: &mut MappingReader<'_>) {
         let parts: Vec<&str> = rule.text().unwrap_or_default().split('=').filter(|part| !part.is_empty()).collect();
         let [name, permission] = parts[..] else { return self.report_malformed(key, rule, fields) };
@@ -78,8 +81,8 @@ impl Permissions {
         }
     }
 
-    /// Reports a malformed rule, and sets the default permission to `DENY`, because the rule may have been a
-    /// restriction.
+    /// Reports a malformed rule, and sets the default permission to `DENY`.
+    /// The rule may have been a restriction, so keeping the default could grant too much.
     fn report_malformed(&mut self, key: &str, rule: &Item, fields: &mut MappingReader<'_>) {
         let start = match &rule.content {
             Content::Map(entries) => entries.first().map(|(name, _)| name.as_str()),
@@ -135,7 +138,7 @@ fn take_default_permission(fields: &mut MappingReader<'_>, key: &str) -> Actions
     })
 }
 
-/// Parses a permission. RocketMQ treats every other word as `DENY`, including `ANY` and `pub`.
+/// Parses a permission. Returns `None` for an unknown word, such as `ANY` or `pub`, which RocketMQ treats as `DENY`.
 fn parse(permission: &str) -> Option<Actions> {
     match trim_like_java(permission) {
         "DENY" => Some(DENY),
@@ -146,7 +149,7 @@ fn parse(permission: &str) -> Option<Actions> {
     }
 }
 
-/// Trims as Java does, which keeps a no-break space.
+/// Trims a text as Java's `String.trim` does. Unlike `str::trim`, this keeps no-break spaces.
 fn trim_like_java(text: &str) -> &str {
     text.trim_matches(|ch| ch <= ' ')
 }

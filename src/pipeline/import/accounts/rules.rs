@@ -10,8 +10,10 @@ use crate::values::Permission;
 use crate::values::schema::format;
 use crate::yaml::{Value, mapping};
 
-/// The size budget for per-resource rules that replace a default permission. They are stored in the brokers' ConfigMap,
-/// which is limited to 1 MiB. Without a budget, the output would grow as accounts × topics.
+/// The total size limit for the per-resource rules that replace a default permission.
+///
+/// The rules are stored in the brokers' ConfigMap, which is limited to 1 MiB.
+/// Without this limit, the output would grow with the number of accounts times the number of topics.
 const MAX_ADDED_RULE_BYTES: usize = 128 << 10;
 /// The size of one rule in the brokers' ConfigMap, in bytes, without the resource name.
 const RULE_OVERHEAD_BYTES: usize = 16;
@@ -29,6 +31,7 @@ struct ResourceKind<'a> {
     total_rule_bytes: usize,
 }
 
+/// Converts the permissions of all accounts to rules. The accounts share one `MAX_ADDED_RULE_BYTES` limit.
 pub(super) struct RuleConverter<'a> {
     kinds: [ResourceKind<'a>; 2],
     /// The unused part of `MAX_ADDED_RULE_BYTES`.
@@ -71,6 +74,8 @@ impl<'a> RuleConverter<'a> {
 }
 
 impl ResourceKind<'_> {
+    /// Converts an account's rules for named resources. A rule with an invalid name is skipped, and reported if the
+    /// account loses access as a result.
     fn convert_named_rules(
         &self,
         account: &str,
@@ -88,11 +93,12 @@ impl ResourceKind<'_> {
         rules
     }
 
-    /// Returns true if `actions` includes an action that `other` lacks, and that RocketMQ checks for this kind.
+    /// Returns true if `actions` allows an action that `other` does not. Only `checked_actions` are compared.
     fn grants_more_than(&self, actions: Actions, other: Actions) -> bool {
         actions & !other & self.checked_actions != 0
     }
 
+    /// Returns the values rule that allows `actions` on the resource `name`, or `None` if no action is allowed.
     fn build_rule(&self, name: &str, actions: Actions) -> Option<Value> {
         let allow = match actions {
             PUB_SUB => Permission::Both,
@@ -103,6 +109,7 @@ impl ResourceKind<'_> {
         Some(mapping([(self.values_key, name.into()), ("allow", allow.as_str().into())]))
     }
 
+    /// Formats a rule in ACL 1.0 syntax for a warning, such as `topicPerms: orders=SUB`.
     fn format_old_rule(&self, name: &str, actions: Actions) -> String {
         let permission = match actions {
             PUB_SUB => "PUB|SUB",

@@ -1,13 +1,14 @@
-//! Detects the ACL file scalars that RocketMQ may convert to another type, and those that are safe to print.
+//! Classifies the scalars of an ACL file: whether RocketMQ may convert their type, and whether they are safe to print.
 
 use crate::pipeline::import::item::{Content, Item};
 use crate::yaml;
 
-/// Returns true if some RocketMQ versions may read a scalar as a different text.
+/// Returns true if some RocketMQ versions may change the text of this scalar when they read it.
 ///
-/// Up to 5.1.0, RocketMQ lets `SnakeYAML` resolve each unquoted scalar by the rules of YAML 1.1, and converts the
-/// result back to a string: `01234567` becomes `342391`. From 5.1.1, it keeps the text. The number patterns differ
-/// between `SnakeYAML` versions, so this accepts all of them.
+/// Up to 5.1.0, RocketMQ lets `SnakeYAML` resolve each unquoted scalar by the rules of YAML 1.1. It then converts the
+/// result back to a string: `01234567` becomes `342391`. From 5.1.1, RocketMQ keeps the text.
+///
+/// The number patterns differ between `SnakeYAML` versions, so this function matches the patterns of all versions.
 pub(super) fn is_implicitly_typed(item: &Item) -> bool {
     let Content::Plain(text) = &item.content else { return false };
     let digits = text.strip_prefix('-').unwrap_or(text);
@@ -40,7 +41,8 @@ fn is_date(text: &str) -> bool {
     consists_of(date, "0123456789-") && matches!(lengths[..], [4, 1 | 2, 1 | 2])
 }
 
-/// Returns an IP allowlist pattern for a warning. Any other text may be a password, so only its location is returned.
+/// Returns the item's text for a warning if it is an IP allowlist pattern.
+/// Otherwise returns only the item's location, because the text may be a password.
 pub(super) fn ip_pattern_or_location(item: &Item) -> String {
     let is_pattern = |text: &&str| {
         let is_ipv4 = consists_of(text, "0123456789.*,-{}/ ") && text.matches('.').count() >= 3;

@@ -7,7 +7,8 @@ use crate::values::schema::format;
 use crate::yaml::{Node, mapping, write};
 
 const MAX_PASSWORD_BYTES: usize = 64;
-/// Leaves room for `-account-`, an account name and a number in the 253 characters of a Secret name.
+/// The maximum length of a release name. A Secret name has at most 253 characters, and must also fit `-account-`, an
+/// account name and a number.
 const MAX_RELEASE_NAME_BYTES: usize = 170;
 
 pub(super) struct Secrets<'a> {
@@ -23,6 +24,7 @@ impl<'a> Secrets<'a> {
         Self { release, manifests: Vec::new(), used_names: BTreeSet::new(), last_suffixes: BTreeMap::new() }
     }
 
+    /// Returns the name of the Secret that holds the administrator's credentials.
     pub(super) fn admin_name(&self) -> String {
         format!("{}-admin", self.release)
     }
@@ -63,7 +65,7 @@ impl<'a> Secrets<'a> {
     }
 }
 
-/// Returns true for a password that brokers can read both in a config file and in JSON.
+/// Returns true if a password is safe to write both in a broker config file and in JSON.
 pub(super) fn is_valid_password(text: &str) -> bool {
     let is_allowed = |byte: u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
     (1..=MAX_PASSWORD_BYTES).contains(&text.len()) && text.bytes().all(is_allowed)
@@ -76,7 +78,7 @@ pub(super) fn is_invalid_mount_name(account: &str) -> bool {
     matches!(account, "admin" | ".") || account.starts_with("..")
 }
 
-/// Checks that a release name can start the name of a Secret.
+/// Checks that a release name is a valid prefix for Secret names.
 pub(in crate::pipeline::import) fn check_release_name(release: &str) -> Result<(), Diagnostics> {
     if release.len() <= MAX_RELEASE_NAME_BYTES && format::SECRET_NAME.accepts(&Secrets::new(release).admin_name()) {
         return Ok(());

@@ -1,11 +1,12 @@
-//! JSON as RocketMQ writes it with fastjson, which does not quote numeric keys: `{0:[…]}`. It also reads `//` comments.
+//! Parses JSON as RocketMQ writes it with fastjson, which does not quote numeric keys: `{0:[…]}`.
+//! The parser also accepts `//` comments.
 
 use crate::pipeline::import::item::{Content, FileLine, Item};
 
 /// The nesting limit. RocketMQ's files are far shallower, and deeper input is passed to the YAML reader.
 const MAX_DEPTH: usize = 32;
 
-/// Returns the objects in a text, each with its source, or `None` if the text is not a sequence of JSON objects.
+/// Parses a sequence of JSON objects, and returns each object with its source text. Returns `None` for other input.
 pub(super) fn parse_objects(text: &str, location: FileLine) -> Option<Vec<(Item, &str)>> {
     let mut parser = JsonParser { rest: text, location };
     let mut objects = Vec::new();
@@ -23,6 +24,7 @@ struct JsonParser<'a> {
 }
 
 impl<'a> JsonParser<'a> {
+    /// Consumes and returns the next `length` bytes.
     fn advance(&mut self, length: usize) -> Option<&'a str> {
         let (taken, rest) = self.rest.split_at_checked(length)?;
         self.rest = rest;
@@ -58,7 +60,7 @@ impl<'a> JsonParser<'a> {
         Some(Item { location, content })
     }
 
-    /// Parses a JSON array or object that closes with `end`. `member` parses one of its comma-separated elements.
+    /// Parses a JSON array or object whose closing bracket is `end`. Calls `member` to parse each element.
     fn parse_members<T>(&mut self, end: char, member: impl Fn(&mut Self) -> Option<T>) -> Option<Vec<T>> {
         self.advance(1)?;
         let mut members = Vec::new();

@@ -29,7 +29,7 @@ pub(super) fn parse_documents(sources: &Sources, file: SourceId) -> Result<Vec<(
     Ok(all)
 }
 
-/// Returns the errors without any text of the input, which may be a password.
+/// Removes the input text from syntax errors, because that text may contain a password.
 fn without_passwords(errors: &Diagnostics, text: &str) -> Diagnostics {
     let is_truncated = text.trim_start().starts_with('{') && !text.trim_end().ends_with('}');
     let explained = |error: &Diagnostic| {

@@ -9,7 +9,7 @@ use granit_parser::{Event, Parser, ScalarStyle, Tag};
 
 use crate::pipeline::import::item::{Content, FileLine, Item};
 
-/// Reads a document that `crate::yaml` has accepted, so its nesting and aliases are bounded.
+/// Parses a YAML document. `crate::yaml` must have accepted it first, which bounds its nesting and aliases.
 ///
 /// `crate::yaml` stops checking at a `...` line, so any content after that line is returned as an opaque item.
 pub(super) fn parse_documents(text: &str, start: &FileLine) -> Vec<Item> {
@@ -37,7 +37,7 @@ struct TreeBuilder {
 }
 
 impl TreeBuilder {
-    /// Returns false if the event starts content that is not read.
+    /// Adds a parser event to the tree. Returns false if the event starts a second document, which is not read.
     fn handle_event(&mut self, event: Event<'_>, location: FileLine) -> bool {
         match event {
             Event::Scalar(..) | Event::SequenceStart(..) | Event::MappingStart(..) if self.root.is_some() => {
@@ -60,12 +60,14 @@ impl TreeBuilder {
         true
     }
 
+    /// Finishes the innermost open collection. `content` builds the list or mapping from its children.
     fn close_collection(&mut self, content: fn(Vec<Item>) -> Content) {
         if let Some((anchor, location, children)) = self.open_collections.pop() {
             self.add(anchor, location, content(children));
         }
     }
 
+    /// Adds a finished item to the innermost open collection, or makes it the root. An `anchor` of 0 means no anchor.
     fn add(&mut self, anchor: usize, location: FileLine, content: Content) {
         let item = Item { location, content };
         if anchor != 0 {
