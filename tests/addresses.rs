@@ -13,7 +13,7 @@ const NODES: &str =
 /// A test case: input values, and the expected broker and name server addresses.
 struct ExposureCase {
     values: &'static str,
-    /// Pod, advertised host and main port.
+    /// The Pod name, advertised host and main port of each broker.
     brokers: &'static [(&'static str, &'static str, i64)],
     /// Whether each broker has its own NodePort Service.
     has_node_ports: bool,
@@ -75,7 +75,7 @@ const TWO_GROUPS_CASE: ExposureCase = ExposureCase {
     ..ADVERTISE_ADDRESS_CASE
 };
 
-/// The smallest possible port step: each broker also listens on its VIP port, two below the main port.
+/// A case with the smallest valid `portStep`, 3. Each broker also needs its VIP port, two below its main port.
 const MIN_PORT_STEP_CASE: ExposureCase = ExposureCase {
     values: "{external: {type: nodePort}, namesrv: {replicas: 1, nodePort: 30030}, \
              broker: {groups: 2, port: 30002, portStep: 3, groupPortStride: 9}}",
@@ -289,6 +289,7 @@ fn items_at<'a>(node: &'a Node, path: &str) -> &'a [Node] {
     node_at(node, path).and_then(Node::as_sequence).unwrap_or_default()
 }
 
+/// Returns the (key, value) pairs of the mapping at a dotted path.
 fn entries_at<'a>(node: &'a Node, path: &str) -> Vec<(&'a str, &'a str)> {
     let mapping = node_at(node, path).and_then(Node::as_mapping).unwrap_or_else(|| panic!("no mapping at {path}"));
     mapping.into_iter().map(|entry| (entry.key.as_str(), entry.value.as_str().unwrap_or_default())).collect()

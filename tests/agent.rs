@@ -47,7 +47,7 @@ fn decode_base64(base64: &str) -> Vec<u8> {
     bits.chunks_exact(8).map(|byte| byte.iter().fold(0, |sum, bit| sum << 1 | u8::from(*bit))).collect()
 }
 
-/// Checks that every ConfigMap that a Pod mounts is rendered, and that each container mounts the agent files it uses.
+/// Checks that every mounted ConfigMap is rendered, and that each container mounts the agent files it uses.
 fn assert_mounts_resolve(objects: &[Rendered]) {
     for object in objects {
         let pod = &to_json(object)["spec"]["template"]["spec"];

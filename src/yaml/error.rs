@@ -43,7 +43,7 @@ impl ParseError {
     }
 }
 
-/// Converts an error from the parser, whose input started at offset `input_start` of `text`.
+/// Converts a parser error. `input_start` is the offset in `text` at which the parser's input started.
 pub(super) fn from_scan_error(error: &ScanError, text: &str, input_start: usize) -> ParseError {
     let input = text.get(input_start..).unwrap_or_default();
     let marker = error.marker();

@@ -1,7 +1,7 @@
 //! Wraps the YAML parser: normalizes its events and gives each an exact byte range.
 //!
-//! The parser implements YAML 1.2, while Kubernetes uses YAML 1.1. Unicode line breaks are handled as in 1.1. Other
-//! input that the two versions silently interpret differently is rejected, such as some plain scalars in flow style.
+//! The parser implements YAML 1.2, while Kubernetes uses YAML 1.1. This module handles Unicode line breaks as YAML 1.1
+//! does. It rejects other input that the two versions silently interpret differently, such as `[?a]`.
 
 use crate::diagnostic::msg;
 use std::borrow::Cow;
@@ -93,6 +93,7 @@ struct EventConverter<'a> {
     original: Option<&'a str>,
     /// The offset of `input` in the full text.
     input_start: usize,
+    /// The offset in the full text at which the input ends, excluding an appended newline.
     end: usize,
     /// For each open collection, whether it is in flow style.
     flow_stack: Vec<bool>,
@@ -134,9 +135,10 @@ impl<'a> EventConverter<'a> {
         Ok(Some(SpannedEvent { event, range, anchor, tag: tag.as_deref().map(tag_text), is_flow }))
     }
 
-    /// Converts a parser offset to an offset in the full text, which lacks the appended newline.
+    /// Converts a parser offset to an offset in the full text. An offset past the appended newline maps to `end`.
     fn absolute_offset(&self, offset: usize) -> usize {
-        // A Unicode line break was replaced with several characters, so the offset may fall inside it.
+        // Each Unicode line break was replaced with several characters. In the original text, the offset may therefore
+        // fall inside a character.
         let offset = self.original.map_or(offset, |original| original.floor_char_boundary(offset));
         (self.input_start + offset).min(self.end)
     }
@@ -173,8 +175,8 @@ impl<'a> EventConverter<'a> {
         start..start + length
     }
 
-    /// Returns a list's range. If the list is not indented under its key, the parser's range starts after the first
-    /// dash.
+    /// Returns a list's range, corrected to start at the first dash. The parser's range starts after that dash if the
+    /// list is not indented under its key.
     fn sequence_range(&self, range: Range<usize>, style: StructureStyle) -> Range<usize> {
         let preceding_text = self.input.get(self.previous_end..range.start).unwrap_or_default();
         match find_first_dash(preceding_text) {
@@ -290,10 +292,10 @@ fn tag_text(tag: &Tag) -> String {
     format!("{handle}{suffix}")
 }
 
-/// Rejects characters that Kubernetes rejects or misreads as the start of a key. Returns true if the input contains
-/// Unicode line breaks.
+/// Rejects control characters, `\r\r\n`, and a byte order mark after a line break. Kubernetes rejects or misreads them.
+/// Returns true if the input contains Unicode line breaks.
 fn check_characters(input: &str, input_start: usize) -> Result<bool, ParseError> {
-    // Kubernetes strips one carriage return before parsing, so what looks like two line breaks becomes one.
+    // Kubernetes strips one carriage return before parsing. It reads `\r\r\n` as one line break, not two.
     if let Some(offset) = input.find("\r\r\n") {
         let position = input_start + offset;
         return Err(ParseError::new(

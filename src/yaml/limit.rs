@@ -1,10 +1,11 @@
 //! Limits alias expansion in a document.
 //!
-//! Kubernetes limits the share of decoded values that come from aliases, and this module applies the same limit.
-//! Because each alias copies its value here, the total size of the copies is limited too.
+//! Kubernetes limits the share of decoded values that come from aliases, and this module applies the same limit. `rmq`
+//! copies the anchored value for each alias, so this module also limits the total size of the copies.
 
 use super::{Node, Value};
 
+/// The limit on the total size of the values that are copied for anchors and aliases in one document.
 const MAX_COPIED_BYTES: u64 = 64 << 20;
 
 /// The cost of copying a YAML value once for an alias: its number of values, its size and its depth.

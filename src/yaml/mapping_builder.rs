@@ -19,6 +19,7 @@ pub(super) struct MappingBuilder {
     /// Whether entries are kept. If false, they are validated and then discarded.
     stores_values: bool,
     mapping: Mapping,
+    /// The key whose value comes next, or `None` if a key comes next.
     key: Option<Key>,
     /// The keys that came from a merge key (`<<`) and have not been set explicitly since.
     merged_keys: BTreeSet<String>,
@@ -46,6 +47,7 @@ impl MappingBuilder {
         }
     }
 
+    /// Returns true if the next node is the value of a merge key (`<<`).
     pub(super) fn expects_merge(&self) -> bool {
         matches!(self.key, Some(Key::Merge))
     }
@@ -98,6 +100,7 @@ impl MappingBuilder {
         self.mapping.insert(Entry { key: name, key_location, value });
     }
 
+    /// Inserts the entries of a merge key's value: a mapping or a list of mappings. In a list, earlier mappings win.
     fn merge(&mut self, node: Node, range: &Range<usize>) -> Result<(), ParseError> {
         let sources = if let Value::Sequence(items) = node.value { items } else { vec![node] };
         for source in sources.into_iter().rev() {

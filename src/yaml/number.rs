@@ -63,7 +63,7 @@ pub(super) fn format_json_float(float: f64) -> String {
     float.to_string()
 }
 
-/// Prints a float as a key: `strconv.FormatFloat(float, 'g', -1, 32)`.
+/// Formats a float that is a mapping key, as Go's `strconv.FormatFloat(float, 'g', -1, 32)` does.
 #[expect(clippy::cast_possible_truncation, reason = "Go prints keys with the precision of 32 bits")]
 pub(super) fn format_float_key(float: f64) -> String {
     let single = float as f32;
@@ -77,7 +77,7 @@ pub(super) fn format_float_key(float: f64) -> String {
     }
 }
 
-/// Rewrites `1e21` as Go does: with a sign and at least `width` digits in the exponent.
+/// Formats the exponent of a number such as `1e21` as Go does: with a sign and at least `width` digits.
 fn format_go_exponent(scientific: &str, width: usize) -> String {
     let (mantissa, exponent) = scientific.split_once('e').unwrap_or((scientific, "0"));
     let (sign, digits) = exponent.strip_prefix('-').map_or(('+', exponent), |digits| ('-', digits));

@@ -37,8 +37,8 @@ pub enum Duplicates {
 pub fn parse(source: SourceId, text: &str, span: Span, duplicates: Duplicates) -> Result<Node, Diagnostics> {
     build_tree(Builder::new(source, duplicates), text, span).map_err(|error| {
         let diagnostic = error.into_diagnostic(source);
-        // With a typographic dash, `– name: a` parses as a key, so a second such item is a duplicate key. Report the
-        // dash instead of the duplicate.
+        // With a typographic dash, `– name: a` parses as a mapping entry instead of a list item. A second such line
+        // then causes a duplicate key error. Report the dash instead.
         let typo = if diagnostic.code == code::DUPLICATE_KEY {
             typo::as_lookalike_diagnostic(&diagnostic, text)
         } else {
@@ -94,7 +94,7 @@ enum StoredContent {
     All,
     /// Keep the scalar fields, `metadata`, `spec` and `items` of a Kubernetes object.
     Object,
-    /// Keep every item of a list, each reduced as for `Object`.
+    /// Keep every item of a list, but only the fields that `Object` keeps.
     Objects,
     /// Discard the contents, leaving an empty collection of the same type.
     Empty,
@@ -116,12 +116,14 @@ enum Collection {
     Mapping(MappingBuilder),
 }
 
+/// Builds a tree of values from parser events.
 struct Builder {
     /// How much of the root collection is stored.
     stored_content: StoredContent,
     source: SourceId,
     duplicates: Duplicates,
     stack: Vec<OpenCollection>,
+    /// The anchored values, by anchor ID.
     anchors: BTreeMap<usize, CompletedNode>,
     budget: AliasBudget,
     root: Option<Node>,

@@ -94,6 +94,7 @@ fn needs_escape(ch: char) -> bool {
     )
 }
 
+/// Returns true if `text` can be written without quotes and still be read back as the same string.
 fn is_plain_safe(text: &str) -> bool {
     let is_short = text.len() < PLAIN_LEN_LIMIT;
     is_short && (is_simple_token(text) || is_quantity(text)) && scalar::resolves_to_string(text)
@@ -107,7 +108,7 @@ fn is_simple_token(text: &str) -> bool {
     has_valid_start && bytes.iter().all(|byte| is_token_byte(*byte)) && !text.ends_with(':')
 }
 
-/// Returns true for `500m`, `10Gi`, `1.5Gi`.
+/// Returns true for a number with a unit suffix, such as `500m`, `10Gi` or `1.5Gi`.
 fn is_quantity(text: &str) -> bool {
     if !text.starts_with(|first: char| first.is_ascii_digit()) {
         return false;

@@ -96,6 +96,7 @@ fn resolve_as(tag: &str, text: &str) -> Option<Value> {
     }
 }
 
+/// Returns the text as a string value if it starts with a date, such as `2024-01-31`. The time is not validated.
 fn resolve_timestamp(text: &str) -> Option<Value> {
     let mut parts = text.split(['-', 'T', 't', ' ']);
     let year = parts.next()?;

@@ -50,7 +50,8 @@ pub fn split(text: &str) -> Result<Vec<Chunk>, SplitError> {
             chunks.push(current.close(line.start));
             current = UnfinishedChunk { start: line.start, content_start: line.end, separated: true };
         } else {
-            // As in `YAMLReader`, a `---` with no content before it starts no new document and stays in the content.
+            // As in `YAMLReader`, a `---` line starts no new document if no content precedes it. The line remains part
+            // of the current document's content.
             current.separated = true;
         }
     }

@@ -1,7 +1,9 @@
 //! Detects typos in YAML: look-alike characters such as `：`, invisible characters, and missing spaces.
 //!
-//! YAML treats such typos as ordinary text, so parsing fails later or not at all. **Invariant:** a suspected typo only
-//! explains another error and never causes one, because any of these characters is valid in a string.
+//! YAML treats such typos as ordinary text, so parsing fails later or not at all.
+//!
+//! **Invariant:** a suspected typo only explains another error. It never causes an error, because all of these
+//! characters are valid in a string.
 
 use super::error::{ParseError, character_at};
 use crate::diagnostic::source::{Location, Span};
@@ -62,8 +64,8 @@ pub(crate) fn as_lookalike_diagnostic(diagnostic: &Diagnostic, text: &str) -> Op
     Some(diagnostic.clone().with_message(*message).at(Location { source, span }).help(help))
 }
 
-/// Reports the first look-alike character that `is_typo` accepts. `is_typo` receives the text before the character, and
-/// the ASCII character that it resembles.
+/// Reports the first look-alike character for which `is_typo` returns true. The arguments of `is_typo` are the
+/// preceding text and the intended ASCII character.
 fn find_lookalike(text: &str, is_typo: impl Fn(&str, char) -> bool) -> Option<ParseError> {
     let (offset, ch, intended) = text.char_indices().find_map(|(offset, ch)| {
         let intended = ascii_equivalent(ch)?;
@@ -182,7 +184,7 @@ fn detect_malformed_key(line: &str) -> Option<ParseError> {
     Some(ParseError::new(character_at(code, at), message, help))
 }
 
-/// Returns true if the intended character would be YAML syntax, rather than text, after `before`.
+/// Returns true if YAML would read the ASCII character `intended` as syntax when it follows the text `before`.
 fn would_be_yaml_syntax(before: &str, intended: char) -> bool {
     let trimmed = before.trim_end_matches(|ch| is_invisible(ch) || ch == ' ');
     let starts_token = trimmed.is_empty() || trimmed.ends_with([':', '[', '{', ',']) || trimmed.trim_start() == "-";

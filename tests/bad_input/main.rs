@@ -18,7 +18,7 @@ nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, ad
 broker: {persistence: {type: local}}
 ";
 
-/// Cases whose error concerns the whole file, so it has no line and column.
+/// The cases whose error concerns the whole file and therefore has no line or column.
 const CASES_WITHOUT_LOCATION: [&str; 2] = ["a-large-file", "config-too-large"];
 
 fn cases() -> Vec<Case> {

@@ -1,5 +1,5 @@
-//! `rmq coredns custom`. `tests/data/coredns/custom.txt` has the expected output for each distribution. To update it:
-//! `RMQ_BLESS=1 cargo test --test cli`.
+//! Tests `rmq coredns custom`. `tests/data/coredns/custom.txt` has the expected output for each distribution. To update
+//! that file, run `RMQ_BLESS=1 cargo test --test cli`.
 
 use std::path::Path;
 

@@ -107,8 +107,8 @@ fn hosts_files_and_corefiles_keep_their_encoding() {
             assert_eq!(run(&[], encode(text)), (0, encode(&expected)));
             assert_eq!(run(&["--remove"], encode(&expected)), (0, encode(text)));
         }
-        // A GBK character can end with the byte of a brace. Other byte sequences happen to be valid UTF-8, or to match
-        // the code points that rmq uses to preserve invalid bytes.
+        // The comment below is not valid UTF-8. It has a GBK character whose last byte is `{`, and bytes that happen to
+        // be valid UTF-8. It also has a code point that `rmq` uses internally to preserve invalid bytes.
         let invalid = b"\xb1\xbe\xbb\xfa\x81\x7b \xc4\xa3 \xe4\xb8 \xf4\x8f\xba\x80 \x85\xa0\xff";
         let text = [text.as_bytes(), b"#", invalid, b"\r\n"].concat();
         let (code, merged) = run(&[], text.clone());

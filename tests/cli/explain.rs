@@ -18,7 +18,8 @@ fn a_send_that_failed_after_retries_leads_to_the_section_of_its_root_cause() {
     let wrapper = "org.apache.rocketmq.client.exception.MQClientException: Send [3] times, still failed, cost [612]ms, \
                    Topic: orders, BrokersSent: [broker-a, broker-b, broker-a]";
     assert!(section(wrapper).starts_with("A send failed after its retries\n"), "{}", section(wrapper));
-    // The page does not list the second description of each code, so the code alone must select the section.
+    // The documentation lists only the first of the two descriptions of each code. For the second description,
+    // `rmq explain` must select the section by the code alone.
     for (code, description, title) in [
         (2, "[TIMEOUT_CLEAN_QUEUE]broker busy, start flow control for a while", "CODE: 2, broker busy\n"),
         (2, "too many requests and system thread pool busy, RejectedExecutionException", "CODE: 2, broker busy\n"),

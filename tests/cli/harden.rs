@@ -2,7 +2,7 @@
 
 use crate::rmq;
 
-/// Name servers that are pinned to one node, and a broker that is not restarted because it has no volume.
+/// Name servers that are pinned to one node, and a broker without a volume. Hardening must not restart that broker.
 const MANIFESTS: &str = "apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: namesrv}

@@ -75,7 +75,7 @@ fn a_killed_run_leaves_complete_files_and_the_next_run_cleans_up() {
         let mut command = Command::new(env!("CARGO_BIN_EXE_rmq"));
         let mut run = command.args(args).current_dir(dir.path()).stderr(Stdio::null()).spawn().unwrap();
         while run.try_wait().unwrap().is_none() {
-            // Kill alternately while the temporary files are written and while they are renamed.
+            // Some runs are killed while they write the temporary files, and the others while they rename them.
             let should_kill =
                 if kills_before_rename { dir.list("one").iter().any(is_temporary) } else { inode() != old };
             if should_kill {

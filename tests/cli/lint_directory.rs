@@ -6,6 +6,7 @@ use crate::rmq;
 
 const HEALTHY_MANIFESTS: &str = include_str!("../data/lint/healthy.yaml");
 
+/// Returns manifests with a fault: a broker advertises `127.0.0.1`.
 fn loopback_manifests() -> String {
     HEALTHY_MANIFESTS.replace("brokerId=0", "brokerIP1=127.0.0.1")
 }
@@ -14,6 +15,7 @@ fn lint(dir: &TempDir) -> CommandOutput {
     rmq(["lint", "deploy", "--message-format", "concise"]).current_dir(dir.path()).run()
 }
 
+/// Lints a directory that contains the healthy manifests and this file.
 fn lint_with_extra_file(name: &str, contents: impl AsRef<[u8]>) -> CommandOutput {
     lint(
         &TempDir::new()

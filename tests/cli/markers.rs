@@ -29,7 +29,7 @@ fn values_with_settings() -> String {
     VALUES.replace("patches:", &format!("{UNMASKED_SETTINGS}patches:"))
 }
 
-/// Returns the manifests as written, as kubectl prints them, and as JSON on one line and on many.
+/// Returns the manifests in four forms: unchanged, as a YAML `List`, as single-line JSON and as indented JSON.
 fn serialized_variants(text: &str) -> [String; 4] {
     let items: Vec<Value> =
         serde_yaml::Deserializer::from_str(text).map(|document| Value::deserialize(document).unwrap()).collect();
@@ -37,8 +37,8 @@ fn serialized_variants(text: &str) -> [String; 4] {
     [text.to_owned(), serde_yaml::to_string(&list).unwrap(), list.to_string(), format!("{list:#}")]
 }
 
-/// Runs a command, asserts that it prints no `MARK` password, and returns its output. The command can read the files
-/// `old` and `new`, which differ in every password.
+/// Runs a command, asserts that it prints no `MARK` password, and returns its output. The command's directory has a
+/// file `old` with the given text, and a file `new` in which every password differs.
 fn run_without_leak(old: &str, args: &[&str]) -> String {
     let dir = TempDir::new()
         .with_file("old", old)

@@ -1,4 +1,4 @@
-//! Input that was copied from a terminal gives the result of the clean file, or a message that names the cause.
+//! Tests input that was copied from a terminal. `rmq` must treat it like the clean file, or explain why it cannot.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -15,7 +15,7 @@ fn parse_objects(text: &str) -> Vec<Value> {
     serde_yaml::Deserializer::from_str(text).map(|document| Value::deserialize(document).unwrap()).collect()
 }
 
-/// Returns the objects as two `kubectl get -o yaml` outputs.
+/// Splits the objects into two `List` documents, as two runs of `kubectl get -o yaml` would print them.
 fn to_kubectl_lists(text: &str) -> [String; 2] {
     let objects = parse_objects(text);
     let (first, second) = objects.split_at(2);
@@ -23,7 +23,7 @@ fn to_kubectl_lists(text: &str) -> [String; 2] {
         .map(|items| serde_yaml::to_string(&json!({"apiVersion": "v1", "items": items, "kind": "List"})).unwrap())
 }
 
-/// Returns the manifests in each form in which users paste them, each with the cause that stderr must name.
+/// Returns the manifests in the forms that users paste, as (pasted text, phrase that stderr must contain).
 fn terminal_paste_variants(text: &str) -> Vec<(String, &'static str)> {
     let [first, second] = to_kubectl_lists(text);
     let array = Value::from(parse_objects(text));

@@ -51,7 +51,7 @@ fn the_smoke_test_and_single_objects_are_patched_too() {
     assert!(group.contains("statefulset") && !group.contains("namesrv"), "{group}");
 }
 
-/// The API server rejects changes to a Job's template.
+/// A patched Job needs a new name, because the API server rejects changes to an existing Job's template.
 #[test]
 fn patching_a_job_changes_its_name() {
     let unpatched = "topics: [{name: orders}]\n";

@@ -28,6 +28,7 @@ spec:
 ";
 const INVALID_YAML: &str = "kind: Service\nmetadata: {name: a\n";
 
+/// Joins documents as Helm does, each with a `---` separator and a `# Source:` comment.
 fn helm_stream(documents: &[&str]) -> String {
     documents.iter().flat_map(|document| ["---\n# Source: mq/templates/x.yaml\n", document]).collect()
 }

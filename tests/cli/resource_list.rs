@@ -181,7 +181,7 @@ fn a_local_config_cluster_is_kept_and_its_objects_are_updated() {
         let (twice, results) = post_render(&once);
         assert_eq!(twice, once);
         assert!(results.contains("expanded: 16 objects"), "{results}");
-        // An object from an earlier run, with the path annotation that the orchestrator added when it read the file.
+        // Simulate an object from an earlier run. kustomize or kpt adds the path annotation when it reads the file.
         let (before, toolbox) = once.split_once("    name: mq-toolbox\n").unwrap();
         let path = "    annotations:\n      config.kubernetes.io/path: t.yaml\n";
         let old = [before, "    name: mq-toolbox\n", &toolbox.replacen("    annotations:\n", path, 1)].concat();

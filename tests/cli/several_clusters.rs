@@ -3,7 +3,7 @@
 use crate::rmq;
 use crate::survives::run_survives;
 
-/// Returns a default cluster `a`, followed by a cluster `b` with other values.
+/// Renders cluster `a` with the default values, followed by cluster `b` with the `--set` expression `values`.
 fn render_two_clusters(namespaces: [&str; 2], values: &str) -> String {
     let first = rmq(["render", "-q", "a", "-n", namespaces[0]]).run().stdout;
     let second = rmq(["render", "-q", "b", "-n", namespaces[1], "--set", values]).run().stdout;

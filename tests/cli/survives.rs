@@ -35,7 +35,8 @@ pub(crate) fn run_survives(input: &str, failed: &str) -> (i32, String) {
     (output.code, output.stdout)
 }
 
-/// Like `run_survives`, but returns the exit code and only the verdict: the first line of stdout, after its first `: `.
+/// Runs `rmq survives`, and returns the exit code and the verdict. The verdict is the text after the first `: ` in the
+/// first line of stdout.
 fn survives_verdict(input: &str, failed: &str) -> (i32, String) {
     let (code, text) = run_survives(input, failed);
     (code, text.lines().next().unwrap().split_once(": ").unwrap().1.to_owned())

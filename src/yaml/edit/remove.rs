@@ -22,7 +22,7 @@ pub(super) fn plan_removal(tree: &SyntaxTree<'_>, steps: &[Step]) -> Result<Vec<
     }
     let (entry, end) = tree.entry_position_and_end(parent, index)?;
     let range = if !tree.line_prefix(entry.start).trim_start().is_empty() {
-        // Keep the dash of `- a: 1`, and move the next entry up to follow it.
+        // This key shares its line with a list dash, as in `- a: 1`. Keep the dash, and move the next entry up to it.
         let rest = tree.text.get(end..).unwrap_or_default();
         entry.start..end + rest.len() - rest.trim_start().len()
     } else if parent_steps.is_empty() && index == 0 {

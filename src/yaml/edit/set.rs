@@ -52,7 +52,7 @@ fn edit_literal_block(tree: &SyntaxTree<'_>, old_range: Range<usize>, text: &str
         (Some((from, _)), Some(next), _) => (from.1..next.1, String::new()),
         (Some((from, to)), None, Some(before)) => {
             let before = lines.get(before)?;
-            // The last line of a document may have no line ending. In that case, remove the preceding one.
+            // The last line of a document may have no line ending. In that case, remove the previous line's ending.
             let has_same_ending = ["", line_ending(tree, before)].contains(&line_ending(tree, to));
             let range = if has_same_ending {
                 line_end_offset(before)..line_end_offset(to)
@@ -98,7 +98,7 @@ fn join_lines(tree: &SyntaxTree<'_>, old_lines: &[Line<'_>], new_lines: &[String
     out
 }
 
-/// Replaces the lines from `start` through `last_line`, keeping the line ending of `last_line` if possible.
+/// Replaces the text from the offset `start` to the end of `last_line`. Keeps that line's ending if possible.
 fn replace_lines(tree: &SyntaxTree<'_>, start: usize, last_line: &Line<'_>, text: &str) -> Edit {
     let end = line_ending(tree, last_line);
     let without_ending = || text.strip_suffix('\n').map(|text| text.strip_suffix('\r').unwrap_or(text));
@@ -136,7 +136,8 @@ pub(super) fn replace_value(
     }
 }
 
-/// Replaces a value in a flow collection. A missing value, as in `{a: }` or `{a}`, has an empty range before any colon.
+/// Replaces a value in a flow collection. If the value is missing, as in `{a: }` or `{a}`, `old_range` is empty. It
+/// then precedes the colon, if there is one.
 fn replace_in_flow(tree: &SyntaxTree<'_>, old_range: Range<usize>, value: &Node) -> Edit {
     let rendered = write::flow(value);
     let rest = tree.text.get(old_range.start..).unwrap_or_default();
@@ -164,8 +165,8 @@ fn replace_root(tree: &SyntaxTree<'_>, node: &SyntaxNode, value: &Node) -> Resul
     Ok(vec![tree.build_edit(node.range.clone(), &text)])
 }
 
-/// Replaces a value in a block collection. The value's first line goes after the `:` or `-`, and the rest goes after
-/// the end of that line, which preserves a trailing comment.
+/// Replaces a value in a block collection. The new value's first line goes after the `:` or `-`. Its other lines go
+/// after the end of that line, so a trailing comment stays in place.
 fn replace_in_block(
     tree: &SyntaxTree<'_>,
     entry: EntryPosition,

@@ -25,6 +25,7 @@ pub(super) struct Key {
     pub(super) range: Range<usize>,
     /// The text of the key; `None` for an alias, and for a key with a tag or an anchor.
     name: Option<String>,
+    /// Whether this is the merge key `<<`.
     pub(super) is_merge: bool,
 }
 
@@ -103,6 +104,7 @@ impl SyntaxNode {
     }
 }
 
+/// Builds a syntax tree from parser events.
 struct Builder {
     root: SyntaxNode,
     /// The stack of unfinished collections, each with the key whose value comes next.

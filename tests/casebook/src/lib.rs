@@ -64,10 +64,11 @@ pub fn write(path: &Path, cases: &[Case]) -> io::Result<()> {
     std::fs::write(path, cases.iter().fold(description.to_owned(), |file, case| file + &case.serialize()))
 }
 
-/// Asserts that the file contains exactly these cases. With `RMQ_BLESS` set, updates the file and fails once.
+/// Asserts that the file contains exactly these cases. If `RMQ_BLESS` is set, an outdated file is rewritten. The
+/// assertion still fails in that run, and passes in the next.
 ///
 /// # Panics
-/// Panics with every case that differs from the file.
+/// Panics if the cases differ from the file. The message lists the new and changed cases.
 pub fn assert_matches(path: &Path, cases: &[Case]) {
     let recorded = read(path).unwrap_or_default();
     let changed: String = cases.iter().filter(|case| !recorded.contains(case)).map(Case::serialize).collect();
