@@ -220,6 +220,7 @@ fn every_object_matches_its_kubernetes_schema() {
 
 /// A line to replace in a rendered object, with the code and field path of the expected diagnostic.
 struct Mutation {
+    /// The kind of the object to change.
     kind: &'static str,
     /// The line to replace.
     line: &'static str,

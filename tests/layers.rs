@@ -49,7 +49,7 @@ fn files_under(directory: &str, suffix: &str) -> Vec<String> {
     project_files().into_iter().filter(is_match).collect()
 }
 
-/// Returns the body rows, as cells, of the table between `<!-- NAME -->` and `<!-- /NAME -->` in ARCHITECTURE.md.
+/// Reads the table between `<!-- NAME -->` and `<!-- /NAME -->` in ARCHITECTURE.md. Returns each body row's cells.
 fn architecture_table(name: &str) -> Vec<Vec<String>> {
     let page = read("docs/ARCHITECTURE.md");
     let (begin, end) = (format!("<!-- {name} -->"), format!("<!-- /{name} -->"));
@@ -87,7 +87,7 @@ fn module_imports() -> BTreeMap<String, BTreeSet<String>> {
     imports
 }
 
-/// Returns the identifier after each occurrence of the prefix that is not part of a longer path.
+/// Returns the identifier after each occurrence of `prefix`. Skips occurrences that continue a longer name or path.
 fn identifiers_after<'a>(code: &'a str, prefix: &'a str) -> impl Iterator<Item = String> + 'a {
     let is_name = |ch: char| ch.is_alphanumeric() || ch == '_';
     let starts = code.match_indices(prefix).filter(move |(at, _)| {
@@ -297,7 +297,8 @@ fn no_file_exceeds_the_line_limit() {
     }
 }
 
-/// Returns the hosts of package registries and mirrors, which belong in the machine's configuration.
+/// Returns the host names of package registries and mirrors. They belong in a machine's configuration, not in the
+/// repository.
 ///
 /// The names are concatenated, so that this file does not match its own search.
 fn registry_hosts() -> Vec<String> {
@@ -342,7 +343,7 @@ fn no_file_names_a_machine_path_or_a_registry() {
     }
 }
 
-/// Returns true when the line contains this absolute path, and not just as the suffix of another.
+/// Returns whether the line contains this absolute path. A match inside a longer path does not count.
 ///
 /// The home directories in the official RocketMQ and Argo CD images are allowed.
 fn contains_path(line: &str, path: &str) -> bool {

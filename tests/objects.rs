@@ -1,4 +1,4 @@
-//! What rendered objects must contain for other software: OpenShift, ExternalDNS, Argo CD, proxies and Pod scripts.
+//! Checks the rendered fields that other software relies on: OpenShift, ExternalDNS, Argo CD, proxies and Pod scripts.
 
 #![expect(clippy::disallowed_methods, reason = "tests do I/O")]
 #![expect(clippy::panic, reason = "tests fail by panicking")]
@@ -15,7 +15,7 @@ fn find_object<'a>(objects: &'a [Rendered], kind: &str, name: &str) -> &'a Rende
     object.unwrap_or_else(|| panic!("no {kind}/{name}"))
 }
 
-/// Returns the names of all keys in a tree.
+/// Appends every mapping key in `node` to `names`, including nested keys.
 fn collect_keys(node: &Node, names: &mut Vec<String>) {
     match &node.value {
         Value::Mapping(entries) => entries.iter().for_each(|entry| {

@@ -25,7 +25,7 @@ fn main_container(values: &str, component: &str) -> Value {
         .clone()
 }
 
-/// Returns every value that the first broker's config file has for a key.
+/// Renders a standalone broker with `config` as its `broker.config`. Returns every value of `key` in its config file.
 fn broker_setting(version: &str, config: &str, key: &str) -> Vec<String> {
     let values = format!("{{mode: standalone, version: {version}, broker: {{config: {{{config}}}}}}}");
     let maps = render_objects(&values, "ConfigMap");
@@ -168,7 +168,7 @@ fn documented_smoke_test_steps_delete_stale_jobs_first() {
         let [delete, _, wait, logs] = steps else { panic!("four lines") };
         assert!(delete.contains(" delete job --cascade=foreground -l "), "{delete}");
         let (_, selector) = delete.split_once(" -l ").unwrap();
-        // Jobs of other releases must neither be deleted nor read.
+        // The documented commands must not delete or read the Jobs of other releases.
         assert!(selector.contains("app.kubernetes.io/instance="), "{delete}");
         assert!(wait.ends_with(selector) && logs.ends_with(selector), "{steps:?}");
     }

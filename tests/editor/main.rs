@@ -16,6 +16,7 @@ fn parse_path(dotted: &str) -> FieldPath {
     })
 }
 
+/// Returns `text` with the field at the dotted `path` set to `value`. `None` removes the field.
 fn apply_edit(text: &str, path: &str, value: Option<Value>) -> String {
     let edits = editor::edit(text, &parse_path(path), value.map(Node::generated)).expect("edits");
     rmq::yaml::edit::apply(text, &edits)

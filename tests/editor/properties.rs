@@ -5,6 +5,7 @@ use proptest::prelude::*;
 use rmq::values::editor;
 use rmq::yaml::{Node, Value, parse_bool, parse_int};
 
+/// Returns the text of every example, plus one text with CRLF line endings and non-ASCII characters.
 fn example_texts() -> Vec<String> {
     let dir = concat!(env!("CARGO_MANIFEST_DIR"), "/examples");
     let mut paths: Vec<_> =
@@ -64,7 +65,7 @@ proptest! {
         };
         let after = rmq::yaml::edit::apply(text, &edits);
         let explicit = editor::explicit_values(&after).expect("a readable text");
-        // A quoted number or boolean is coerced in a field of that type.
+        // In a numeric or boolean field, the edit converts a matching string to the field's type.
         let read = match at {
             "broker.replicas" => parse_int(&input).map(Value::from),
             "console.enabled" => parse_bool(&input).map(Value::from),

@@ -6,7 +6,7 @@ use super::Importer;
 
 const ADMIN_ACL_FILE: &str = "accounts:\n- {accessKey: the-admin, secretKey: abcdefgh, admin: true}\n";
 
-/// Returns the rules in the values as `topic:orders=sub`.
+/// Returns the ACL rules of all users in the values, separated by spaces. Each rule has the form `topic:orders=sub`.
 fn format_acl_rules(values: &str) -> String {
     let values: serde_yaml::Value = serde_yaml::from_str(values).unwrap();
     let users = values["acl"]["users"].as_sequence().into_iter().flatten();
@@ -17,7 +17,8 @@ fn format_acl_rules(values: &str) -> String {
     users.flat_map(|user| user["rules"].as_sequence().into_iter().flatten()).map(rule).collect::<Vec<_>>().join(" ")
 }
 
-/// Checks rows of: an account's fields, its expected rules, and part of the expected warning (empty for none).
+/// Imports one account per row. A row is `(account fields, expected rules, part of the expected warning)`. An empty
+/// last element means that no warning is expected.
 fn check_imported_rules(importer: &Importer, rows: &[(&str, &str, &str)]) {
     for (fields, expected, warning) in rows {
         let (values, warnings) =

@@ -53,7 +53,8 @@ impl Importer {
         (String::from_utf8(stdout).unwrap(), stderr)
     }
 
-    /// Imports texts as the files `0`, `1`, …, checks that the values render, and returns them with the warnings.
+    /// Imports the texts as files named `0`, `1`, …, and checks that the resulting values render. Returns `(values,
+    /// RMQ045 warnings)`.
     fn import(&self, texts: &[&str]) -> (String, String) {
         let _ = fs::remove_file(self.0.join("secrets.yaml"));
         let mut args = String::from("import --secrets secrets.yaml --message-format concise");

@@ -6,6 +6,7 @@ fn topic_table_json(entries: &str) -> String {
     format!(r#"{{"topicConfigTable":{{{entries}}}}}"#)
 }
 
+/// Returns whether `warnings` contains `expected`. If `expected` is empty, `warnings` must be empty too.
 fn warnings_match(warnings: &str, expected: &str) -> bool {
     warnings.contains(expected) && warnings.is_empty() == expected.is_empty()
 }

@@ -53,6 +53,7 @@ function installTimingHooks() {
   requestAnimationFrame(observePanel);
 }
 
+/** Returns the source of a worker that replays the recorded `responses` instead of running WebAssembly. */
 function echoWorkerSource(responses) {
   return `const responses = ${JSON.stringify(responses)};
     self.onmessage = ({ data }) => {
@@ -68,7 +69,7 @@ for (const [name, values] of Object.entries(CLUSTERS)) results.typing.push({ nam
 await browser.close();
 console.log(JSON.stringify(results));
 
-/** Returns the files that a new browser profile loads before the first preview, and the median time that takes. */
+/** Returns the files that a new browser profile loads before the first preview, and the median load time. */
 async function measureColdStart() {
   const times = [];
   let loaded = [];
@@ -83,6 +84,7 @@ async function measureColdStart() {
   return { milliseconds: times.sort((a, b) => a - b)[2], loaded };
 }
 
+/** Returns the p50 and p95 keystroke latency for these values, with the real worker and with the echo worker. */
 async function measureTyping(values) {
   const server = await serve(options.site);
   const real = await openWithValues(server, values);

@@ -7,7 +7,7 @@ import { inflateRawSync } from "node:zlib";
 import { ROOT } from "./browser.mjs";
 import { pasteIntoBox, captureDownload, waitForResult, chooseFromMenu, replaceEditorText, openTab, readValues, waitFor } from "./user.mjs";
 
-/** The e2e scenario unpacks the package of the Helm 4 plugin, in place of `cargo xtask install`. */
+/** The e2e scenario runs this command instead of `cargo xtask install`. It unpacks the Helm 4 plugin. */
 const UNPACK_PLUGIN_COMMAND = "mkdir -p ~/.local/share/rmq/helm4 && tar -xzf rmq-post-renderer-*.tgz -C ~/.local/share/rmq/helm4";
 
 const INSTALL_METHODS = ["kubectl", "helm3", "helm4", "argocd"];
@@ -84,7 +84,7 @@ export const tests = {
     await replaceEditorText(page, "Values as YAML", "broker: {groups: 2}\n");
     await openTab(page, "Plan");
     await panel.getByText("A broker group is added.").waitFor();
-    // Share puts a link into the address bar. The link has no baseline, but the reload keeps it.
+    // Share puts a link into the address bar. The link omits the baseline, but a reload keeps the baseline.
     await page.getByRole("button", { name: "Share" }).click();
     assert.doesNotMatch(inflateRawSync(Buffer.from(page.url().split("#s=")[1], "base64url")).toString(), /# old/);
     await page.reload();

@@ -32,7 +32,8 @@ export const tests = {
     await page.waitForFunction(() => location.hash.startsWith("#s="));
     const other = await open(page.url());
     await other.page.locator(".outcome").getByText("If node2 fails").waitFor();
-    // A second failure causes an outage and can be undone. Firefox ignores key presses in a background window.
+    // A second failure causes an outage and can be undone. Raise the window first: Firefox ignores key presses in a
+    // background window.
     await page.bringToFront();
     await page.locator('.loss [data-value="node3"]').press("Enter");
     await page.locator(".outcome").getByText("If node2 and node3 fail: producers cannot send").waitFor();
@@ -105,7 +106,7 @@ export const tests = {
     assert.equal(await field.isVisible(), false);
     assert.doesNotMatch(await readValues(page), /name: (head|old)|192\.168/);
 
-    // The address of the proxies is an example too, and real nodes can be named like the examples.
+    // The proxies' example address is replaced too. A real node may have the same name as an example node.
     await chooseFromMenu(page, '[data-example="proxies"]');
     await accept.click();
     await waitFor(async () => /address: "?10\.0\.0\.1/.test(await readValues(page)), "the address of the proxies");

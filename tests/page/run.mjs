@@ -14,6 +14,7 @@ const { values: config, positionals: filters } = parseArgs({
 
 for (const name of ["site", "file", "rmq", "out"]) config[name] = resolve(config[name]);
 
+/** The longest time that one test may take. */
 const TIMEOUT_MS = 180_000;
 /** A test is idle about half of the time, so two browsers saturate two cores. */
 const PARALLEL_BROWSERS = 2;

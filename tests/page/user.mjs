@@ -94,7 +94,7 @@ export async function captureDownload(page, trigger) {
   return { name: download.suggestedFilename(), bytes: Buffer.concat(chunks) };
 }
 
-/** Firefox does not report downloads to Playwright, so this polls the download directory. */
+/** Runs `trigger` and polls `directory` for the download, because Firefox reports none to Playwright. */
 async function captureFirefoxDownload(directory, trigger) {
   const names = () => (existsSync(directory) ? readdirSync(directory).filter((name) => !name.endsWith(".part")) : []);
   await trigger();

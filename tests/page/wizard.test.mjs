@@ -10,6 +10,7 @@ function answerCombinations({ QUESTIONS, DEFAULT_ANSWERS, applyConstraints }) {
   return all.filter((answers) => applyConstraints(answers).data === answers.data);
 }
 
+/** Asserts that the generated values in `text` pass `rmq lint` and describe the cluster that the answers ask for. */
 function assertMatchesAnswers(rmq, { loss, clients, data, library, accounts }, text) {
   const run = (...args) => spawnSync(rmq, args, { input: text, encoding: "utf8" }).stdout;
   const json = (command, ...args) => JSON.parse(run(command, "-f", "-", "-o", "json", ...args));
@@ -21,7 +22,7 @@ function assertMatchesAnswers(rmq, { loss, clients, data, library, accounts }, t
   assert.deepEqual([brokers.spec.replicas, otherGroups.length], [loss === "no" ? 3 : 1, 0]);
   if (loss === "no") {
     const { sending, messages, cutOff } = json("survives");
-    // Proxies on node ports have one address. A comment in the values says so.
+    // Proxies on node ports advertise a single node's address. A comment in the values mentions this.
     const isPinned = clients === "nodes" && library === "any";
     assert.deepEqual([sending, messages, cutOff], ["goes-on", "kept", isPinned ? ["at-proxies"] : []]);
     assert.equal(text.includes("proxy.address"), isPinned);

@@ -48,7 +48,9 @@ spec:
 }
 
 const HEADLESS_SERVICE_FIELDS: &str = "\n  clusterIP: None\n  publishNotReadyAddresses: true";
+/// The `data` of a ConfigMap with a single broker.conf.
 const SINGLE_CONF_DATA: &str = "\n  broker.conf: |\n    brokerName=a";
+/// A `metadata` line that puts an object in the namespace `mq`.
 const MQ_NAMESPACE: &str = "\n  namespace: mq";
 
 #[test]

@@ -4,6 +4,7 @@ use rmq::post_render::Config;
 
 use crate::run::{Case, Expected, check_pass, run, run_pass};
 
+/// Returns a broker StatefulSet and its ConfigMap, with extra lines in broker.conf and in the Pod's metadata.
 fn broker_manifests(conf_line: &str, pod_metadata: &str) -> String {
     format!(
         "apiVersion: apps/v1

@@ -2,6 +2,7 @@
 
 use crate::run::{Case, Expected, check_pass, indent, run_pass};
 
+/// Returns a name server StatefulSet. `metadata` is extra YAML lines, and `labels` is a flow mapping of Pod labels.
 fn namesrv_manifest(name: &str, replicas: u32, metadata: &str, labels: &str) -> String {
     format!(
         "---

@@ -26,7 +26,9 @@ spec:
 
 const IMAGE: &str = "apache/rocketmq:4.9.7";
 const HEAP_ENV: &str = "env: [{name: JAVA_OPT_EXT, value: -Xms1g -Xmx1g}]";
+/// A Pod spec line with a grace period that the pass leaves unchanged.
 const LONG_GRACE_PERIOD: &str = "\n      terminationGracePeriodSeconds: 90";
+/// The line that the pass adds to extend the grace period.
 const ADDED_GRACE_PERIOD: &str = "terminationGracePeriodSeconds: 120";
 
 /// Returns these container lines, followed by a heap setting.

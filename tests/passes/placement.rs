@@ -70,7 +70,9 @@ spec:{strategy}
     )
 }
 
+/// The broker.conf of a broker group in controller mode.
 const GROUP_CONF: &str = "brokerClusterName=c\nbrokerName=g\nenableControllerMode=true";
+/// The lines that the pass adds to the name servers, without indentation.
 const ANTI_AFFINITY: [&str; 7] = [
     "affinity:",
     "podAntiAffinity:",

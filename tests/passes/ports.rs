@@ -46,6 +46,7 @@ fn service_spec(service_type: &str, ports: &[&str]) -> String {
     format!("  type: {service_type}\n  ports:\n{ports}")
 }
 
+/// The broker.conf of a DLedger broker. Tests append the value of `dLegerPeers`.
 const DLEDGER_CONF_PREFIX: &str =
     "listenPort=30911\n    enableDLegerCommitLog=true\n    dLegerSelfId=n0\n    dLegerPeers=";
 

@@ -124,7 +124,8 @@ fn a_broker_that_would_lose_its_messages_is_not_restarted_by_any_pass() {
     }
 }
 
-/// Returns a controller workload whose store is on this volume.
+/// Returns a controller StatefulSet that runs `script`, and a ConfigMap with `conf`. `volume` is the source of the
+/// store volume.
 fn controller_manifests(script: &str, conf: &str, volume: &str) -> String {
     format!(
         "apiVersion: v1

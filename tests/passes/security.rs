@@ -23,9 +23,11 @@ spec:
 }
 
 const IMAGE: &str = "apache/rocketmq:4.9.7";
+/// A container's `securityContext` that is already hardened.
 const HARDENED_CONTEXT: &str = "        securityContext: {runAsUser: 3000, runAsNonRoot: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, \
                     readOnlyRootFilesystem: true, seccompProfile: {type: RuntimeDefault}}\n";
 const PVC_TEMPLATE: &str = "  volumeClaimTemplates:\n  - metadata: {name: store}\n    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}\n";
+/// Lines that the pass is expected to add, without indentation.
 const SECURITY_CONTEXT: [&str; 9] = [
     "securityContext:",
     "seccompProfile:",

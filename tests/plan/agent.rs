@@ -6,6 +6,7 @@ use super::{apply_replacements, assess, plan_text, read, render, worst_severity}
 
 const ALL_COMPONENTS_VALUES: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
 
+/// Asserts that every change is assessed, that the worst effect is a restart, and that the printed plan is short.
 fn assert_only_restarts(assessment: &Assessment) {
     let printed = plan_text(assessment);
     assert!(assessment.not_assessed.is_empty() && assessment.unrelated == 0, "{printed}");

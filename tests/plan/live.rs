@@ -5,9 +5,10 @@ use rmq::analysis::plan::Severity;
 use crate::{apply_replacements, assess, plan_text, read, render, worst_severity};
 
 const BROKER_STATEFUL_SET_HEADER: &str = "kind: StatefulSet\nmetadata:\n  uid: abc\n  name: rocketmq-broker\n";
+/// Values that restart the brokers when they replace the defaults.
 const RESTARTING_VALUES: &str = "broker: {resources: {limits: {memory: 8Gi}}}";
 
-/// Returns the manifests of values as an API server would return them, with more fields on the brokers' StatefulSet.
+/// Renders `values` as an API server would return the objects. Adds `broker_fields` to the brokers' StatefulSet.
 fn render_as_live(values: &str, broker_fields: &str) -> String {
     let text = render(values).replace("\nmetadata:\n", "\nmetadata:\n  uid: abc\n");
     apply_replacements(
@@ -50,7 +51,7 @@ fn live_objects_that_apply_would_not_touch_are_ignored() {
     for old in [render_as_live("", "") + &pvc, other + &render_as_live("", ""), restarted] {
         assert_eq!(plan_text(&assess(&old, "")), "No changes.\n");
     }
-    // The config checksums depend on the namespace, so a restart is allowed, but no added object.
+    // The config checksums depend on the namespace, so the plan may report a restart. It must not add an object.
     let result = assess(&by_helm, "");
     assert!(result.plan.added == 0 && worst_severity(&result) <= Some(Severity::Restart), "{}", plan_text(&result));
 }

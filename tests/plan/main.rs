@@ -17,6 +17,7 @@ use rmq::i18n::Language;
 use rmq::pipeline;
 use rmq::values::Input;
 
+/// Assesses the change between two texts, each values or manifests. On failure, returns the formatted diagnostics.
 fn try_assess(old: &str, new: &str) -> Result<Assessment, String> {
     let mut sources = Sources::new();
     let [old, new] = [old, new].map(|text| Input::File(sources.add("values.yaml", text)));
@@ -36,7 +37,7 @@ fn worst_severity(assessment: &Assessment) -> Option<Severity> {
     assessment.plan.effects.first().map(|effect| effect.severity)
 }
 
-/// Renders values with an optional `--set-json`; `None` if they are invalid.
+/// Renders values with an optional `--set-json` expression. Returns `None` if the values are invalid.
 fn try_render(values: &str, set_json: Option<&str>) -> Option<String> {
     let mut sources = Sources::new();
     let mut inputs = vec![Input::File(sources.add("values.yaml", values))];
@@ -49,7 +50,7 @@ fn render(values: &str) -> String {
     try_render(values, None).unwrap()
 }
 
-/// Applies replacements, each of which must match.
+/// Applies each `(old, new)` replacement. Panics if an `old` text is missing.
 fn apply_replacements(text: &str, edits: &[(&str, &str)]) -> String {
     edits.iter().fold(text.to_owned(), |text, (old, new)| {
         assert!(text.contains(old), "no match: {old}");

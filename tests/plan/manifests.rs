@@ -73,6 +73,8 @@ fn passwords_in_third_party_manifests_are_not_printed() {
     }
 }
 
+/// A case: `(old, new)` text replacements, the expected worst severity, whether every change must be assessed, and text
+/// that the plan's first line must contain.
 type EditCase = (&'static [(&'static str, &'static str)], Option<Severity>, bool, &'static str);
 
 /// Assesses each case, and checks the worst severity, whether every change is assessed, and the plan's first line.
@@ -89,6 +91,7 @@ fn check_edit_cases(before: &str, cases: &[EditCase]) {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
+/// A comment in the test manifests. Cases replace it to add YAML.
 const END_MARKER: &str = "# end";
 
 #[test]

@@ -1,6 +1,7 @@
 //! Mutates every field of the values and every leaf of three examples' manifests. No mutation may go unnoticed.
 //!
-//! The golden files list the mutations that `plan` calls harmless. Review each new line, because users rely on it.
+//! The golden files list the mutations that `plan` calls harmless. Review each new line, because users rely on that
+//! verdict.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +13,8 @@ use crate::{assert_golden, read, render, try_render};
 
 const EXAMPLES: [&str; 3] = ["minimal", "replicated", "three-nodes"];
 
-/// Returns why `plan` calls a mutation harmless, or `None` if it is not assessed or causes more than a restart.
+/// Returns why `plan` calls a mutation harmless, or `NO VERDICT` if `plan` did not notice it. Returns `None` if the
+/// mutation is not assessed or causes more than a restart.
 fn harmless_verdict(result: &Assessment) -> Option<String> {
     let reasons: BTreeSet<&str> = result.harmless.iter().filter_map(|change| change.reason.as_deref()).collect();
     let reasons = reasons.into_iter().collect::<Vec<_>>().join("; ");

@@ -4,7 +4,7 @@ use proptest::prelude::*;
 
 use crate::{FAST_PATH, FULL_PATH, harden_config, mirror_config, run};
 
-/// Returns a text in one scalar style, as the value of a key that is indented by eight spaces.
+/// Formats `text` as a YAML scalar. The scalar's key must be indented by eight spaces.
 ///
 /// `style` selects a plain, quoted, escaped, block, tagged or anchored scalar. Style 11 is a fixed `!!binary` value.
 fn format_scalar(text: &str, style: u8) -> String {

@@ -171,7 +171,7 @@ impl Testbed {
         })
     }
 
-    /// Like [`Self::delete_namespace`], but waits only until the Pods and node ports are gone.
+    /// Deletes a namespace as [`Self::delete_namespace`] does, but waits only until the Pods and node ports are gone.
     ///
     /// The Namespace object remains for about 10 s, because the namespace controller starts late and checks twice.
     pub fn drain_namespace(&self, name: &str) -> Result<()> {
@@ -211,7 +211,7 @@ impl Testbed {
         service["spec"]["clusterIP"].as_str()?.parse().ok()
     }
 
-    /// Like [`Self::drain_namespace`], for Pods that may ignore SIGTERM.
+    /// Deletes a namespace whose Pods may ignore SIGTERM, and waits as [`Self::drain_namespace`] does.
     ///
     /// Deletes the workloads first, so that they create no replacement Pods with a full grace period.
     pub fn force_drain_namespace(&self, name: &str) -> Result<()> {
@@ -247,7 +247,7 @@ impl Testbed {
 
     /// Simulates a power failure: the node's processes stop and its address disappears, without any notification.
     pub fn power_off_node(&self, node: &str) -> Result<()> {
-        // Disconnect first: killing a process closes its connections, which a power failure does not.
+        // Disconnect first: killing a process closes its connections, but a power failure leaves them open.
         self.disconnect_node(node)?;
         self.kubelet.power_off(node);
         Ok(())
@@ -259,7 +259,7 @@ impl Testbed {
         self.reconnect_node(node)
     }
 
-    /// Registers a machine as a node, unless it already is one.
+    /// Registers a machine as a node, unless the node already exists. `node_entry` is its name and address.
     pub fn join_node(&self, node_entry: (&str, &str)) -> Result<()> {
         let is_node = self.client().find(&format!("/api/v1/nodes/{}", node_entry.0))?.is_some();
         if is_node { Ok(()) } else { Node::from(node_entry).create(self.client()) }

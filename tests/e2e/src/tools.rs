@@ -36,7 +36,7 @@ pub struct Tools {
     pub rocketmq: BTreeMap<String, PathBuf>,
     /// The compiled classes of the Java test client, by RocketMQ version.
     pub driver: BTreeMap<String, PathBuf>,
-    /// The sample clients of `rmq client`, built unmodified, by `EXAMPLE/LOCATION/LANGUAGE`.
+    /// The sample clients that `rmq client` generates, built without changes. The key is `EXAMPLE/LOCATION/LANGUAGE`.
     pub clients: BTreeMap<String, SampleClient>,
 }
 

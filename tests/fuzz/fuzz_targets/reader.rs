@@ -8,6 +8,7 @@ use std::sync::{LazyLock, Mutex};
 
 use libfuzzer_sys::Corpus;
 
+/// The `go-oracle` process, which runs Kubernetes' YAML parser, and the pipes to it.
 struct Oracle {
     _process: Child,
     requests: ChildStdin,
@@ -22,6 +23,7 @@ static ORACLE: LazyLock<Mutex<Oracle>> = LazyLock::new(|| {
     Mutex::new(Oracle { _process: process, requests, responses })
 });
 
+/// Sends a YAML stream to the oracle, and returns its parse result.
 fn query(text: &str) -> String {
     let mut oracle = ORACLE.lock().unwrap();
     let request = serde_json::to_string(&[text]).unwrap() + "\n";

@@ -20,7 +20,8 @@ pub fn check(input: &str) {
     assert_eq!(result.value.is_none(), result.diagnostics.has_errors(), "{:?}", result.diagnostics);
     let once = result.value.as_ref().map(|result| output_text(stream, result));
     let full = run(FULL_PATH, stream, &config);
-    // Allowed difference: only the full path rejects an invalid `---` line in a stream without RocketMQ objects.
+    // The two paths may differ in one case. Only the full path rejects an invalid `---` line in a stream without
+    // RocketMQ objects.
     let is_passed_through = full.is_none() && once.as_deref() == Some(stream);
     assert!(once == full || is_passed_through, "the fast path gives {once:?}, the full path {full:?}");
     if let Some(result) = result.value {
@@ -31,6 +32,7 @@ pub fn check(input: &str) {
     }
 }
 
+/// Returns a config that rewrites images if `bits & 1` is set, and hardens if `bits & 2` is set.
 fn config_from_bits(bits: u32) -> Config {
     let images = if bits & 1 == 1 { mirror_config().images } else { Config::default().images };
     let harden = if bits & 2 == 2 { harden_config().harden } else { false };

@@ -6,7 +6,7 @@ use rmq::yaml::{self, Duplicates};
 use serde_json::Value;
 use support::yaml_oracle::{Deviation, ParseResult, compare_results};
 
-/// The errors with which rmq may reject ordinary YAML that Kubernetes accepts.
+/// The errors that rmq may report for simple YAML, although Kubernetes accepts that YAML.
 const ALLOWED_ERRORS: &[&str] = &[
     // A comment directly after a block scalar indicator, as in `|#`.
     "comments must be separated from other tokens by whitespace",
@@ -14,20 +14,21 @@ const ALLOWED_ERRORS: &[&str] = &[
     "expected a `key: value` pair",
     // `.inf` or `.nan` under a duplicated key: Kubernetes accepts it, because it uses only the last value.
     "Kubernetes does not support `.inf` or `.nan`",
-    // A line indented less than all before it: Kubernetes stops there and silently drops the rest.
+    // A line with less indentation than every earlier line. Kubernetes stops there and silently drops the rest.
     "unexpected text after the closing quote",
 ];
 
 /// Checks that rmq parses a stream to the same values as Kubernetes' parser, whose result is `oracle_output`.
 ///
-/// rmq must also accept objects in simple YAML. tests/yaml/reading.rs lists the inputs that only Kubernetes accepts.
+/// If Kubernetes accepts objects in simple YAML, rmq must accept them too. tests/yaml/reading.rs lists the inputs that
+/// only Kubernetes accepts.
 pub fn check(text: &str, oracle_output: &str) {
     let (rmq_result, kubernetes_result) = (ParseResult::from_rmq(text), ParseResult::from_oracle(oracle_output));
     let are_objects = kubernetes_result.documents.iter().all(|document| document.starts_with('{'));
     let mismatch = match compare_results(&rmq_result, &kubernetes_result) {
         // The keys `1`, `1.0` and `"1"` collide only in JSON, and Kubernetes then keeps either value.
         Some(Err(_)) if has_duplicate_keys(text) => return,
-        // The result has a number that `serde_json` cannot represent.
+        // Kubernetes' result has a number that `serde_json` cannot represent.
         Some(Err(_))
             if kubernetes_result.documents.iter().any(|document| serde_json::from_str::<Value>(document).is_err()) =>
         {

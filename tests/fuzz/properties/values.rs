@@ -33,6 +33,7 @@ fn parse_first_document(text: &str) -> Node {
     nodes.find(|node| node.value != Value::Null).unwrap_or(Node::generated(Value::Null))
 }
 
+/// Renders a values file and checks its diagnostics. Returns `None` if the values have errors.
 fn render(text: &str) -> Option<Manifests> {
     let mut sources = Sources::new();
     let input = Input::File(sources.add("values.yaml", text));
@@ -43,6 +44,7 @@ fn render(text: &str) -> Option<Manifests> {
     value
 }
 
+/// Checks that the diagnostic is not a template failure, and that it has a valid location if it is an error.
 fn check_finding(sources: &Sources, diagnostic: &Diagnostic) {
     assert_ne!(diagnostic.code, code::TEMPLATE_FAILURE, "{diagnostic:?}");
     let has_location = diagnostic.location.is_some_and(|location| sources.slice(location).is_some());
@@ -55,7 +57,7 @@ fn parse_rendered(object: &Rendered) -> Node {
         .unwrap_or_else(|errors| panic!("{errors:?} in\n{}", object.text))
 }
 
-/// Returns the values with every string that has special characters (YAML, shell, properties) made alphanumeric.
+/// Returns a copy of the values. In each string with a special character, `x` replaces all non-alphanumeric characters.
 fn sanitize(node: &Node) -> Node {
     let entry = |entry: &Entry| Entry { value: sanitize(&entry.value), ..entry.clone() };
     Node::generated(match &node.value {
@@ -70,6 +72,7 @@ fn sanitize(node: &Node) -> Node {
     })
 }
 
+/// Returns whether the character has a special meaning in YAML, in a shell or in a properties file.
 fn is_special(ch: char) -> bool {
     ch.is_whitespace() || ch.is_control() || "\"'`\\{}[]#&*!|>%@?,$<;()".contains(ch)
 }

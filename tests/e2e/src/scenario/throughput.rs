@@ -17,10 +17,11 @@ const WARM_UP_TIME: Duration = Duration::from_secs(20);
 const ROUND_DURATION: Duration = Duration::from_secs(4);
 const ROUNDS: usize = 21;
 
-/// The indexes into the 21 sorted results that bound the median with at least 95 % confidence (by the sign test).
+/// Two indexes into the 21 sorted ratios. By the sign test, the median lies between those ratios with at least 95 %
+/// confidence.
 const MEDIAN_CONFIDENCE_INDEXES: [usize; 2] = [5, 15];
 
-/// Returns the median, over all rounds, of the throughput of `tuned` divided by that of `untuned`.
+/// Divides the throughput of `tuned` by the throughput of `untuned` in each round, and returns the median ratio.
 pub fn measure_ratio(tuned: &Release, untuned: &Release, measured: &mut Measurements) -> Result<f64> {
     let producers = [Producers::start_and_warm_up(tuned)?, Producers::start_and_warm_up(untuned)?];
     let mut rates = [Vec::new(), Vec::new()];
@@ -52,7 +53,8 @@ struct Producers<'a> {
 
 impl<'a> Producers<'a> {
     fn start_and_warm_up(release: &'a Release) -> Result<Self> {
-        // Wait until all replicas are in sync. A master does not wait for other replicas, which would inflate the rate.
+        // Wait until all replicas are in sync. A master does not wait for out-of-sync replicas, so the rate would be
+        // too high.
         faults::await_healthy(release, BROKER_GROUP, 3)?;
         let client = Traffic::connect(release, BROKER_GROUP, &ClientKind::InCluster)?;
         let producers = Self { topics: client.start_load(BROKER_GROUP, PRODUCER_COUNT)?, client };
@@ -68,6 +70,7 @@ impl<'a> Producers<'a> {
         self.stop_and_report_rate(duration)
     }
 
+    /// Sleeps for `duration`, stops the producers, and returns their total rate in messages per second.
     fn stop_and_report_rate(&self, duration: Duration) -> Result<f64> {
         sleep(duration);
         let rates = self.topics.iter().map(|topic| Ok(self.client.driver().stop_producing(topic)?.rate()));

@@ -25,6 +25,7 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 const BROKER_GROUPS: [&str; 2] = [BROKER_GROUP, "rocketmq-broker-g1"];
+/// How long to wait for a topic to be created, or for the test messages to be sent.
 const TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {

@@ -32,17 +32,21 @@ pub const MAX_SEND_GAP: Duration = Duration::from_mins(1);
 /// 12 s, but has reached 59 s.
 pub const MAX_EXTERNAL_SEND_GAP: Duration = Duration::from_secs(90);
 
-/// The time to acknowledge [`MIN_MESSAGES`]. It allows eight per second, because starting servers use most of the CPU.
+/// How long to wait for [`MIN_MESSAGES`] acknowledgements. Eight per second suffice, because servers use most of the
+/// CPU while they start.
 const PROGRESS_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The pause between sends. It gives about 150 messages per second: enough to detect a loss, yet light for two cores.
 const SEND_INTERVAL: Duration = Duration::from_millis(5);
 
+/// How long to wait until every broker of a group has a new topic or consumer offset.
 const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
-/// The time to read messages back. A new master may be rebuilding its consume queues, and consumers' routes can be old.
+/// The timeout for reading messages back. A new master may be rebuilding its consume queues, and consumers' routes can
+/// be stale.
 const READ_TIMEOUT: Duration = Duration::from_mins(1);
 
-/// The time for a writable master to dispatch stored messages to its consume queues, which makes them readable.
+/// How long to wait for a writable master to dispatch stored messages to its consume queues. Only dispatched messages
+/// are readable.
 const DISPATCH_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A Java test client that produces and consumes on one topic, and verifies delivery after injected faults.
@@ -55,7 +59,7 @@ pub struct Traffic<'a> {
     /// How many acknowledged messages may be lost.
     pub max_lost: usize,
     faults: Vec<Fault>,
-    /// The broker group name and the offset of an idle consumer group. The offset must survive all faults.
+    /// The committed offset of an idle consumer group, as `(broker group, offset)`. The offset must survive all faults.
     idle_consumer_offset: Option<(String, MetadataEntry)>,
     /// The network endpoint of an in-cluster client.
     host: Option<Arc<Host>>,
@@ -128,7 +132,8 @@ impl<'a> Traffic<'a> {
         Assertion::Rate.attribute_error(all).map(drop)
     }
 
-    /// Waits until every broker of the group has the client's topic and, if committed, the idle consumer's offset.
+    /// Waits until every broker of the group has the client's topic. Also waits for the idle consumer group's offset,
+    /// if one was committed.
     pub fn await_topic_sync(&self, group: &str) -> Result<()> {
         if let Some((_, offset)) = &self.idle_consumer_offset {
             let new = slice::from_ref(offset);
@@ -142,7 +147,8 @@ impl<'a> Traffic<'a> {
 
     /// Commits an offset for an idle consumer group, and waits until it is replicated to every broker.
     ///
-    /// Another consumer must be running: until the first pull, RocketMQ 5.5.0 replicates offsets itself.
+    /// `group` is the broker group. Another consumer must be running: until the first pull, RocketMQ 5.5.0 replicates
+    /// offsets itself, which would hide a failure.
     pub fn commit_idle_consumer_offset(&mut self, group: &str) -> Result<()> {
         let idle_group = format!("{}-resting", self.topic);
         let offset = MetadataEntry::consumer_offset(&self.topic, &idle_group);
@@ -271,13 +277,14 @@ impl<'a> Traffic<'a> {
     }
 }
 
-/// Creates a topic and a consumer group, and waits until every broker of the group has both.
+/// Creates a topic and a consumer group, and waits until every broker in `group` has both. Returns the topic's name.
 pub fn create_topic(release: &Release, group: &str, timeout: Duration) -> Result<String> {
     let topic = unique_name("e2e-topic");
     create_topics(release, group, slice::from_ref(&topic), timeout)?;
     Ok(topic)
 }
 
+/// Creates the topics, each with its own consumer group, and waits until every broker in `group` has them.
 fn create_topics(release: &Release, group: &str, topics: &[String], timeout: Duration) -> Result<()> {
     let new: Vec<MetadataEntry> = topics
         .iter()

@@ -63,12 +63,15 @@ type ReleasedManifest = (&'static str, &'static [&'static str]);
 const OLDEST_RELEASE: ReleasedManifest = ("controller.yaml", &[]);
 const COORDINATOR_RELEASE: ReleasedManifest = ("coordinator.yaml", &["--set-json", r#"topics=[{"name":"orders"}]"#]);
 
-/// The ConfigMap with the probe and preStop scripts of the brokers that earlier `rmq` versions rendered.
+/// The ConfigMap in which earlier `rmq` versions stored the brokers' probe and preStop scripts.
 const OLD_SCRIPTS_CONFIG_MAP: &str = "rocketmq-broker-config-controller";
 
 const BROKER_PORT: u16 = 10911;
+/// How long to wait until all old broker Pods are replaced.
 const REPLACE_TIMEOUT: Duration = Duration::from_mins(8);
 
+/// Installs the old manifests and upgrades them under load. Uses Helm if `helm` is set, and applies them directly
+/// otherwise.
 fn run(
     harness: &mut Harness,
     measured: &mut Measurements,
@@ -100,7 +103,7 @@ fn run(
     harness.delete_release(&release)
 }
 
-/// Installs old manifests as a Helm release, from a chart that contains nothing else.
+/// Wraps the old manifests in a minimal chart, and installs that chart with Helm.
 fn install(helm: &Helm, release: &Release, manifests: &str) -> Result<()> {
     let chart = release.testbed.scratch.dir("released-chart")?;
     fs::create_dir_all(chart.join("templates"))?;
@@ -110,6 +113,7 @@ fn install(helm: &Helm, release: &Release, manifests: &str) -> Result<()> {
     helm.run(&["install", Release::DEFAULT_NAME, &chart.display().to_string(), "-n", NAMESPACE]).map(drop)
 }
 
+/// Upgrades the Helm release to the current chart, and checks that Helm deletes `OLD_SCRIPTS_CONFIG_MAP`.
 fn upgrade(helm: &Helm, release: &Release) -> Result<()> {
     let mut args = vec!["upgrade", Release::DEFAULT_NAME, CHART, "-n", NAMESPACE];
     args.extend(release.render_arguments().iter().map(String::as_str));

@@ -30,7 +30,8 @@ pub const VERSION_DOWNGRADE: Scenario = Scenario {
     ..VERSION_UPGRADE
 };
 
-/// The time for `mqadmin` to report every broker's new version. On a busy machine, it may omit a version at first.
+/// How long to wait until `mqadmin` reports every broker's new version. On a busy machine, it may omit a version at
+/// first.
 const VERSION_TIMEOUT: Duration = Duration::from_mins(1);
 
 fn change_rocketmq_version(
