@@ -17,7 +17,9 @@ use crate::cli::emit::Session;
 use crate::cli::{io, language};
 
 const EXIT_OK: u8 = 0;
+/// The exit code if the command completed, but its findings count as a failure.
 const EXIT_FINDINGS: u8 = 1;
+/// The exit code if the command could not complete, or the command line is invalid.
 const EXIT_FAILURE: u8 = 2;
 
 /// kubectl flags that select a cluster. They are accepted only to explain that `rmq` never contacts a cluster.
@@ -93,6 +95,7 @@ fn expand_examples(examples: &str, program: &str) -> String {
     }
 }
 
+/// Selects the subcommand that `args` names, and parses its arguments. The first argument is the program name.
 fn parse(program: &str, mut args: &[OsString]) -> ParsedCommand {
     let (mut command, mut program, mut invocation) = (&ROOT_COMMAND, program.to_owned(), program.to_owned());
     while let [_, arg, ..] = args
@@ -169,6 +172,7 @@ fn print_clap_error(mut error: clap::Error) -> u8 {
     exit_code(io::write_stdout(&text))
 }
 
+/// Returns the exit code for the result of writing output. Prints the error if the write failed.
 fn exit_code(write_result: Result<(), Diagnostics>) -> u8 {
     match write_result {
         Ok(()) => EXIT_OK,

@@ -25,12 +25,14 @@ fn sections(language: Language) -> impl Iterator<Item = &'static str> {
     language.pick(english, chinese).split("\n## ").skip(1)
 }
 
+/// Returns the error texts of a section, which are the backtick-quoted strings in the first line after its heading.
 fn error_texts(section: &str) -> impl Iterator<Item = &str> {
     let first_line = section.lines().skip(1).find(|line| !line.is_empty());
     first_line.unwrap_or_default().split('`').skip(1).step_by(2)
 }
 
-/// Returns the words in lower case, each between spaces, so that `code=14` matches `CODE: 14` but `CODE: 140` does not.
+/// Lowercases the words of `text`, drops punctuation, and surrounds each word with spaces.
+/// As a result, `code=14` matches `CODE: 14` but not `CODE: 140`.
 fn normalize(text: &str) -> String {
     let words = text.split(|ch: char| !ch.is_alphanumeric()).filter(|word| !word.is_empty());
     format!(" {} ", words.collect::<Vec<_>>().join(" ").to_lowercase())

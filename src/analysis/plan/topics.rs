@@ -24,7 +24,8 @@ const LEGACY_SCRIPT_DIGEST: &str = "d4b5e08fa61b05042658409314d015dd";
 /// The settings that the topics Job declares, keyed by `topic NAME` or `group NAME`.
 type Declarations = BTreeMap<String, Vec<String>>;
 
-/// Returns the topics and groups that the newest topics Job declares. A Job that is also in `other` takes precedence.
+/// Returns the topics and consumer groups that the topics Job of `side` declares.
+/// If `side` has several such Jobs, prefers one that is also in `other`, and then the newest.
 fn read_declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> {
     let jobs =
         side.objects.iter().filter(|object| object.identity.kind == "Job").map(|object| (object, object.value()));
@@ -46,6 +47,7 @@ fn read_declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> 
     Some(declarations)
 }
 
+/// Returns true if the container runs the `topics` command of `rmq`'s Java agent.
 fn runs_agent(container: &Value) -> bool {
     agent::arguments(command_line(container)).is_some_and(|mut arguments| arguments.next() == Some("topics"))
 }
@@ -94,7 +96,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
     }
 }
 
-/// Converts a setting from the arguments of the topics Job to its spelling in the values, such as `2` to `pub`.
+/// Converts a setting from its form in the Job's arguments to its form in the values. For example, `2` becomes `pub`.
 fn display_value(field: &str, value: &str) -> String {
     match (field, value) {
         ("allow", "2") => "pub",

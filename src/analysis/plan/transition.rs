@@ -14,7 +14,8 @@ pub(super) struct Transition<'a> {
     pub(super) rejected_workloads: BTreeSet<usize>,
     /// The new config files that were already compared, key by key, with their old versions.
     pub(super) compared_new_files: BTreeSet<FileId>,
-    /// The old config files that need no further report: they were compared with new ones, or their Pods are removed.
+    /// The old config files that need no further report, because they were compared with new files or their Pods are
+    /// removed.
     pub(super) handled_old_files: BTreeSet<FileId>,
     /// Maps each new ConfigMap to the old ConfigMap that it replaces in a volume.
     pub(super) renamed_config_maps: BTreeMap<usize, usize>,

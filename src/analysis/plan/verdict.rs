@@ -10,7 +10,7 @@ pub(super) enum Verdict {
     Harmless(&'static str),
     /// The change has the given effect.
     Harmful(Box<Effect>),
-    /// Another check, of the whole workload or cluster, reports the effect of the change.
+    /// A separate check of the whole workload or cluster reports the effect of the change.
     Covered,
     /// The effect of the change is unknown. The message says what the effect depends on.
     NotAssessed(Option<Message>),
@@ -55,6 +55,7 @@ impl Effect {
         self
     }
 
+    /// Sets the file name of the procedure in docs/guides.
     pub(super) fn with_guide(self, guide: &'static str) -> Self {
         Self { guide: Some(guide), ..self }
     }

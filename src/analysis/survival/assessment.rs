@@ -9,13 +9,14 @@ use crate::diagnostic::Code;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assessment {
     pub(crate) outcome: Outcome,
+    /// True if the pause in `outcome` was measured in this configuration, and false if it is an estimate.
     pub(crate) is_pause_measured: bool,
     /// Why this failure can lose messages.
     pub(crate) causes: Vec<LossCause>,
-    /// The codes of the lint findings that report message loss in this cluster, from this failure or any other cause.
+    /// The codes of the lint findings that report message loss in this cluster, even if this failure is not the cause.
     pub(crate) risks: Vec<Code>,
-    /// The nodes whose failure has the worst outcome. Empty if the user named the failed nodes, or Pod placement is
-    /// unknown.
+    /// The nodes whose failure has the worst outcome. Empty if the user named the failed nodes, or if the Pod placement
+    /// is unknown.
     pub(crate) worst_nodes: Vec<String>,
     /// The failed Pods that stay Pending, because the only nodes that fit them are cordoned.
     pub(crate) pending: Vec<String>,
@@ -66,13 +67,13 @@ impl Assumption {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum AssumptionKind {
-    /// The listed names in the failure were interpreted as Pods.
+    /// The listed names, taken from the failure, were interpreted as Pod names.
     Pod,
-    /// The listed names in the failure were interpreted as nodes.
+    /// The listed names, taken from the failure, were interpreted as node names.
     Node,
     /// The failure names a zone or region, which was expanded to the listed nodes.
     Zone,
-    /// The listed names in the failure match nothing in the input, so each is counted as one node.
+    /// The listed names, taken from the failure, match nothing in the input. Each counts as one node.
     UnknownName,
     /// Replicas are in sync before the failure, and persistent volumes survive it.
     InSync,
@@ -92,7 +93,7 @@ pub(crate) enum AssumptionKind {
     NameServersElsewhere,
     /// The controllers are not in the input, and are assumed to keep their quorum.
     ControllersElsewhere,
-    /// External clients are assumed not to reach the listed proxies through a failed node.
+    /// External clients are assumed to connect to the listed proxies through a node that has not failed.
     ProxyAddress,
     /// The RocketMQ version of the listed brokers is unknown, and is assumed to have no bug that loses messages.
     UnknownVersion,
@@ -100,13 +101,14 @@ pub(crate) enum AssumptionKind {
     LintErrors,
     /// The listed values fields, such as `patches`, were not evaluated.
     UnreadValues,
-    /// The input has several clusters. The outcome is for the worst affected one; the subject is its broker workload.
+    /// The input has several clusters, and the outcome describes the worst affected cluster. The subject is that
+    /// cluster's broker workload.
     WorstCluster,
     /// Pods run on the nodes that the live objects in the input report.
     LivePlacement,
     /// The listed Pods were already not ready before the failure.
     Unready,
-    /// The status of the listed workloads counts unready Pods, but the input does not show which Pods they are.
+    /// The listed workloads report unready Pods in their status, but the input does not show which Pods are unready.
     UnreadyUnnamed,
     /// The listed Pods cannot be scheduled, so they count as down before the failure.
     Unschedulable,

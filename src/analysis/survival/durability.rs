@@ -70,11 +70,12 @@ fn config_values<'a>(brokers: &'a Brokers, key: &'a str) -> impl Iterator<Item =
     brokers.config.iter().flatten().filter(move |entry| entry.key.value == key).map(|entry| entry.value.trim())
 }
 
-/// Returns true when a known config file sets a key to `true`.
+/// Returns true if at least one known config file of the brokers sets `key` to `true`.
 pub(super) fn is_key_enabled(brokers: &Brokers, key: &str) -> bool {
     config_values(brokers, key).any(|value| value.eq_ignore_ascii_case("true"))
 }
 
+/// Returns true if the brokers' RocketMQ version is known and satisfies `is_affected`.
 fn runs_version(brokers: &Brokers, is_affected: fn(Version) -> bool) -> bool {
     brokers.version.as_ref().is_ok_and(|version| is_affected(version.value))
 }

@@ -17,8 +17,8 @@ pub(super) struct Evaluation {
     pub(super) nodes: Vec<String>,
 }
 
-/// The maximum cost (Pods × candidate node sets) of the search for the worst-case nodes. Above it, each Pod group is
-/// evaluated with its own worst-case nodes, which can only overstate the effect.
+/// The maximum cost (Pods × candidate node sets) of the search for the worst-case nodes. Above this cost, each Pod
+/// group is evaluated with its own worst-case nodes. That shortcut can overstate the effect, but never understate it.
 const MAX_SEARCH_STEPS: usize = 200_000;
 
 /// Returns the worst outcome of a failure.
@@ -53,8 +53,8 @@ pub(super) fn evaluate_worst_case(
     worst.map_or_else(|| fail(&[], nodes), Ok)
 }
 
-/// Returns the sets of one or two nodes whose failure is simulated, from the nodes that are known to run a Pod.
-/// Other nodes cannot be worse, because a Pod with an unknown placement is assumed to run on the failed nodes.
+/// Returns the sets of one or two nodes whose failure is simulated. Only nodes that are known to run a Pod are used.
+/// The failure of another node cannot be worse, because a Pod with unknown placement is assumed to be on a failed node.
 fn candidate_node_sets(model: &Model, status: &Status, size: u32) -> Vec<Vec<String>> {
     let mut known = BTreeSet::new();
     known.extend(
@@ -86,8 +86,8 @@ impl Outcome {
 }
 
 impl Evaluation {
-    /// Returns the worse of two evaluations, merged with the worst effects of the other. The worst node for producers
-    /// can differ from the worst node for stored messages.
+    /// Returns the worse of two evaluations, extended with the other's effects on sending and on client access.
+    /// The merge is needed because the worst node for producers can differ from the worst node for stored messages.
     fn merge_worst(self, other: Self) -> Self {
         let (mut worse, milder) =
             if other.outcome.severity_key() > self.outcome.severity_key() { (other, self) } else { (self, other) };
@@ -103,6 +103,7 @@ impl Evaluation {
 /// A broker group with its outcome after a failure, and the cause of any message loss.
 type GroupResult<'a> = (Group<'a>, (GroupOutcome, Option<LossCause>));
 
+/// Returns the outcome of one scenario for the whole cluster.
 fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
     let has_controller_quorum = has_controller_quorum(model, scenario);
     let has_name_server = !are_all_down(model.registries.iter(), Role::NameServer, scenario);
@@ -145,8 +146,8 @@ fn has_same_effect(left: &GroupOutcome, right: &GroupOutcome) -> bool {
     effect(left) == effect(right)
 }
 
-/// Corrects the results for broker groups that anti-affinity keeps on separate nodes: one failed node affects at most
-/// one of them. Keeps the worst result per failed node, and re-evaluates the other groups without the node failure.
+/// Corrects the results for broker groups that anti-affinity keeps on separate nodes. One failed node affects at most
+/// one such group. Keeps one worst result per failed node, and re-evaluates the other groups without the node failure.
 fn limit_affected_groups(results: &mut [GroupResult<'_>], scenario: &Scenario<'_>) -> Known<()> {
     let mut exclusive_sets: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (index, (group, _)) in
@@ -205,7 +206,7 @@ fn cut_off_reasons(model: &Model, scenario: &Scenario<'_>, has_name_server: bool
     all.into_iter().filter(|(applies, _)| *applies).map(|(_, reason)| reason).collect()
 }
 
-/// Returns true when there is at least one Pod group, and all of their Pods are down.
+/// Returns true if every Pod of every group is down. Returns false if there are no groups.
 fn are_all_down<'a>(pod_groups: impl Iterator<Item = &'a PodGroup>, role: Role, scenario: &Scenario<'_>) -> bool {
     let mut pod_groups = pod_groups.peekable();
     pod_groups.peek().is_some()

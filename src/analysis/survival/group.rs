@@ -7,7 +7,7 @@ use crate::cluster::Advertised;
 use crate::cluster::model::{Brokers, Known, PodGroup, WriteQuorum};
 use crate::values::Mode;
 
-/// A broker group, and whether its controllers, name servers and advertised address survive a failure.
+/// A broker group, with the state of its controllers, name servers and advertised address after a failure.
 #[derive(Clone, Copy)]
 pub(super) struct Group<'a> {
     pub(super) brokers: &'a Brokers,
@@ -45,6 +45,7 @@ impl Group<'_> {
     }
 
     /// Returns the reason for the group's outcome, ignoring whether its advertised address is reachable.
+    /// `remaining` is the number of brokers that still run.
     fn outcome_reason(&self, impact: Impact, mode: Mode, quorum: WriteQuorum, remaining: u32) -> Reason {
         // A group with zero replicas cannot accept messages, so it is not `Untouched` even though no Pod fails.
         if impact.unavailable_pod_count() == 0 && remaining > 0 {
@@ -81,8 +82,8 @@ impl Group<'_> {
             return Ok((Messages::Kept, None));
         }
         let defect = durability::message_loss_defects(self.brokers).next().filter(|_| impact.failed > 0);
-        // A replication defect loses messages only on failover. Without failover, they are unavailable until the master
-        // returns.
+        // A replication defect loses messages only on failover. Without failover, the messages are only unavailable
+        // until the master returns.
         if defect.is_some_and(|defect| is_elected || defect == LossCause::EphemeralStore) {
             return Ok((Messages::Lost, defect));
         }

@@ -118,12 +118,12 @@ string_enum! {
         NoHeir = "no-heir",
         /// The controllers have lost their quorum and cannot elect a master.
         NoElection = "no-election",
-        /// The controllers may elect a broker that has also failed, which leaves the group without a master until it
+        /// The controllers may elect a broker that has also failed. The group then has no master until that broker
         /// recovers.
         HeirGone = "heir-gone",
         /// No name server remains, so clients cannot discover the new master.
         NoNameServer = "no-name-server",
-        /// The master advertises the address of a failed node, although it may run on another node.
+        /// The master may run on a healthy node, but it advertises the address of a failed node.
         AddressGone = "address-gone",
     }
 }
@@ -148,7 +148,8 @@ impl Outcome {
         self.sending == Sending::GoesOn && self.messages == Messages::Kept && self.cut_off.is_empty()
     }
 
-    /// Returns the median pause in sending, in seconds. It was measured only for controller mode as `rmq` renders it.
+    /// Returns the median pause in sending, in seconds. The median was measured only for controller mode, in the
+    /// configuration that `rmq` renders.
     pub fn median_pause(&self, model: &Model) -> Option<u32> {
         pause::median_seconds(self.pause).filter(|_| model.road == ModelSource::Values && pause::is_measured(model))
     }
@@ -160,6 +161,7 @@ impl Outcome {
 }
 
 impl Model {
+    /// Returns the Pod groups of all brokers, controllers, name servers and proxies.
     pub(crate) fn pod_groups(&self) -> impl Iterator<Item = &PodGroup> {
         let brokers = self.brokers.iter().flat_map(|brokers| &brokers.teams);
         let controllers = self.controllers.iter().map(|controllers| &controllers.team);

@@ -12,7 +12,7 @@ pub(super) const NODE_FAILURE_SECONDS: u32 = 20;
 /// The longest measured pause in sending after a process crashed or was stopped, in seconds, rounded up.
 pub(super) const POD_FAILURE_SECONDS: u32 = 15;
 
-/// Config keys of timers that affect failover. They had RocketMQ's defaults when the pauses were measured.
+/// The config keys of timers that affect failover. The benchmark left these keys at RocketMQ's defaults.
 const DEFAULTED_TIMER_KEYS: [&str; 5] = [
     "brokerHeartbeatInterval",
     "brokerNotActiveTimeoutMillis",
@@ -21,7 +21,8 @@ const DEFAULTED_TIMER_KEYS: [&str; 5] = [
     "syncBrokerMetadataPeriod",
 ];
 
-/// Returns the median failover pause, in seconds, of the benchmark whose maximum pause is `longest_seconds`.
+/// Returns the median pause that belongs to a measured maximum pause, both in seconds.
+/// Returns `None` unless `longest_seconds` is `NODE_FAILURE_SECONDS` or `POD_FAILURE_SECONDS`.
 pub(super) fn median_seconds(longest_seconds: u32) -> Option<u32> {
     match longest_seconds {
         NODE_FAILURE_SECONDS => Some(6),

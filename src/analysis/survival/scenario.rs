@@ -39,8 +39,8 @@ impl Impact {
 }
 
 impl<'a> Scenario<'a> {
-    /// Creates a scenario in which `nodes` nodes fail. `names` lists the failed nodes and Pods. If it is empty, the
-    /// worst-case nodes are chosen separately for each Pod group.
+    /// Creates a scenario in which the number of failed nodes is `nodes`. `names` lists the failed nodes and Pods.
+    /// If `names` is empty, the worst-case nodes are chosen separately for each Pod group.
     pub(super) fn new(
         model: &'a Model,
         status: &'a Status,
@@ -52,7 +52,8 @@ impl<'a> Scenario<'a> {
         if status.unready_counts.is_empty() {
             return scenario;
         }
-        // The status counts unready Pods without naming them. Assume the worst: they are not among the failed Pods.
+        // The status counts unready Pods without naming them. Assume the worst case: the unready Pods and the failed
+        // Pods are different Pods.
         let mut failed = BTreeSet::new();
         failed
             .extend(model.pod_groups().flat_map(|pod_group| scenario.known_failed_pods(pod_group)).map(|(pod, _)| pod));
@@ -73,7 +74,7 @@ impl<'a> Scenario<'a> {
         self.nodes > 0 && (self.names.is_empty() || self.names.contains(node))
     }
 
-    /// Returns true when any Pod of a group may be on a failed node.
+    /// Returns true if at least one Pod of the group may be on a failed node.
     pub(super) fn may_affect_any_pod(&self, pod_group: &PodGroup) -> bool {
         self.nodes > 0
             && (self.names.is_empty() || pod_placements(pod_group, self.status).all(|(_, node)| node.is_none()))
@@ -99,7 +100,7 @@ impl<'a> Scenario<'a> {
         self.worst_case_impact(self.nodes, pod_group, pod_group.is_apart && !is_ignored)
     }
 
-    /// Returns the impact on a Pod group if the failed nodes run only other groups.
+    /// Returns the impact on a Pod group, assuming that none of its Pods runs on a failed node.
     pub(super) fn impact_without_node_failure(&self, pod_group: &PodGroup) -> Impact {
         self.worst_case_impact(0, pod_group, pod_group.is_apart)
     }
@@ -152,7 +153,8 @@ pub(super) fn groups_with_required_anti_affinity(model: &Model) -> impl Iterator
     quorum_groups.filter(|pod_group| pod_group.is_apart).chain(others.filter(|pod_group| pod_group.circle.is_some()))
 }
 
-/// Returns the Pods that stay Pending: they are pinned to the same node as another Pod, which anti-affinity forbids.
+/// Returns the Pods that stay Pending. Each is pinned to the same node as another Pod, and anti-affinity forbids
+/// sharing that node.
 pub(super) fn unschedulable_pods<'a>(model: &'a Model, status: &Status) -> BTreeSet<&'a str> {
     let mut pending = BTreeSet::new();
     for pod_group in groups_with_required_anti_affinity(model)

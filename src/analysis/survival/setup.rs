@@ -20,7 +20,8 @@ pub struct Setup {
     /// The independent clusters in `model`, each with the name of a broker workload; empty unless there are several.
     pub(crate) clusters: Vec<(String, Model)>,
     pub(crate) status: Status,
-    /// True when every broker Pod runs `rmq`'s coordinator sidecar, which shortens failovers, with all its features.
+    /// True if every broker Pod runs `rmq`'s coordinator sidecar with all features enabled. The sidecar shortens
+    /// failovers.
     pub(crate) has_coordinator: bool,
     /// The codes of the lint findings that report message loss.
     risks: Vec<Code>,
@@ -87,7 +88,8 @@ impl Setup {
         &self.model
     }
 
-    /// Adds each unknown name as a node on which any Pod may run. Diagrams use this for their example nodes.
+    /// Adds each unknown name as a node on which every Pod is allowed to run. Diagrams use this for their example
+    /// nodes.
     #[must_use]
     pub fn with_nodes(mut self, names: &[String]) -> Self {
         for name in names {
@@ -123,7 +125,8 @@ impl Setup {
         self
     }
 
-    /// Records the lint findings to report with an outcome: those in `message_loss_codes`, and other errors.
+    /// Records which lint findings to report with an outcome. These are the findings with a code in
+    /// `message_loss_codes`, and other errors.
     pub(crate) fn add_findings(&mut self, findings: &Diagnostics, message_loss_codes: &[Code]) {
         let mut errors = Vec::new();
         for finding in findings.iter() {
@@ -139,11 +142,12 @@ impl Setup {
         self.assumptions.extend(Assumption::with_subjects(AssumptionKind::LintErrors, errors));
     }
 
-    /// Returns true for a Pod, a node or a zone that the input names.
+    /// Returns true if the input has a Pod, a node or a zone with this name.
     pub(crate) fn is_known_name(&self, name: &str) -> bool {
         self.classify_name(name) != AssumptionKind::UnknownName
     }
 
+    /// Returns whether `name` refers to a Pod, a node, a zone or nothing in the input, in that order of precedence.
     fn classify_name(&self, name: &str) -> AssumptionKind {
         let pods = || self.model.pod_groups().flat_map(|pod_group| pod_placements(pod_group, &self.status));
         if pods().any(|(pod, _)| pod == name) {
@@ -247,7 +251,8 @@ impl Setup {
         (Failure::Named(names), assumptions)
     }
 
-    /// Returns the preferred anti-affinity rules without which the outcome would be worse.
+    /// Returns an assumption for each role whose preferred anti-affinity matters: if the scheduler ignored the
+    /// preference, more clients would be cut off.
     fn anti_affinity_assumptions(&self, failure: &Failure, outcome: &Outcome) -> Known<Vec<Assumption>> {
         let proxies = self.model.proxies.iter().map(|proxies| &proxies.team);
         let all: [(_, _, Vec<&PodGroup>); 2] = [

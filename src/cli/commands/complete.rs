@@ -80,6 +80,7 @@ fn complete_values(arg: &Arg, prefix: &str) -> String {
     format_candidates(names.into_iter().map(|name| (name, String::new())), prefix) + DIRECTIVE_NO_FILES
 }
 
+/// Formats the candidates that start with `prefix`, one per line. Each candidate is a name and a description.
 fn format_candidates(candidates: impl Iterator<Item = (String, String)>, prefix: &str) -> String {
     let matching = candidates.filter(|(name, _)| name.starts_with(prefix));
     let line =

@@ -61,7 +61,8 @@ fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
     io::write_stdout(&text.or_else(|error| client_error().ok_or(error))?)
 }
 
-/// The message does not repeat the arguments, because a pasted log line can contain credentials.
+/// Returns the error for an unrecognised client error. The message does not repeat the arguments, because a pasted log
+/// line can contain credentials.
 fn unknown_client_error() -> Diagnostics {
     Diagnostic::error(code::INVALID_VALUE, msg!("`rmq` does not know this client error")).help(usage_help()).into()
 }
@@ -94,7 +95,7 @@ fn parse_config_file_name(name: &str) -> Result<(&'static str, ConfigFile), Diag
     })
 }
 
-/// Describes the config key `name` for each RocketMQ config file in `files` that supports the key.
+/// Describes the config key `name`, once for each config file in `files` that supports it.
 fn explain_key(
     files: &[(&str, ConfigFile)],
     name: &str,

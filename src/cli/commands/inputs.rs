@@ -21,6 +21,7 @@ use crate::cli::emit::Session;
 use crate::cli::io;
 pub(super) use crate::cli::io::is_stdin;
 
+/// The `--set` family of flags, in the order in which their values are loaded.
 const SET_FLAGS: [&str; 4] = ["set-json", "set", "set-string", "set-file"];
 
 pub(super) fn define(command: Command) -> Command {
@@ -49,7 +50,7 @@ pub(super) fn load_access(matches: &ArgMatches, session: &mut Session) -> Result
     Ok(pipeline::access(&session.sources, &session.inputs, &requested_release(matches, session)))
 }
 
-/// Reads the `-f` and `--set` inputs, and determines from where clients can connect to the cluster.
+/// Reads the `-f` and `--set` inputs, and determines the network positions from which clients can reach the cluster.
 pub(super) fn load_connectivity(
     matches: &ArgMatches,
     session: &mut Session,
@@ -110,6 +111,7 @@ pub(super) fn warn_if_all_empty(session: &Session, inputs: &[Input]) {
     }
 }
 
+/// Reads the `-f` and `--set` inputs into the session. `limits` applies to the `-f` files.
 fn load_with_limits(matches: &ArgMatches, session: &mut Session, limits: &io::InputLimits) -> Result<(), Diagnostics> {
     let (mut read, mut diagnostics) = (Vec::new(), Diagnostics::new());
     let paths: Vec<&PathBuf> = matches.get_many("values").into_iter().flatten().collect();
@@ -144,7 +146,8 @@ fn load_with_limits(matches: &ArgMatches, session: &mut Session, limits: &io::In
     if diagnostics.is_empty() { Ok(()) } else { Err(diagnostics) }
 }
 
-/// The ID of a loaded file, with diagnostics about pasted terminal output (such as a shell prompt) removed from it.
+/// The ID of a loaded file, and the diagnostics about text that was removed from it. The removed text is pasted
+/// terminal output, such as a shell prompt.
 type LoadedSource = (SourceId, Diagnostics);
 
 /// Reads values or manifests into the session.
@@ -168,11 +171,13 @@ fn read_text(session: &mut Session, path: &Path, limits: &io::InputLimits) -> Re
     Ok((source, notices))
 }
 
+/// Prints the diagnostics from loading a file, and returns the file's ID.
 fn emit_notices(session: &Session, (source, diagnostics): LoadedSource) -> Result<SourceId, Diagnostics> {
     session.report_to_result(Report { value: Some(source), diagnostics })
 }
 
-/// Reads a file that may contain manifests. Fails if it has no objects, as when all templates of a chart are disabled.
+/// Reads a file that may contain manifests. Fails if the file has no objects, for example because all templates of a
+/// chart are disabled.
 pub(super) fn read_manifests(session: &mut Session, path: &Path) -> Result<LoadedSource, Diagnostics> {
     let (source, notices) = read_text(session, path, &io::MANIFEST_LIMITS)?;
     let text = session.sources.text(source);

@@ -49,7 +49,7 @@ fn define(command: Command) -> Command {
     ])
 }
 
-/// Returns the value of `--fail-on` for a severity. Its name in the JSON output is accepted too.
+/// Returns the name of a severity in `--fail-on`. The flag also accepts the name that the JSON output uses.
 fn flag_value(severity: Severity) -> &'static str {
     match severity {
         Severity::Small => "minor",

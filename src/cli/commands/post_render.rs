@@ -65,8 +65,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         }
         return Ok(());
     }
-    // Input with no Kubernetes objects is probably another tool's error message. Decode it leniently so it can be
-    // shown.
+    // Input without Kubernetes objects is probably another tool's error message. Decode such input leniently, so that
+    // it can be shown.
     let is_message = documents::is_without_objects(&documents::searchable(&bytes));
     let decode = if is_message { documents::decode_any } else { documents::decode };
     let (text, encoding) = match decode(&name, bytes) {
@@ -109,11 +109,12 @@ fn print_summary(matches: &ArgMatches, session: &Session, result: &PostRendered)
     }
 }
 
+/// Returns the path of the report file, from `--report` or else from the variable that `REPORT_ENV_VAR` names.
 fn report_path(matches: &ArgMatches) -> Option<PathBuf> {
     matches.get_one::<PathBuf>("report").cloned().or_else(|| io::env_var(io::REPORT_ENV_VAR).map(PathBuf::from))
 }
 
-/// Returns the name and bytes of the input, and the source of the `--config` file, if there is one.
+/// Returns the name of the input, its bytes, and the source ID of the `--config` file if that flag is given.
 fn read_input_and_config(
     matches: &ArgMatches,
     session: &mut Session,
@@ -127,14 +128,15 @@ fn read_input_and_config(
     Ok((name, bytes, config))
 }
 
-/// Writes the errors to the `--report` file and returns them. The file is needed because Helm 4 hides a post-renderer's
-/// stderr.
+/// Writes the errors to the `--report` file, and returns them as `Err`.
+/// The file is needed because Helm 4 hides a post-renderer's stderr.
 fn write_report_and_fail(matches: &ArgMatches, session: &Session, diagnostics: Diagnostics) -> Result<(), Diagnostics> {
     write_report(matches, session, &Report::failed(diagnostics.clone()))?;
     Err(diagnostics)
 }
 
-/// The fast path for input that needs no change. Returns the post-render result, and whether hardening is enabled.
+/// Tries the fast path for input that needs no change. Returns the post-render result and whether hardening is enabled,
+/// or `None` if the fast path does not apply.
 fn try_pass_through(
     matches: &ArgMatches,
     session: &Session,

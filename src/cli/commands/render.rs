@@ -86,6 +86,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     Ok(())
 }
 
+/// Returns the shell commands that the "next steps" hints suggest for applying the manifests.
 fn suggested_commands(matches: &ArgMatches, session: &Session) -> ApplyCommands {
     let piped =
         ApplyCommands::piped(format!("{} render{}", session.caller.program, inputs::format_input_args(matches)));

@@ -50,12 +50,12 @@ fn load_inputs(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagno
     Ok(())
 }
 
-/// Splits lists of names at whitespace and at ASCII or Chinese commas, which no name contains.
+/// Splits lists of names at whitespace and at ASCII or Chinese commas. Valid names never contain these characters.
 fn split_names(lists: &[String]) -> Vec<String> {
     let is_separator = |ch: char| ch.is_whitespace() || matches!(ch, ',' | '，' | '、');
     let names = lists.iter().flat_map(|list| list.split(is_separator)).filter(|name| !name.is_empty());
     let names: Vec<String> = names.map(str::to_owned).collect();
-    // If `--without` was given only empty names, keep them, so that they are reported as unknown.
+    // If `--without` contains only empty names, keep the original arguments, so that they are reported as unknown.
     if names.is_empty() { lists.to_vec() } else { names }
 }
 

@@ -12,7 +12,7 @@ use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if
 use crate::analysis::plan::{Severity, config};
 use crate::diagnostic::msg;
 
-/// Resource requests above these values fit only on large nodes: 16 CPUs and 64 GiB, in milli-units.
+/// Resource requests above these values (16 CPUs, 64 GiB) fit only on large nodes. The values are in milli-units.
 const LARGE_REQUEST_THRESHOLDS: [(&str, u64); 3] =
     [("cpu", 16_000), ("memory", (64 << 30) * 1000), ("ephemeral-storage", (64 << 30) * 1000)];
 
@@ -30,7 +30,8 @@ pub(super) struct Container<'a> {
     pub(super) server: Option<&'a DiscoveredComponent>,
 }
 
-/// Assesses a changed field of the container `name`. `list_field` is `containers` or `initContainers`.
+/// Assesses a changed field of the container `name`. `list_field` is `containers` or `initContainers`, and `path` is
+/// relative to the container.
 pub(super) fn assess_change(
     context: &Context<'_>,
     [list_field, name]: [&str; 2],
@@ -108,8 +109,8 @@ fn find_container<'a>(resource: &'a ObjectVersion<'_>, list_field: &str, name: &
     resource.value.pod_spec().items(list_field).iter().find(|container| container.at("name") == name).unwrap_or(&ABSENT)
 }
 
-/// Assesses a changed `metrics` container port. Prometheus finds it by name, so its number must match the server's
-/// config.
+/// Assesses a changed `metrics` container port. Prometheus finds the port by name, so the port number must match the
+/// server's config.
 fn assess_metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verdict {
     let Some(component) = container.server.filter(|_| context.has_known_config) else { return NOT_ASSESSED };
     let setting = |key| context.pair.new.side.inventory.setting(*component.config_files_or_templates().first()?, key);
@@ -124,7 +125,7 @@ fn assess_metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verd
     )
 }
 
-/// Returns true if a probe refers to a port by a name that now has another number, or none.
+/// Returns true if a probe refers to a named port that the change renumbers, adds or removes.
 fn is_probed_port_changed(container: &Container<'_>) -> bool {
     let number = |container: &Value, name: &str| {
         container
@@ -216,6 +217,7 @@ fn assess_env_var(context: &Context<'_>, container: &Container<'_>, name: &str) 
     }
 }
 
+/// Assesses a changed field of a probe. `probe` is a field name such as `livenessProbe`, and `path` is relative to it.
 fn assess_probe(
     context: &Context<'_>,
     container: &Container<'_>,

@@ -70,7 +70,7 @@ pub(super) fn assess_change(context: &Context<'_>, container: &Container<'_>) ->
     }
 }
 
-/// Returns true if the repositories are the same apart from their registry, or from the prefix that a mirror adds.
+/// Returns true if the two repositories differ at most in their registry, or in a prefix that a mirror adds.
 fn is_same_repository(old: &Image, new: &Image) -> bool {
     let owner = |image: &Image| {
         let path = image.reference.split('@').next().unwrap_or(&image.reference);
@@ -88,7 +88,7 @@ fn digest(image: &Image) -> Option<&str> {
     image.reference.split_once('@').map(|(_, digest)| digest)
 }
 
-/// The directory of RocketMQ in the official image.
+/// Returns RocketMQ's installation directory in the official image.
 fn install_directory(version: Version) -> String {
     format!("rocketmq-{version}")
 }

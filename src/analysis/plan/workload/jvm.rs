@@ -11,7 +11,7 @@ use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, reporte
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
 
-/// Assesses one changed JVM option. `values` holds its old and its new argument.
+/// Assesses one changed JVM option. `values` holds the whole command-line argument, as `[old, new]`.
 pub(super) fn assess_option(
     context: &Context<'_>,
     container: &Container<'_>,
@@ -64,7 +64,7 @@ pub(super) fn assess_option(
     }
 }
 
-/// Assesses a changed environment variable that holds JVM options, and returns the worst verdict of any option.
+/// Assesses a changed environment variable that holds JVM options. Returns the worst verdict among its options.
 pub(super) fn assess_options_variable(
     context: &Context<'_>,
     container: &Container<'_>,
@@ -116,6 +116,7 @@ impl TlsSettings {
     }
 }
 
+/// Returns true if the old and the new version of a workload have different TLS settings.
 pub(in crate::analysis::plan) fn is_tls_switched(pair: &ObjectPair<'_>) -> bool {
     TlsSettings::new(&pair.old) != TlsSettings::new(&pair.new)
 }

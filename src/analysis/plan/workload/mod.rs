@@ -34,6 +34,7 @@ pub(super) struct Context<'a> {
 /// The verdicts on the changes of one workload, each paired with the description of its change.
 type Verdicts = Vec<(String, Verdict)>;
 
+/// Assesses each RocketMQ workload that exists on both sides. Returns the state that later stages of the plan need.
 pub(super) fn assess<'a>(comparison: &'a Comparison<'a>, collector: &mut EffectCollector) -> Transition<'a> {
     let mut transition = Transition::default();
     for (old, new) in comparison.objects_to_apply() {
@@ -84,8 +85,8 @@ fn assess_workload<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'a>, c
     transition.rollouts.extend(assess_restart(pair, &context, &template_changes, settings, collector));
 }
 
-/// Records whether Pod template and config changes restart the Pods now. Returns the rollout if RocketMQ servers
-/// restart.
+/// Records whether the changes to the Pod template and the config restart the Pods now.
+/// Returns the rollout if RocketMQ servers restart.
 fn assess_restart<'a>(
     pair: &ObjectPair<'a>,
     context: &Context<'_>,
@@ -140,7 +141,7 @@ fn mark_as_deferred(mut settings: Verdicts) -> Verdicts {
     settings
 }
 
-/// Extends the API server's rejection with the worst effect that the change would have if the object were recreated.
+/// Adds a warning to a rejection effect: the worst effect that the change would have if the user recreated the object.
 fn add_workaround_warning(rejection: Effect, verdicts: &Verdicts) -> Effect {
     let effects = verdicts
         .iter()
@@ -159,7 +160,7 @@ fn add_workaround_warning(rejection: Effect, verdicts: &Verdicts) -> Effect {
     }
 }
 
-/// Returns a field path relative to the Pod template; `None` for a field whose change replaces no Pods.
+/// Returns `path` relative to the Pod template; `None` if changing that field does not replace the Pods.
 fn path_in_pod_template<'p, 's>(pair: &ObjectPair<'_>, path: &'p [&'s str]) -> Option<&'p [&'s str]> {
     match path {
         ["spec", "template", rest @ ..] if pair.new.workload()?.operated.is_none() => Some(rest),

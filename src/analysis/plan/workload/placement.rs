@@ -38,6 +38,7 @@ fn unknown_scheduling_verdict() -> Verdict {
     ))
 }
 
+/// Assesses a change in the set of nodes on which the Pods may run.
 fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     let (old, new) = (context.old, context.new);
     let inventory = &context.pair.old.side.inventory;

@@ -13,8 +13,8 @@ use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if
 use crate::analysis::plan::{Effect, Severity, agent};
 use crate::diagnostic::msg;
 
-/// The container names of `rmq`'s coordinator sidecar. The second is the fallback if a user's container is named
-/// `coordinator`.
+/// The possible container names of `rmq`'s coordinator sidecar. `rmq` uses the second name if a user's container is
+/// already named `coordinator`.
 const COORDINATOR_NAMES: [&str; 2] = ["coordinator", "rmq-coordinator"];
 
 pub(super) fn assess_change(context: &Context<'_>, change: &Change<'_>) -> Verdict {
@@ -41,8 +41,8 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
         ["initContainers", "credentials"] if is_rendered => {
             reported_elsewhere_if(context.pair.comparison.changed_acl_requirement().is_some())
         }
-        // The `join` init container only blocks a broker whose name is already in use. The effect is reported for
-        // `namesrvAddr`.
+        // The only effect of the `join` init container is to block a broker whose name is already in use. The effect of
+        // this change is reported for `namesrvAddr`.
         ["initContainers", "join"] | ["initContainers", "join", "env", "JOINED", "value"] if is_rendered => {
             Verdict::Covered
         }
@@ -87,8 +87,9 @@ pub(super) fn is_coordinator_switched(pair: &ObjectPair<'_>) -> bool {
     pair.is_rendered_by_rmq() && has_coordinator(&pair.old) != has_coordinator(&pair.new)
 }
 
+/// Assesses a change that enables or disables the coordinator sidecar, or some of its features.
 fn assess_coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
-    // The coordinator sidecar's argument lists its disabled features, so an empty one means that all are enabled.
+    // The sidecar's argument lists the disabled features, so an empty argument enables all features.
     if !change.is_removal() && change.new.as_str().is_none_or(str::is_empty) {
         return Verdict::Harmless("the coordinator only shortens failovers and repairs replication");
     }
@@ -149,7 +150,8 @@ fn unknown_secret_verdict() -> Verdict {
     unknown(msg!("the contents of the Secret are not compared"))
 }
 
-/// Assesses a Secret that `rmq` projects into the file `USER/password`, or into `admin/username` and its password.
+/// Assesses a changed Secret in `rmq`'s credentials volume. `file` is the projected file: `USER/password` for an ACL
+/// user, or `admin/username` for the admin's name and password.
 fn assess_credentials(pair: &ObjectPair<'_>, file: &str, path: &[&str]) -> Verdict {
     let [old, new] = [&pair.old, &pair.new].map(|resource| resource.value.at("spec.template.metadata.annotations"));
     let (severity, message) = match path {

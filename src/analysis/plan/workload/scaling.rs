@@ -1,4 +1,4 @@
-//! Assesses Pods that are added or removed, by a change of `replicas` or with their workload.
+//! Assesses Pods that are added or removed, because `replicas` changes or a whole workload is added or removed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -143,6 +143,7 @@ struct RemovedPods<'a> {
 }
 
 impl RemovedPods<'_> {
+    /// Returns the plan lines that list the removed Pods, and their PVCs if those are deleted too.
     fn change_lines(&self) -> Vec<String> {
         format_pod_lines(self.workload, self.ordinals.clone(), '-', self.deletes_pvcs)
     }
@@ -151,6 +152,7 @@ impl RemovedPods<'_> {
         Effect::new(severity, message).with_changes(self.change_lines())
     }
 
+    /// Returns the verdict on the removal; `None` if no Pod is removed, or if clients can use the remaining servers.
     fn assess(&self) -> Option<Verdict> {
         let is_last = |role| {
             self.resource.component(role).is_some()
@@ -235,8 +237,8 @@ impl RemovedPods<'_> {
         })
     }
 
-    /// Returns the effect of removing a broker from a group that keeps `survivors` brokers and needs `quorum` to accept
-    /// writes.
+    /// Returns the effect of removing a broker from its group. `survivors` is the number of brokers that remain, and
+    /// `quorum` is the number that the group needs to accept writes.
     fn broker_removal_effect(&self, survivors: usize, is_master: bool, quorum: u32) -> (Severity, Message) {
         match survivors {
             0 if self.deletes_pvcs => (

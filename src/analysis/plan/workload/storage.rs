@@ -22,6 +22,7 @@ pub(in crate::analysis::plan) enum StoreChange {
     Moved(Effect),
 }
 
+/// Compares the old and the new store of a workload.
 pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
     let (old, new) = (pair.old.side, pair.new.side);
     let (Some([old_component, new_component]), Some([before, after])) =

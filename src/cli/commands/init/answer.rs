@@ -16,8 +16,8 @@ pub(in crate::cli::commands) struct InvalidAnswer {
 
 impl From<InvalidAnswer> for Diagnostics {
     fn from(InvalidAnswer { message, help }: InvalidAnswer) -> Self {
-        // Convert to a plain string. Otherwise the JSON output would include the message template in a `sentences`
-        // field.
+        // Convert the message to a plain string. Otherwise the JSON output would include the message template in a
+        // `sentences` field.
         Diagnostic::error(code::INVALID_VALUE, message.as_str()).help(help).into()
     }
 }
@@ -36,8 +36,8 @@ pub(super) fn parse_mode(answer: &str) -> Result<Mode, InvalidAnswer> {
     }
 }
 
-/// Parses all `--node` flags. Node names must be unique. If any node is given, there must be one for each broker.
-/// Returns the name and address of each node.
+/// Parses all `--node` flags, and returns the name and address of each node.
+/// Node names must be unique. A non-empty list needs one node for each broker of a group.
 pub(super) fn parse_nodes(answers: &[String], mode: Mode) -> Result<Vec<(String, String)>, InvalidAnswer> {
     let mut nodes = Vec::new();
     for answer in answers {
@@ -65,7 +65,7 @@ pub(super) fn check_node_count(nodes: &[(String, String)], mode: Mode) -> Result
     reject(msg!("expected {} nodes, one for each broker, found {}", expected, actual), "add the remaining nodes")
 }
 
-/// Returns the error for local storage without nodes.
+/// Returns the error for choosing local storage without naming a node.
 pub(super) fn missing_nodes_error(mode: Mode) -> Diagnostics {
     let message = msg!("local storage requires {} nodes, one for each broker", default_broker_count(mode));
     Diagnostic::error(code::INVALID_VALUE, message).help("specify each node with `--node NAME=ADDRESS`").into()

@@ -106,6 +106,7 @@ fn check_values_render(text: &str, starter: &Starter, session: &mut Session) -> 
     if report.diagnostics.has_errors() { Err(report.diagnostics) } else { Ok(()) }
 }
 
+/// Collects the answers from the flags. Prompts for missing answers, or uses their defaults if `prompter` is `None`.
 fn collect_answers(
     matches: &ArgMatches,
     mut prompter: Option<&mut dyn Prompter>,
@@ -143,6 +144,7 @@ fn collect_answers(
     Ok(Starter { language, name, namespace, file, mode, nodes, registry, storage, external, schema })
 }
 
+/// Returns the storage that `--storage`, `--storage-class` and `--path` select; `None` if none of them is given.
 fn storage_from_flags(matches: &ArgMatches) -> Result<Option<Storage>, InvalidAnswer> {
     match (string_arg(matches, "storage"), string_arg(matches, "storage-class"), string_arg(matches, "path")) {
         (Some("local"), _, path) | (_, _, path @ Some(_)) => {

@@ -24,6 +24,7 @@ impl Prompter for ScriptedPrompter {
     }
 }
 
+/// Runs the prompts with scripted answers. Returns the result and the text that the prompts printed.
 fn run_with_answers(flags: &[&str], answers: &[&'static str]) -> (Result<Starter, Diagnostics>, String) {
     let mut prompter = ScriptedPrompter { answers: answers.iter().copied().collect(), output: String::new() };
     let matches = define(Command::new("init")).try_get_matches_from([&["init"], flags].concat()).expect("flags");

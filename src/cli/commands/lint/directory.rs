@@ -1,4 +1,4 @@
-//! Reads the files under a directory. Each is checked, reported as unreadable, or skipped with a reason.
+//! Reads the files under a directory. Each file is checked, reported as unreadable, or skipped with a reason.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -13,7 +13,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
 use crate::k8s::documents::{self, CleanedText};
 use crate::pipeline::LintReport;
 
-/// Path substrings that suggest a RocketMQ file. They decide the relevance of a file whose content cannot be read.
+/// Path substrings that suggest a RocketMQ file. If a file cannot be read, its path decides whether it is relevant.
 const ROCKETMQ_PATH_HINTS: [&str; 7] =
     ["mq", "broker", "namesrv", "nameserver", "controller.conf", "values", "plain_acl"];
 
@@ -80,19 +80,23 @@ fn digest(text: &str) -> String {
     crate::k8s::digest::hex(text.as_bytes())
 }
 
+/// Reads the files under `root`, and records which ones to lint and which ones are skipped.
 struct DirectoryReader<'a> {
     root: &'a Path,
     /// The directories of third-party charts.
     chart_dirs: BTreeSet<&'a Path>,
     skipped: &'a mut SkippedPaths,
+    /// The files to lint.
     files: Vec<SourceId>,
+    /// The findings from reading the files, before any lint rule runs.
     findings: Diagnostics,
-    /// The content digests of `files`, used to skip symlinks to files that were already read. `None` until the regular
-    /// files are done.
+    /// The content digests of `files`, used to skip symlinks to files that were already read. `None` until all regular
+    /// files have been read.
     digests: Option<BTreeSet<String>>,
 }
 
 impl DirectoryReader<'_> {
+    /// Reads one file and adds it to `files`, or records why it is skipped or unreadable.
     fn read(&mut self, sources: &mut Sources, path: &Path) {
         let name = path.display().to_string();
         if self.is_chart_values(path) {
@@ -124,14 +128,15 @@ impl DirectoryReader<'_> {
             Relevance::RocketMq | Relevance::Context => {
                 let is_template = lint::SkippedFile::classify(&cleaned.text, None).is_some();
                 let (file, notices) = cleaned.add_to_sources(sources, name);
-                // A Helm template repeats keys in its `if` and `else` branches, so ignore the notices about templates.
+                // A Helm template repeats keys in its `if` and `else` branches, so drop the notices if the file is a
+                // template.
                 self.findings.extend(if is_template { Diagnostics::new() } else { notices });
                 self.files.push(file);
             }
         }
     }
 
-    /// Matches `values*.yaml` next to a third-party `Chart.yaml`, and the files in that chart's `ci` directory.
+    /// Returns true for a `values*.yaml` next to a third-party `Chart.yaml`, or a file in that chart's `ci` directory.
     fn is_chart_values(&self, path: &Path) -> bool {
         let is_in_chart = |path: &Path| path.parent().is_some_and(|directory| self.chart_dirs.contains(directory));
         let is_values = path.file_name().is_some_and(|name| name.to_string_lossy().contains("values"));

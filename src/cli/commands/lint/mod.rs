@@ -170,6 +170,7 @@ fn filter_findings(
     (kept, ignored)
 }
 
+/// Returns the last lines of the report: the objects with unchecked config keys, the skipped paths, and the counts.
 fn summary_lines(report: &LintReport, skipped: &SkippedPaths, counts: &LintCounts<'_>) -> Vec<String> {
     let mut printed = BTreeSet::new();
     let unchecked = report.unseen_said.iter().filter(|object| printed.insert(object.as_str()));

@@ -10,7 +10,8 @@ use crate::output::grouped;
 /// The maximum number of skipped paths that the report lists for each skip reason.
 const MAX_LISTED_PATHS: usize = 5;
 
-/// Why `rmq lint` skipped a path. The report lists reasons in this order: those that can hide a problem come first.
+/// Why `rmq lint` skipped a path. The report lists the reasons in declaration order, so reasons that can hide a problem
+/// come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum SkipReason {
     Unreadable,

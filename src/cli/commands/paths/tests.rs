@@ -35,6 +35,7 @@ fn append_subcommand_args(list: &mut String, name: &str, command: &Command) {
         .for_each(|inner| append_subcommand_args(list, &format!("{name}/{}", inner.get_name()), inner));
 }
 
+/// Appends one line to `list` for each spelling of each argument that takes a value. Skips nested subcommands.
 fn append_command_args(list: &mut String, name: &str, command: &Command) {
     let mut position = 0;
     let positions = command.get_positionals().count();
@@ -58,6 +59,8 @@ fn append_command_args(list: &mut String, name: &str, command: &Command) {
     }
 }
 
+/// Returns the ways to refer to an argument: its short and long flags, or its position.
+/// A `+` after the position marks an argument that takes several values.
 fn arg_spellings(arg: &Arg, position: usize) -> Vec<String> {
     if arg.is_positional() {
         let many =
