@@ -28,7 +28,7 @@ pub enum MessageArg {
     Sentence(Message),
 }
 
-/// The template of "did you mean" messages. `is_suggestion` recognises them by comparing with this constant.
+/// The template of "did you mean" messages. `is_suggestion` compares a message's template with this constant.
 const SUGGESTION_TEMPLATE: &str = "did you mean `{}`?";
 
 impl Message {
@@ -47,8 +47,8 @@ impl Message {
             english += piece;
             masked_args.push(argument);
         }
-        // A secret can span arguments, with its key in one and its value in the next. If masking the whole text finds
-        // one, drop the template and arguments so that translation cannot leak it.
+        // A secret can span two arguments: the key is in one and the value in the next. So mask the whole text too. If
+        // that finds a secret, drop the template and arguments, so that translation cannot leak the secret.
         let masked = hide_in_quotes(&english);
         if masked == english {
             Self { english: english.into(), template: Some(template), args: masked_args.into() }
@@ -155,8 +155,8 @@ impl From<&Self> for Message {
     }
 }
 
-/// Wraps an argument of `msg!` for autoref specialization: a `Message` stays a nested message, and any other type is
-/// formatted with `Display`.
+/// Wraps an argument of `msg!`, so that method resolution picks the conversion by type (autoref specialization). A
+/// `Message` stays a nested message. Every other type is formatted with `Display`.
 #[doc(hidden)]
 pub struct ArgWrapper<T>(pub T);
 

@@ -55,7 +55,7 @@ pub struct Diagnostic {
     pub code: Code,
     /// The severity.
     pub severity: Severity,
-    /// A single statement in the present tense: lower-case start, no final period, names in backticks.
+    /// One statement in the present tense. It starts in lower case, has no final period, and puts names in backticks.
     pub message: String,
     /// The primary location; `None` if the cause is not in the input.
     pub location: Option<Location>,
@@ -268,7 +268,7 @@ impl<T> Report<T> {
         self.and_then(|value| next(value).into())
     }
 
-    /// Inserts earlier diagnostics before those of this report.
+    /// Inserts the diagnostics in `earlier` before this report's own diagnostics.
     #[must_use]
     pub fn prepend(self, mut earlier: Diagnostics) -> Self {
         earlier.extend(self.diagnostics);

@@ -74,7 +74,7 @@ pub struct Source {
 }
 
 impl Source {
-    /// Returns the position of a byte offset; an offset past the end gives the position of the end.
+    /// Returns the line and column of a byte offset. An offset beyond the text is treated as the end of the text.
     pub fn position(&self, offset: u32) -> Position {
         let end = self.text.floor_char_boundary(offset as usize);
         let before = self.text.get(..end).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! The output languages, and text that carries its own translation.
+//! The output languages, and `Localized`, which pairs an English text with its Chinese translation.
 
 use crate::macros::string_enum;
 

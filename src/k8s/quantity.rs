@@ -78,7 +78,7 @@ fn parse_milli(text: &str) -> Option<u128> {
     Some(scale_by_ten_power(digits.saturating_mul(binary), exponent - decimals + 3))
 }
 
-/// Converts a suffix to a binary factor and a power of ten.
+/// Returns the multiplier of a suffix as (binary factor, power of ten): `Ki` is `(1024, 0)` and `k` is `(1, 3)`.
 fn suffix_scale(suffix: &str) -> Option<(u128, i32)> {
     let binary = |power: u32| Some((1_u128 << (10 * power), 0));
     match suffix {

@@ -67,9 +67,10 @@ impl<'a> PodSpec<'a> {
         Self(node)
     }
 
-    /// Returns the Pod spec of an object of any kind, with its path.
+    /// Finds the Pod spec in an object, and returns its path and the view.
     ///
-    /// The shape of the object decides, not its `kind`, so that custom resources with a Pod template are included.
+    /// The search uses the object's structure and ignores its `kind`, so it also finds Pod templates in custom
+    /// resources.
     pub(crate) fn find(object: &'a Node) -> Option<(FieldPath, Self)> {
         use WorkloadKind::{CronJob, Deployment, Pod, PodTemplate};
         Self::find_at(object, &[Deployment, CronJob, PodTemplate, Pod].map(WorkloadKind::pod_spec_keys))
@@ -84,7 +85,7 @@ impl<'a> PodSpec<'a> {
         })
     }
 
-    /// Returns the node. Unlike a dereference, the result can outlive the view.
+    /// Returns the underlying node. The reference can outlive the view, which a reference from `Deref` cannot.
     pub(crate) fn node(self) -> &'a Node {
         self.0
     }
@@ -136,7 +137,7 @@ impl<'a> Container<'a> {
         Self(node)
     }
 
-    /// Returns the node. Unlike a dereference, the result can outlive the view.
+    /// Returns the underlying node. The reference can outlive the view, which a reference from `Deref` cannot.
     pub(crate) fn node(self) -> &'a Node {
         self.0
     }

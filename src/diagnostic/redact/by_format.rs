@@ -5,18 +5,19 @@ use std::ops::Range;
 /// The start of a PEM block, in plain text and in base64.
 const PEM_BEGIN: &str = "-----BEGIN";
 const BASE64_PEM_BEGIN: &str = "LS0tLS1CRUdJTi";
-/// The base64 text that follows the PEM `BEGIN` marker in a certificate and in a public key, which are not secret.
+/// The base64 text after `BASE64_PEM_BEGIN` in a certificate and in a public key. These PEM blocks are not secret.
 const BASE64_PUBLIC_PEM_LABELS: [&str; 2] = ["BDRVJU", "BQVUJM"];
 
 /// The prefixes of well-known keys and tokens: AWS, Alibaba Cloud, GitHub, GitLab, Google, Slack, and any JWT.
 const ACCESS_TOKEN_PREFIXES: [&str; 10] =
     ["AKIA", "ASIA", "LTAI", "ghp_", "ghs_", "github_pat_", "glpat-", "AIza", "xox", "eyJ"];
-/// Shorter words are not treated as access tokens, even if they have a known prefix.
+/// The minimum length of an access token. A shorter word is not treated as a token, even if it has a known prefix.
 const MIN_ACCESS_TOKEN_LENGTH: usize = 16;
-/// Limits the search for the `@` after a user name, which would otherwise take quadratic time on hostile input.
+/// The maximum length of a password in a URL. Without this limit, the search for the `@` would take quadratic time on
+/// hostile input.
 const MAX_PASSWORD_LENGTH: usize = 512;
 
-/// Returns the range of the secret that starts with this word or follows it.
+/// Returns the byte range of a secret that starts in `word` or directly follows it. `word` is a byte range in `text`.
 pub(super) fn find_secret(text: &str, word: &Range<usize>) -> Option<Range<usize>> {
     let (name, rest) = (text.get(word.clone())?, text.get(word.end..)?);
     if name.ends_with(PEM_BEGIN) {
@@ -37,7 +38,8 @@ pub(super) fn find_secret(text: &str, word: &Range<usize>) -> Option<Range<usize
     secret.map(|secret| word.end + secret.start..word.end + secret.end)
 }
 
-/// Returns the remaining length of a PEM private key. `rest` starts after its `BEGIN`.
+/// Returns the number of bytes in `rest` that belong to a PEM private key; `None` for other PEM blocks. `rest` is the
+/// text after `-----BEGIN`.
 fn private_key_length(rest: &str) -> Option<usize> {
     rest.split_once("-----").filter(|(label, _)| label.contains("PRIVATE"))?;
     let end = rest.find("-----END").map(|end| end + "-----END".len());
@@ -45,13 +47,15 @@ fn private_key_length(rest: &str) -> Option<usize> {
     Some(end.unwrap_or(rest.len()))
 }
 
-/// Returns the length of the base64 text at the start of `rest`. A following line counts only if it is entirely base64.
+/// Returns the length of the base64 text at the start of `rest`. Later lines are included only if they are entirely
+/// base64.
 fn base64_length(rest: &str) -> usize {
     let is_allowed = |ch: char| ch.is_ascii_alphanumeric() || ch.is_whitespace() || "+/=".contains(ch);
     let Some(end) = rest.find(|ch| !is_allowed(ch)) else { return rest.len() };
     rest.get(..end).and_then(|part| part.rfind('\n')).unwrap_or(end)
 }
 
+/// Returns the offset of the first whitespace or delimiter in `rest`, or the length of `rest` if it has none.
 fn end_of_word(rest: &str) -> usize {
     rest.find(|ch: char| ch.is_whitespace() || "\"'\\,;`{}[]()".contains(ch)).unwrap_or(rest.len())
 }

@@ -38,7 +38,8 @@ fn is_jvm_options(value: &str) -> bool {
     words.peek().is_some() && words.all(is_option)
 }
 
-/// Returns the text from the start of a key's value, or `None` if no value follows the key.
+/// Returns the part of `rest` that begins with the value of the key `name`; `None` if no value follows the key. `rest`
+/// is the text after the key.
 fn value_after_key<'a>(name: &str, rest: &'a str, kind: TextKind) -> Option<&'a str> {
     let after = rest.trim_start_matches(QUOTES);
     let next = after.trim_start_matches(WHITESPACE);
@@ -81,7 +82,8 @@ fn find_closing_quote(text: &str, value_start: usize, escape_depth: usize, quote
     end.map_or(text.len(), |end| value_start + end - escape_depth)
 }
 
-/// Returns the end of an unquoted value, including any following lines nested under the key at `key_start`.
+/// Returns the end offset of an unquoted value. The value includes the following lines that are nested under its key.
+/// The key begins at `key_start`.
 fn unquoted_value_end(text: &str, key_start: usize, value_start: usize) -> usize {
     let before = text.get(..key_start).unwrap_or_default().trim_end_matches(QUOTES);
     let column = before.len() - before.rfind('\n').map_or(0, |newline| newline + 1);

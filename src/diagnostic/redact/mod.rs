@@ -1,4 +1,4 @@
-//! Detects and masks secrets in text, by the key that precedes them or by their format.
+//! Detects and masks secrets in text. A secret is recognised by its format, or by the key that precedes it.
 //!
 //! All output that quotes user input goes through this module: values, diagnostics, source excerpts, reports and diffs.
 //! The detection is textual, so it also works on input that does not parse.
@@ -40,7 +40,8 @@ const SECRET_WORDS: [&str; 12] = [
 /// Words that mark a key as secret if they are the whole key or its last segment, as in `DB_PASS`.
 const SECRET_LAST_SEGMENTS: [&str; 3] = ["pass", "pwd", "authorization"];
 
-/// Suffixes of keys that contain a secret word, but only refer to a Secret, a file or another non-secret value.
+/// Key suffixes that exempt a key from `SECRET_WORDS`. The value of such a key is not secret: for example, it names a
+/// Secret or a file.
 const NON_SECRET_KEY_SUFFIXES: [&str; 11] = [
     "secretname",
     "secretref",
@@ -73,12 +74,14 @@ pub fn is_secret_name(name: &str) -> bool {
             && !NON_SECRET_KEY_SUFFIXES.iter().any(|end| normalized.ends_with(end))
 }
 
-/// Returns true if a mapping under this key is not itself secret, such as `secret: {secretName: a}` in a volume.
+/// Returns true if a mapping under the key `name` only refers to a secret, and so need not be masked. An example is
+/// `secret: {secretName: a}` in a volume.
 pub fn is_secret_reference_key(name: &str) -> bool {
     let normalized = normalize_key_name(name);
     ["secret", "secrets", "token", "tokens"].iter().any(|end| normalized.ends_with(end))
 }
 
+/// Converts a key to lower case and removes all characters except ASCII letters and digits.
 fn normalize_key_name(name: &str) -> String {
     name.chars().filter(char::is_ascii_alphanumeric).map(|ch| ch.to_ascii_lowercase()).collect()
 }

@@ -13,11 +13,12 @@ const NON_SECRET_FIELDS: &str = "\
     topologyKey type unhealthyPodEvictionPolicy volumeBindingMode volumeMode volumeName whenDeleted whenScaled \
     whenUnsatisfiable workingDir";
 
-/// Fields that are safe to print, because they map label keys or resource names to values.
+/// Mapping fields that are safe to print, because their keys are label keys or resource names.
 const NON_SECRET_MAP_FIELDS: [&str; 8] =
     ["capacity", "hard", "labels", "limits", "matchLabels", "nodeSelector", "requests", "selector"];
 
-/// Fields whose entire content is free text that may hold a secret, even under a nested key that is otherwise safe.
+/// Fields that hold free text, which may contain a secret. This applies to all nested values, even if their own key is
+/// on the allowlist.
 const FREE_TEXT_FIELDS: [&str; 15] = [
     "annotations",
     "args",

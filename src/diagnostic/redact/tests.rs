@@ -30,7 +30,7 @@ fn secret_names_are_recognised() {
     }
 }
 
-/// `X` stands for secret text. Everything from the first `X` of a value to its last must be masked.
+/// In the test values, `X` stands for secret text. The mask must cover everything from the first `X` to the last `X`.
 #[test]
 fn secrets_are_found_in_values() {
     for (text, want) in [

@@ -28,7 +28,7 @@ enum WordContext {
 }
 
 impl FreeTextMasker<'_> {
-    /// Returns a text with a mask in place of the words that may be secret.
+    /// Returns `text` with a mask in place of the words that may be secret.
     pub(crate) fn mask_text(&self, text: &str) -> String {
         let (mut masked, mut end) = (String::new(), 0);
         for range in self.ranges_to_mask(text, 0) {
@@ -63,7 +63,8 @@ impl FreeTextMasker<'_> {
         masked_ranges
     }
 
-    /// Returns how many leading bytes of a word may be shown, and the context for the next word.
+    /// Returns the number of leading bytes of `word` that may be shown, and the context for the next word. `rest` is
+    /// the text after `word`.
     fn classify_word(&self, word: &str, rest: &str, context: WordContext) -> (usize, WordContext) {
         let all = word.len();
         if context == WordContext::ConfigValue {
@@ -130,7 +131,7 @@ pub(crate) fn word_texts(text: &str) -> impl Iterator<Item = &str> {
     word_ranges(text).into_iter().filter_map(|word| text.get(word))
 }
 
-/// Returns the name in `key:` or `"key":`.
+/// Returns the key if `word` is a YAML or JSON key, as in `key:` or `"key":`. `rest` is the text after `word`.
 pub(crate) fn parse_yaml_key<'a>(word: &'a str, rest: &str) -> Option<&'a str> {
     let is_quoted =
         rest.trim_start_matches('\\').strip_prefix('"').is_some_and(|next| next.trim_start().starts_with(':'));
@@ -139,6 +140,7 @@ pub(crate) fn parse_yaml_key<'a>(word: &'a str, rest: &str) -> Option<&'a str> {
     (key.starts_with(|first: char| first.is_ascii_alphabetic()) && key.chars().all(is_allowed)).then_some(key)
 }
 
+/// Returns true if `separator`, the text between two words, ends the value of a config key.
 fn ends_config_value(separator: &str) -> bool {
     separator.contains(['"', '\'', ']'])
         || separator.contains(", ")
@@ -151,7 +153,7 @@ fn is_number(word: &str) -> bool {
     word.parse::<i64>().is_ok()
 }
 
-/// Matches `-c` and `--long-option`, but not a value attached to a short option, as in `-pSECRET`.
+/// Returns true for an option such as `-c` or `--long-option`. Returns false if a value is attached, as in `-pSECRET`.
 fn is_option(word: &str) -> bool {
     match word.as_bytes() {
         [b'-', b'-', name @ ..] => name.iter().all(|byte| byte.is_ascii_lowercase() || *byte == b'-'),
@@ -160,7 +162,8 @@ fn is_option(word: &str) -> bool {
     }
 }
 
-/// Matches commands, options, small numbers, JVM flags, variable references and the paths of scripts and config files.
+/// Returns true for a word that is always safe to show: a known command, an option, a small number, a JVM flag, a
+/// variable reference, or the path of a script or config file.
 fn is_non_secret_word(word: &str) -> bool {
     let word = word.trim_end_matches(';');
     let file = word.rsplit('/').next().unwrap_or_default();

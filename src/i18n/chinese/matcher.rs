@@ -5,7 +5,7 @@
 
 use super::{TRANSLATION_TABLES, fill_placeholders, parse_entries};
 
-/// Limits the nesting of messages in arguments, so that user input cannot overflow the stack.
+/// The maximum depth to which arguments are matched as nested messages. It keeps user input from overflowing the stack.
 const MAX_DEPTH: usize = 4;
 
 /// Translates formatted English text; `None` if no template matches it.
@@ -29,6 +29,8 @@ pub(crate) fn translate_clap(english: &str) -> Option<String> {
     translate_by_matching(&[super::CLAP_TRANSLATIONS], english, MAX_DEPTH)
 }
 
+/// Translates `english` with the longest matching template in `tables`, and translates its arguments recursively.
+/// `depth` is the number of nesting levels that remain.
 fn translate_by_matching(tables: &[&'static str], english: &str, depth: usize) -> Option<String> {
     let depth = depth.checked_sub(1)?;
     // If several templates match, the longest is the most specific.
@@ -40,7 +42,8 @@ fn translate_by_matching(tables: &[&'static str], english: &str, depth: usize) -
     Some(fill_placeholders(chinese, &args, |arg| translate_by_matching(tables, arg, depth)))
 }
 
-/// Returns the text at each placeholder, if `text` matches the template.
+/// Matches `text` against `template`, and returns the substring that fills each placeholder; `None` if they do not
+/// match.
 fn extract_template_args<'a>(template: &str, text: &'a str) -> Option<Vec<&'a str>> {
     let mut pieces = template.split("{}");
     let mut rest = text.strip_prefix(pieces.next()?)?;

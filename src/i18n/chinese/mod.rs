@@ -38,8 +38,8 @@ const TRANSLATION_TABLES: [&str; 6] = [
 /// because the matcher would match them against almost any text.
 const CONNECTOR_TRANSLATIONS: &str = include_str!("connectors.txt");
 
-/// Translations of the diagnostic code descriptions. They are kept separate from the other translations, so that the
-/// web UI, which never shows them, does not link them in.
+/// Translations of the diagnostic code descriptions. The web UI never shows these descriptions. A separate constant
+/// lets the linker omit them from its module.
 const CODE_TRANSLATIONS: &str = include_str!("codes.txt");
 
 /// All message translations as (English template, Chinese), sorted by template for binary search.
@@ -77,7 +77,8 @@ pub(crate) fn translate_or_match(message: &Message) -> Option<String> {
 
 /// Translates a message; `None` if its template is not in the catalogue.
 ///
-/// An argument is translated only if it is a message or a catalogue entry itself, and is not between backticks.
+/// Nested messages are translated too. A text argument is translated only if it is a catalogue entry and is not between
+/// backticks.
 pub fn translate(message: &Message) -> Option<String> {
     let args = message.args().iter().map(|arg| match arg {
         MessageArg::Sentence(inner) => translate(inner).unwrap_or_else(|| inner.to_string()),
@@ -99,7 +100,8 @@ pub(crate) fn lookup(english: &str) -> Option<&'static str> {
     CATALOGUE.get(index).map(|(_, chinese)| *chinese)
 }
 
-/// Fills the placeholders of a Chinese template. Arguments outside of backticks go through `translate_arg`.
+/// Fills the placeholders of a Chinese template. `translate_arg` translates the arguments that are not between
+/// backticks.
 fn fill_placeholders(
     chinese: &str,
     args: &[impl AsRef<str>],

@@ -7,7 +7,8 @@ use crate::yaml::{self, Node};
 
 const SOURCE_COMMENT_PREFIX: &str = "# Source: ";
 
-/// Returns the range of the first `# Source:` line if the input has no objects, as when a whole template is disabled.
+/// Returns the byte range of the first `# Source:` line, if the input has only comments, blank lines and separators.
+/// Helm prints such output when a whole template is disabled.
 pub fn disabled_template_comment(text: &str) -> Option<Range<usize>> {
     if !is_empty(text.as_bytes()) {
         return None;
@@ -33,7 +34,8 @@ impl Origin {
     /// Reads the origin from a document's leading comments and its annotations.
     pub fn from_document(document: &Document<'_>, node: &Node) -> Self {
         let is_header = |line: &&str| line.is_empty() || line.starts_with('#') || line.starts_with("---");
-        // Split at every line break that Kubernetes recognizes. Otherwise the rest would become keys in the output.
+        // Split at every line break that Kubernetes recognizes. Otherwise, text after such a break would be copied as
+        // part of the comment, and would become YAML keys in the output.
         let comments = document.content().split(yaml::is_break).take_while(is_header);
         let source = comments
             .filter_map(|line| line.strip_prefix(SOURCE_COMMENT_PREFIX))

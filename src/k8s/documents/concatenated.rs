@@ -1,12 +1,12 @@
-//! Finds objects that were concatenated without a `---` line. Kubernetes keeps only the last of two equal keys, so it
-//! silently drops the first object.
+//! Finds objects that were concatenated without a `---` line. If a key is duplicated, Kubernetes keeps only the last
+//! value, so it silently drops the first object.
 
 use super::{Document, can_pass_through, split};
 use crate::diagnostic::source::{Location, SourceId, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, code, msg};
 
-/// Returns a diagnostic for each YAML document that holds several objects: an error if the document may relate to
-/// RocketMQ, otherwise a warning.
+/// Returns a diagnostic for each YAML document that holds several objects. The diagnostic is an error if the document
+/// may relate to RocketMQ, and a warning otherwise.
 pub(super) fn missing_separator_diagnostics(source: SourceId, text: &str) -> Diagnostics {
     split(source, text).unwrap_or_default().iter().filter_map(detect_concatenated_objects).collect()
 }

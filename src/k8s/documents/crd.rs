@@ -8,9 +8,10 @@ const TOP_LEVEL_SECTION_LINES: [&str; 3] = ["metadata:", "spec:", "status:"];
 /// The fields of `spec` that can contain a Pod spec.
 const POD_SPEC_FIELDS: [&str; 3] = ["containers", "jobTemplate", "template"];
 
-/// Returns true if the document is certainly just a `CustomResourceDefinition`, regardless of the strings in it.
+/// Returns true only if the document is certain to be a single `CustomResourceDefinition`. Text inside its string
+/// values cannot cause a false match.
 ///
-/// Only the conventional block layout is recognized, in which every field of the first two levels starts a line.
+/// Only the conventional block layout is recognized. In that layout, every field of the first two levels starts a line.
 pub fn is_crd(document: &str) -> bool {
     let Some(kind) = memmem::find(document.as_bytes(), CRD_KIND_LINE.as_bytes()) else { return false };
     let starts_line = document.get(..kind).is_some_and(|before| before.is_empty() || before.ends_with('\n'));
@@ -26,7 +27,7 @@ pub fn is_crd(document: &str) -> bool {
         })
 }
 
-/// Returns true when a text has a line break without `\n`: a lone CR, NEL, LS or PS.
+/// Returns true if the text has a line break other than LF or CRLF: a lone CR, or the Unicode breaks NEL, LS and PS.
 fn has_unusual_line_break(text: &[u8]) -> bool {
     let is_unusual = |offset: usize| match text.get(offset..).unwrap_or_default() {
         [b'\r', next, ..] => *next != b'\n',

@@ -69,6 +69,8 @@ pub fn rewrite<'a>(
     Ok(EditedDocument { anew: reserialize_reason, edits, document: *document })
 }
 
+/// Serializes the tree `expected` as the document's new content, keeping the leading comments. Fails if the original
+/// has a misplaced tab, or if the new text does not parse back to `expected`.
 fn reserialize(document: &Document<'_>, expected: &Node) -> Result<String, CannotWrite> {
     let text = document.content();
     if text.split(yaml::is_break).any(has_misplaced_tab) {
@@ -81,8 +83,10 @@ fn reserialize(document: &Document<'_>, expected: &Node) -> Result<String, Canno
     if parsed.is_ok_and(|parsed| parsed.is_same(expected)) { Ok(content) } else { Err(CannotWrite::NotReadBack) }
 }
 
-/// Returns true if the line has a tab where Kubernetes requires spaces: at the start, after a dash, or before a comment
-/// or the end of the line. Spaces followed by a tab and text are allowed, because scripts in block scalars have them.
+/// Returns true if the line has a tab where Kubernetes requires spaces.
+///
+/// A tab is misplaced at the start of the line, after a leading dash, or in the indentation of a comment or blank line.
+/// A tab between leading spaces and text is allowed, because scripts in block scalars contain such tabs.
 fn has_misplaced_tab(line: &str) -> bool {
     let text = line.trim_start_matches([' ', '\t', '-', '?']);
     let Some((before, _)) = line.get(..line.len() - text.len()).and_then(|start| start.split_once('\t')) else {
@@ -91,7 +95,7 @@ fn has_misplaced_tab(line: &str) -> bool {
     text.is_empty() || text.starts_with('#') || before.is_empty() || before.contains(['-', '?'])
 }
 
-/// Returns the leading comments and blank lines of a document, including a separator line that is part of its content.
+/// Returns the comments and blank lines at the start of a document's content. A `---` line among them is included.
 fn leading_comments(text: &str) -> &str {
     let is_header =
         |line: &&str| line.trim().is_empty() || line.trim_start().starts_with('#') || line.starts_with("---");

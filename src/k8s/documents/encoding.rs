@@ -1,7 +1,7 @@
 //! Decodes input bytes to text, and encodes output in the same encoding.
 //!
-//! UTF-16 is supported because `>` produces it in Windows `PowerShell`. GBK and other ASCII supersets are accepted
-//! where only the ASCII characters matter.
+//! UTF-16 is supported because output redirection (`>`) produces it in Windows `PowerShell`. GBK and other ASCII
+//! supersets are accepted if the caller needs to interpret only the ASCII characters.
 //!
 //! **Invariant:** unchanged text is encoded to its original bytes. The byte order mark is not part of the text.
 
@@ -33,12 +33,12 @@ enum Charset {
 const BYTE_PLACEHOLDER_BASE: u32 = 0x0010_FE00;
 
 impl Encoding {
-    /// Detects the encoding from the first bytes. UTF-8 text never starts with a UTF-16 byte order mark, and never has
-    /// a NUL next to each of its first two characters.
+    /// Detects the encoding from the first bytes. UTF-16 is recognized by its byte order mark, or by a NUL next to each
+    /// of the first two characters. UTF-8 text has neither.
     fn detect(bytes: &[u8]) -> Self {
         let (charset, has_bom) = match bytes {
             [0xef, 0xbb, 0xbf, ..] => (Charset::Utf8, true),
-            // UTF-32LE, which is unsupported: its byte order mark is the UTF-16LE mark followed by two NULs.
+            // UTF-32LE is unsupported, and must not be mistaken for UTF-16LE, whose byte order mark starts the same.
             [0xff, 0xfe, 0, 0, ..] => (Charset::Utf8, false),
             [0xff, 0xfe, ..] => (Charset::Utf16Le, true),
             [0xfe, 0xff, ..] => (Charset::Utf16Be, true),
@@ -49,7 +49,8 @@ impl Encoding {
         Self { charset, has_bom }
     }
 
-    /// Returns the encoding for lines that are embedded in other output, such as a diff: no UTF-16, no byte order mark.
+    /// Returns the encoding for input lines that are quoted in other output, such as a diff. UTF-16 becomes UTF-8, and
+    /// the byte order mark is dropped.
     #[must_use]
     pub fn for_embedded_lines(self) -> Self {
         let charset = if self.charset == Charset::Unknown { Charset::Unknown } else { Charset::Utf8 };
@@ -136,7 +137,7 @@ pub fn decode_any(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), 
     Ok((text, Encoding { charset: Charset::Unknown, ..encoding }))
 }
 
-/// Decodes UTF-8 or UTF-16 input to a `String` like [`decode`], but does not return the detected encoding.
+/// Decodes UTF-8 or UTF-16 input and returns only the text. Use [`decode`] to also get the detected encoding.
 ///
 /// # Diagnostics
 ///
@@ -145,7 +146,7 @@ pub fn utf8(name: &str, bytes: Vec<u8>) -> Result<String, Diagnostics> {
     decode(name, bytes).map(|(text, _)| text)
 }
 
-/// The help for a file that is partly UTF-16, as after `>>` in `PowerShell`.
+/// The help text for a file that is partly UTF-16. Appending with `>>` in `PowerShell` produces such files.
 const MIXED_ENCODING_HELP: &str =
     "part of the file is UTF-16, as written by `>>` in PowerShell: recreate the file as UTF-8";
 
@@ -210,6 +211,7 @@ fn to_utf16(text: &str, unit_to_bytes: impl Fn(u16) -> [u8; 2]) -> Vec<u8> {
     bytes
 }
 
+/// Returns the help text for undecodable input, based on the file type that its first bytes suggest.
 fn encoding_help(bytes: &[u8]) -> &'static str {
     match bytes {
         [0xff, 0xfe, ..] | [0, 0, 0xfe, 0xff, ..] => "the file appears to be UTF-32: save it as UTF-8",

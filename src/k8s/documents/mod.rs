@@ -1,7 +1,7 @@
 //! Multi-document YAML manifests: their documents, the objects in each document, and the charts that produced them.
 //!
-//! Parsing follows Kubernetes. Documents are parsed on demand and never cached, so memory use is the input text plus
-//! one tree at a time.
+//! Documents are parsed as Kubernetes parses them. They are parsed on demand and never cached, so memory holds only the
+//! input text and one tree at a time.
 //!
 //! **Invariant:** concatenating the text of all documents reproduces the input.
 

@@ -1,4 +1,5 @@
-//! Text that was copied from a terminal together with the manifests: prompts, log lines, the sections of Helm's output.
+//! Removes text that was copied from a terminal together with the manifests: prompts, log lines, and Helm's status
+//! output.
 //!
 //! **Invariant:** cleaning keeps every byte offset and line number, so findings point into the original file.
 
@@ -19,8 +20,8 @@ pub fn add_pasted(sources: &mut Sources, name: impl Into<String>, text: String) 
     CleanedText::new(text).add_to_sources(sources, name)
 }
 
-/// Reports shell prompts and log lines in a source as errors. Commands that copy their input to the output use this,
-/// because they must not remove those lines.
+/// Reports shell prompts and log lines in a source as errors. This is for commands that copy their input to the output:
+/// they must not remove those lines.
 #[cfg(feature = "cli")]
 pub(crate) fn terminal_output_errors(sources: &Sources, source: SourceId) -> Diagnostics {
     let CleanedText { problems, .. } = CleanedText::new(sources.text(source).to_owned());
@@ -31,7 +32,8 @@ pub(crate) fn terminal_output_errors(sources: &Sources, source: SourceId) -> Dia
     problems.iter().map(error).collect()
 }
 
-/// An input with pasted terminal output blanked out, and the first occurrence of each kind of problem found in it.
+/// An input in which pasted terminal output is blanked out. `problems` holds the first occurrence of each kind of
+/// problem.
 pub(crate) struct CleanedText {
     pub(crate) text: String,
     problems: Vec<(Range<usize>, PasteProblem)>,
@@ -62,12 +64,14 @@ impl CleanedText {
         pasted
     }
 
-    /// Returns true if the text had an error message of kubectl or Helm.
+    /// Returns true if the original text contained an error message from kubectl or Helm.
     #[cfg(feature = "cli")]
     pub(crate) fn has_tool_error(&self) -> bool {
         self.problems.iter().any(|(_, problem)| *problem == PasteProblem::TerminalLine(TerminalLineKind::ErrorMessage))
     }
 
+    /// Adds the cleaned text to `sources`. Returns its ID, and diagnostics for the recorded problems and missing `---`
+    /// lines.
     pub(crate) fn add_to_sources(self, sources: &mut Sources, name: impl Into<String>) -> (SourceId, Diagnostics) {
         let source = sources.add(name, self.text);
         let mut diagnostics: Diagnostics =
@@ -76,14 +80,15 @@ impl CleanedText {
         (source, diagnostics)
     }
 
+    /// Records a problem, unless a problem of the same kind is already recorded.
     fn record_problem(&mut self, range: Range<usize>, problem: PasteProblem) {
         if self.problems.iter().all(|(_, existing)| *existing != problem) {
             self.problems.push((range, problem));
         }
     }
 
-    /// Converts CR-only line endings to LF. Kubernetes splits input only at LF, so it would read just the first
-    /// document.
+    /// Converts CR-only line endings to LF. Kubernetes splits input only at LF, so it would otherwise read only the
+    /// first document.
     fn convert_carriage_returns(&mut self) {
         if self.text.trim_end().contains('\n') || !self.text.trim_end().contains('\r') {
             return;
@@ -99,6 +104,7 @@ impl CleanedText {
         self.text = self.text.replace('\r', "\n");
     }
 
+    /// Overwrites prompts and log lines with text of the same length, so that byte offsets do not change.
     fn remove_terminal_lines(&mut self) {
         let removed = terminal::find_terminal_lines(&self.text);
         if removed.is_empty() {
@@ -110,7 +116,7 @@ impl CleanedText {
             let starts_object =
                 || self.text.get(range.end..).is_some_and(|rest| rest.trim_start().starts_with("apiVersion:"));
             is_json = is_json.or(kept.trim_start().chars().next().map(|first| matches!(first, '{' | '[')));
-            // Blank the line with spaces in JSON, which has no comments. In YAML, make it a comment or a separator,
+            // JSON has no comments, so fill the line with spaces. In YAML, turn the line into a comment or a separator,
             // because a line of spaces could continue a block scalar.
             let start = match is_json {
                 Some(false) if line == TerminalLineKind::Prompt && range.len() > 2 && starts_object() => "---",

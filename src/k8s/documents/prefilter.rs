@@ -1,4 +1,4 @@
-//! A fast byte scan that lets input skip YAML parsing if nothing in it can relate to RocketMQ.
+//! A fast byte scan for RocketMQ keywords. If the input has none, the caller can skip YAML parsing.
 //!
 //! The scan covers the entire input, because a `PodDisruptionBudget` or ConfigMap without a keyword can belong to a
 //! workload that has one. Keywords match even if they contain YAML or JSON escapes, or are assembled by shell quoting
@@ -13,8 +13,8 @@ use memchr::{memchr2_iter, memchr3_iter};
 use super::resource_list;
 use crate::yaml;
 
-/// Keywords other than `mq` that identify RocketMQ manifests: environment variables and config keys. They match
-/// case-sensitively, as in RocketMQ.
+/// The keywords that identify RocketMQ manifests, in addition to `mq`. They are parts of environment variables and
+/// config keys. Matching is case-sensitive, as in RocketMQ.
 const ROCKETMQ_KEYWORDS: [&str; 4] = ["namesrv", "NAMESRV", "Leger", "brokerClusterName"];
 const MAX_KEYWORD_LEN: usize = resource_list::API_GROUP.len();
 const CHUNK_SIZE: usize = 16 << 10;
@@ -22,7 +22,8 @@ const CHUNK_SIZE: usize = 16 << 10;
 /// The suffixes after `mq` in the names of RocketMQ's start scripts.
 const START_SCRIPT_SUFFIXES: [&[u8]; 4] = [b"namesrv", b"broker", b"controller", b"proxy"];
 
-/// Returns true if no document of the input can relate to RocketMQ, however its YAML is written.
+/// Returns true if no document in the input can relate to RocketMQ. Escapes and quoting cannot hide a keyword from this
+/// scan.
 pub fn is_unrelated(stream: &[u8]) -> bool {
     let finders = ROCKETMQ_KEYWORDS.map(memmem::Finder::new);
     let group = memmem::Finder::new(resource_list::API_GROUP);
@@ -38,8 +39,10 @@ pub fn is_unrelated(stream: &[u8]) -> bool {
     })
 }
 
-/// Substrings of RocketMQ config keys, for a fast pre-check. Discovery needs two known keys to recognize a config file.
-/// Of any two such keys, at least one contains one of these substrings or a keyword such as `namesrv`.
+/// Substrings of RocketMQ config keys, for a fast check that runs before config file discovery.
+///
+/// Discovery recognizes a config file only if it has at least two known keys. In every such pair, at least one key
+/// contains one of these substrings or a keyword such as `namesrv`.
 const CONFIG_KEY_FRAGMENTS: [&str; 23] = [
     "brokerName",
     "brokerId",
@@ -75,8 +78,8 @@ pub fn may_contain_config_file(stream: &[u8]) -> bool {
     })
 }
 
-/// Splits the input into chunks that fit the L1 cache, because each is searched several times. Chunks overlap so that
-/// no keyword is missed at a boundary.
+/// Splits the input into chunks that fit the L1 cache, because each chunk is searched several times. Chunks overlap so
+/// that no keyword is missed at a boundary.
 fn overlapping_chunks(length: usize) -> impl Iterator<Item = Range<usize>> {
     (0..length.max(1)).step_by(CHUNK_SIZE).map(move |start| start..length.min(start + CHUNK_SIZE + MAX_KEYWORD_LEN))
 }
@@ -145,7 +148,8 @@ impl<'a> Haystack<'a> {
     }
 }
 
-/// Returns up to eight trailing alphanumeric characters, excluding the letter of an escape such as `\n`.
+/// Returns the alphanumeric bytes at the end of `text`, at most eight. The `n` of an escape such as `\n` is not
+/// included.
 fn trailing_alphanumerics(text: &[u8]) -> &[u8] {
     let text = text.get(text.len().saturating_sub(8)..).unwrap_or_default();
     let start = text.iter().rposition(|byte| !byte.is_ascii_alphanumeric()).map_or(0, |boundary| boundary + 1);
@@ -153,19 +157,21 @@ fn trailing_alphanumerics(text: &[u8]) -> &[u8] {
     text.get(start + usize::from(is_escape)..).unwrap_or_default()
 }
 
-/// Returns true if the leading alphanumeric run of `text` matches `keyword`, up to the end of the shorter one.
+/// Compares the leading alphanumeric bytes of `text` with `keyword`, ignoring case. Returns true if one is a prefix of
+/// the other.
 fn prefix_matches<'a>(text: impl Iterator<Item = &'a u8>, keyword: impl Iterator<Item = &'a u8>) -> bool {
     text.take_while(|byte| byte.is_ascii_alphanumeric())
         .zip(keyword)
         .all(|(left, right)| left.eq_ignore_ascii_case(right))
 }
 
-/// Returns true if the text may end with the `m` of `mq`: ignoring quotes, it ends in `m` or in a variable `$(NAME)`.
+/// Returns true if `text` could supply the `m` of `mq`. That is the case if it ends in `m` or in a variable `$(NAME)`.
+/// Trailing quotes and backslashes are ignored.
 fn may_end_with_m(text: &[u8]) -> bool {
     matches!(text.iter().rfind(|byte| !b"'\"\\".contains(byte)), Some(b'm' | b'M' | b')'))
 }
 
-/// Returns true if joining two continued lines could form a keyword.
+/// Returns true if a line continuation between `before` and `after` could be in the middle of a keyword.
 fn may_join_into_keyword(before: &[u8], after: &[u8]) -> bool {
     let can_join = |byte: &u8| byte.is_ascii_alphanumeric() || b"'\"$)".contains(byte);
     before.iter().rfind(|byte| **byte != b'\\').is_some_and(can_join)

@@ -14,11 +14,12 @@ use crate::yaml::{FieldPath, Node, Value};
 /// The API group of `ResourceList`.
 pub(super) const API_GROUP: &str = "config.kubernetes.io";
 pub(super) const KIND: &str = "ResourceList";
-/// The annotations that mark an object as local config, which is never applied. kustomize and kpt omit such an object
-/// from their output, but keep its file.
+/// The annotations that mark an object as local config, as (name, required value). Local config is never applied:
+/// kustomize and kpt omit the object from their output, but keep its file.
 const LOCAL_CONFIG_ANNOTATIONS: [(&str, Option<&str>); 2] =
     [("config.kubernetes.io/local-config", Some("true")), ("config.kubernetes.io/function", None)];
-/// The annotations for an item's source file and its index in that file, with the current name before the legacy one.
+/// The annotations that hold an item's source file and its index in that file. Each list has the current name first,
+/// then the legacy name.
 const PATH_ANNOTATIONS: [&str; 2] = ["internal.config.kubernetes.io/path", "config.kubernetes.io/path"];
 const INDEX_ANNOTATIONS: [&str; 2] = ["internal.config.kubernetes.io/index", "config.kubernetes.io/index"];
 
@@ -66,7 +67,8 @@ pub fn resource_list_of<'a>(documents: &[Document<'a>]) -> Option<ResourceList<'
     only_list.filter(|list| Identity::from_object(&list.node).is_kind(API_GROUP, KIND))
 }
 
-/// Returns the input with the list's `results` set, or `None` if it is not a `ResourceList` or cannot be edited.
+/// Returns the input with the `results` field of its `ResourceList` set. Returns `None` if the input is not a
+/// `ResourceList` or cannot be edited.
 pub fn with_results(stream: &str, results: Node) -> Option<String> {
     let documents = split(Sources::new().add("", ""), stream).ok()?;
     let list = resource_list_of(&documents)?;

@@ -39,7 +39,7 @@ pub fn is_empty(stream: &[u8]) -> bool {
     stream.split(|byte| *byte == b'\n').all(has_no_content)
 }
 
-/// Returns true if the input contains no Kubernetes object, as when an error message was piped in.
+/// Returns true if the input contains no Kubernetes object. For example, the input may be a piped error message.
 pub fn is_without_objects(stream: &[u8]) -> bool {
     // Fast path: nearly every input has a `kind` key near its start.
     let is_json = stream.trim_ascii_start().starts_with(b"{");

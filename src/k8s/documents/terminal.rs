@@ -26,7 +26,8 @@ pub(super) enum UnusableOutput {
     YamlList,
 }
 
-/// Detects tool output that is not manifests, such as a kubectl table. Returns its first line's range and its kind.
+/// Detects tool output that cannot be read as manifests, such as a kubectl table. Returns the byte range of its first
+/// line, and the kind of output.
 pub(super) fn detect_unusable_output(text: &str) -> Option<(Range<usize>, UnusableOutput)> {
     let rest = text.trim_start();
     let line = rest.lines().next()?;
@@ -69,7 +70,8 @@ const ERROR_LINE_PREFIXES: [&str; 5] =
 
 const SHELL_COMMAND_NAMES: [&str; 7] = ["kubectl", "helm", "kustomize", "oc", "cat", "sudo", "rmq"];
 
-/// Returns the non-empty lines of terminal output, in order and without their line endings.
+/// Finds the non-empty lines that a shell or a tool printed. Returns the byte range and kind of each line, in order.
+/// The ranges exclude line endings.
 pub(super) fn find_terminal_lines(text: &str) -> Vec<(Range<usize>, TerminalLineKind)> {
     let has_manifest_section = ["\nMANIFEST:\n", "\nMANIFEST:\r\n"].iter().any(|title| text.contains(title));
     let (mut matches, mut end) = (Vec::new(), 0);
@@ -77,7 +79,7 @@ pub(super) fn find_terminal_lines(text: &str) -> Vec<(Range<usize>, TerminalLine
     for raw_line in text.split_inclusive('\n') {
         let (start, line) = (end, raw_line.trim_end());
         end += raw_line.len();
-        // A JSON file without a final line feed is followed by the prompt on the same line.
+        // If a JSON file has no final line feed, the next prompt follows its closing brace on the same line.
         let brace = usize::from(line.strip_prefix('}').is_some_and(is_prompt));
         let kind = match line {
             "HOOKS:" | "MANIFEST:" if has_manifest_section => {
@@ -104,7 +106,7 @@ fn classify_line(line: &str) -> Option<TerminalLineKind> {
         return None;
     }
     let starts_with = |prefixes: &[&str]| prefixes.iter().any(|prefix| line.starts_with(prefix));
-    // A message has three or more words, a path or a digest. This excludes settings such as `error: true`.
+    // A log message has at least three words, or contains a path or a digest. Settings such as `error: true` do not.
     let is_message = || line.split(' ').nth(2).is_some() || line.contains(['/', '@']) || line.starts_with("Digest");
     if starts_with(&ERROR_LINE_PREFIXES) && is_message() {
         Some(TerminalLineKind::ErrorMessage)
@@ -115,7 +117,7 @@ fn classify_line(line: &str) -> Option<TerminalLineKind> {
     }
 }
 
-/// Matches `W1226 10:00:00.000000 …` of kubectl, and `install.go:214: …` of Helm.
+/// Returns true for a Go log line, such as kubectl's `W1226 10:00:00.000000 …` or Helm's `install.go:214: …`.
 fn is_go_log(line: &str) -> bool {
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let Some((first, rest)) = line.split_once(' ') else { return false };

@@ -1,4 +1,4 @@
-//! Reports patches that change a generated field that other rendered objects depend on, such as a selector.
+//! Reports patches that change guarded fields. Other rendered objects depend on these fields, such as selectors.
 
 use super::Patch;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
@@ -8,7 +8,8 @@ use crate::yaml::{FieldPath, Node};
 /// The fields that identify an object. A patch must not change them, because other objects refer to their values.
 const IDENTITY_FIELDS: [&str; 4] = ["apiVersion", "kind", "metadata.name", "metadata.namespace"];
 
-/// The fields that other objects or the brokers depend on, as (object kinds, field path, help). Patching one warns.
+/// The guarded fields, as (object kinds, field path, help text). Other objects or the brokers depend on them, so a
+/// patch that changes one causes a warning.
 const GUARDED_FIELDS: [(&[&str], &str, &str); 9] = [
     (
         &["StatefulSet", "Deployment", "Service", "PodDisruptionBudget"],
@@ -33,14 +34,14 @@ const GUARDED_FIELDS: [(&[&str], &str, &str); 9] = [
     (&["PersistentVolume"], "spec.claimRef", "do not patch it: the volume is reserved for one Pod"),
 ];
 
-/// The fields of `rmq`'s own containers that cause a warning when patched, as (field, help).
+/// The guarded fields of the containers that `rmq` generates, as (field, help text). Changing one causes a warning.
 const GUARDED_CONTAINER_FIELDS: &[(&str, &str)] = &[
     ("ports", "set the component's port"),
     ("command", "do not patch it: the JVM must be PID 1"),
     ("image", "set `image`, so that `rmq images` lists it"),
 ];
 
-/// Reports identity fields and guarded fields that differ between the object `before` and `after` the patch.
+/// Compares an object before and after a patch, and reports each identity field or guarded field that changed.
 pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, object_name: &str) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     let parse_path = |path: &str| path.split('.').fold(FieldPath::root(), FieldPath::key);

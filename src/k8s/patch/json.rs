@@ -65,7 +65,7 @@ pub(super) fn read_operation(path: &str, node: &Node, diagnostics: &mut Diagnost
     Operation { kind, path: parse_pointer(text("path")), from: parse_pointer(text("from")), value, location }
 }
 
-/// Returns the reference tokens of a JSON pointer.
+/// Splits a JSON pointer into its path segments, which RFC 6901 calls reference tokens.
 fn parse_pointer(pointer: &str) -> Vec<String> {
     pointer.split('/').skip(1).map(|token| token.replace("~1", "/").replace("~0", "~")).collect()
 }
@@ -132,6 +132,7 @@ impl Operation {
         Ok(())
     }
 
+    /// Removes the value at `path` from `object`, and returns that value.
     fn remove(&self, object: &mut Node, path: &[String]) -> Result<Node, PatchError> {
         let Some((last, parent)) = path.split_last() else {
             return Err(

@@ -12,7 +12,7 @@ pub(super) struct PatchError {
     pub(super) help: &'static str,
 }
 
-/// Applies a merge patch: `null` deletes a field, and any non-mapping value replaces the old one.
+/// Applies a merge patch to `old`. A `null` deletes a field, and a value that is not a mapping replaces the old value.
 pub(super) fn merge(old: Option<&Node>, patch: &Node) -> Node {
     let Value::Mapping(patch_entries) = &patch.value else { return patch.clone() };
     let mut mapping = clone_mapping_or_empty(old);

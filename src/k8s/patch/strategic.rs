@@ -1,8 +1,8 @@
 //! Strategic merge patches, as in `kubectl patch`.
 //!
-//! The merge keys of lists come from `x-kubernetes-patch-merge-key` in the Kubernetes API. The table here covers the
-//! objects that `rmq` renders, and a test compares it with `k8s-openapi`. That crate's own merge would make the browser
-//! module a fifth larger, and cannot delete fields.
+//! The merge keys of lists come from `x-kubernetes-patch-merge-key` in the Kubernetes API. `MERGE_KEYS` covers the
+//! objects that `rmq` renders, and a test compares it with `k8s-openapi`. The merge implementation in `k8s-openapi` is
+//! not used: it cannot delete fields, and would make the browser's WebAssembly module a fifth larger.
 
 use crate::diagnostic::{Message, msg};
 use std::collections::BTreeSet;
@@ -12,7 +12,7 @@ use crate::yaml::{Mapping, Node, Value};
 
 const CONTAINER_LIST_FIELDS: [&str; 3] = ["containers", "initContainers", "ephemeralContainers"];
 
-/// The lists that merge by key: parent field, list field and merge key.
+/// The lists that are merged by key, as (parent field, list field, merge key).
 const MERGE_KEYS: &[(&str, &str, &str)] = &[
     ("", "imagePullSecrets", "name"),
     ("", "secrets", "name"),
@@ -96,7 +96,7 @@ impl Merger<'_> {
         Ok(Node { value: new.into(), location: old.map_or(patch.location, |old| old.location) })
     }
 
-    /// Merges each item of the patch with the item that has the same key.
+    /// Merges each list item in `patch` with the item in `old` that has the same merge key value.
     fn merge_list(
         &self,
         old: Option<&Node>,
@@ -148,8 +148,9 @@ impl Merger<'_> {
     }
 }
 
-/// Orders the patched and the untouched items as Kubernetes does. The items of the patch keep their order, and a new
-/// item comes before the next untouched one.
+/// Combines the patched items with the untouched items of `existing`, in the order that Kubernetes produces. Patched
+/// items keep their order from the patch. A new item is placed before the next untouched item.
+///
 /// `patched` pairs each item with its index in `existing`, or with `None` if the item is new.
 fn order_merged_items(
     existing: &[Node],
@@ -199,7 +200,7 @@ fn parse_directive(patch: &Node) -> Result<Option<Directive>, PatchError> {
     Ok(None)
 }
 
-/// Replaces a list that has no merge key.
+/// Returns `patch` as the new value of a list that has no merge key. Fails if one of its `items` uses `$patch`.
 fn replace_list(patch: &Node, items: &[Node], field: &str) -> Result<Node, PatchError> {
     match items.iter().find(|item| item.get(DIRECTIVE_KEY).is_some()) {
         Some(item) => Err(PatchError {

@@ -1,7 +1,7 @@
 //! Validates Kubernetes objects against the API schema, reporting unknown fields and values of the wrong type.
 //!
-//! The schema is a table that tests/typed generates from the k8s-openapi types. Compiling those types in would take up
-//! a fifth of the browser module.
+//! The schema is a table that `tests/typed` generates from the `k8s-openapi` types. Linking those types directly would
+//! take up a fifth of the browser's WebAssembly module.
 //!
 //! **Invariant:** this module checks only field names and types, and skips an object's `status`. Lint rules check
 //! required fields, quantity syntax and port ranges. Only `unquote` modifies its input.

@@ -21,7 +21,8 @@ pub(super) fn type_accepts_value(type_name: &str, value: &Value) -> Option<bool>
     })
 }
 
-/// Returns the value as an integer. Conversion to JSON turns `30.0` and `1e3` into integers before they are validated.
+/// Returns the value as an integer. `30.0` and `1e3` count as integers, because Kubernetes converts YAML to JSON before
+/// it validates the types.
 fn as_integer(value: &Value) -> Option<i64> {
     match value {
         Value::Int(number) => Some(*number),

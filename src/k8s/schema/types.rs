@@ -1,4 +1,4 @@
-//! The type table: the kinds that are commonly deployed with RocketMQ, and every type that they refer to.
+//! The table of Kubernetes types. It has the kinds that are commonly deployed with RocketMQ, and all their field types.
 //!
 //! In `types.txt`, `=apps/v1 Deployment apps/v1.Deployment` maps a kind to its type. Any other unindented line starts a
 //! type, and an indented line such as ` replicas int32` adds a field to it. A field's type is a scalar type, another

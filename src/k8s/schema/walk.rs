@@ -5,10 +5,12 @@ use super::types::{self, Field};
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg, nearest};
 use crate::yaml::{Entry, Node, Value, parse_bool, parse_int};
 
-/// The maximum number of list items to check. A two-byte item can cause a diagnostic of several hundred bytes.
+/// The maximum number of list items to check. The limit bounds the output: an item of two bytes can cause a diagnostic
+/// of several hundred bytes.
 const MAX_ITEMS: usize = 10_000;
 
-/// Checks a node against a type. Messages print `root_path` as the node's path and `object_name` as its name.
+/// Checks `node` against the type `type_name`. In messages, `root_path` is the path of `node`, and `object_name` is its
+/// name.
 pub(super) fn check(node: &Node, type_name: &str, root_path: &str, object_name: String) -> Diagnostics {
     let mut validator =
         Validator { object_name, root_path, steps: Vec::new(), item_count: 0, diagnostics: Diagnostics::new() };
@@ -26,6 +28,7 @@ struct Validator<'a> {
     diagnostics: Diagnostics,
 }
 
+/// One segment of a field path.
 enum Step<'a> {
     Key(&'a str),
     Index(usize),
@@ -69,6 +72,8 @@ impl<'a> Validator<'a> {
         }
     }
 
+    /// Calls `visit` for each entry of a mapping, with the entry's key added to the path. Reports a type error for
+    /// other nodes.
     fn check_entries(&mut self, node: &'a Node, visit: impl Fn(&mut Self, &'a Entry)) {
         let Some(mapping) = node.as_mapping() else { return self.report_type_mismatch(node, "{}") };
         for entry in mapping {
