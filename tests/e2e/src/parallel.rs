@@ -6,7 +6,7 @@ use std::thread;
 
 use anyhow::{Result, anyhow};
 
-/// The maximum number of parallel tasks. With more on two cores, clients time out before their first response.
+/// The maximum number of parallel tasks. On two cores, more tasks make the clients' first requests time out.
 const MAX_PARALLEL: usize = 2;
 
 /// Calls `run` on each item in parallel. Returns the results in input order, or the first error.

@@ -14,10 +14,10 @@ use nix::mount::{MsFlags, mount};
 
 use crate::node::cgroup;
 
-/// The subcommand of the process inside the namespaces.
+/// The subcommand with which this program re-executes itself inside the namespaces.
 pub const SANDBOX_SUBCOMMAND: &str = "inside";
 
-/// A copy of this executable, so that a rebuild does not affect a run in progress.
+/// The path of a copy of this executable. A run uses the copy, so that a rebuild does not affect it.
 const EXECUTABLE_COPY: &str = "/run/e2e/program";
 
 /// Re-executes this program in new namespaces and returns its exit code.
@@ -65,7 +65,7 @@ impl ScratchDir {
         Ok(path)
     }
 
-    /// Creates a subdirectory without the files that an earlier scenario left in it.
+    /// Creates an empty subdirectory, and deletes any files that an earlier scenario left there.
     pub fn empty_dir(&self, name: &str) -> Result<PathBuf> {
         let path = self.dir(name)?;
         std::fs::remove_dir_all(&path).with_context(|| format!("cannot remove {}", path.display()))?;

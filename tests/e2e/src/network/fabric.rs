@@ -48,8 +48,8 @@ impl ClusterRouter {
             &[
                 "link set lo up".into(),
                 format!("addr add {GATEWAY_IP}/32 dev lo"),
-                // A dummy route for the Service CIDR: without a route, the kernel skips the nftables rules. It must
-                // not use `lo`, or packets that nftables rejects would be dropped silently.
+                // A dummy route for the Service CIDR: without a route, the kernel skips the nftables rules. The route
+                // must not use `lo`, or packets that nftables rejects would be dropped silently.
                 format!("route add {SERVICE_CIDR} dev {LAN_INTERFACE} src {GATEWAY_IP}"),
             ],
         )?;

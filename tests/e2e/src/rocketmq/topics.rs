@@ -3,9 +3,9 @@
 //! A replica syncs topics and consumer groups from its master every ten seconds. If the master is killed before that,
 //! the new master does not have the new topic, and the topic's messages are unreachable.
 //!
-//! **Invariant:** only the master is written to. A write to a replica creates a local data version, which the next sync
-//! overwrites, so the topic could disappear again. A replica with the master's data version has synced, and later syncs
-//! only bring newer versions.
+//! **Invariant:** this module writes only to the master. A write to a replica creates a local data version, which the
+//! next sync overwrites, so the topic could disappear again. A replica with the master's data version has synced.
+//! Later syncs only bring newer versions.
 
 use std::collections::BTreeMap;
 use std::thread;
@@ -23,10 +23,11 @@ const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// The `perm` value of a topic that is readable and writable.
 const READ_WRITE_PERMISSION: u32 = 6;
 
-/// A topic, consumer group or consumer offset that is written to the master and synced by its replicas.
+/// A topic, consumer group or consumer offset. It is written to the master, and the replicas sync it from there.
 #[derive(Clone, Debug)]
 pub struct MetadataEntry {
     name: String,
+    /// The request that writes this entry to a broker.
     request: Request,
     /// The request code that lists all entries of this kind on a broker.
     list_code: RequestCode,
@@ -124,7 +125,7 @@ pub fn write_queue_counts(cluster: &Cluster, group: &str, topic: &str) -> Result
 impl MetadataEntry {
     /// Succeeds if every broker has synced this topic, consumer group or offset from the master.
     ///
-    /// Writes the entry to the master if it is missing there, which can also happen after a failover.
+    /// If the master lacks the entry, writes it there. After a failover, the new master may lack it.
     fn ensure_replicated(&self, cluster: &Cluster, group: &str) -> Result<()> {
         let (brokers, master) = group_and_master(cluster, group)?;
         let mut table = self.fetch_table(cluster, &master)?;
@@ -142,6 +143,7 @@ impl MetadataEntry {
         if self.list_code == RequestCode::AllTopics { self.ensure_routed(cluster, group) } else { Ok(()) }
     }
 
+    /// Fails unless every name server has a route for this topic to the broker group.
     fn ensure_routed(&self, cluster: &Cluster, group: &str) -> Result<()> {
         for server in cluster.name_servers() {
             let groups = Cluster::topic_route(*server, &self.name)?;
@@ -169,6 +171,7 @@ struct MetadataTable {
     /// The table's data version. It is null for consumer offsets in RocketMQ 4.9.
     #[serde(rename = "dataVersion", default)]
     version: Value,
+    /// The table's entries by name.
     #[serde(rename = "topicConfigTable", alias = "subscriptionGroupTable", alias = "offsetTable")]
     names: BTreeMap<String, Value>,
 }

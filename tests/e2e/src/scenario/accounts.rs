@@ -50,6 +50,7 @@ pub const ACL_CHANGED: Scenario = Scenario {
 /// The topic that has an ACL rule in examples/accounts.yaml.
 pub(super) const TOPIC: &str = "orders";
 pub(super) const TLS_SECRET_NAME: &str = "rocketmq-tls";
+/// The timeout for consumer offsets to replicate, for a renewed certificate to be served, and for toolbox commands.
 const WAIT_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The name and password in the Secret `rocketmq-admin`.
@@ -76,7 +77,7 @@ pub(super) fn install(
     Ok((release, authority))
 }
 
-/// Installs the example, and checks that valid clients succeed and invalid ones are rejected.
+/// Installs examples/accounts.yaml, and checks that valid clients succeed and invalid ones are rejected.
 pub(super) fn install_and_check_access(
     harness: &mut Harness,
     measured: &mut Measurements,
@@ -173,7 +174,8 @@ fn check_anonymous_rejected(release: &Release) -> Result<()> {
     }
 }
 
-/// Checks that NetworkPolicies expose only client ports. Name servers, controllers and replication have no ACL.
+/// Checks that NetworkPolicies expose only client ports.
+/// This matters because ACL does not protect name servers, controllers or replication.
 fn check_exposed_ports(release: &Release) -> Result<()> {
     let unrelated_pod = release.testbed.network.add_pod("stranger")?;
     for (component, port, is_open) in
@@ -236,7 +238,7 @@ fn run_in_toolbox(release: &Release, command: &str) -> Result<String> {
     })
 }
 
-/// Checks that a broker with an emptied store recreates its ACL users, which RocketMQ does not replicate.
+/// Checks that a broker recreates its ACL users after its store is emptied. RocketMQ does not replicate ACL users.
 fn check_acl_after_wipe(release: &Release, authority: &CertificateAuthority) -> Result<()> {
     let pod = faults::kill_master(release, BROKER_GROUP)?;
     let store = pod.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
@@ -244,7 +246,7 @@ fn check_acl_after_wipe(release: &Release, authority: &CertificateAuthority) -> 
     log_progress(&format!("the store of {} is empty", pod.name));
     pod.allow_restart();
     faults::await_healthy(release, BROKER_GROUP, 3)?;
-    // Replicas sync topics every ten seconds, separately from messages. A broker elected before that has no topics.
+    // Replicas sync topics every ten seconds, separately from messages. A broker elected earlier has no topics.
     std::thread::sleep(Duration::from_secs(25));
     let mut others = Vec::new();
     while faults::await_master(release, BROKER_GROUP)?.1.name != pod.name {

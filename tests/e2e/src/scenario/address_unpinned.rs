@@ -24,6 +24,7 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
+/// How long the external client is watched while the advertised node is off. None of its sends may succeed.
 const OUTAGE_TIME: Duration = Duration::from_secs(30);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -61,7 +62,7 @@ fn install_misplaced_brokers(harness: &Harness) -> Result<Release> {
     Ok(release)
 }
 
-/// Kills masters until the master runs on a node other than the one it advertises. Returns the advertised node.
+/// Forces failovers until the master advertises a node other than its own. Returns the advertised node.
 fn elect_misplaced_master(release: &Release) -> Result<&'static str> {
     for _ in 0..4 {
         let (address, pod) = faults::await_master(release, BROKER_GROUP)?;

@@ -12,7 +12,7 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::measured::Measurements;
 
-/// The wait for a committed consumer offset to reach the disk. Brokers persist consumer offsets every 5 s.
+/// The time for a committed consumer offset to reach the disk. Brokers persist consumer offsets every 5 s.
 const OFFSET_FLUSH_TIME: Duration = Duration::from_secs(6);
 
 /// How many times all servers are killed. Several rounds make it likelier that a kill interrupts a write: the

@@ -54,6 +54,7 @@ const BROKERS_PER_MODE: [(&str, usize); 3] = [("controller", 3), ("replicated", 
 
 const LANGUAGES: [&str; 3] = ["java", "spring", "go"];
 pub(super) const CLIENT_LOCATIONS: [Location; 2] = [Location::OtherNamespace, Location::External];
+/// The timeout for creating a test topic.
 pub(super) const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
 /// The time limit, in seconds, of a sample client that is expected to succeed.
 const TIME_LIMIT_SECONDS: u32 = 90;
@@ -81,7 +82,7 @@ impl Location {
     }
 }
 
-/// The settings for one run of the sample programs that `rmq client` generates for an example values file.
+/// The settings for one run of the sample clients. `rmq client` generates these programs from an example values file.
 pub(super) struct SampleClientRun<'a> {
     pub(super) release: &'a Release,
     pub(super) example: &'a str,
@@ -95,6 +96,7 @@ pub(super) struct SampleClientRun<'a> {
     pub(super) authority: Option<&'a CertificateAuthority>,
 }
 
+/// Runs the sample clients against brokers that advertise host names, before and after a failover.
 fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let clients = |hosts: &str, run_name| SampleClientRun {
@@ -127,6 +129,7 @@ fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Re
     Assertion::Unchanged.check(after == before, || "the Corefile is not what it was".to_owned())
 }
 
+/// Runs the sample clients against brokers that advertise node addresses, before and after a failover.
 fn run_with_node_addresses(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // This example uses the same node ports as the shared cluster.
     let release = harness.install_dedicated_cluster("mq", &["-f", "examples/by-address.yaml"], measured)?;
@@ -194,7 +197,7 @@ fn run_rmq(release: &Release, command: &str, extra_args: &[&str], stdin: &str) -
     manifest::run_rmq(&release.testbed.tools, &args, stdin)
 }
 
-/// Runs `rmq coredns merge` on a Corefile, loads the result into the running CoreDNS, and returns it.
+/// Runs `rmq coredns merge` on a Corefile, and loads the result into the running CoreDNS. Returns the merged Corefile.
 fn merge_and_load_corefile(release: &Release, corefile: &str, extra_args: &[&str]) -> Result<String> {
     let extra_args: Vec<&str> = extra_args.iter().copied().chain(["-"]).collect();
     let merged = run_rmq(release, "coredns merge", &extra_args, corefile)?;

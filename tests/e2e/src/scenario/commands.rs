@@ -74,7 +74,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Ok(())
 }
 
-/// The test of one install method, such as Helm. Its shell's working directory holds the files that the commands need.
+/// Tests one install method, such as Helm. The working directory of `shell` holds the files that the commands need.
 struct InstallTest<'a> {
     instructions: &'a InstallInstructions,
     method: &'a InstallMethod,
@@ -164,7 +164,7 @@ impl<'a> InstallTest<'a> {
         self.shell.run(&format!("kubectl apply --server-side -f {APPLICATION_CRD_FILE}"), 0)?;
         self.shell.run("kubectl wait --for condition=established --timeout=60s crd/applications.argoproj.io", 0)?;
         self.shell.run("kubectl create namespace argocd", 0)?;
-        // Negative control: the API server must reject a misspelt field, which proves that it validates the resource.
+        // Negative control: the API server must reject a misspelt field. This proves that the resource is validated.
         self.shell
             .run("sed 's/syncOptions/syncOption/' application.yaml | kubectl create --validate=strict -f -", 1)?;
         self.shell.run("kubectl create --validate=strict -f application.yaml", 0)?;
@@ -173,7 +173,7 @@ impl<'a> InstallTest<'a> {
         self.shell.run("kubectl apply --server-side -f manifests", 0).map(drop)
     }
 
-    /// Checks that every object that `rmq` renders for these values exists in the cluster.
+    /// Renders the values with `rmq`, and checks that every rendered object exists in the cluster.
     fn check_objects_exist(&self) -> Result<()> {
         let values = self.shell.dir.join("wanted.yaml");
         std::fs::write(&values, &self.instructions.values)?;

@@ -44,6 +44,7 @@ const CLUSTER_NAME: &str = "DefaultCluster";
 /// The time to wait for a leader controller. An election takes at most 10 s, but a two-core machine needs more.
 const ELECTION_TIMEOUT: Duration = Duration::from_mins(1);
 
+/// Empties the store of the leader controller, then kills the next leader while a client produces.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
@@ -79,7 +80,7 @@ const BROKER_EPOCH_LEAD: u32 = 8;
 /// The time for the controllers' epoch to catch up. Each broker restart increases the kubelet's back-off.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_mins(6);
 
-/// Within this time, a failing liveness probe would have restarted the controller.
+/// The time within which a failing liveness probe restarts a controller.
 const LIVENESS_WINDOW: Duration = Duration::from_secs(12);
 
 fn run_with_stale_epoch(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {

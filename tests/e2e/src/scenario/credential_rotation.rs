@@ -33,6 +33,7 @@ pub const SCENARIO: Scenario = Scenario {
 /// The ACL user name and password, as in the guide.
 const OLD_CREDENTIALS: [&str; 2] = ["orders", "0rders"];
 const NEW_CREDENTIALS: [&str; 2] = ["orders-2", "NEW-PASSWORD"];
+/// The timeout for one send, for the old ACL user to be rejected, and for a renewed certificate to be served.
 const TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -117,6 +118,7 @@ impl GuideRunner<'_> {
         self.write_file("values.yaml", &format!("{}\n{rest}acl: {acl}\n", self.small_values))
     }
 
+    /// Signs a new certificate, writes `tls.crt` and `tls.key`, and returns the Secret data.
     fn issue_certificate(&self, release: &Release, authority: &CertificateAuthority) -> Result<Value> {
         let data = authority.sign(&render_certificate(release)?)?;
         for name in ["tls.crt", "tls.key"] {

@@ -32,14 +32,15 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
-/// Each producer's topic, which also names it in the report. Through the proxies, Java uses remoting and Go uses gRPC.
+/// The topic of each producer. The report uses the topic as the producer's name.
+/// Through the proxies, Java uses remoting and Go uses gRPC.
 const TOPICS: [&str; 4] = ["java-direct", "java-proxy", "go-direct", "go-proxy"];
 
 /// The pause between two sends, as in the Go producers.
 const SEND_INTERVAL: Duration = Duration::from_millis(20);
 
-/// Clients refresh their routes every 30 s, so the pause in sending depends on when in that period a fault occurs.
-/// Each fault is therefore injected at three evenly spaced times of the period.
+/// The clients' route refresh interval. The pause in sending depends on when in this interval a fault occurs.
+/// Each fault is therefore injected at three evenly spaced offsets in the interval.
 const ROUTE_REFRESH_SECONDS: u64 = 30;
 const FAULT_OFFSETS_SECONDS: [u64; 3] = [5, 15, 25];
 
@@ -91,6 +92,7 @@ fn name_server_addresses(release: &Release) -> Vec<String> {
     addresses.map(|address| format!("{address}:{NAME_SERVER_PORT}")).collect()
 }
 
+/// Injects each master fault at each of the `FAULT_OFFSETS_SECONDS`, and waits for recovery after each.
 fn inject_faults(release: &Release, journals: &[PathBuf], measured: &mut Measurements) -> Result<Vec<Fault>> {
     let (begin, mut injected) = (Instant::now(), Vec::new());
     let await_all_producers = || {

@@ -9,7 +9,7 @@ use anyhow::Result;
 use crate::progress::log_progress;
 use crate::testbed::{NODES, SPARE_NODE, Testbed};
 
-/// A client log that was last written longer ago than this is unrelated to the failure, and is not printed.
+/// The maximum time since a client log's last write. An older log is unrelated to the failure, and is not printed.
 const MAX_LOG_AGE: Duration = Duration::from_mins(1);
 
 /// The number of lines to print from a client's log.

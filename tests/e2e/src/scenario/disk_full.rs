@@ -1,4 +1,4 @@
-//! Timer messages that become due while the broker's disk is full are delivered once it has room again.
+//! Timer messages become due while the broker's disk is full. They must be delivered once space is freed.
 
 use std::path::Path;
 use std::process::Command;
@@ -28,7 +28,7 @@ pub const SCENARIO: Scenario = Scenario {
 const VALUES: &str = "mode=standalone,broker.groups=1,namesrv.replicas=1,console.enabled=false,\
     broker.persistence.type=emptyDir,acceptKnownDataLoss=true";
 
-/// The disk usage to fill up to, in percent. A broker rejects writes above 90 %.
+/// The target disk usage, in percent. A broker rejects writes above 90 %.
 const DISK_FULL_PERCENT: u64 = 93;
 
 /// The time for a broker to notice its disk usage. It checks a minute after its start, and then every ten seconds.
@@ -70,6 +70,7 @@ fn is_writable(clients: &Traffic) -> Result<bool> {
     Ok(sent.acknowledged > 0)
 }
 
+/// Returns how many bytes must be written for the disk usage to reach `DISK_FULL_PERCENT`.
 fn bytes_until_full(directory: &Path) -> Result<u64> {
     let table =
         String::from_utf8(capture_stdout(Command::new("df").args(["-B1", "--output=size,used"]).arg(directory))?)?;

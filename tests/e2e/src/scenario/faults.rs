@@ -48,7 +48,7 @@ pub fn kill_master(release: &Release, group: &str) -> Result<Arc<PodHandle>> {
     Ok(pod)
 }
 
-/// Waits until `broker_count` brokers are registered, one of them is master, and, in controller mode, all are in sync.
+/// Waits until `broker_count` brokers are registered and one is master. In controller mode, all must also be in sync.
 pub fn await_healthy(release: &Release, group: &str, broker_count: usize) -> Result<()> {
     let outcome = release.with_admin_client(|cluster| cluster.wait_for_brokers(group, broker_count, REJOIN_TIMEOUT));
     Assertion::OneLeader.attribute_error(outcome)?;
@@ -115,7 +115,7 @@ pub fn stop_and_await_replacement(
     await_replacement(release, pod)
 }
 
-/// Deletes a Pod with these options, and checks that the broker exits on SIGTERM and closes its store.
+/// Deletes a Pod with these `DeleteOptions`, and checks that the broker exits on SIGTERM and closes its store.
 pub fn delete_pod_gracefully(
     release: &Release,
     pod: &PodHandle,
@@ -152,7 +152,7 @@ pub fn await_all_rollouts(release: &Release) -> Result<()> {
     capture_stdout(kubectl.args(["-l", "app.kubernetes.io/component notin (console,exporter)"])).map(drop)
 }
 
-/// Fails unless `kubectl rollout status` blocks for a component, as it must while one of its Pods is down.
+/// Fails unless `kubectl rollout status` blocks for a component. The command must block while a Pod is down.
 pub fn ensure_rollout_blocks(release: &Release, component: &str) -> Result<()> {
     wait_for("rollout that waits", Duration::from_secs(20), || {
         Ok(kubectl_rollout(release, component, &["status", "--timeout=5s"]).is_err().then_some(()))

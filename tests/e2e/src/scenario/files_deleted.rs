@@ -28,8 +28,8 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
     "controller mode on 5.5.0: `files-deleted` for a replica, which is then needed for a failover",
 );
 
-/// Commit log files of 1 MiB, which may be deleted at any hour. The minimum retention is one hour, so the test
-/// backdates the files.
+/// Arguments that make commit log files 1 MiB in size, and allow their deletion at any hour of the day.
+/// The minimum retention is one hour, so the test backdates the files.
 const SHORT_RETENTION_ARGS: [&str; 6] = [
     "--set",
     "broker.config.mappedFileSizeCommitLog=1048576",
@@ -42,6 +42,7 @@ const SHORT_RETENTION_ARGS: [&str; 6] = [
 /// The number of messages to send. At about 500 bytes each, they fill three commit log files.
 const MESSAGE_COUNT: u32 = 7_000;
 
+/// How far the test backdates commit log files, so that retention deletes them.
 const FILE_AGE: Duration = Duration::from_hours(5);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {

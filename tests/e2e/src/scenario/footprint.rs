@@ -35,8 +35,11 @@ pub const SCENARIO: Scenario = Scenario {
 
 const ACL_TLS_VALUES: &str = "acl.enabled=true,acl.adminSecret=rocketmq-admin,tls.enabled=true,tls.issuer=company";
 
+/// The peak RSS budget of one coordinator sidecar.
 const MAX_MEBIBYTES: u64 = 96;
+/// The average CPU budget of one coordinator sidecar.
 const MAX_MILLICORES: f64 = 15.0;
+/// The CPU limit of each sidecar during the starvation phase.
 const STARVED_MILLICORES: u32 = 1;
 
 /// The length of each phase: warm-up, measurement, full load and starvation.
@@ -137,6 +140,7 @@ fn check_memory_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Re
     Assertion::Footprint.check(peaks.iter().all(|peak| *peak <= MAX_MEBIBYTES), || text)
 }
 
+/// Limits each sidecar to `STARVED_MILLICORES` for one phase. Fails if no sidecar was throttled.
 fn throttle_cpu(sidecars: &[Vec<Pid>]) -> Result<()> {
     let controllers = sidecars.iter().map(|sidecar| CpuCgroup::from_process(sidecar[0])).collect::<Result<Vec<_>>>()?;
     controllers.iter().try_for_each(|cpu| cpu.set_limit(Some(STARVED_MILLICORES)))?;

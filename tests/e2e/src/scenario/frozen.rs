@@ -33,7 +33,7 @@ const RENDER_ARGS: [&str; 2] = ["--set", "tls.enabled=true,tls.issuer=company,br
 /// twice, and then the termination grace period must pass.
 const RESTART_TIMEOUT: Duration = Duration::from_mins(8);
 
-/// Long enough for several iterations of the coordinator sidecar's polling loop.
+/// The time to wait for the coordinator sidecar to react. It covers several iterations of the sidecar's polling loop.
 const COORDINATOR_REACTION_TIME: Duration = Duration::from_secs(15);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -65,8 +65,8 @@ fn check_brokers_read_only(release: &Release) -> Result<()> {
     })
 }
 
-/// Checks that hour-old switchover requests cause no election. The requests are written to the key-value store of each
-/// name server, with different timestamps, for the former and the current master.
+/// Checks that hour-old switchover requests cause no election. Writes one request for the former master and one for
+/// the current master to each name server's key-value store. Each name server gets a different timestamp.
 fn check_stale_switchover_ignored(release: &Release, former_master: &str) -> Result<()> {
     let epoch = group_state(release, BROKER_GROUP)?.master_epoch;
     let (current, _) = faults::await_master(release, BROKER_GROUP)?;

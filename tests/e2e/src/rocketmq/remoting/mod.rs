@@ -49,7 +49,7 @@ pub enum RequestCode {
     UpdateConsumerGroup = 200,
     /// Lists a broker's consumer groups.
     AllConsumerGroups = 201,
-    /// A broker's role and replication state.
+    /// Returns a broker's role and replication state.
     HaStatus = 907,
     /// Asks a controller to elect a specific broker as master.
     ElectMaster = 1002,
@@ -238,6 +238,7 @@ fn read_bytes(stream: &mut impl Read, count: u32) -> Result<Vec<u8>> {
     Ok(bytes)
 }
 
+/// Returns the remaining time. Fails if the deadline has passed.
 fn time_until(deadline: Instant) -> Result<Duration> {
     let remaining = deadline.saturating_duration_since(Instant::now());
     ensure!(!remaining.is_zero(), "no answer in time");

@@ -27,12 +27,15 @@ use crate::sandbox::mount_tmpfs;
 /// The tmpfs options of each broker's disk.
 const DISK_TMPFS_OPTIONS: &str = "size=512m";
 
-/// The disk usage to fill up to: above the alert's threshold, and below the ratio at which a broker rejects writes.
+/// The target disk usage. It is above the alert's threshold, but below the ratio at which a broker rejects writes.
 const DISK_FULL_RATIO: f64 = 0.87;
 
+/// The timeout for creating the test topic.
 const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
-/// How long a healthy cluster is watched: longer than any alert's `for` (ten minutes, shortened tenfold) plus a scrape.
+/// How long a healthy cluster is watched for false alerts. This exceeds the longest `for` duration plus one scrape.
+/// That duration is ten minutes, which the test shortens to one.
 const NO_ALERT_PERIOD: Duration = Duration::from_secs(66);
+/// The time to wait for the expected alerts to fire.
 const FIRING_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// The name and severity of an expected alert.
@@ -141,14 +144,15 @@ fn disk_usage_ratio(dir: &Path) -> Result<f64> {
     Ok(1.0 - disk.blocks_free() as f64 / disk.blocks() as f64)
 }
 
-/// A running Prometheus, and the alerts that the faults injected so far allow to fire.
+/// Watches the alerts of a running Prometheus.
 struct AlertWatcher {
     prometheus: Prometheus,
+    /// The alerts that may fire because of the faults injected so far.
     allowed: Vec<ExpectedAlert>,
 }
 
 impl AlertWatcher {
-    /// Returns the firing alerts. Fails if an alert fires that no injected fault explains.
+    /// Returns the firing alerts. Fails if one of them is not in `allowed`.
     fn firing_alerts(&self) -> Result<BTreeSet<Alert>> {
         let firing = self.prometheus.firing_alerts()?;
         let is_allowed = |alert: &Alert| self.allowed.contains(&(&alert.name, &alert.severity));

@@ -73,7 +73,7 @@ fn check_missing_series_detected(prometheus: &Prometheus, queries: &[String]) ->
         .check(failed == Some(Assertion::Series), || "a series that does not exist is not missed".to_owned())
 }
 
-/// Waits until there is a sample of every series that the queries name.
+/// Waits until Prometheus has a sample of every metric in the queries.
 fn await_all_series(prometheus: &Prometheus, queries: &[String], timeout: Duration) -> Result<()> {
     let names = metric_names(queries);
     let mut missing = names.clone();

@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use serde_json::Value;
 
-/// Fails if a rendered field is missing or different in the live object, which Argo CD would show as a diff.
+/// Fails if a rendered field is missing or different in the live object. Argo CD would show such a field as a diff.
 pub fn ensure_fields_match(rendered: &[Value], live: &[Value]) -> Result<()> {
     let pairs = rendered.iter().zip(live);
     let differences: Vec<String> = pairs.flat_map(|(rendered, live)| differences(rendered, live)).collect();
@@ -11,7 +11,7 @@ pub fn ensure_fields_match(rendered: &[Value], live: &[Value]) -> Result<()> {
     Ok(())
 }
 
-/// Returns where a live object differs from what was rendered.
+/// Describes each rendered field that is missing or different in the live object.
 pub fn differences(rendered: &Value, live: &Value) -> Vec<String> {
     let mut mismatches = Vec::new();
     let name = format!("{} {}", rendered["kind"], rendered["metadata"]["name"]);
@@ -38,7 +38,7 @@ fn collect_mismatches(rendered: &Value, live: &Value, path: &str, mismatches: &m
 
 /// Fails if a second apply has removed or changed a field, or updated its `managedFields` entry.
 ///
-/// Fields that controllers add in between are ignored.
+/// Ignores fields that controllers add between the two applies.
 pub fn ensure_same(before: &[Value], after: &[Value]) -> Result<()> {
     for (before, after) in before.iter().zip(after) {
         let (before, after) = (without_server_fields(before), without_server_fields(after));

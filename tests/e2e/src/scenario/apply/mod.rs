@@ -1,5 +1,5 @@
-//! The API server accepts every example without warnings. Applying it again changes nothing, and it can be updated in
-//! place.
+//! The API server accepts every example without warnings. Applying an example again changes nothing.
+//! Every example can be updated in place.
 //!
 //! All nodes are cordoned, so that no Pod starts: only the objects are checked.
 
@@ -43,7 +43,7 @@ pub const ALL_EXAMPLES_SCENARIO: Scenario = Scenario {
     run: |harness, measured| run(harness, measured, 1),
 };
 
-/// Applies every example to an empty namespace, and one in every `sample_interval` also to a non-empty namespace.
+/// Applies every example to an empty namespace. Also applies every `sample_interval`-th example to a non-empty one.
 fn run(harness: &mut Harness, measured: &mut Measurements, sample_interval: usize) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
@@ -91,6 +91,7 @@ fn apply_to_empty_namespace(testbed: &Testbed, example: &str, namespace: &str) -
     testbed.drain_namespace(namespace)
 }
 
+/// Applies an example to a namespace that has unrelated objects. Checks a second apply and in-place updates.
 fn apply_to_used_namespace(testbed: &Testbed, example: &str, namespace: &str) -> Result<()> {
     let objects = manifest::render(&testbed.tools, Release::DEFAULT_NAME, namespace, &["-f", example])?;
     testbed.create_namespace_for(&objects, namespace)?;
@@ -115,7 +116,7 @@ fn create_unrelated_objects(testbed: &Testbed, namespace: &str) -> Result<()> {
     apply(testbed.client(), &others)
 }
 
-/// Applies all objects, and returns the rejected ones with the API server's reasons.
+/// Applies all objects. Returns the API server's reason for each rejected object, by the object's kind and name.
 pub fn apply_collecting_rejections(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, String>> {
     let mut rejected = BTreeMap::new();
     for object in objects {
@@ -136,7 +137,7 @@ pub fn apply(client: &Client, objects: &[Value]) -> Result<()> {
     Ok(())
 }
 
-/// Runs `kubectl apply`, with unknown fields and warnings as errors.
+/// Runs `kubectl apply`. Fails on an unknown field or a warning.
 fn kubectl_apply(testbed: &Testbed, objects: &[Value]) -> Result<()> {
     let mut kubectl = testbed.kubectl();
     kubectl.args(["apply", "--server-side", "--validate=strict", "--warnings-as-errors", "-f", "-"]);

@@ -54,6 +54,7 @@ fn apply_and_list_rejected(control_plane: &ControlPlane, objects: &[Value]) -> R
     Ok(rejected.into_keys().collect())
 }
 
+/// Returns true if a Service has a node port outside the default range.
 fn has_invalid_node_port(object: &Value) -> bool {
     let ports = object["spec"]["ports"].as_array().into_iter().flatten();
     ports.filter_map(|port| port["nodePort"].as_u64()).any(|port| !(30_000..=32_767).contains(&port))

@@ -13,7 +13,7 @@ use crate::scenario::traffic::Traffic;
 /// How long producers get to find the new master before the old master restarts.
 const RESUME_TIME: Duration = Duration::from_secs(15);
 
-/// Kills the master, notes whether a replica is elected and producers resume, and restarts the old master.
+/// Kills the master and later restarts it. Records in `notes` whether a replica is elected and producers resume.
 ///
 /// Producers need not resume: with `acknowledge: twoCopies`, a group of two brokers rejects sends while one is down.
 pub fn test_failover(

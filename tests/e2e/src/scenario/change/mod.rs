@@ -65,7 +65,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&old)
 }
 
-/// A trial of a values change on a cluster under load, with the observations collected for the report.
+/// Tests a values change on a cluster under load. `notes` collects the observations for the report.
 struct ValuesChangeTest<'a, 'b> {
     traffic: Traffic<'a>,
     on_rejection: OnRejection,
@@ -103,6 +103,8 @@ impl ValuesChangeTest<'_, '_> {
         await_replicas_in_sync(release)
     }
 
+    /// Applies the objects and records rejections in `notes`. `on_rejection` decides what happens to a
+    /// rejected StatefulSet.
     fn apply(&mut self, release: &Release) -> Result<()> {
         let client = release.testbed.client();
         for (name, reason) in apply_collecting_rejections(client, &release.objects)? {

@@ -12,7 +12,7 @@ use crate::manifest;
 use crate::progress::log_progress;
 use crate::release::Release;
 
-/// A rollout has stalled when no Pod is created or becomes ready for the first time within this period.
+/// A rollout has stalled after this long without progress. Progress is a new Pod, or a Pod that first becomes ready.
 const STALL_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// The wall-clock limit for any rollout, however busy the machine is.
@@ -21,7 +21,7 @@ const ROLLOUT_TIMEOUT: Duration = Duration::from_mins(10);
 /// The test kubelet has no images for these components.
 const COMPONENTS_WITHOUT_IMAGES: [&str; 2] = ["console", "exporter"];
 
-/// Returns how long the rollout took, or the state in which it stalled.
+/// Waits for the rollout and returns its duration. The inner `Err` describes the state in which the rollout stalled.
 pub fn watch_rollout(release: &Release) -> Result<Result<Duration, String>> {
     let begin = Instant::now();
     let mut stall = Deadline::new(STALL_TIMEOUT);

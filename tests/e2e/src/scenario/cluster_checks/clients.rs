@@ -59,7 +59,8 @@ fn external_client_kind(context: &CheckContext) -> Result<ClientKind> {
     Ok(ClientKind::External { name_servers: name_servers.join(";"), hosts })
 }
 
-/// Sends until one message is acknowledged, then a batch that must not fail. Returns the file that lists the batch.
+/// Retries until one message is acknowledged. Then sends a batch, all of which must be acknowledged.
+/// Returns the file that lists the acknowledged messages.
 fn send_test_messages(driver: &Driver, topic: &str) -> Result<PathBuf> {
     let begin = Instant::now();
     loop {

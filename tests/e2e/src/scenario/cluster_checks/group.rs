@@ -14,7 +14,7 @@ use crate::scenario::{faults, traffic};
 /// The time to wait for a master. An election takes 6 to 10 s.
 const ELECTION_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The time for the other name servers to report the brokers. A broker registers with all name servers at once.
+/// The time for all name servers to report the brokers, after the first has. A broker registers with all at once.
 const REGISTRATION_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The time for a restarted broker to rejoin its group. A broker registers immediately after it starts.

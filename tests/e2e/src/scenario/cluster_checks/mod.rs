@@ -1,7 +1,7 @@
 //! The checks of the mutation tests. They run on a correct cluster and on each mutant (a cluster with one fault).
 //!
 //! Each check has one named assertion. The first failure ends the sequence, because later checks depend on earlier
-//! checks. A check that some mutant must fail has a short timeout, which the correct cluster still meets easily. The
+//! checks. Checks that detect a mutant have short timeouts, which the correct cluster still meets easily. The
 //! other checks have generous timeouts for busy machines.
 
 mod clients;
@@ -34,7 +34,7 @@ struct CheckContext<'a> {
     /// The number of brokers in the only group.
     broker_count: usize,
     topic: String,
-    /// The in-cluster client, and the file that lists its acknowledged messages, which the last check reads back.
+    /// The in-cluster client, and the file that lists its acknowledged messages. The last check reads them back.
     in_cluster_client: Option<(Traffic<'a>, PathBuf)>,
     /// The broker IDs and addresses from before any Pod was stopped. Empty without controllers.
     broker_ids_before: BTreeMap<u64, String>,

@@ -1,7 +1,7 @@
 //! Checks that each host name in the brokers' config resolves to its Pod, even before the Pod is ready.
 //!
 //! Brokers need each other's names to elect a master. CoreDNS caches positive and negative responses for seconds, so
-//! the time of publication is checked in the `EndpointSlices` instead.
+//! this module uses `EndpointSlices`, not DNS, to check when a name is published.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -18,6 +18,7 @@ use crate::process::wait_for;
 /// The time for a host name to resolve. CoreDNS caches responses for 5 s.
 const RESOLVE_TIMEOUT: Duration = Duration::from_secs(20);
 
+/// The time for a Pod to appear in an `EndpointSlice`.
 const PUBLISH_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The key that lists the Raft peers, as `id-host:port;id-host:port`.

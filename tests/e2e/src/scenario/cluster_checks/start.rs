@@ -21,7 +21,7 @@ const EXEC_TIMEOUT: Duration = Duration::from_secs(25);
 /// generous, because no mutation test expects this check to fail.
 const PORT_TIMEOUT: Duration = Duration::from_mins(2);
 
-/// The time from the registration of all brokers until they are in sync.
+/// The time for all Pods to become ready after the brokers have registered. A broker must first be in sync.
 const READY_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The path of the broker's store.

@@ -16,6 +16,7 @@ use crate::scenario::harness::BROKER_GROUP;
 /// grace period, a faulty broker that ignores SIGTERM would delay the test by 120 s.
 const GRACE_SECONDS: u32 = 25;
 
+/// The time for the replacement of a controller Pod to become ready.
 const REPLACE_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The time for messages to become readable. A re-elected master first rebuilds its consume queues from the commit log.
@@ -39,7 +40,7 @@ pub(super) fn replace_controller_pods(context: &mut CheckContext) -> Result<()> 
 
 /// Deletes a broker Pod, and checks that the broker exits on SIGTERM and closes its store.
 ///
-/// A replica is stopped if there is one, which saves the time of an election.
+/// Prefers a replica to the master, so that the test need not wait for an election.
 pub(super) fn check_clean_shutdown(context: &mut CheckContext) -> Result<()> {
     let (_, master) = faults::await_master(context.release, BROKER_GROUP)?;
     let replica = context.brokers().into_iter().rfind(|pod| pod.uid != master.uid);

@@ -41,6 +41,7 @@ pub fn check_custom_manifests(fixture: &Fixture, names: &[BrokerName]) -> Result
     Ok(())
 }
 
+/// Checks that the `coredns-custom` ConfigMap makes the brokers' names resolve, and changes no unrelated response.
 fn check_imported_config(fixture: &Fixture, names: &[BrokerName], distribution: &str, strategy: &str) -> Result<()> {
     let output = run_coredns_custom(fixture, distribution, strategy)?;
     let object = parse_manifest(fixture, &output)?;
@@ -57,6 +58,7 @@ fn check_imported_config(fixture: &Fixture, names: &[BrokerName], distribution: 
     ensure_same_responses(&before, &unrelated_responses(&server)?)
 }
 
+/// Checks that the replacement Corefile makes the brokers' names resolve, and changes no unrelated response.
 fn check_replaced_corefile(fixture: &Fixture, names: &[BrokerName], distribution: &str, strategy: &str) -> Result<()> {
     let output = run_coredns_custom(fixture, distribution, strategy)?;
     let corefile = match distribution {

@@ -31,6 +31,7 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 const NAMESPACE: &str = "names";
+/// The time for CoreDNS to sync with the API server.
 const SYNC_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The fixture that all parts of the scenario share.
@@ -60,7 +61,7 @@ fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
 }
 
 impl<'a> Fixture<'a> {
-    /// Applies only the Services of examples/three-nodes.yaml (DNS needs no Pods), and starts the upstream resolver.
+    /// Applies the Services of examples/three-nodes.yaml, and starts the upstream resolver. DNS needs no Pods.
     fn new(harness: &'a Harness) -> Result<Self> {
         let testbed = &harness.testbed;
         let release = Release::prepare(testbed, NAMESPACE, &["-f", "examples/three-nodes.yaml"], |objects| {
@@ -82,7 +83,8 @@ impl<'a> Fixture<'a> {
         NODES.into_iter().enumerate().map(name).collect()
     }
 
-    /// Starts CoreDNS with these config files, including `Corefile`, and waits until it has synced with the API server.
+    /// Starts CoreDNS, and waits until it has synced with the API server.
+    /// `files` are (name, content) pairs, and must include `Corefile`.
     fn start_coredns(&self, name: &str, files: &[(&str, &str)]) -> Result<Server> {
         let server = Server::start(self.testbed, name, files, Some(self.upstream.address()))?;
         wait_for(&format!("Service of the API server in CoreDNS {name}"), SYNC_TIMEOUT, || {

@@ -15,8 +15,9 @@ pub fn check_node_local_dns(fixture: &Fixture, names: &[BrokerName]) -> Result<(
     Assertion::DnsName.attribute_error(check_forwarding(fixture, names).context("NodeLocal DNSCache"))
 }
 
+/// Checks that the cache forwards queries for the brokers' names only after `rmq coredns merge --nodelocaldns`.
 fn check_forwarding(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
-    // Use the Corefile of Alibaba Cloud ACK, because it logs every query, which shows what the cache forwards.
+    // Use the Corefile of Alibaba Cloud ACK, because it logs every query. The log shows what the cache forwards.
     let rmq_output = fixture.rmq_output(&["merge", "-"], &fixture.read_stock_corefile("ack")?)?;
     let central_dns = fixture.start_coredns("central", &[("Corefile", &rmq_output)])?;
     ensure_resolution(&central_dns, names, ExpectedResolution::Nodes)?;

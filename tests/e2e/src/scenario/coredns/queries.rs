@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 use super::BrokerName;
 use super::server::Server;
 
-/// Queries that are unrelated to the brokers' names.
+/// Queries that are unrelated to the brokers' names, each as (name, record type).
 const UNRELATED_QUERIES: [(&str, &str); 10] = [
     ("kubernetes.default.svc.cluster.local", "A"),
     ("kubernetes.default.svc.cluster.local", "AAAA"),
@@ -60,7 +60,7 @@ pub fn ensure_same_responses(before: &[DnsResponse], after: &[DnsResponse]) -> R
     Ok(())
 }
 
-/// Fails unless the responses to the unrelated queries are those of a working cluster DNS.
+/// Fails unless the responses to `UNRELATED_QUERIES` show a working cluster DNS.
 pub fn ensure_dns_healthy(unrelated_responses: &[DnsResponse]) -> Result<()> {
     let response_for = |name: &str| {
         UNRELATED_QUERIES
@@ -112,7 +112,7 @@ pub fn ensure_resolution(server: &Server, names: &[BrokerName], resolution: Expe
     Ok(())
 }
 
-/// Fails unless the reverse lookup of a node address returns the broker's name exactly when `expected` is true.
+/// Does a reverse lookup of the broker's node address. `expected` says whether it must return the broker's name.
 pub fn check_reverse_lookup(server: &Server, broker: &BrokerName, expected: bool) -> Result<()> {
     let reverse = reverse_dns_name(broker.node);
     let response = server.query(&reverse, "PTR")?;

@@ -31,12 +31,13 @@ pub struct Server {
 }
 
 impl Server {
-    /// Starts CoreDNS with these config files, including `Corefile`, and waits until it responds.
+    /// Starts CoreDNS and waits until it responds. `files` are (name, content) pairs, and must include `Corefile`.
+    /// `upstream` is the resolver to list in the container's /etc/resolv.conf.
     pub fn start(testbed: &Testbed, name: &str, files: &[(&str, &str)], upstream: Option<Ipv4Addr>) -> Result<Self> {
         Self::start_with_templates(testbed, name, &|_| to_owned_pairs(files), upstream)
     }
 
-    /// Like [`Self::start`], with files that depend on the server's address.
+    /// Starts CoreDNS like [`Self::start`], but calls `files` with the server's address to get the config files.
     pub fn start_with_templates(
         testbed: &Testbed,
         name: &str,
@@ -61,6 +62,7 @@ impl Server {
         Ok(server.log_tail())
     }
 
+    /// Starts CoreDNS without waiting for it to respond.
     fn launch(
         testbed: &Testbed,
         name: &str,

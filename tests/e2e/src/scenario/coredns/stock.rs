@@ -14,9 +14,10 @@ use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::report::assertion::Assertion;
 
-/// A default Corefile, the merge strategies that work for it, and the strategies that `rmq` rejects, with error codes.
+/// A distribution's default Corefile, with the expected result of each merge strategy.
 struct StockCorefile {
     name: &'static str,
+    /// The merge strategies that work for this Corefile.
     strategies: &'static [&'static str],
     /// Each strategy that `rmq` rejects, with its error code.
     rejected_strategies: &'static [(&'static str, &'static str)],
