@@ -44,7 +44,7 @@ const CLUSTER_NAME: &str = "DefaultCluster";
 /// The time to wait for a leader controller. An election takes at most 10 s, but a two-core machine needs more.
 const ELECTION_TIMEOUT: Duration = Duration::from_mins(1);
 
-/// Empties the store of the leader controller, then kills the next leader while a client produces.
+/// Empties the store of the leader controller, then kills the next leader and the master while a client produces.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
