@@ -120,20 +120,20 @@ impl Service {
         is_same_namespace && !self.selector.is_empty() && self.selector.iter().all(has)
     }
 
-    /// Returns the Pod ordinal, if the Service selects a single Pod by name.
+    /// If the Service selects one Pod of `workload` by name, returns the ordinal of that Pod.
     pub fn ordinal(&self, workload: &Workload) -> Option<u32> {
         workload.ordinal(self.selector.get(POD_NAME)?)
     }
 }
 
 impl Ingress {
-    /// The kinds that route external traffic to Services, in Kubernetes, Gateway API, Traefik, `OpenShift`, Contour and
-    /// Istio.
+    /// The resource kinds that route external traffic to Services. They come from Kubernetes, Gateway API, Traefik,
+    /// `OpenShift`, Contour and Istio.
     pub(super) const ROUTE_KINDS: [&str; 7] =
         ["Ingress", "HTTPRoute", "GRPCRoute", "IngressRoute", "Route", "HTTPProxy", "VirtualService"];
 
-    /// Reads a route. If the route requires authentication, `services` stays empty. Each route kind configures
-    /// authentication differently, so it is detected by keywords such as `auth`.
+    /// Reads a route. If the route requires authentication, `services` stays empty. Authentication is detected by
+    /// keywords such as `auth`, because each route kind configures it differently.
     pub(super) fn new(object_path: ObjectPath, identity: Identity, node: &Node) -> Self {
         let annotations = FieldPath::from(["metadata", "annotations"]);
         let entries = node.at(&annotations).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);

@@ -13,7 +13,7 @@ use crate::yaml::{FieldPath, Node, Value};
 /// The API group of the RocketMQ operator.
 pub(super) const OPERATOR_API_GROUP: &str = "rocketmq.apache.org";
 
-/// The operator's kinds, each with its role and its image field.
+/// The operator's resource kinds, each with its role and the name of the field that holds its image.
 const RESOURCE_KINDS: [(&str, Role, &str); 4] = [
     ("NameService", Role::NameServer, "nameServiceImage"),
     ("Broker", Role::Broker, "brokerImage"),
@@ -69,7 +69,7 @@ impl OperatorManaged {
         })
     }
 
-    /// Returns the names of the Pods of a group, the master first.
+    /// Returns the Pod names of a broker group, starting with the master. `name` is the name of the custom resource.
     pub fn pods(&self, name: &str, group: u32) -> Vec<String> {
         let replicas = (1..=self.replicas).map(|replica| format!("{name}-{group}-replica-{replica}-0"));
         [format!("{name}-{group}-master-0")].into_iter().chain(replicas).collect()

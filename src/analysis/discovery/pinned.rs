@@ -10,7 +10,7 @@ use crate::yaml::{FieldPath, Node};
 /// The label that holds the name of a node.
 pub(super) const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
-/// The node of each local `PersistentVolume`, by the namespace and name of the PVC that it is reserved for.
+/// Maps `NAMESPACE/NAME` of a PVC to the node of the local `PersistentVolume` that is reserved for it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LocalVolumeNodes(BTreeMap<String, String>);
 
@@ -24,7 +24,8 @@ impl LocalVolumeNodes {
         Some(())
     }
 
-    /// A `claimRef` without a namespace matches every namespace.
+    /// Returns the node of the volume that is reserved for a PVC. A `claimRef` without a namespace matches every
+    /// namespace.
     fn node_of_pvc(&self, namespace: Option<&str>, pvc: &str) -> Option<&str> {
         namespace
             .into_iter()
@@ -40,7 +41,7 @@ pub(super) fn required_node(spec: PodSpec<'_>) -> Option<String> {
     pinned.and_then(Node::as_str).map(str::to_owned).or_else(|| only_node(allowed_nodes(spec)?))
 }
 
-/// Returns the nodes to which required node affinity restricts Pods by name.
+/// Returns the node names that required node affinity allows; `None` unless it lists nodes by name.
 pub(super) fn allowed_nodes(spec: PodSpec<'_>) -> Option<Vec<String>> {
     nodes_by_name(spec.at(&FieldPath::from([
         "affinity",
@@ -53,7 +54,7 @@ fn only_node(mut nodes: Vec<String>) -> Option<String> {
     nodes.pop().filter(|_| nodes.is_empty())
 }
 
-/// Returns the nodes that a node selector admits, if each of its terms lists them by name.
+/// Returns the node names that a node selector allows; `None` unless every term lists nodes by name.
 fn nodes_by_name(selector: &Node) -> Option<Vec<String>> {
     let lists_names = |rule: &&Node| {
         let text = |field| rule.get(field).and_then(Node::as_str);

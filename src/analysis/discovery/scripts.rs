@@ -7,11 +7,11 @@ use crate::diagnostic::source::{Location, Sources, Span};
 use crate::k8s::view::{self, PodSpec};
 use crate::yaml::Node;
 
-/// The shell code in the Pod of a component that is visible in the manifests.
+/// The shell code of a component's Pod, as far as the manifests show it.
 #[derive(Clone, Debug, Default)]
 pub struct Scripts {
-    /// The arguments of init containers, `postStart` hooks and the component's container, and the scripts in the
-    /// Pod's `ConfigMaps`.
+    /// The script texts. They come from the Pod's `ConfigMaps`, and from the arguments of init containers, `postStart`
+    /// hooks and the component's container.
     texts: Vec<Fact<String>>,
     /// The text of the `ConfigMap` script that the container runs as its main command, if any.
     pub started: Option<Fact<String>>,
@@ -104,7 +104,7 @@ fn here_document_delimiter(line: &str) -> Option<&str> {
     rest.split([' ', '-', '\'', '"', '>', '\\']).find(|word| !word.is_empty())
 }
 
-/// Returns the lines that `echo` and `printf` commands in this line redirect to files.
+/// Returns the lines of text that `echo` and `printf` commands in `line` write to files.
 fn echoed_lines(line: &str) -> Vec<String> {
     let text = |command: shell::Command| {
         let (first, rest) = command.words.split_first()?;
@@ -116,7 +116,7 @@ fn echoed_lines(line: &str) -> Vec<String> {
     texts.iter().flat_map(|text| text.split("\\n")).map(str::to_owned).collect()
 }
 
-/// Parses `key=value`, and locates it in the script.
+/// Parses `line` as `key=value`. The entry gets the location of that line in `script`.
 fn parse_config_entry(sources: &Sources, script: &Fact<String>, line: &str) -> Option<ConfigEntry> {
     let (key, value) = line.split_once('=').map(|(key, value)| (key.trim(), value.trim()))?;
     if !key.starts_with(|first: char| first.is_ascii_lowercase())

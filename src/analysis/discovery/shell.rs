@@ -55,7 +55,7 @@ pub fn read(text: &str) -> Script {
     parser.script
 }
 
-/// Commands that write no config file, unless their arguments name one.
+/// The commands that cannot write a config file, unless their arguments name such a file.
 const NON_WRITING_COMMANDS: [&str; 12] =
     ["cd", "chown", "date", "echo", "env", "exec", "exit", "export", "mkdir", "set", "sleep", "ulimit"];
 
@@ -89,6 +89,7 @@ impl Parser<'_> {
         self.rest().chars().next()
     }
 
+    /// Consumes `text` and returns true if the remaining input starts with it.
     fn skip_prefix(&mut self, text: &str) -> bool {
         let matches = self.rest().starts_with(text);
         self.offset += if matches { text.len() } else { 0 };

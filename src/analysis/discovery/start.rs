@@ -14,7 +14,7 @@ pub struct StartCommand {
     pub programs: Vec<Program>,
     /// The script of `sh -c`, if the container runs one.
     pub line: Option<ShellLine>,
-    /// True when there is a `command`; without one the image decides what runs.
+    /// True if the container sets `command`. Otherwise the image's entrypoint runs.
     pub has_command: bool,
     /// The `args` of a container without a `command`, which are passed to the image's entrypoint.
     pub entrypoint_words: Vec<String>,
@@ -126,7 +126,7 @@ impl StartCommand {
         Self { programs, line: Some(script_line), has_command, entrypoint_words: Vec::new(), is_idle }
     }
 
-    /// Sets `programs` to the server that the official image's entrypoint starts for an argument such as `broker`.
+    /// Sets `programs` as the official image's entrypoint would: a first argument such as `broker` starts that server.
     pub(super) fn apply_entrypoint(&mut self) {
         let Some((first, rest)) = self.entrypoint_words.split_first() else { return };
         let script = match first.as_str() {
@@ -142,6 +142,7 @@ impl StartCommand {
             .collect();
     }
 
+    /// Reads a command line that is not a `sh -c` script.
     fn from_arguments(words: Vec<String>, has_command: bool) -> Self {
         let programs = parse_program(&words)
             .map(|program| Program { is_last: true, ..program.split_arguments() })
@@ -257,6 +258,7 @@ fn lookup_role(table: &[(&str, Role)], word: &str) -> Option<Role> {
     table.iter().find(|(name, _)| *name == word).map(|(_, role)| *role)
 }
 
+/// Returns the RocketMQ program that one command starts, if any. Skips leading shells, wrappers and assignments.
 fn parse_program(words: &[String]) -> Option<Program> {
     let is_prefix = |word: &&String| {
         let is_known =

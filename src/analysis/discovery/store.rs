@@ -38,7 +38,7 @@ struct StoreResolver<'a> {
 }
 
 impl Inventory {
-    /// Returns a message that says why a restart loses a broker's messages or a controller's metadata, and the fix.
+    /// Explains why a restart loses a broker's messages or a controller's metadata. The message includes the fix.
     ///
     /// Returns `None` if the store is persistent, and for other roles.
     pub(super) fn restart_loss_reason(&self, component: &DiscoveredComponent, workload: &Workload) -> Option<Message> {
@@ -116,7 +116,7 @@ impl Inventory {
         }
     }
 
-    /// Returns the persistent directories with a Pod's messages and consumer offsets.
+    /// Returns the persistent directories that hold the messages and consumer offsets of the Pod `ordinal`.
     ///
     /// Each directory is identified by its backing storage and its path there, not by volume name or mount path.
     pub(crate) fn persistent_directories(&self, component: &DiscoveredComponent, ordinal: u32) -> Vec<String> {
@@ -136,8 +136,8 @@ impl Inventory {
         persistent
     }
 
-    /// Detects a persistent volume that is mounted at the wrong path. Returns its mount and the directory to which the
-    /// broker actually writes.
+    /// Detects a persistent volume that is mounted at the wrong path. Returns the mount, and the store directory that
+    /// the broker writes to instead.
     pub fn misplaced_volume<'a>(&self, component: &'a DiscoveredComponent) -> Option<(&'a Mount, String)> {
         let (container, workload) = (component.container.as_ref()?, self.workload(component)?);
         let store = StoreResolver::new(container, workload, false);
@@ -158,8 +158,8 @@ impl Inventory {
         volume::mount_of(&container.mounts, &directory).is_none().then_some((mount, root))
     }
 
-    /// Guesses the store mount when the config file is unknown: returns the only mount that could hold a broker's
-    /// messages.
+    /// Guesses the store mount if the config file is unknown. Returns `None` unless exactly one volume could hold the
+    /// broker's messages.
     pub fn likely_store<'a>(&self, component: &'a DiscoveredComponent) -> Option<&'a Mount> {
         let (container, workload) = (component.container.as_ref()?, self.workload(component)?);
         let store = StoreResolver::new(container, workload, false);
@@ -237,7 +237,8 @@ impl<'a> StoreResolver<'a> {
         [IMAGE_HOME, ROOT_HOME].into_iter().flat_map(below).collect()
     }
 
-    /// Returns the directories for messages and consumer offsets, or for controller metadata. An unknown one is `None`.
+    /// Returns a broker's message and consumer offset directories, or a controller's metadata directory. An entry is
+    /// `None` if that directory is unknown. `setting` looks up a config key.
     fn directories(&self, setting: impl Fn(&str) -> Option<String>) -> Vec<Option<String>> {
         let path = |key| setting(key).map(|path| path.trim().to_owned()).filter(|path| !path.is_empty());
         if self.is_controller {
@@ -264,7 +265,8 @@ impl<'a> StoreResolver<'a> {
         messages.into_iter().chain([below(&root, "config")]).collect()
     }
 
-    /// Returns why a directory does not survive a Pod restart.
+    /// Returns why a directory does not survive a Pod restart, or `None` if it survives. If `directory` is `None`,
+    /// checks the default directories.
     fn loss_reason(&self, directory: Option<String>, is_config_known: bool) -> Option<Message> {
         let is_config_known = is_config_known && directory.is_some();
         let candidates = directory.map_or_else(|| self.default_directories(), |directory| vec![directory]);
@@ -284,7 +286,7 @@ impl<'a> StoreResolver<'a> {
         }
     }
 
-    /// Returns why the store may not survive a restart, when no volume is mounted at a default path.
+    /// Returns why the store may not survive a restart. Used if no volume is mounted at a default store path.
     fn loss_reason_without_default_mount(&self) -> Option<Message> {
         let mut candidates = self.container.mounts.iter().filter(|mount| self.could_be_store(mount)).peekable();
         let Some(first) = candidates.peek().copied() else {

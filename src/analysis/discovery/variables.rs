@@ -6,8 +6,8 @@ use super::volume::POD_NAME_PLACEHOLDER;
 use crate::k8s::view::Container;
 use crate::yaml::Node;
 
-/// The environment variables whose values the manifest determines. In a value, [`POD_NAME_PLACEHOLDER`] represents the
-/// Pod name.
+/// The environment variables that have a known value in the manifest. In a value, [`POD_NAME_PLACEHOLDER`] represents
+/// the Pod name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Variables(BTreeMap<String, String>);
 
@@ -43,7 +43,8 @@ impl Variables {
         self.0.iter().find(|(name, _)| sets_key(name)).map(|(_, value)| value.as_str())
     }
 
-    /// Adds a variable that the image or the kubelet sets, unless the container sets it itself.
+    /// Adds a variable that the image or the kubelet sets. A variable of the same name in the manifest takes
+    /// precedence.
     pub fn preset(&mut self, name: &str, value: impl Into<String>) {
         self.0.entry(name.to_owned()).or_insert_with(|| value.into());
     }

@@ -20,7 +20,7 @@ pub struct Volume {
     pub size_limit: Option<Fact<u64>>,
     /// The storage request of the volume's PVC, in bytes.
     pub claim_size: Option<Fact<u64>>,
-    /// The identity of external storage: its server and path, or its volume ID.
+    /// The ID of `Remote` storage: its server and path, or its volume ID. Empty for other sources.
     pub address: String,
     /// The location of the volume's definition.
     pub location: Option<Location>,
@@ -70,7 +70,7 @@ pub struct Mount {
 /// The source of the file at a container path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FileSource<'a> {
-    /// A file of one of these `ConfigMaps`, by its path in the volume.
+    /// A file from one of these `ConfigMaps`. The string is the path of the file in the volume.
     ConfigMaps(&'a [ConfigMapSource], String),
     /// A file in a volume that is not backed by `ConfigMaps`.
     Volume(&'a Volume),
@@ -142,7 +142,7 @@ pub(super) fn volumes(object: &Node, pod: PodSpec<'_>) -> Vec<Volume> {
         let address = if source == VolumeSource::Remote { remote_storage_id(volume) } else { String::new() };
         Some(Volume { name, source, size_limit, claim_size: None, address, location: volume.location })
     });
-    // Kubernetes prefers a claim template to a volume of the same name.
+    // A `volumeClaimTemplates` entry overrides a volume of the same name, so it comes first.
     claims.chain(in_spec).collect()
 }
 
@@ -225,7 +225,7 @@ pub fn mount_of<'a>(mounts: &'a [Mount], path: &str) -> Option<&'a Mount> {
     mounts.iter().filter(contains_path).max_by_key(|mount| mount.path.len())
 }
 
-/// Returns a path relative to a directory that contains it; empty for the directory itself.
+/// Returns `path` relative to `directory`. The result is empty if they are equal, and `None` if `path` is outside.
 pub(super) fn relative_to<'a>(directory: &str, path: &'a str) -> Option<&'a str> {
     let rest = path.strip_prefix(directory.trim_end_matches('/'))?;
     if rest.is_empty() { Some(rest) } else { rest.strip_prefix('/') }
@@ -244,7 +244,8 @@ pub fn file_at<'a>(volumes: &'a [Volume], mounts: &[Mount], path: &str) -> FileS
     }
 }
 
-/// Returns a normalized absolute path. A relative path is resolved against `directory`; without one, returns `None`.
+/// Returns a normalized absolute path. Resolves a relative path against `directory`, and returns `None` if `directory`
+/// is `None`.
 pub fn absolute(path: &str, directory: Option<&str>) -> Option<String> {
     let joined = if path.starts_with('/') { path.to_owned() } else { format!("{}/{path}", directory?) };
     let mut segments: Vec<&str> = Vec::new();
@@ -258,7 +259,7 @@ pub fn absolute(path: &str, directory: Option<&str>) -> Option<String> {
     Some(format!("/{}", segments.join("/")))
 }
 
-/// Returns the working directory after a command, which may be a `cd`.
+/// Returns the working directory after `command` runs in `directory`. Only `cd` changes it. `None` means unknown.
 pub fn directory_after(directory: Option<String>, command: &[String]) -> Option<String> {
     match command {
         [first, target, ..] if first == "cd" => {

@@ -57,7 +57,7 @@ pub struct Workload {
     pub scaler: Option<Location>,
     /// The Pods that the RocketMQ operator generates, if the workload is one of the operator's custom resources.
     pub operated: Option<OperatorManaged>,
-    /// A message that says why a restart can lose stored data, and the fix; `None` if a restart is safe.
+    /// Why a restart can lose stored data, followed by the fix; `None` if a restart is safe.
     pub loss: Option<Message>,
 }
 
@@ -95,7 +95,8 @@ pub(super) fn index_by_mounted_map<'a>(workloads: impl Iterator<Item = &'a Workl
 }
 
 impl Workload {
-    /// Returns the Pod template of a workload with its path, or the object itself for a bare Pod.
+    /// Returns the field path and the YAML node of a workload's Pod template. For a bare Pod, the template is the
+    /// object itself.
     ///
     /// Jobs are excluded, because their Pods run to completion and so are not servers.
     pub(super) fn pod_template<'a>(object: &Object<'a>) -> Option<(FieldPath, &'a Node)> {
@@ -182,7 +183,7 @@ impl Workload {
         self.volumes.iter().find(|volume| volume.name == mount.volume)
     }
 
-    /// Returns true for a StatefulSet, whose Pods have stable names from `NAME-0` on.
+    /// Returns true for a StatefulSet. Its Pods have the stable names `NAME-0`, `NAME-1` and so on.
     pub fn is_stateful(&self) -> bool {
         self.kind() == Some(WorkloadKind::StatefulSet)
     }
@@ -222,7 +223,7 @@ impl Workload {
     }
 }
 
-/// Anti-affinity by any of these topology keys also puts Pods on different nodes.
+/// The topology keys for which Pod anti-affinity puts Pods on different nodes.
 const NODE_TOPOLOGY_KEYS: [&str; 3] =
     ["kubernetes.io/hostname", "topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
 
@@ -238,7 +239,8 @@ fn preferred_anti_affinity(pod_template: &Node) -> &[Node] {
     pod_template.at(&field).and_then(Node::as_sequence).unwrap_or_default()
 }
 
-/// Returns the selector of an anti-affinity term, if the term separates nodes and no other field narrows it.
+/// Returns the `labelSelector` of an anti-affinity term. Returns `None` if its `topologyKey` may not separate nodes, or
+/// if a field such as `namespaces` narrows the term.
 fn anti_affinity_selector(term: &Node) -> Option<Selector> {
     let separates_nodes =
         term.get("topologyKey").and_then(Node::as_str).is_some_and(|key| NODE_TOPOLOGY_KEYS.contains(&key));
@@ -248,6 +250,7 @@ fn anti_affinity_selector(term: &Node) -> Option<Selector> {
     if separates_nodes && !is_narrowed { term.get("labelSelector").and_then(Selector::from_node) } else { None }
 }
 
+/// Returns true if the Pod uses `dnsPolicy: ClusterFirst` (the default) and has no `dnsConfig`.
 fn has_cluster_dns(pod_template: &Node) -> bool {
     let field = |name: &str| {
         pod_template.get("spec").and_then(|spec| spec.get(name)).filter(|field| field.value != Value::Null)

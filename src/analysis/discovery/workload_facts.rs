@@ -9,10 +9,11 @@ use crate::yaml::{FieldPath, Node};
 /// Scheduling constraints and live status of a workload, which failure analysis needs.
 #[derive(Clone, Debug)]
 pub(super) struct WorkloadFacts {
-    /// The nodes to which node affinity restricts the workload's Pods by name.
+    /// The node names that required node affinity allows; `None` unless it lists nodes by name.
     allowed_nodes: Option<Vec<String>>,
     /// The selectors of the required Pod affinity terms whose topology key is the hostname.
     affinity_selectors: Vec<Selector>,
+    /// True if the Pods run `rmq`'s coordinator sidecar with all features enabled.
     has_coordinator: bool,
     /// The RocketMQ version in the workload's version label, if `rmq` rendered the workload.
     rendered_version: Option<Version>,
@@ -54,13 +55,13 @@ fn is_coordinator(container: Container<'_>) -> bool {
 fn ready_replicas(status: &Node) -> Option<u32> {
     let number = |field| status.get(field)?.scalar_to_string()?.parse::<u32>().ok();
     let is_observed = number("observedGeneration").is_some_and(|generation| generation > 0);
-    // A DaemonSet counts its Pods in other fields.
+    // A DaemonSet reports `numberReady` instead, so a missing `readyReplicas` does not mean 0.
     let is_counted = is_observed && status.get("numberReady").is_none();
     number("readyReplicas").or(is_counted.then_some(0))
 }
 
 impl Inventory {
-    /// Returns the nodes to which node affinity restricts the Pods by name; empty if there is no such restriction.
+    /// Returns the node names that required node affinity allows; empty unless it lists nodes by name.
     pub(crate) fn allowed_nodes(&self, workload: &Workload) -> &[String] {
         self.workload_facts
             .get(&workload.place)

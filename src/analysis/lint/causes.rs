@@ -26,7 +26,7 @@ pub fn root_causes(findings: &Diagnostics) -> Diagnostics {
     causes.cloned().collect()
 }
 
-/// Returns the first name that a message quotes: for a finding about a config line, its key.
+/// Returns the first name in backticks in the message. In a finding about a config line, that name is the key.
 fn first_quoted_name(finding: &Diagnostic) -> Option<&str> {
     finding.message.split('`').nth(1)
 }
@@ -37,8 +37,8 @@ pub(crate) fn is_about_address(finding: &Diagnostic) -> bool {
         || (finding.code == config_line::CODE && first_quoted_name(finding) == Some("brokerIP1"))
 }
 
-/// Returns a streaming version of [`root_causes`]: a predicate that accepts one finding per code and location. Call the
-/// predicate on the findings in their original order.
+/// Returns a predicate that filters like [`root_causes`], but compares only code and location. The predicate returns
+/// true for a finding to keep. Call it on the findings in their original order.
 pub(crate) fn root_cause_filter<I: Iterator<Item = (Code, Option<Location>)>>(
     findings: I,
 ) -> impl FnMut(Code, Option<Location>) -> bool + use<I> {
@@ -49,7 +49,7 @@ pub(crate) fn root_cause_filter<I: Iterator<Item = (Code, Option<Location>)>>(
     }
 }
 
-/// Returns a predicate that tests whether one of `findings` suppresses a finding with a given code and location.
+/// Returns a predicate over a code and a location. It returns true if one of `findings` suppresses such a finding.
 fn consequence_predicate<I: Iterator<Item = (Code, Option<Location>)>>(
     findings: I,
 ) -> impl Fn(Code, Option<Location>) -> bool + use<I> {

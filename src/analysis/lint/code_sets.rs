@@ -29,7 +29,7 @@ pub(super) const CLIENT_ADDRESS_CODES: [Code; 11] = [
     rules::broker_address::CODE,
 ];
 
-/// Rules for which a model check and a manifest check can report the same config line.
+/// Rules that can report one config line twice: from a model check and from a manifest check.
 pub(super) const DEDUPLICATED_CODES: [Code; 4] = [
     rules::unknown_broker_key::CODE,
     rules::broker_value_type::CODE,

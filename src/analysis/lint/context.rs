@@ -1,4 +1,4 @@
-//! The input of manifest checks: the RocketMQ servers, and indexes of the objects around them.
+//! The input of manifest checks: the RocketMQ servers, and indexes of the related objects.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use crate::k8s::documents::{Identity, Object, is_unrelated, may_contain_config_f
 use crate::rocketmq::Version;
 use crate::yaml::{Mapping, Node};
 
-/// The maximum number of same-role servers in a namespace that checks compare pairwise. A namespace with more is
+/// The limit for pairwise checks of the servers that share a role and a namespace. A namespace with more servers is
 /// assumed to hold several clusters.
 const MAX_SERVERS_PER_NAMESPACE: usize = 64;
 
@@ -27,7 +27,7 @@ pub(super) struct LintContext<'a> {
     pub(super) servers: Vec<Server<'a>>,
     /// The `ConfigMaps` with RocketMQ content that no Pod mounts.
     pub(super) unmounted: Vec<UnmountedConfigMap>,
-    /// The config files outside the manifests that no server is known to read.
+    /// The standalone config files that no server is known to read.
     pub(super) standalone_files: Vec<ServerConfig>,
     documents: &'a [Node],
     /// Indexes into `servers`, by workload, Service, role and namespace. An input can have thousands of each.
@@ -132,7 +132,7 @@ impl<'a> LintContext<'a> {
         self.servers_at(self.servers_by_role.get(&role))
     }
 
-    /// Returns the servers of a role that are in `namespace` or have no namespace; for `None`, those of all namespaces.
+    /// Returns the servers with this role that are in `namespace` or have no namespace. `None` matches every namespace.
     /// The result is empty if there are more than [`MAX_SERVERS_PER_NAMESPACE`].
     pub(super) fn servers_in_namespace<'s>(&'s self, namespace: Option<&'s str>, role: Role) -> Vec<&'s Server<'a>> {
         let all: &'s BTreeMap<Namespaced<'s, Role>, Vec<usize>> = &self.servers_by_namespace;
@@ -179,7 +179,7 @@ impl<'a> LintContext<'a> {
         find_by_name(&self.stateful_sets, namespace, name, |workload| &workload.identity)
     }
 
-    /// Returns the location of a field of a Service port, or of the port if the field is absent.
+    /// Returns the location of `field` in a Service port. Falls back to the port's location if the field is absent.
     pub(super) fn port_location(&self, service: &Service, port: &ServicePort, field: &str) -> Option<Location> {
         let node = self.object(&service.place)?.get("spec")?.items("ports").get(port.index)?;
         node.get(field).unwrap_or(node).location
@@ -203,6 +203,7 @@ fn find_by_name<'a, 'k, T>(
 }
 
 impl UnmountedConfigMap {
+    /// Reads a `ConfigMap`. Returns `None` if its content shows no sign of RocketMQ config or passwords.
     fn new(sources: &Sources, path: &ObjectPath, object: &Node, version: Option<Version>) -> Option<Self> {
         let data = object.get("data").and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
         let mut texts = data.flat_map(|entry| [entry.key.as_str()].into_iter().chain(entry.value.as_str()));

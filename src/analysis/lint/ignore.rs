@@ -1,5 +1,5 @@
-//! Suppressions: a comment `# rmq:ignore RMQ510 only for tests` above or after a line, or the annotation
-//! `rmq.dev/ignore` of an object.
+//! Suppresses findings. A comment such as `# rmq:ignore RMQ510 only for tests` applies to its own line, or to the next
+//! line that is not a comment. The annotation `rmq.dev/ignore` applies to the whole object.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +22,7 @@ struct IgnoreDirective<'a> {
     location: Location,
 }
 
-/// Removes the findings that the files suppress, and reports each suppression that has no effect.
+/// Removes the findings that ignore directives in `files` suppress. Reports each directive that has no effect.
 ///
 /// # Diagnostics
 /// `ignore-without-effect`.
@@ -95,8 +95,8 @@ fn parse_ignores(file: SourceId, text: &str) -> Vec<IgnoreDirective<'_>> {
     directives
 }
 
-/// Parses the codes and the reason of an ignore directive. A bare number is a code only as the first token; later, it
-/// starts the reason.
+/// Parses the codes and the reason of an ignore directive. A bare number counts as a code only if it is the first
+/// token. In any later position, the number starts the reason.
 fn parse_directive(text: &str, span: Span, location: Location) -> IgnoreDirective<'_> {
     let mut ignore =
         IgnoreDirective { codes: Vec::new(), unknown_codes: Vec::new(), has_reason: false, span, location };

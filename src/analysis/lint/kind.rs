@@ -15,7 +15,7 @@ use crate::rocketmq::keys::versions_with;
 use crate::values;
 use crate::yaml::{FieldPath, Mapping, Node};
 
-/// The type of an input file that lint skips, because it is not a manifest, `rmq` values or a RocketMQ config file.
+/// The type of a file that lint skips. Lint reads only manifests, `rmq` values and RocketMQ config files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SkippedFile {
     /// A Helm template.
@@ -107,8 +107,8 @@ pub fn is_patch(node: &Node) -> bool {
         && !pod.is_some_and(|pod| pod.containers().any(has_command))
 }
 
-/// Returns true for values of another chart: at least half of the top-level keys are unknown to `rmq`, and no unknown
-/// key is a typo of a known key.
+/// Returns true for the values of another chart. At least half of the top-level keys must be unknown to `rmq`. No key
+/// may be specific to `rmq`, or be a typo of a known key.
 pub(super) fn is_third_party_values(fields: &Mapping) -> bool {
     let is_known = |name: &str| is_values_key(name) || matches!(name, "apiVersion" | "kind" | "metadata" | "spec");
     let is_typo = |name: &str| crate::diagnostic::nearest(name, values_keys()).is_some();
@@ -139,13 +139,14 @@ pub fn decode_file(file_name: &str, bytes: Vec<u8>) -> Result<String, Diagnostic
     }
 }
 
+/// Returns true if the text is a standalone RocketMQ config file.
 pub(super) fn is_config(file_name: &str, text: &str) -> bool {
     let content = Fact { value: text.to_owned(), field: String::new(), location: None, section: None };
     standalone_config_role(&ConfigText::new(file_name, content)).is_some()
 }
 
-/// Returns the server role that a standalone config file is for. If no key is specific to one role, most keys in the
-/// file must be valid for the returned role.
+/// Returns the server role that a standalone config file is for. If no key identifies the role, returns the first role
+/// for which most keys in the file are valid.
 pub fn standalone_config_role(file: &ConfigText) -> Option<Role> {
     config_role(file).or_else(|| {
         let content = file.text.value.trim_start();
@@ -168,7 +169,7 @@ pub fn standalone_config_role(file: &ConfigText) -> Option<Role> {
     })
 }
 
-/// Returns the role that a config file configures, from its distinctive keys.
+/// Identifies a config file's role by its distinctive keys. Returns `None` for manifests and chart values.
 pub(super) fn config_role(file: &ConfigText) -> Option<Role> {
     let content = &file.text.value;
     // A manifest can contain indented config lines, but is not a config file.
@@ -183,7 +184,8 @@ pub(super) fn config_role(file: &ConfigText) -> Option<Role> {
     }
 }
 
-/// Recognises a config file in which most keys are wrong, by its name or by one key that only RocketMQ has.
+/// Guesses the role of a config file that has too few identifying keys. Uses the file name and a few well-known keys,
+/// ignoring the case of the keys.
 fn guess_config_role(file: &ConfigText) -> Option<Role> {
     const PROXY_KEYS: [&str; 4] =
         ["rocketMQClusterName", "remotingAccessAddr", "remotingListenPort", "useEndpointPortFromRequest"];

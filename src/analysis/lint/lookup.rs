@@ -8,14 +8,15 @@ fn all_codes() -> impl Iterator<Item = Code> {
     inputs.chain(MODEL_RULES.iter().map(|rule| rule.code)).chain(CODES.iter().copied())
 }
 
-/// Accepts `RMQ510`, `rmq-510`, `510`, `error[RMQ510]`, `loopback-address` and `LOOPBACK_ADDRESS`.
+/// Looks up a code by its number or rule name. Accepts `RMQ510`, `rmq-510`, `510`, `error[RMQ510]`, `loopback-address`
+/// and `LOOPBACK_ADDRESS`.
 pub(crate) fn find_code(text: &str) -> Option<Code> {
     let text = normalize_code_name(text);
     let number = text.trim_start_matches("rmq").trim_start_matches('-').parse::<u16>().ok();
     all_codes().find(|code| Some(code.number) == number || code.name == text)
 }
 
-/// Returns the rule name that `text` is probably a typo of.
+/// Returns the closest rule name if `text` looks like a typo.
 pub(crate) fn nearest_rule_name(text: &str) -> Option<&'static str> {
     nearest(&normalize_code_name(text), all_codes().map(|code| code.name))
 }

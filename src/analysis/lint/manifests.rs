@@ -12,7 +12,7 @@ use crate::cluster::{ConfigEntry, Role};
 use crate::diagnostic::Diagnostic;
 use crate::yaml::Node;
 
-/// A check of manifests or config files. The variant selects the items for which it is called.
+/// A check of manifests or config files. The variant determines which items the check runs on.
 #[derive(Clone, Copy)]
 pub(super) enum Check {
     /// Runs on each server that has one of the listed roles.
@@ -42,7 +42,7 @@ pub(super) enum Check {
 
 const PROBE_FIELDS: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProbe"];
 
-/// Runs every check. To limit memory, it reports the findings of each check before the next one runs.
+/// Runs every check. To limit memory use, passes the findings of each check to `report` before the next check runs.
 pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic)) {
     let mut findings = Vec::new();
     let servers = |roles: &'static [Role]| context.servers.iter().filter(|server| roles.contains(&server.role));

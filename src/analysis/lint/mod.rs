@@ -65,7 +65,7 @@ pub struct LintResult {
     pub findings: Diagnostics,
     /// The number of config files in `ConfigMaps` that no Pod mounts.
     pub unmounted: usize,
-    /// One message for each broker whose config was not checked, with the reason why its config file is unknown.
+    /// One message for each broker whose config was not checked. The message says why the config file is unknown.
     pub unseen: Vec<Message>,
 }
 
@@ -92,8 +92,8 @@ pub fn check_manifests(
     LintResult { findings, unmounted, unseen: unseen.collect() }
 }
 
-/// Like [`check_manifests`] without standalone config files, but streams the findings so that the caller need not keep
-/// them.
+/// Runs the manifest checks and passes each finding to `report`, so the caller need not store them. Unlike
+/// [`check_manifests`], takes no standalone config files.
 pub(crate) fn for_each_finding(
     inventory: &Inventory,
     sources: &Sources,

@@ -21,7 +21,7 @@ pub enum ModelCheck {
     Model(fn(&Model, &mut Diagnostics)),
     /// Applies only to `rmq` values. The string explains why the check cannot apply to manifests.
     Values(fn(&Cluster, &mut Diagnostics), &'static str),
-    /// Checks the model, and has a second function that applies only to values.
+    /// Two checks: the first runs on the model, and the second runs only on `rmq` values.
     Both(fn(&Model, &mut Diagnostics), fn(&Cluster, &mut Diagnostics)),
 }
 

@@ -65,7 +65,7 @@ fn has_config_map_without_kind(text: &str) -> bool {
     documents.iter().any(|document| document.read().is_ok_and(|node| is_config_map_without_kind(&node)))
 }
 
-/// Returns true if most top-level keys in text that failed to parse as YAML or JSON are fields of `rmq` values.
+/// Returns true if most top-level keys are fields of `rmq` values. Used for text that is not valid YAML or JSON.
 fn has_values_keys(text: &str) -> bool {
     let indent = |line: &str| line.len() - line.trim_start().len();
     let lines = text.lines().filter(|line| !line.trim_start().starts_with('#') && line.contains([':', '：']));
@@ -75,8 +75,8 @@ fn has_values_keys(text: &str) -> bool {
     keys.iter().filter(|key| is_values_key(key)).count() * 2 > keys.len()
 }
 
-/// Returns true if `fields` has a key that only `rmq` values have. Unknown keys in such a file are reported as
-/// mistakes, instead of marking it as values of another chart.
+/// Returns true if `fields` has a key that only `rmq` values have. Such a file never counts as values of another chart,
+/// so its unknown keys are reported as mistakes.
 pub(crate) fn has_rmq_specific_key(fields: &Mapping) -> bool {
     /// Keys that other RocketMQ charts have too.
     const COMMON_CHART_KEYS: [&str; 7] = ["broker", "controller", "global", "image", "metrics", "namesrv", "proxy"];

@@ -14,7 +14,7 @@ use crate::values::ServiceType;
 impl Setup {
     /// Builds the input of the failure analysis: the [`Model`], plus the status of Pods, workloads and Nodes.
     ///
-    /// `clusters` lists the workloads of each independent cluster, if there are several.
+    /// `clusters` lists the workload indexes of each independent cluster. It is empty unless there are several.
     pub(crate) fn from_manifests(inventory: &Inventory, sources: &Sources, clusters: &[Vec<usize>]) -> Self {
         let workloads = |role| {
             inventory
@@ -77,7 +77,7 @@ struct StatusReader<'a> {
     /// The live Pods, each indexed under its own name and under the names of its owners.
     pods: BTreeMap<ObjectKey, Vec<&'a LivePod>>,
     unready_nodes: BTreeSet<&'a str>,
-    /// Maps the model's `NAME-ORDINAL` Pod names to the live names where they differ, as for a Deployment.
+    /// Maps the model's `NAME-ORDINAL` Pod names to live Pod names. Holds only names that differ, as in a Deployment.
     live_names: BTreeMap<String, String>,
     seen_pod_names: BTreeSet<String>,
     status: Status,
@@ -104,11 +104,12 @@ impl<'a> StatusReader<'a> {
         }
     }
 
+    /// Returns true if the Pod or its node is not ready.
     fn is_down(&self, pod: &LivePod) -> bool {
         pod.is_ready == Some(false) || pod.node.as_deref().is_some_and(|node| self.unready_nodes.contains(node))
     }
 
-    /// Returns the Pod object for each ordinal of a workload, where the input has one.
+    /// Returns the live Pod for each ordinal of a workload. An entry is `None` if the input has no such Pod.
     fn pods_of(&self, workload: &Workload) -> Vec<Option<&'a LivePod>> {
         let identity = &workload.identity;
         let get = |kind: &str, name| self.pods.get(&(identity.namespace.clone(), kind.to_owned(), name));
@@ -123,6 +124,7 @@ impl<'a> StatusReader<'a> {
         ordinals.map(|_| owned.next()).collect()
     }
 
+    /// Records the node and the readiness of each Pod of a workload in `status`.
     fn add_workload(&mut self, workload: &Workload) {
         let (mut candidates, mut known_unready) = (Vec::new(), 0);
         for (ordinal, pod) in (0..).zip(self.pods_of(workload)) {

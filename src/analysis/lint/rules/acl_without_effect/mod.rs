@@ -19,6 +19,7 @@ pub(super) const RULE: Rule = Rule {
 /// The whitelist patterns that match every address.
 const WILDCARD_ADDRESSES: [&str; 3] = ["*", "*.*.*.*", "*:*:*:*:*:*:*:*"];
 
+/// Matches `aclEnable=true` on RocketMQ 5.3.3 or later, which ignores the key.
 const ACL_ENABLE_REMOVED: HarmfulSetting = HarmfulSetting {
     pattern: "aclEnable=true",
     is_harmful: |file| file.version.is_some_and(|version| !version.reads_acl_file()),

@@ -1,4 +1,4 @@
-//! An advertised broker address that does not match how the brokers are exposed, so clients cannot reach it.
+//! An advertised broker address that clients cannot reach, because it does not match how the brokers are exposed.
 //!
 //! Sources:
 //! - RocketMQ 4.9.3, `namesrv/.../routeinfo/RouteInfoManager.java`: routes hold the address as the broker sent it.

@@ -25,7 +25,7 @@ pub(super) const BROKER_IP_HELP: &str =
     "use the address at which clients reach this broker, without a port; `brokerIP1` defaults to the Pod IP";
 pub(super) const NODE_ADDRESS_HELP: &str = "set `brokerIP1` to the address of the node";
 
-/// Reports a `brokerIP1` that is a placeholder. Called by the `loopback-address` rule if that rule finds nothing.
+/// Reports a `brokerIP1` that is a placeholder. The `loopback-address` rule calls this if it has no finding itself.
 pub(super) fn check_placeholder(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
     let message = "`brokerIP1` is not a hostname or an IP address: clients cannot connect to the broker";
     (config.is_complete() && is_placeholder(entry.value.trim()))
@@ -60,7 +60,8 @@ fn check_shared_address<'a>(context: &LintContext<'a>, server: &Server<'a>) -> O
     (is_certain && is_shared).then(|| Some(server.config.get("brokerIP1")?.value.error(CODE, message).help(help)))?
 }
 
-/// Reports an unset `brokerIP1` with the host network or a `hostPort`: external clients need the node's address there.
+/// Reports a broker that uses the host network or a `hostPort` but does not set `brokerIP1`. External clients need the
+/// broker to advertise the node's address.
 fn check_missing_node_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     if !server.config.lacks_key("brokerIP1") {
         return None;

@@ -10,7 +10,7 @@ pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: None, manifest_checks: &[], suppresses: &[Suppression::InFile(broker_in_deployment::CODE)] };
 
 /// Reports a broker in a Deployment that has a persistent store but no `brokerName`. The `broker-in-deployment` rule
-/// calls this, and reports the result instead of its own finding.
+/// calls this function, and prefers this finding to its own.
 pub(super) fn check_broker_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let uses_pod_name = server.config.lacks_key("brokerName")
         && server.program().is_some()

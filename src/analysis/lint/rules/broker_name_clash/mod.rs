@@ -65,7 +65,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Reports Pods that share a config file, and so a broker name and ID. Occurs only in manifests, never with values.
+/// Reports Pods that read the same config file, and therefore have the same broker name and ID. This occurs only in
+/// manifests, never with values.
 fn check_shared_config(group: &Group) -> Option<Diagnostic> {
     let pods = group.repeated.as_ref()?;
     let message =
@@ -98,7 +99,7 @@ fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
 }
 
 /// Reports a duplicate broker name and ID in configs that come from the image or from a script. `check_model` covers
-/// mounted files that are read unmodified.
+/// brokers that read a mounted file directly.
 fn check_image_or_script_configs<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let identity = |server: &Server<'a>| {
         let (config, uses_image_config) = (&server.config, server.component.files().contains(&FileId::SHIPPED));

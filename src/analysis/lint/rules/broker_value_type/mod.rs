@@ -1,4 +1,4 @@
-//! A config value that RocketMQ cannot parse: it silently keeps the default, or reads `false`.
+//! A config value that RocketMQ cannot parse. RocketMQ silently keeps the default, or reads the value as `false`.
 //!
 //! Sources:
 //! - RocketMQ 4.9.3, `common/.../MixAll.java`, line 351: an exception while a value is set is swallowed.
@@ -33,7 +33,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 /// Reports a config value that RocketMQ misparses. If the version is unknown, reports only values that every version
 /// misparses.
 ///
-/// The `unknown-broker-key` rule also calls this, for known keys in config files that the cluster model does not cover.
+/// The `unknown-broker-key` rule also calls this function. It passes known keys from config files that are not part of
+/// the cluster model.
 pub(super) fn check_config_value(key: &Key, value: &Fact<String>, version: Option<Version>) -> Option<Diagnostic> {
     let is_trimmed = key.is_string_or_enum() && version.is_none_or(Version::trims_text_values);
     let problem = check_value(key, if is_trimmed { value.trim() } else { value }).err()?;

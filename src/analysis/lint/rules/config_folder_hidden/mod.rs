@@ -15,8 +15,8 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// Reports a mount that hides a file in `conf` that the server needs to start: the logging config of RocketMQ 4, or the
-/// default config of a proxy.
+/// Reports a mount that hides a required file in `conf`. RocketMQ 4 needs its logging config to start, and a proxy
+/// needs its default config.
 fn check_hidden_conf_directory(context: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
     let version = server.config.version?;
     if mount.sub_path.is_some() {

@@ -34,7 +34,7 @@ pub(super) const RULE: Rule = Rule {
 /// The prefixes of shell and template placeholders.
 const PLACEHOLDER_PREFIXES: [&str; 2] = ["$", "{{"];
 
-/// Straight quotes, and what word processors and input methods replace them with.
+/// Straight quotes, and the typographic quotes that word processors and input methods substitute.
 const QUOTES: [char; 14] = ['"', '\'', '“', '”', '„', '‘', '’', '‚', '«', '»', '「', '」', '＂', '＇'];
 
 /// Reports trailing whitespace in a value if the RocketMQ version is unknown. For a known version, the

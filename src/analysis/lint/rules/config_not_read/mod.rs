@@ -24,7 +24,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[Suppression::AtLocation(name_server_address::CODE)],
 };
 
-/// Reports a broker that enables ACL but has no ACL file mounted in `conf`, so it uses the image's example users.
+/// Reports a broker that enables ACL but mounts no ACL file in `conf`. The broker then uses the image's example users.
 fn check_acl_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     if !reads_acl_file(server) || !server.config.is_complete() {
         return None;
@@ -145,7 +145,7 @@ fn path_in_container(context: &LintContext<'_>, server: &Server<'_>, file: FileI
     })
 }
 
-/// Detects a broker config that no container mounts, while a broker runs without one.
+/// Reports a broker config file that no container mounts, if a broker runs without a config file of its own.
 fn check_unmounted_broker_config(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let lacks_config = |server: &&Server<'_>| {
         let reads_custom_config =
@@ -175,7 +175,7 @@ fn check_unmounted_broker_config(context: &LintContext<'_>, findings: &mut Vec<D
     }
 }
 
-/// Reports a PVC or `emptyDir` that is mounted at a config file's path, where it appears as an empty directory.
+/// Reports a PVC or `emptyDir` that is mounted at a config file's path. The server finds an empty directory there.
 fn check_directory_mount(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
     const EXTENSIONS: [&str; 6] = [".conf", ".properties", ".json", ".yml", ".yaml", ".xml"];
     let is_file = EXTENSIONS.iter().any(|extension| mount.path.ends_with(extension)) && mount.sub_path.is_none();

@@ -22,7 +22,7 @@ const EXAMPLE_USERS: [&str; 2] = ["RocketMQ", "rocketmq2"];
 
 const EXAMPLE_PASSWORD: &str = "12345678";
 
-/// Reports an exposed RocketMQ Dashboard without `users.properties`, which then uses the default credentials.
+/// Reports an exposed RocketMQ Dashboard that has no `users.properties`, and therefore uses the default credentials.
 fn check_missing_users_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let has_users = server
         .container
@@ -38,6 +38,7 @@ fn check_missing_users_file(context: &LintContext<'_>, server: &Server<'_>) -> O
     })
 }
 
+/// Reports a `users.properties` that gives the user `admin` the password `admin`.
 fn check_users_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let file = context.inventory.files_in(server.component)?.into_iter().find(|file| file.key == "users.properties")?;
     let users = file_entries(context.sources, file);
@@ -57,7 +58,7 @@ pub(super) fn check_acl_user(user: &str, password: &str) -> Option<Diagnostic> {
     })
 }
 
-/// Reports a broker that enables ACL but mounts no ACL file at all. Called by `config-not-read`.
+/// Builds the finding for a broker that enables ACL but mounts no ACL file. `config-not-read` detects that case.
 pub(super) fn example_acl_file_finding(server: &Server<'_>) -> Option<Diagnostic> {
     let message =
         "no ACL file is mounted: this broker uses the publicly known credentials from RocketMQ's example file";

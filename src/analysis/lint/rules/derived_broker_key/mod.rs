@@ -28,7 +28,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Returns the message and the help if the values must not set this broker.conf key in this mode.
+/// If the values must not set the broker.conf key `key` in this mode, returns the error message and the help.
 fn derived_key_problem(key: &str, mode: Mode) -> Option<(Message, &'static str)> {
     let derived = || msg!("`{}` cannot be set directly: `rmq` derives it from other values", key);
     if let Some((_, help)) = DERIVED_KEYS.iter().find(|(known, _)| *known == key) {
