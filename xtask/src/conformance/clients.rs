@@ -1,12 +1,12 @@
-//! `cargo xtask test clients`: every program that `rmq client` prints compiles, unchanged.
+//! `cargo xtask test clients`: checks that every program that `rmq client` prints compiles without edits.
 
 use anyhow::Result;
 
 use crate::support::build::{self, Profile};
 use crate::tools::clients::{CLIENT_LOCATIONS, PROXY_LANGUAGES, REMOTING_LANGUAGES, build_client};
 
-/// Clusters with external access: a name, the `rmq` arguments, and the client languages to test. They cover advertised
-/// host names in each mode, advertised IP addresses, and proxies.
+/// Clusters with external access. Each has a name, the `rmq` arguments, and the client languages to test.
+/// The clusters cover advertised host names in each mode, advertised IP addresses, and proxies.
 pub const CLIENT_TEST_CLUSTERS: [(&str, &str, &[&str]); 9] = [
     ("three-nodes", "-f examples/three-nodes.yaml", REMOTING_LANGUAGES),
     ("by-address", "-f examples/by-address.yaml", REMOTING_LANGUAGES),
@@ -31,7 +31,7 @@ pub const CLIENT_TEST_CLUSTERS: [(&str, &str, &[&str]); 9] = [
     ),
 ];
 
-/// Compiles every client program for these clusters. Unchanged programs come from the cache.
+/// Compiles every client program for `CLIENT_TEST_CLUSTERS`. Unchanged programs come from the cache.
 pub fn run() -> Result<()> {
     let rmq = build::native_binary("rmq", Profile::Dev)?;
     let mut count = 0;

@@ -17,12 +17,12 @@ use crate::process;
 use crate::support::build::{self, Profile};
 use crate::tools::rocketmq::{self, KeyReadResult, KeyVerdict};
 
-/// Widely used versions, and the newest one, in which DLedger mode needs `acceptKnownDataLoss`.
+/// The versions to test: three widely used ones and the newest. The newest needs `acceptKnownDataLoss` for DLedger.
 const ROCKETMQ_VERSIONS: [&str; 4] = ["4.9.3", "4.9.7", "5.1.4", "5.5.0"];
 
 const STRESS_CASE_NAME: &str = "stress";
 
-/// A values file, and its `broker.config` settings, which RocketMQ must read back unchanged.
+/// A test case: the text of a values file and its `broker.config` settings. RocketMQ must read them back unchanged.
 struct Case {
     name: String,
     values: String,
@@ -39,7 +39,7 @@ struct CheckedCounts {
     keys: usize,
 }
 
-/// Renders all cases, and fails if RocketMQ reads any key differently from how it is written.
+/// Renders all cases, and fails if RocketMQ reads a value that differs from the value in the config file.
 pub fn run() -> Result<()> {
     rocketmq::check_time_zones()?;
     let program = build::native_binary("rmq", Profile::Dev)?;
@@ -61,6 +61,7 @@ pub fn run() -> Result<()> {
     Ok(())
 }
 
+/// Renders every case for one RocketMQ version, and checks that this version reads each config file as written.
 fn check_version_configs(program: &Path, dir: &Path, version: &str, cases: &[Case]) -> Result<CheckedCounts> {
     let mut written: BTreeMap<&str, BTreeMap<PathBuf, (&Case, usize)>> = BTreeMap::new();
     for case in cases {
@@ -93,7 +94,7 @@ fn check_version_configs(program: &Path, dir: &Path, version: &str, cases: &[Cas
     Ok(count)
 }
 
-/// Fails if a setting changed on its way from the values, through rendering, to the Java properties parser.
+/// Fails unless the Java properties parser reads each setting of `case` exactly as the values file gives it.
 fn check_settings(case: &Case, key_results: &[&KeyReadResult]) -> Result<()> {
     for (key, value) in &case.settings {
         let key_result =
@@ -170,7 +171,7 @@ fn render_configs(program: &Path, version: &str, case: &Case) -> Result<BTreeMap
     let mut rmq = Command::new(program);
     rmq.args(["render", "-q", "-f", "-", "-o", "json", "--set", "acceptKnownDataLoss=true"]);
     rmq.args(["--set", &format!("version={version}")]);
-    // Older versions have no proxy or built-in metrics. Of the modes in the examples, RocketMQ 4 has only DLedger.
+    // Older versions have no proxy or built-in metrics. DLedger is the only example mode that RocketMQ 4 supports.
     let monitoring = ["podMonitor", "alerts", "dashboard"].map(|feature| format!("metrics.{feature}.enabled=false"));
     rmq.args(["--set", "proxy.enabled=false", "--set", &monitoring.join(",")]);
     let version_number = Version::parse(version);
@@ -217,7 +218,7 @@ fn config_files(config_map: &serde_json::Value) -> Result<ConfigFiles> {
         .collect()
 }
 
-/// Returns the names of the config files that the Pods of a StatefulSet start with.
+/// Returns the names of the config files that a StatefulSet's Pods read at startup.
 fn referenced_config_files(stateful_set: &serde_json::Value) -> Result<Vec<String>> {
     let arguments = stateful_set["spec"]["template"]["spec"]["containers"][0]["args"].as_array();
     let last = arguments.and_then(|arguments| arguments.last()?.as_str()?.rsplit('/').next()).context("no file")?;

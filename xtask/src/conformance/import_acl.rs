@@ -1,8 +1,8 @@
-//! Compares the permissions before and after `rmq import`, with the ACL checks in RocketMQ's published jars.
+//! Compares the permissions before and after `rmq import`, using the ACL code in RocketMQ's published jars.
 //!
 //! ACL 1.0 reads `plain_acl.yml`. ACL 2.0 reads the files that the init container of a rendered broker writes.
-//! The imported cluster must allow no additional request. An account may lose requests only if a warning names it.
-//! The exceptions are in [`KNOWN_PERMISSION_GAINS`].
+//! The imported cluster must allow no additional request, except those in [`KNOWN_PERMISSION_GAINS`].
+//! An account may lose a permission only if a warning names the account.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -17,12 +17,12 @@ use crate::process;
 use crate::support::build::{self, Profile};
 use crate::tools::rocketmq::{self, Release};
 
-/// The ACL 1.0 versions to test. 4.9.7 has the untyped YAML loader and restricts administrators; 5.2.0 does neither.
+/// The RocketMQ versions that test ACL 1.0. Only 4.9.7 has the untyped YAML loader and restricts administrators.
 const ACL_1_VERSIONS: [&str; 2] = ["4.9.7", "5.2.0"];
 const ACL_2_VERSIONS: [&str; 2] = ["5.3.3", "5.5.0"];
 const BROKER_POD_NAME: &str = "rocketmq-broker-0";
 
-/// The topics to request. The topic and the consumer group named `later` are left out of the imported metadata.
+/// The topics in the test requests. The imported metadata omits the topic `later` and the consumer group `later`.
 const TOPICS: [&str; 4] = ["orders", "audit", "%DLQ%billing", "later"];
 const CONSUMER_GROUPS: [&str; 3] = ["billing", "readers", "later"];
 
@@ -85,7 +85,8 @@ pub fn run() -> Result<()> {
     Ok(())
 }
 
-/// Returns a `plain_acl.yml`: hand-written accounts, then one per combination of default permission, rule and `admin`.
+/// Returns a `plain_acl.yml` with the hand-written accounts and generated ones.
+/// The generated accounts cover every combination of default permission, rule and `admin`.
 fn generate_plain_acl() -> Result<String> {
     let mut text = fs::read_to_string(process::project_root().join("tests/tools/acl/plain_acl.yml"))?;
     let kinds = [
@@ -104,6 +105,7 @@ fn generate_plain_acl() -> Result<String> {
     Ok(text)
 }
 
+/// Returns the requests to test, one per line, for each account in `accounts`, the text of a `plain_acl.yml`.
 fn generate_requests(accounts: &str) -> String {
     let field = |line: &str, key| Some(line.split_once(key)?.1.split(',').next()?.to_owned());
     let all_credentials =
@@ -161,6 +163,7 @@ fn configure_broker(rmq: &Path, broker_home: &Path, version: &str) -> Result<()>
     Ok(fs::rename(broker_home.join(format!("conf/{BROKER_POD_NAME}.conf")), broker_home.join("broker.conf"))?)
 }
 
+/// Writes the Secret keys of the Pod's projected volumes as files in the `secrets` directory of `broker_home`.
 fn mount_secrets(pod: &Value, broker_home: &Path) -> Result<()> {
     let text = fs::read_to_string(broker_home.join("secrets.yaml"))?;
     let source = rmq::diagnostic::source::Sources::new().add("secrets.yaml", "");
@@ -189,7 +192,7 @@ fn write(path: &Path, text: &str) -> Result<()> {
     Ok(fs::write(path, text)?)
 }
 
-/// Returns the requests that a broker with the files in `broker_home` allows.
+/// Returns the requests that RocketMQ's ACL check allows, given the ACL files in `broker_home`.
 fn probe_allowed_requests(version: &str, work_dir: &Path, broker_home: &Path) -> Result<Requests> {
     let is_server = rocketmq::E2E_SERVER_VERSIONS.contains(&version);
     let jars: PathBuf =
@@ -204,7 +207,7 @@ fn probe_allowed_requests(version: &str, work_dir: &Path, broker_home: &Path) ->
     Ok(allowed)
 }
 
-/// Fails if a permission is gained, or lost without a warning. Returns the number of lost permissions.
+/// Fails if the import adds a permission, or removes one without a warning. Returns the number of lost permissions.
 fn compare_permissions(allowed_before: &Requests, allowed_after: &Requests, warnings: &str) -> Result<usize> {
     let account = |request: &str| request.split(' ').next().unwrap_or_default().to_owned();
     // ACL 1.0 may alter a password while loading it, and then rejects the literal password. `rmq import` warns about

@@ -1,4 +1,4 @@
-//! Runs `rmq` and the launcher as kubectl plugins, discovered on the PATH, including tab completion.
+//! Tests `rmq` and the launcher as kubectl plugins on the PATH, including their tab completion.
 //!
 //! No cluster is involved.
 
@@ -44,7 +44,7 @@ pub fn run() -> Result<()> {
     check_missing_module(&native, &package)
 }
 
-/// The archive must contain the licence, and the completion scripts that its own program prints.
+/// Checks that the archive has the licence, and that its completion scripts match `kubectl rmq completion`.
 fn check_archive(fixture: &Fixture, package: &Path) -> Result<()> {
     let licence = std::fs::read(process::project_root().join("LICENSE"))?;
     ensure!(std::fs::read(package.join("LICENSE"))? == licence, "the archive's LICENSE differs from the project's");
@@ -73,7 +73,7 @@ fn check(fixture: &Fixture) -> Result<()> {
     check_examples(fixture)?;
     check_errors_and_help(fixture)?;
     check_completion(fixture)?;
-    // Negative control: without the plugin files the commands must fail, which shows that no other plugin ran them.
+    // Negative control: the commands must fail without the plugin files. This shows that no other plugin ran them.
     fixture.remove("kubectl_complete-rmq")?;
     ensure!(
         fixture.query_bash_completions(&["rmq", "ren"])?.is_empty(),

@@ -157,8 +157,8 @@ fn check_transformer(fixture: &Fixture) -> Result<()> {
     Ok(())
 }
 
-/// Checks that the generator matches `rmq render`, and that `namePrefix` does not rename the names inside config
-/// files, as the docs warn.
+/// Checks that the generator's output matches `rmq render`.
+/// Also confirms a warning in the docs: `namePrefix` renames objects, but not the names inside config files.
 fn check_generator(fixture: &Fixture) -> Result<()> {
     fixture.write_files("plain-values", &[("values.yaml", "broker: {groups: 2}\n")])?;
     let rendered = fixture.run_rmq(&["render", "rocketmq", "-n", "mq", "-f", "plain-values/values.yaml"])?;
@@ -208,7 +208,7 @@ fn check_kustomize_fn_run(fixture: &Fixture) -> Result<()> {
     Ok(())
 }
 
-/// Returns the first broker group's StatefulSet with a different replica count, as an earlier run might have left it.
+/// Returns the first broker group's StatefulSet with a different replica count, to simulate output of an earlier run.
 fn with_stale_replicas(files: &BTreeMap<PathBuf, String>) -> Result<String> {
     let is_broker = |path: &&PathBuf| path.ends_with("mq/statefulset_rocketmq-broker.yaml");
     let path = files.keys().find(is_broker).context("no file for the first broker group")?;

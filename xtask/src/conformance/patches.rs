@@ -104,6 +104,7 @@ impl Programs {
         Ok(list["items"].as_array().cloned())
     }
 
+    /// Returns the object as `rmq` patches it, or `None` if `rmq` rejects the patch.
     fn patch_with_rmq(&self, case: &Case, case_dir: &Path) -> Result<Option<Value>> {
         let patch =
             if case.planted { &serde_json::json!({"metadata": {"labels": {"planted": "x"}}}) } else { &case.patch };
@@ -113,6 +114,7 @@ impl Programs {
         objects.map(|objects| case.find_target(&objects).cloned()).transpose()
     }
 
+    /// Returns the object as kubectl patches it, or `None` if kubectl rejects the patch.
     fn patch_with_kubectl(&self, case: &Case, unpatched: &[Value], case_dir: &Path) -> Result<Option<Value>> {
         let (object, patch) = (case_dir.join("object.json"), case_dir.join("patch.json"));
         std::fs::write(&object, serde_json::to_string_pretty(case.find_target(unpatched)?)?)?;

@@ -18,7 +18,8 @@ const HELM_FILENAME_ANNOTATION: &str = "postrenderer.helm.sh/postrender-filename
 pub(super) struct PostRenderAttempt {
     /// The output, or the input if post-rendering failed.
     pub(super) output: String,
-    /// Each document as `rmq` parsed it, with the objects that it should become. Stops at the first invalid document.
+    /// Each document as `rmq` parsed it, with the objects that it should become.
+    /// The list ends at the first invalid document.
     planned: Vec<(Value, Vec<Value>)>,
     /// A contradiction within `rmq`'s own results, such as the fast path disagreeing with full parsing.
     inconsistency: Option<&'static str>,
@@ -34,7 +35,7 @@ pub(super) enum Verdict {
     Failed(&'static str),
 }
 
-/// Post-renders an input twice, with the fast path that skips unrelated documents and with full parsing.
+/// Post-renders an input twice: once with full parsing, and once with the fast path that skips unrelated documents.
 pub(super) fn attempt_post_render(config: &Config, input: &str) -> PostRenderAttempt {
     let mut sources = Sources::new();
     let source = sources.add("mutant.yaml", input);
@@ -56,6 +57,7 @@ pub(super) fn attempt_post_render(config: &Config, input: &str) -> PostRenderAtt
     PostRenderAttempt { output, planned, inconsistency, has_diagnostics }
 }
 
+/// Returns the post-rendered text, or `input` if post-rendering failed.
 fn output_or_input(input: &str, result: &Report<PostRendered>) -> String {
     result.value.as_ref().map_or_else(|| input.to_owned(), |result| result.texts(input).collect())
 }
@@ -105,7 +107,8 @@ fn node_to_json(node: &Node) -> Value {
     serde_json::to_value(node).unwrap_or_default()
 }
 
-/// Checks that the input and the output, as Kubernetes parses them, differ by exactly the planned edits.
+/// Checks that the output differs from the input by exactly the planned edits.
+/// `before` and `after` are the input and the output as Kubernetes parses them.
 pub(super) fn assess_output(
     input: &str,
     attempt: &PostRenderAttempt,
@@ -147,7 +150,7 @@ pub(super) fn assess_output(
     }
 }
 
-/// Compares values, ignoring number formatting and the file name annotation that Helm 4 requires on new objects.
+/// Compares two JSON values. Ignores number formatting, and the file name annotation that Helm 4 needs on new objects.
 fn is_equivalent_json(left: &Value, right: Option<&Value>) -> bool {
     match (left, right) {
         (Value::Number(left), Some(Value::Number(right))) => left == right || left.as_f64() == right.as_f64(),

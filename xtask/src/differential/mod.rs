@@ -21,7 +21,7 @@ use mutate::Rng;
 
 /// A fixed seed, so that every run tests the same inputs.
 const SEED: u64 = 5;
-/// The number of inputs per invocation of the Go oracle.
+/// The number of inputs per run of the oracle, a Go program that parses YAML as Kubernetes does.
 const ORACLE_BATCH_SIZE: usize = 500;
 
 /// Tests a few hundred mutated inputs.
@@ -83,6 +83,7 @@ fn image_mirror_config() -> Config {
     Config { images, ..Config::default() }
 }
 
+/// Post-renders each input, parses input and output with the Go oracle, and returns one verdict per input.
 fn post_render_and_assess(oracle: &Path, config: &Config, inputs: &[String]) -> Result<Vec<Verdict>> {
     let attempts: Vec<PostRenderAttempt> =
         inputs.iter().map(|input| compare::attempt_post_render(config, input)).collect();

@@ -85,7 +85,8 @@ fn native_or_emulated_command(platform: Platform, program: &Path) -> Result<Comm
     Ok(command)
 }
 
-/// Builds bcryptprimitives.dll, which older Wine versions lack, next to the program, where Windows looks first.
+/// Builds bcryptprimitives.dll, which older Wine versions lack.
+/// The DLL goes into the program's directory, because Windows searches there first.
 fn add_missing_dll(program: &Path) -> Result<()> {
     let source = process::project_root().join("tests/tools/wine/bcryptprimitives.c");
     let mut compiler = Command::new("x86_64-w64-mingw32-gcc");
@@ -93,7 +94,7 @@ fn add_missing_dll(program: &Path) -> Result<()> {
     process::output(compiler.arg("-o").arg(program.with_file_name("bcryptprimitives.dll"))).map(drop)
 }
 
-/// The documented install commands, run in a directory with the archives, must install a working program.
+/// Runs the documented install commands in a directory with the archives, and checks the installed program.
 fn check_documented_install(artifacts: &Artifacts) -> Result<()> {
     for page in ["docs/releases.md", "docs/zh/releases.md"] {
         let text = std::fs::read_to_string(process::project_root().join(page))?;
@@ -117,7 +118,7 @@ fn check_documented_install(artifacts: &Artifacts) -> Result<()> {
     Ok(())
 }
 
-/// The program must run with only the image's files, in both the OCI and the Docker archive format.
+/// Checks that the program runs with only the image's files. Tests both the OCI and the Docker archive format.
 fn check_image(artifacts: &Artifacts, expected: &[u8]) -> Result<()> {
     let archive = artifacts.dir.join(format!("rmq-{VERSION}-image.tar")).display().to_string();
     let arch = Platform::host()?.arch;

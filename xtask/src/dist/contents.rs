@@ -21,7 +21,7 @@ pub const COMPLETION_FILES: [(&str, &str); 5] = [
     ("kubectl", "kubectl_complete-rmq"),
 ];
 
-/// Returns the packages for these platforms. The platform-independent packages are built together with the Linux ones.
+/// Returns the packages for `platforms`. Includes the platform-independent packages only if one platform is Linux.
 pub fn package_specs(platforms: &[Platform]) -> Vec<PackageSpec> {
     let spec = |name, root, platform, add_files| PackageSpec { name, root, platform, add_files };
     let mut package_specs = Vec::new();
@@ -62,12 +62,12 @@ fn add_helm_wasm_plugin(package: &mut Package, profile: Profile, _: Platform) ->
     package.copy("plugin.wasm", FileMode::Regular, &build::helm_wasm_plugin(profile)?)
 }
 
-/// The chart, as `helm package` packs it.
+/// Adds the chart's files, in the layout that `helm package` produces.
 fn add_chart(package: &mut Package, _: Profile, _: Platform) -> Result<()> {
     add_dir(package, "", &process::project_root().join("charts/rocketmq"))
 }
 
-/// The web UI, as a single HTML file and as a static site.
+/// Adds the web UI twice: as a single HTML file and as a static site.
 fn add_web_ui(package: &mut Package, profile: Profile, _: Platform) -> Result<()> {
     let page = crate::web::build(profile)?;
     package.copy("rmq-page.html", FileMode::Regular, &page.file)?;
@@ -98,7 +98,8 @@ fn add_kubectl_plugin(package: &mut Package, profile: Profile, platform: Platfor
     add_launcher(package, "", "kubectl-rmq", profile, platform)
 }
 
-/// Adds the launcher under this name, with its module. Windows gets the native `rmq`: the launcher is untested there.
+/// Adds the launcher as `name`, together with its module.
+/// On Windows, adds the native `rmq` instead, because the launcher is untested there.
 fn add_launcher(package: &mut Package, dir: &str, name: &str, profile: Profile, platform: Platform) -> Result<()> {
     if platform.os == "windows" {
         return add_native_binary(package, dir, name, profile, platform);

@@ -1,4 +1,4 @@
-//! The multi-architecture container image: only the Linux program and its licences, in a single archive.
+//! Builds the multi-architecture container image as one archive. It holds only the Linux program and its licences.
 //!
 //! Like the output of `docker save`, the archive has two formats: newer tools read index.json, and Docker without the
 //! containerd image store reads manifest.json.

@@ -1,4 +1,4 @@
-//! The third-party libraries in the release: their licence notices, which every package contains, and the SBOM.
+//! Lists the third-party libraries in the release, and generates the SBOM and the licence notices for every package.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -14,7 +14,7 @@ use crate::support::npm;
 /// The workspace crates that are released.
 const RELEASED_CRATES: [&str; 4] = ["rmq", "rmq-helm-wasm", "rmq-launcher", "rmq-web"];
 
-/// The header of the notices, with the libraries that cargo does not list.
+/// The header of NOTICES.txt. It names the libraries that cargo does not list.
 const NOTICES_HEADER: &str = "\
 rmq contains the work of others, listed here with its licences.
 
@@ -43,7 +43,8 @@ pub fn list_shipped_libraries() -> Result<BTreeSet<Library>> {
     Ok(all)
 }
 
-/// Returns the crates that are linked on any platform, excluding dev and build dependencies and procedural macros.
+/// Returns the crates that are linked on at least one platform.
+/// Excludes dev dependencies, build dependencies and procedural macros.
 fn list_shipped_crates() -> Result<BTreeSet<Library>> {
     let mut tree = process::cargo();
     tree.args(["tree", "--locked", "--edges=normal,no-proc-macro", "--target=all", "--prefix=none", "--format={p}"]);

@@ -32,7 +32,7 @@ pub fn run(args: &[String]) -> Result<()> {
     Ok(())
 }
 
-/// Writes the checksums. With a download `url`, also writes the krew manifest; with a `gpg_key`, also the signatures.
+/// Writes the checksums. Also writes the krew manifest if `url` is given, and the signatures if `gpg_key` is given.
 pub fn write_checksums_and_signatures(dir: &Path, url: Option<&str>, gpg_key: Option<&str>) -> Result<()> {
     let mut checksums = compute_checksums(dir)?;
     if let Some(url) = url {

@@ -29,7 +29,7 @@ pub fn parse_objects(yaml: &str) -> Result<Vec<Value>> {
     Ok(objects)
 }
 
-/// Fails unless Helm prints exactly the expected objects, each with Helm's metadata and otherwise unchanged.
+/// Fails unless `actual`, the output of Helm, equals `expected` with Helm's metadata added to each object.
 pub fn ensure_same_objects(expected: &[Value], actual: &[Value]) -> Result<()> {
     let (expected, actual) = (index_by_name(expected)?, index_by_name(actual)?);
     let names = |objects: &BTreeMap<String, Value>| objects.keys().cloned().collect::<Vec<_>>().join(", ");

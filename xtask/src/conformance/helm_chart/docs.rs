@@ -10,8 +10,7 @@ use crate::process;
 /// Each page, and the minimum number of `helm template` commands on it.
 const DOC_PAGES: &[(&str, usize)] = &[("docs/helm-chart.md", 3), ("charts/rocketmq/README.md", 1)];
 
-/// Runs every line that starts with `helm template`. Lines that name the post-renderer's executable are for Helm 3, and
-/// lines that name the plugin are for Helm 4.
+/// Runs every documented line that starts with `helm template` and applies to this Helm version.
 pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
     let root = process::project_root();
     let dir = fixture.dir.join("pages");
@@ -29,6 +28,8 @@ pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
     Ok(())
 }
 
+/// Returns whether a documented command is meant for this Helm version.
+/// `--post-renderer` names the executable in Helm 3 commands, and the plugin in Helm 4 commands.
 fn applies_to_helm_version(helm: &Helm, command: &str) -> bool {
     match command.split_once("--post-renderer ") {
         None => true,

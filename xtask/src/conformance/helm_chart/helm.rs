@@ -54,7 +54,7 @@ impl Fixture {
         Self { chart: process::project_root().join("charts/rocketmq"), dir, helms }
     }
 
-    /// Copies the chart with a change in one of its files.
+    /// Copies the chart, replaces the first `old` in `file` with `new`, and returns the path of the copy.
     pub fn copy_altered_chart(&self, file: &str, old: &str, new: &str) -> Result<PathBuf> {
         let copy = self.dir.join("altered/rocketmq");
         copy_dir(&self.chart, &copy)?;
@@ -65,6 +65,7 @@ impl Fixture {
     }
 }
 
+/// Writes a post-renderer plugin that runs the native `rmq`, and returns the plugin's directory.
 fn write_native_plugin(dir: &Path, rmq: &Path) -> Result<PathBuf> {
     let package = dir.join(POST_RENDERER_PLUGIN);
     let program = package.join("bin").join(POST_RENDERER_PLUGIN);

@@ -29,7 +29,8 @@ pub fn run_quick() -> Result<()> {
     check_invalid_values(helm, &fixture)
 }
 
-/// Checks both Helm versions. The per-value changes run only with Helm 3, because both share one template engine.
+/// Checks the chart with both Helm versions. The value changes in tests/rules/flips.txt run only with Helm 3,
+/// because both versions share one template engine.
 ///
 /// Fails if the output differs from `rmq render`, or if an injected fault goes undetected.
 pub fn run() -> Result<()> {
@@ -37,7 +38,7 @@ pub fn run() -> Result<()> {
     check_all(&fixture, &fixture.helms[..1])
 }
 
-/// Like [`run`], but checks individual values with both Helm versions.
+/// Runs the same checks as [`run`], but tests the value changes with both Helm versions.
 pub fn run_all() -> Result<()> {
     let fixture = Fixture::new()?;
     check_all(&fixture, &fixture.helms)
@@ -60,7 +61,7 @@ fn check_all(fixture: &Fixture, helms_for_value_changes: &[Helm]) -> Result<()> 
     check_injected_faults(fixture)
 }
 
-/// Returns the regular objects and the hooks of a release with these values.
+/// Renders a release with `args`, and returns its regular objects and its hooks, in this order.
 fn render_release(helm: &Helm, chart: &Path, args: &[String]) -> Result<(Vec<Value>, Vec<Value>)> {
     let manifests = helm.template(chart, RELEASE_AND_NAMESPACE, args)?;
     let objects = compare::parse_objects(&manifests)?;
@@ -93,7 +94,7 @@ fn example_files() -> Result<Vec<PathBuf>> {
     Ok(files)
 }
 
-/// Checks that without the post-renderer, the chart emits an `InstallWithRmqPostRenderer` object as a hint to the user.
+/// Checks that the chart emits an `InstallWithRmqPostRenderer` object as a hint if the post-renderer is not used.
 fn check_without_post_renderer(helm: &Helm, chart: &Path) -> Result<()> {
     let unprocessed =
         compare::parse_objects(&helm.template_without_post_renderer(chart, RELEASE_AND_NAMESPACE, &[])?)?;
@@ -109,7 +110,8 @@ fn check_without_post_renderer(helm: &Helm, chart: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Checks that Helm rejects schema violations, and that `rmq` rejects rule violations. Helm 4 hides `rmq`'s errors.
+/// Checks that Helm rejects schema violations, and that `rmq` rejects rule violations.
+/// Helm 4 hides `rmq`'s errors, so the check reads them from the report file.
 fn check_invalid_values(helm: &Helm, fixture: &Fixture) -> Result<()> {
     let report = fixture.dir.join(format!("{}-report.txt", helm.name));
     for (set, code) in [("broker.replicas=1", "RMQ404"), ("broker.config.flushDiskTyp=SYNC_FLUSH", "RMQ302")] {

@@ -1,4 +1,5 @@
-//! Uses the chart as a subchart: twice, under aliases, with the values that Helm adds to every subchart.
+//! Tests the chart as a subchart. A parent chart includes it twice under different aliases, and Helm adds its own
+//! values to each subchart.
 
 use std::path::{Path, PathBuf};
 
@@ -33,7 +34,7 @@ metadata: {name: shop-test, annotations: {helm.sh/hook: test}}
 spec: {containers: [{name: test, image: busybox}]}
 ";
 
-/// Fails unless both clusters render with distinct names, and disabling one subchart removes only that cluster.
+/// Checks that both clusters render with distinct names, and that disabling a subchart removes only its cluster.
 pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
     let chart = create_parent_chart(fixture)?;
     let both = compare::parse_objects(&helm.template(&chart, RELEASE_AND_NAMESPACE, &[])?)?;

@@ -1,4 +1,5 @@
-//! Installs the release archives: directly in Helm 4, extracted in Helm 3, and the kubectl plugin as krew does.
+//! Tests installation from the release archives. Helm 4 installs an archive directly, and Helm 3 needs it extracted.
+//! The kubectl plugin is extracted as krew would extract it.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -32,7 +33,7 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     check_krew(fixture)
 }
 
-/// Helm 3 installs only directories, so the documentation says to extract the archive first.
+/// Checks that Helm 3 rejects an archive but installs the extracted directory, as the documentation says.
 fn check_helm_3_install(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(HelmVersion::Three, "archives")?;
     let archive = fixture.artifacts.archive_path("rmq")?;
@@ -60,7 +61,7 @@ fn check_contents(fixture: &Fixture) -> Result<()> {
         .map(drop)
 }
 
-/// The krew manifest must match the archive, and the program that it names must run once extracted.
+/// Checks that the krew manifest matches the archive, and that the extracted program runs.
 fn check_krew(fixture: &Fixture) -> Result<()> {
     let archive = fixture.artifacts.archive_path("kubectl-rmq")?;
     let name = archive.file_name().unwrap_or_default().to_string_lossy().into_owned();

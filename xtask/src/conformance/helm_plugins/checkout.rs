@@ -1,4 +1,4 @@
-//! Native installations from source: `cargo install --git URL` and `helm plugin install URL`, as documented.
+//! Tests the documented native installations from source: `cargo install --git URL` and `helm plugin install URL`.
 
 use std::collections::BTreeSet;
 use std::os::unix::fs::symlink;
@@ -11,7 +11,7 @@ use super::home::{CommandResult, HELM_VERSIONS, Helm, HelmVersion, rust_environm
 use crate::process;
 use crate::support::build;
 
-/// Without cargo, the install hook must explain how to recover, and Helm must report the failure.
+/// Checks installation without cargo: the install hook must explain how to recover, and Helm must report the failure.
 pub fn check_without_cargo(version: HelmVersion) -> Result<()> {
     let helm = Helm::new(version, "no-cargo")?;
     let (checkout, path) = (helm.home().join("checkout"), helm.home().join("path"));
@@ -117,7 +117,7 @@ impl<'a> GitRepository<'a> {
         run("helm plugin uninstall rmq").map(drop)
     }
 
-    /// Runs a shell command with this user's Rust toolchain. Builds are unoptimised, which takes a fifth of the time.
+    /// Runs a shell command with this user's Rust toolchain. Disables optimisation, which cuts build time to a fifth.
     fn run_shell(&self, shell: &mut Command, line: &str, directory: &Path) -> Result<String> {
         shell.envs(rust_environment()).env("RMQ_URL", &self.url).env("RMQ_COMMIT", &self.commit);
         shell.env("CARGO_TARGET_DIR", build::target().join("from-git")).env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");

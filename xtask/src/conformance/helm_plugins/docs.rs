@@ -13,7 +13,7 @@ const DOC_PAGE: &str = "docs/helm-plugins.md";
 /// The platform in the documented archive names.
 const DOCUMENTED_PLATFORM: &str = "linux-amd64";
 
-/// Runs the code blocks of each section with the Helm version in its heading.
+/// Runs the code blocks of each section, using the Helm version that the section's heading names.
 pub fn check(fixture: &Fixture) -> Result<()> {
     let page = std::fs::read_to_string(process::project_root().join(DOC_PAGE))?;
     check_archive_names(&page)?;
@@ -31,7 +31,7 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     Ok(())
 }
 
-/// Every archive that the page names must be one that this version builds.
+/// Checks that the page names only archives that the current `rmq` version builds.
 fn check_archive_names(page: &str) -> Result<()> {
     let is_end = |character: char| character.is_whitespace() || character == '/' || character == '`';
     for name in page.split(is_end).filter(|word| word.contains(".tgz")) {

@@ -1,4 +1,4 @@
-//! Minimal Extism modules that reveal what Helm passes to a plugin, and how it interprets the output.
+//! Minimal Extism modules that reveal what Helm passes to a plugin, and how Helm interprets a plugin's output.
 
 use std::fmt::Write as _;
 

@@ -77,7 +77,7 @@ impl Helm {
         &self.program
     }
 
-    /// Returns a PATH with these directories first, then this Helm, then the PATH of this process.
+    /// Returns a PATH in this order: `leading_dirs`, the directory of this Helm, the PATH of this process.
     pub fn path_with_helm(&self, leading_dirs: &[&Path]) -> Result<OsString> {
         let rest = std::env::var_os("PATH").unwrap_or_default();
         let leading = leading_dirs.iter().copied().chain(self.program.parent()).map(Path::to_path_buf);
@@ -91,7 +91,7 @@ impl Helm {
         command
     }
 
-    /// Returns a command for any program, with this Helm's environment.
+    /// Returns a command that runs `program` in this Helm's isolated environment.
     pub fn isolated_command(&self, program: &Path) -> Command {
         let mut command = Command::new(program);
         command.env_clear().env("HOME", &self.home).current_dir(process::project_root());
@@ -123,7 +123,7 @@ impl Helm {
     }
 }
 
-/// Returns the environment variables that let cargo find the user's toolchain and crates when `HOME` is overridden.
+/// Returns the environment variables that cargo needs to find the user's toolchain and crates under another `HOME`.
 pub fn rust_environment() -> Vec<(OsString, OsString)> {
     let home = std::env::home_dir().unwrap_or_default();
     let defaults = [("CARGO_HOME", ".cargo"), ("RUSTUP_HOME", ".rustup")]

@@ -75,13 +75,15 @@ impl UserEnvironment {
         Ok(files)
     }
 
+    /// Runs the version command `line`, and checks that it reports the WebAssembly runtime.
     fn check_webassembly_runtime(&self, line: &str) -> Result<()> {
         let version = self.run_shell(&self.helm3, line)?.expect_success(line)?;
         ensure!(version.ends_with("\nRuntime: WebAssembly\n"), "{line} prints\n{version}");
         Ok(())
     }
 
-    /// Runs a `helm install` as `helm template`, which needs no cluster.
+    /// Checks that a `helm install` command renders the RocketMQ cluster.
+    /// Runs it as `helm template`, which needs no Kubernetes cluster.
     fn check_renders_cluster(&self, helm: &Helm, line: &str) -> Result<()> {
         let manifests = self.run_shell(helm, &line.replace("helm install", "helm template"))?.expect_success(line)?;
         let is_expanded = manifests.contains("name: rocketmq-broker\n") && !manifests.contains("RocketMQCluster");
@@ -90,6 +92,7 @@ impl UserEnvironment {
     }
 }
 
+/// Checks that neither install nor uninstall touches an unrelated program named `kubectl-rmq`.
 fn check_keeps_other_programs(user: &UserEnvironment) -> Result<()> {
     let other = user.cargo_bin_dir().join("kubectl-rmq");
     fs::write(&other, "another program")?;
@@ -124,7 +127,7 @@ fn check_readme_commands(user: &UserEnvironment) -> Result<()> {
     Ok(())
 }
 
-/// Checks that the commands that the installer prints work verbatim, with a space and an apostrophe in their paths.
+/// Runs the commands from the installer's output verbatim. Their paths contain a space and an apostrophe.
 fn check_printed_commands(user: &UserEnvironment, output: &str) -> Result<()> {
     ensure!(
         output.contains(&user.cargo_bin_dir().join("kubectl-rmq").display().to_string()),

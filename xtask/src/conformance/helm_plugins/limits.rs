@@ -21,7 +21,7 @@ pub fn check_helm_limitations(fixture: &Fixture) -> Result<()> {
     check_helm_3_incompatibility(fixture)
 }
 
-/// Helm 4 passes no manifests to a WebAssembly post-renderer, and cannot read any from its output.
+/// Checks that Helm 4 passes no manifests to a WebAssembly post-renderer, and reads no manifests from its output.
 fn check_wasm_post_renderer() -> Result<()> {
     let helm = Helm::new(HelmVersion::Four, "wasm-post-renderer")?;
     let dir = helm.home().join("wasm-post-renderer");
@@ -41,7 +41,7 @@ fn check_wasm_post_renderer() -> Result<()> {
     Ok(())
 }
 
-/// A plugin in the Helm 4 format disables all plugins of Helm 3, even if its installation fails.
+/// Checks that a plugin in the Helm 4 format disables all Helm 3 plugins, even if its installation fails.
 fn check_helm_3_incompatibility(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(HelmVersion::Three, "new-form")?;
     native::install_unrelated_plugin(&helm)?;

@@ -1,7 +1,7 @@
 //! Installs the plugin packages into Helm 3 and Helm 4, and runs them as users do.
 //!
-//! Each Helm home is kept in target/helm-plugins for debugging. Helm's known limitations are asserted too: when Helm
-//! removes one, this step fails to signal that the packages can be improved.
+//! Each Helm home is kept in target/helm-plugins for debugging. This step also asserts Helm's known limitations.
+//! If Helm removes a limitation, the step fails to show that the packages can be improved.
 
 mod archives;
 pub mod checkout;
@@ -30,7 +30,7 @@ use home::{CommandResult, HELM_VERSIONS};
 /// A placeholder for the download URL of the packages.
 const PLACEHOLDER_DOWNLOAD_URL: &str = "https://packages.example/rmq";
 
-/// With development builds, only every n-th example is tested. With release builds, all examples are.
+/// Development builds are tested with one in this many examples. Release builds are tested with all examples.
 const EXAMPLE_STRIDE: usize = 5;
 
 /// Checks packages of development builds.

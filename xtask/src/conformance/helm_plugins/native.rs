@@ -21,7 +21,7 @@ platformCommand:
 /// The line that Helm appends to stderr when a plugin fails.
 const HELM_ERROR_LINE: &str = "Error: plugin \"rmq\" exited with error\n";
 
-/// A kubeconfig whose context sets the namespace that Helm passes to plugins if `-n` is absent.
+/// A kubeconfig whose context sets a namespace. Without `-n`, Helm passes this namespace to plugins.
 const KUBECONFIG: &str = "\
 apiVersion: v1
 kind: Config

@@ -1,4 +1,4 @@
-//! `--post-renderer`, which takes the plugin's name in Helm 4 and the path of its executable in Helm 3.
+//! Tests `--post-renderer`. The flag takes the plugin's name in Helm 4, and the path of the executable in Helm 3.
 
 use std::collections::BTreeSet;
 

@@ -10,7 +10,8 @@ use super::{Fixture, PLACEHOLDER_DOWNLOAD_URL, archives::PLUGIN_NAMES};
 use crate::support::build;
 use crate::{dist, process};
 
-/// A temporary `GNUPGHOME`. Its path is short, because Unix socket paths have a length limit. Stops gpg-agent on drop.
+/// A temporary `GNUPGHOME`. Dropping it stops gpg-agent.
+/// Its path is short, because Unix socket paths have a length limit.
 struct TempGpgHome(PathBuf);
 
 impl TempGpgHome {

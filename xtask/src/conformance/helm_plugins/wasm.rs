@@ -71,6 +71,7 @@ fn ensure_matches_native(fixture: &Fixture, helm: &Helm, args: &[&str], stdin: &
     Ok(())
 }
 
+/// Checks that each form of the namespace flag reaches the plugin, and that the namespace defaults to `default`.
 fn check_namespaces(fixture: &Fixture, helm: &Helm) -> Result<()> {
     for (flags, expected) in
         [(&["-n", "mq"][..], "mq"), (&["--namespace=mq"], "mq"), (&["-nmq"], "mq"), (&[], "default")]

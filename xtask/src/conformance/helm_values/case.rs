@@ -63,7 +63,7 @@ struct Helm4Override {
     refused: bool,
 }
 
-/// The expected result in `rmq` for a case in which it deliberately differs from Helm, and the reason.
+/// A deliberate difference between `rmq` and Helm: the result that `rmq` must give, and the reason.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RmqDeviation {

@@ -1,4 +1,4 @@
-//! Checks that `rmq` merges values as Helm does, by giving both the same arguments.
+//! Checks that `rmq` merges values as Helm does. Both programs get the same arguments.
 //!
 //! tests/tools/helm/cases.yaml has the cases, with hand-written expectations. Each case's directory is kept in
 //! target/helm-values for debugging.

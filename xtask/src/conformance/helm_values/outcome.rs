@@ -93,7 +93,7 @@ fn rejected_outcome(output: &Output, codes: Vec<String>) -> Outcome {
     Outcome::Rejected { codes, message: message.lines().take(3).collect::<Vec<_>>().join(" / ") }
 }
 
-/// Returns the distinct codes of the error findings, or `usage` if there are none because the arguments were invalid.
+/// Returns the distinct error codes in stderr. Invalid arguments produce no code, so the result is then `usage`.
 fn parse_error_codes(stderr: &[u8]) -> Vec<String> {
     let findings = String::from_utf8_lossy(stderr);
     let findings = findings.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
@@ -102,7 +102,7 @@ fn parse_error_codes(stderr: &[u8]) -> Vec<String> {
     if codes.is_empty() { vec!["usage".to_owned()] } else { codes.into_iter().collect() }
 }
 
-/// Returns the values that the user set: all except those on lines that end with `# default`.
+/// Returns the values that the user set. Skips values whose line ends with `# default`.
 fn explicit_values(node: &Node, values_yaml: &str) -> Result<Option<Value>> {
     match &node.value {
         yaml::Value::Mapping(mapping) if !mapping.is_empty() => {
@@ -127,7 +127,7 @@ fn explicit_values(node: &Node, values_yaml: &str) -> Result<Option<Value>> {
     }
 }
 
-/// Removes nulls and empty mappings from mappings. List items stay, because their index matters.
+/// Removes fields whose value is null or an empty mapping. List items stay, because their index matters.
 fn strip_empty_fields(value: Value) -> Value {
     match value {
         Value::Object(object) => {

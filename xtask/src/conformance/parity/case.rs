@@ -1,4 +1,4 @@
-//! A test case: a `render` or `post-render` invocation, as command-line arguments and as a request to the web module.
+//! A test case: one `render` or `post-render` invocation. It converts to CLI arguments or to a web module request.
 
 use std::path::Path;
 

@@ -56,6 +56,7 @@ impl Frontend {
         }
     }
 
+    /// Builds this front end, and returns the file to run. For the web module, that is its JavaScript bindings.
     fn build(self, profile: Profile) -> Result<PathBuf> {
         match self {
             Self::Launcher => Ok(launcher::build(profile)?.join(launcher::PROGRAM_NAMES[0])),
@@ -171,6 +172,7 @@ impl ParityRun {
         self.dir.join("cases").join(&case.id)
     }
 
+    /// Runs `program` once per case. `frontend` names the directory for the outputs.
     fn run_processes(&self, frontend: &str, program: &Path) -> Result<Outputs> {
         let dir = self.dir.join(frontend);
         std::fs::create_dir_all(&dir)?;
@@ -178,6 +180,7 @@ impl ParityRun {
         self.cases.iter().map(run).collect()
     }
 
+    /// Runs one case, and also saves its stdout and stderr in the directory `out`.
     fn run_process(&self, program: &Path, case: &Case, out: &Path) -> Result<Output> {
         let dir = self.case_dir(case);
         let stdin = File::open(dir.join(STDIN_FILE_NAME))?;

@@ -83,7 +83,8 @@ fn is_expected_merge(before: &Value, after: &Value, strategy: Strategy) -> bool 
         && new == added_token_count(strategy, token_count(&old_tokens))
 }
 
-/// Returns the number of tokens that a merge adds for six host names, including a new `hosts` block if there was none.
+/// Returns how many tokens a merge adds for six host names.
+/// If `existing_tokens` is 0, the count includes a new `hosts` block, except with the `Rewrite` strategy.
 fn added_token_count(strategy: Strategy, existing_tokens: usize) -> usize {
     match strategy {
         Strategy::Rewrite => 6 * 7,

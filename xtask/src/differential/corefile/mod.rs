@@ -1,5 +1,5 @@
-//! Differential test on mutated Corefiles: the parsers of CoreDNS and `rmq` must reject the same files, and parse the
-//! rest identically. Merging a cluster's entries must not change how CoreDNS parses anything else.
+//! A differential test on mutated Corefiles. CoreDNS and `rmq` must reject the same files, and parse all other files
+//! identically. Merging a cluster's entries must not change how CoreDNS parses the rest of a Corefile.
 
 mod merged;
 
@@ -91,7 +91,7 @@ pub fn run() -> Result<()> {
     merged::run(&oracle, &seeds, &texts)
 }
 
-/// Takes a seed, or splices two seeds together, and applies up to four mutations.
+/// Picks one Corefile from `seeds`, or splices two together, and applies up to four mutations.
 fn mutated_input(seeds: &[String], rng: &mut Rng) -> String {
     let seed = |rng: &mut Rng| rng.choose(seeds).cloned().unwrap_or_default();
     let mut text = seed(rng);

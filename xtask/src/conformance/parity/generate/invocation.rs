@@ -1,4 +1,4 @@
-//! Generates the ways to pass values to `rmq`: files, flags, release name and output format.
+//! Generates the arguments of `rmq render`: values files, `--set` flags, release name and output format.
 
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -64,7 +64,7 @@ pub fn arbitrary_invocation() -> impl Strategy<Value = Invocation> {
     )
 }
 
-/// Selects up to two of the flags, and usually none, so that they rarely override the generated values.
+/// Selects up to two of `flags`. Usually selects none, so that flags rarely override the generated values.
 fn arbitrary_flag_subset(flags: &'static [&'static str]) -> impl Strategy<Value = Vec<&'static str>> {
     prop_oneof![2 => vec(Just(""), 0), 1 => subsequence(flags.to_vec(), 0..=2)]
 }

@@ -1,4 +1,4 @@
-//! The cluster parameters that several values depend on. They are generated first, so that the values are consistent.
+//! Generates the cluster's topology. Several values depend on it, so it is generated first to keep them consistent.
 
 use proptest::prelude::*;
 use proptest::sample::select;

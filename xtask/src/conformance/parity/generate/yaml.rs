@@ -48,6 +48,7 @@ fn write_block(value: &Value, indent: usize, text: &mut String) {
     }
 }
 
+/// Writes the value after a key or a list dash. Only a non-empty mapping or list starts on a new line.
 fn write_nested(value: &Value, indent: usize, text: &mut String) {
     let is_empty = match value {
         Value::Object(map) => map.is_empty(),
