@@ -13,7 +13,7 @@ use rmq::render::Rendered;
 use rmq::render::rationale::{self, Anchor};
 use rmq::values::Input;
 
-/// Returns every object of every example, the smoke test too.
+/// Renders every example, and returns all objects, including the smoke test Jobs.
 fn render_example_objects() -> Vec<Rendered> {
     let dir = concat!(env!("CARGO_MANIFEST_DIR"), "/examples");
     let mut objects = Vec::new();

@@ -1,4 +1,5 @@
-//! How a client reaches the brokers, for each client location and type of exposure: the table in docs/addresses.md.
+//! Tests how a client reaches the brokers for each client location and type of exposure, as in the table in
+//! docs/addresses.md.
 
 #![expect(clippy::unwrap_used, reason = "tests fail by panicking")]
 
@@ -28,7 +29,7 @@ fn analyze_reachability(values: &str, position: Position) -> Reach {
     pipeline::access(&sources, &[Input::File(source)], &release).value.unwrap().reach(position)
 }
 
-/// Returns the DNS name of broker 1, what it resolves to, and the resolver. `None` if the client needs no name.
+/// Returns `(DNS name, target, resolver)` for broker 1, or `None` if the client needs no DNS name.
 fn broker_dns_name(reach: &Reach) -> Option<(&str, &str, Resolver)> {
     let name = reach.names.iter().find(|name| name.name.starts_with("rocketmq-broker-1"))?;
     Some((&name.name, &name.leads_to, name.by))

@@ -58,6 +58,8 @@ impl Example {
         brokers.find(|(_, workload)| workload.identity.name == group.stateful_set).unwrap()
     }
 
+    /// Returns the value of `key` in a Pod's config. If it is missing, returns a message that makes the comparison
+    /// fail.
     fn pod_config_value(&self, component: &DiscoveredComponent, member: &Member, key: &str) -> String {
         let value = self.inventory.pod_setting(component, member.ordinal, key);
         value.unwrap_or_else(|| format!("{}: no {key} of {}", self.name, member.pod))

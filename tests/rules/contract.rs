@@ -99,7 +99,7 @@ fn is_prose_line(line: &str) -> bool {
     !line.is_empty() && !line.starts_with('#')
 }
 
-/// The number of lines in each section.
+/// Returns the number of lines in each section of the page.
 fn section_line_counts(page: &str) -> Vec<usize> {
     let section = |section: &str| section.lines().filter(|line| is_prose_line(line)).count();
     page.split("## ").map(section).collect()
@@ -116,7 +116,8 @@ fn findings_are_well_formed() {
     }
 }
 
-/// Asserts the style of a finding: lower-case start, no final period, no code, a help text, and a Chinese translation.
+/// Asserts that a finding has a help text and a Chinese translation. Its texts must start in lower case, have no final
+/// period and contain no `RMQ` code.
 pub(crate) fn assert_finding_style(finding: &Diagnostic, case: &str) {
     assert_translated(finding);
     let help = finding.help.as_deref().unwrap_or_else(|| panic!("{case}: no help: {}", finding.message));

@@ -1,5 +1,5 @@
-//! Every example renders, with exactly the findings in `tests/data/findings/examples.findings`. `RMQ_BLESS=1` updates
-//! it.
+//! Every example renders, with exactly the findings in `tests/data/findings/examples.findings`.
+//! `RMQ_BLESS=1` updates that file.
 
 use std::fmt::Write;
 

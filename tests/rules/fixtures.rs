@@ -1,7 +1,7 @@
 //! Tests each rule in `MODEL_RULES` on the values files in its directory: `bad*.yaml` violate the rule, and `good.yaml`
 //! violates no rule.
 //!
-//! A comment with only codes lists the expected findings of its line: `replicas: 2  # RMQ401`. Findings without a
+//! A comment that holds only codes lists the findings expected on its line: `replicas: 2  # RMQ401`. Findings without a
 //! location are listed in the first line: `# RMQ401 without a place`.
 
 use std::collections::BTreeSet;
@@ -27,7 +27,7 @@ pub(crate) fn render_bad_fixtures(rule: &ModelRule) -> Vec<(String, RenderResult
         .collect()
 }
 
-/// Returns the annotated codes of a fixture, each with its line number.
+/// Returns a fixture's annotated findings as `(line number, code)`. A finding without a location has no line number.
 fn annotated_codes(text: &str) -> BTreeSet<(Option<usize>, String)> {
     let mut expected = BTreeSet::new();
     for (index, line) in text.lines().enumerate() {

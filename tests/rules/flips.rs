@@ -60,8 +60,8 @@ fn a_value_without_effect_is_reported() {
     assert!(silent.is_empty(), "{silent:#?}");
 }
 
-/// Fields that need no "key is ignored" warning when changing them has no effect. Reasons: the field is an unused
-/// opt-in, it disables an absent component, or the base values already have the new value.
+/// Changes that may have no effect without causing a "key is ignored" warning. Each one either sets an unused
+/// opt-in field, disables an absent component, or repeats a value that the base values already have.
 const NO_WARNING_NEEDED: &[&str] = &[
     "acceptKnownDataLoss in",
     "acl.enabled in",
@@ -134,7 +134,7 @@ fn set_json_arg(path: &str, row: &FieldMutation) -> String {
     format!("{}={}", concrete_path(path), row.value)
 }
 
-/// Renders the values in `base` twice, and returns the results for the default objects and for the smoke test.
+/// Renders the values in `base`, and returns two results: the default objects, and then the smoke test.
 fn render_with_smoke_test(base: &str, set_json: Option<&str>) -> [RenderResult; 2] {
     [render("base.yaml", base, set_json, &[]), render("base.yaml", base, set_json, &["smoke-test"])]
 }
@@ -152,6 +152,7 @@ fn observable_output(outcomes: &[RenderResult; 2]) -> Vec<String> {
     effect
 }
 
+/// Reads `NAME.yaml` from `tests/rules/bases`, or from `examples` if it is not there.
 fn read_base_values(name: &str) -> String {
     let local_path = format!("tests/rules/bases/{name}.yaml");
     if project_path(&local_path).is_file() { read(&local_path) } else { read(&format!("examples/{name}.yaml")) }

@@ -9,7 +9,7 @@ use rmq::values::Mode;
 
 const NODE_PORT_VALUES: &str = "external: {type: nodePort, advertise: name}\nnodes:\n";
 
-/// Returns the port lines of each rendered object.
+/// Renders a cluster of this size, and returns each object's `port_lines`, keyed by `Kind/name`.
 fn render_ports(mode: Mode, is_external: bool, groups: u32, replicas: u32) -> BTreeMap<String, BTreeSet<String>> {
     let size = format!("groups: {groups}, replicas: {replicas}, groupPortStride: 40");
     let mut values = format!("mode: {}\nbroker: {{{size}}}\n", mode.as_str());
@@ -25,8 +25,8 @@ fn render_ports(mode: Mode, is_external: bool, groups: u32, replicas: u32) -> BT
     objects.iter().map(named).collect()
 }
 
-/// Returns the group and mode labels, and the Service and container ports, but not probe ports. For a `ConfigMap`,
-/// returns each port and address with its file name.
+/// Returns the manifest lines that scaling must not change: group and mode labels, Service ports and container ports.
+/// Probe ports are omitted. For a `ConfigMap`, each `listenPort` and `brokerIP1` line is prefixed with its file name.
 fn port_lines(kind: &str, text: &str) -> BTreeSet<String> {
     let mut file = "";
     let mut lines = BTreeSet::new();

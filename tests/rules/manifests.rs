@@ -18,7 +18,8 @@ use crate::fixtures::rule_directory;
 
 const FINDINGS_PATH: &str = "tests/data/findings/manifests.findings";
 
-/// The `bad*.yaml` fixtures whose problem `lint` does not report in the rendered manifests, each with the reason.
+/// `(fixture, reason)` pairs. For these `bad*.yaml` fixtures, `lint` does not find the problem in the rendered
+/// manifests.
 const UNDETECTED_FIXTURES: [(&str, &str); 10] = [
     ("heap-above-limit/bad-topics-job.yaml", "lint checks the containers of servers, not Jobs"),
     ("advertise-mismatch/bad-load-balancer.yaml", "such names may lead to load balancers that others have made"),
@@ -42,6 +43,7 @@ fn render_without_lint(text: &str) -> String {
     objects.iter().flat_map(|object| ["---\n", &object.text]).collect()
 }
 
+/// The result of `lint` on one text, with the sources that its findings point into.
 pub(crate) struct LintRun {
     sources: Sources,
     pub(crate) linted: LintReport,
@@ -61,6 +63,7 @@ impl LintRun {
         source.text.lines().nth(source.position(location.span.start).line - 1).unwrap().trim()
     }
 
+    /// Returns one line per finding for the golden file, and asserts the style of each finding.
     fn format_findings(&self) -> String {
         let mut report = String::new();
         for finding in self.linted.findings.iter() {

@@ -1,5 +1,5 @@
-//! The text of findings about manifests and config files: actual figures, new key names, exact lines, and no config
-//! values.
+//! Tests the findings about manifests and config files. They must give actual figures, new key names and exact lines.
+//! They must not reveal config values.
 
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::reach::{Position, Verdict};
@@ -10,7 +10,7 @@ use support::chinese::assert_translated;
 
 use crate::call::read;
 
-/// Returns each finding as `LINE SEVERITY[CODE] MESSAGE; NOTES; HELP`.
+/// Lints the `(name, text)` files, and returns each finding as `LINE SEVERITY[CODE] MESSAGE; NOTES; HELP`.
 pub(crate) fn lint_findings(files: &[(&str, &str)]) -> Vec<String> {
     let mut sources = Sources::new();
     let files: Vec<_> = files.iter().map(|(name, text)| sources.add(*name, *text)).collect();
@@ -33,6 +33,7 @@ fn edit_fixture(name: &str, edits: &[(&str, &str)]) -> String {
     })
 }
 
+/// Lints one file, and asserts that it has one finding per `expected` text. Each finding must contain its text.
 #[track_caller]
 fn assert_findings(name: &str, text: &str, expected: &[&str]) {
     let actual = lint_findings(&[(name, text)]);

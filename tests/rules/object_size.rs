@@ -4,7 +4,8 @@ use support::chinese::assert_translated;
 
 use crate::call::render;
 
-/// Renders values, and returns the severity of RMQ023 (object too large) and whether manifests were rendered.
+/// Renders values. Returns the severity of RMQ023 (object too large) if it is reported, and whether rendering
+/// succeeded.
 fn render_size_verdict(values: &str, only: &[&str]) -> (Option<&'static str>, bool) {
     let outcome = render("values.yaml", values, None, only);
     let finding = outcome.diagnostics.iter().find(|finding| finding.code.number == 23);

@@ -7,7 +7,8 @@ use rmq::yaml::{self, Duplicates, Node};
 
 use crate::call::{read, render};
 
-/// Returns `(values field, JSON item)` pairs, such as an `extraEnv` entry, that each collide with a name in the Pod.
+/// Returns `(values field, JSON item)` pairs. Each item, such as an `extraEnv` entry, reuses a name that the Pod
+/// already has.
 fn colliding_values_items(pod: &Node) -> Vec<(&'static str, String)> {
     let container = &pod.get("containers").unwrap().as_sequence().unwrap()[0];
     let texts = |node: &Node, list: &str, key: &str| -> Vec<String> {
@@ -53,7 +54,7 @@ fn rendered_names_cannot_be_reused() {
     }
 }
 
-/// Asserts that the values in `base` cannot be extended with a name that `rmq` already renders in this role's Pod.
+/// Adds each name that this role's Pod already uses to the values in `base`, and asserts that `rmq` rejects it.
 fn assert_names_are_rejected(role: Role, base: &str) {
     let (field, selector) = (role.section(), if role == Role::Broker { "broker-g0" } else { role.label() });
     let manifests = render("base.yaml", base, None, &[selector]).manifests.unwrap();

@@ -15,7 +15,7 @@ use rmq::yaml::write;
 use crate::call::{read, render, values_files};
 use crate::flips::mutations;
 
-/// Values that change a cluster's fault tolerance, or that trigger lint rules which check only manifests.
+/// Test values. Each changes a cluster's fault tolerance or triggers a manifest-only lint rule.
 const VALUES_CASES: &[&str] = &[
     "broker: {config: {transientStorePoolEnable: true}}",
     "{version: 5.3.3, mode: standalone, broker: {config: {aclEnable: true}}}",
@@ -34,7 +34,7 @@ const VALUES_CASES: &[&str] = &[
     "{mode: dledger, version: 5.5.0, acceptKnownDataLoss: true, image: {repository: example/mq, tag: build-7}}",
 ];
 
-/// Strategic patches of the StatefulSets of a component.
+/// Strategic merge patches for StatefulSets, as `(component, patch)`.
 const PATCHES: &[(&str, &str)] = &[
     ("broker", "{template: {spec: {affinity: null}}}"),
     ("broker", "{template: {spec: {nodeName: node1}}}"),
@@ -47,7 +47,7 @@ const PATCHES: &[(&str, &str)] = &[
     ("namesrv", "{replicas: 3}"),
 ];
 
-/// Returns pairs of valid values and their manifests, including every `step`th change in `flips.txt`.
+/// Returns `(values, manifests)` for each valid test case. Only one in `step` changes in `flips.txt` is included.
 fn values_with_manifests(step: usize) -> Vec<(String, String)> {
     let example = |name: &str| read(&format!("examples/{name}"));
     let mut all: Vec<String> = values_files("examples", "").iter().map(|name| example(name)).collect();
@@ -68,13 +68,14 @@ fn values_with_manifests(step: usize) -> Vec<(String, String)> {
     all
 }
 
-/// Returns values with a `--set-json` expression applied: `lint` reads only files.
+/// Applies a `--set-json` expression to the text of the values, because `lint` reads only files.
 fn apply_set_json(base: &str, set_json: &str) -> Option<String> {
     let mut sources = Sources::new();
     let inputs = [Input::File(sources.add("base.yaml", base)), Input::SetJson(sources.add("--set-json[0]", set_json))];
     Some(write::document(&rmq::values::load(&sources, &inputs).value?.tree))
 }
 
+/// Lints a text, and returns the code number and severity of each finding.
 fn lint(text: &str) -> BTreeSet<(u16, Severity)> {
     let mut sources = Sources::new();
     let file = sources.add("input.yaml", text);
@@ -93,6 +94,7 @@ fn is_values_only_code(code: u16) -> bool {
     !MODEL_RULES.iter().any(is_model_rule) || [402, 405, 501, 502].contains(&code)
 }
 
+/// Describes each finding that only the values or only the manifests have, and each error in the values.
 fn lint_differences(values: &str, manifests: &str) -> Vec<String> {
     let (from_values, from_manifests) = (lint(values), lint(manifests));
     let has = |all: &BTreeSet<(u16, Severity)>, code, minimum| {
@@ -109,12 +111,14 @@ fn lint_differences(values: &str, manifests: &str) -> Vec<String> {
     missing.chain(surplus).chain(errors.map(|finding| format!("the values render, but have {finding:?}"))).collect()
 }
 
+/// Loads values or manifests as the cluster model that `rmq survives` analyzes.
 fn load_failure_setup(text: &str) -> Setup {
     let mut sources = Sources::new();
     let input = Input::File(sources.add("input.yaml", text));
     pipeline::setup(&sources, &[input], &RequestedRelease::default()).value.unwrap_or_else(|| panic!("{text}"))
 }
 
+/// Describes each failure for which `survives` gives different results for the values, the manifests or the web UI.
 fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
     let mut sources = Sources::new();
     let input = Input::File(sources.add("values.yaml", values));

@@ -3,7 +3,7 @@
 use crate::contract::assert_finding_style;
 use crate::manifests::lint;
 
-/// Returns the messages of one code, each with the line that it points at.
+/// Lints the manifests, and returns the message and source line of each finding with this code.
 fn findings_with_code(code: &str, manifests: String) -> Vec<String> {
     let run = lint(manifests);
     assert!(run.linted.seen > 0, "nothing was recognised");

@@ -6,6 +6,7 @@ use rmq::yaml::edit::{self, Change};
 use rmq::yaml::{Entry, FieldPath, Mapping, Node, Step, Value};
 use serde_json::Value as Json;
 
+/// Marks a case's expected output as an error message.
 const ERROR_PREFIX: &str = "cannot: ";
 
 fn cases() -> Vec<Case> {
@@ -58,6 +59,8 @@ pub(crate) fn edited_texts() -> Vec<String> {
     edited.chain(annotated_documents()).collect()
 }
 
+/// Adds an annotation to each document in reading.txt, and returns the edited texts. Skips the listed deviations and
+/// the documents that cannot be edited.
 fn annotated_documents() -> Vec<String> {
     let path = FieldPath::from(["metadata", "annotations", "example.com/on"]);
     let change = [Change::Set(path, Node::generated("on"))];

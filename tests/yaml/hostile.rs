@@ -5,6 +5,7 @@
 use rmq::diagnostic::source::{Sources, Span};
 use rmq::yaml::{self, Duplicates, Node};
 
+/// Parses a document. On failure, asserts that the first error has a location and help, and returns it as text.
 fn parse(text: &str) -> Result<Node, String> {
     let source = Sources::new().add("hostile", text);
     yaml::parse(source, text, Span::new(0, text.len()), Duplicates::Refuse).map_err(|diagnostics| {

@@ -1,4 +1,5 @@
-//! Round trip of the writer: through rmq's parser, and through Kubernetes' as recorded by `cargo xtask go-oracle`.
+//! Tests that both rmq's and Kubernetes' parsers read back what the writer writes. `cargo xtask go-oracle` records
+//! Kubernetes' results.
 
 use proptest::prelude::*;
 use rmq::diagnostic::source::{Sources, Span};

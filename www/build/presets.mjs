@@ -1,8 +1,10 @@
 // Reads the names and the order of the presets from the tables of examples in README.md and README.zh-CN.md.
 import { readFileSync } from "node:fs";
 
+/** Matches a row of a README's table of examples. Captures the file stem and the description. */
 const ROW = /^\| \[examples\/(.+?)\.yaml\]\([^)]*\) \| (.+?) \|$/gmu;
 
+/** Returns `[file stem, display name]` for each example in a README. */
 function readExampleTable(file) {
   const text = readFileSync(new URL(`../../${file}`, import.meta.url), "utf8");
   return [...text.matchAll(ROW)].map(([, id, name]) => [id, name.charAt(0).toUpperCase() + name.slice(1).replaceAll("`", "")]);

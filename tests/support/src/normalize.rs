@@ -1,6 +1,6 @@
 //! Masks the output that changes with each build of the agent. `tests/agent.rs` checks those parts.
 
-/// The prefix and the length of each hash in an object name that changes with the agent build.
+/// The hashes in object names that change with the agent build, as `(text before the hash, hash length)`.
 const HASH_PREFIXES: [(&str, usize); 2] = [("-agent-", 10), ("-topics-", 6)];
 
 /// The annotation with the agent's hash. Its whole line is replaced, because the quoting depends on the hash.

@@ -1,4 +1,4 @@
-//! Runs `post-render` on a YAML stream, parsing either only the relevant documents (fast path) or all (full path).
+//! Runs `post-render` on a YAML stream. The fast path parses only the relevant documents, and the full path parses all.
 
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;

@@ -1,4 +1,4 @@
-//! Compares the result of rmq's YAML parser with that of Kubernetes' parser, as printed by `go-oracle`.
+//! Compares rmq's YAML parser with Kubernetes' parser. `go-oracle` prints the results of Kubernetes' parser.
 
 use rmq::diagnostic::source::Sources;
 use rmq::yaml::{self, Duplicates, Value};
@@ -18,7 +18,7 @@ pub struct ParseResult {
 pub enum Deviation {
     /// Kubernetes accepts the stream, and rmq rejects it.
     Strict,
-    /// rmq accepts the stream, and Kubernetes rejects it, so it never reaches a cluster.
+    /// rmq accepts the stream, and Kubernetes rejects it. This is harmless, because no cluster stores such objects.
     Lenient,
 }
 
@@ -56,7 +56,8 @@ impl ParseResult {
     }
 }
 
-/// Returns how the results differ, if they do. `Err` means that the parsed values differ, which is always a bug.
+/// Returns `None` if the results agree, and `Ok` for an acceptable deviation. `Err` means that the parsed values
+/// differ, which is always a bug.
 pub fn compare_results(
     rmq_result: &ParseResult,
     kubernetes_result: &ParseResult,
@@ -80,7 +81,7 @@ fn is_same_json_text(left: &str, right: &str) -> bool {
     let parse = |text: &str| serde_json::from_str::<Json>(text).ok();
     match (parse(left), parse(right)) {
         (Some(left), Some(right)) => is_same_json(&left, &right),
-        // serde_json reads no more than 128 levels.
+        // `serde_json` rejects more than 128 levels of nesting. Treat two unparsable texts as equal.
         (left, right) => left.is_none() && right.is_none(),
     }
 }

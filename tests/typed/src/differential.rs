@@ -12,7 +12,8 @@ pub(super) fn check_schema(object: &Value) -> Diagnostics {
     rmq::k8s::schema::check(&serde_json::from_value(object.clone()).unwrap())
 }
 
-/// Calls `check` with a copy of `root` for each value below `pointer` and each replacement of another JSON type.
+/// Replaces each value below `pointer` with values of other JSON types, one at a time. Calls `check` with each mutated
+/// copy of `root`.
 fn for_each_mutation(root: &Value, pointer: &str, check: &mut impl FnMut(&str, Value)) {
     let at = root.pointer(pointer).unwrap();
     for other in [json!(true), json!("text"), json!(3), json!(3_000_000_000_i64), json!([]), json!({})] {

@@ -7,6 +7,7 @@ fn merge_with_k8s_openapi(object: &str, patch: &str) -> serde_json::Value {
     use k8s_openapi::DeepMerge;
     use k8s_openapi::api::{apps::v1::StatefulSet, core::v1::Service};
 
+    /// Parses `object` and `patch` as `T`, and returns the result of `DeepMerge` as JSON.
     fn merged<T: DeepMerge + serde::de::DeserializeOwned + serde::Serialize>(
         object: &str,
         patch: &str,
@@ -26,7 +27,7 @@ fn merge_with_rmq(object: &str, patch: &str) -> serde_json::Value {
     serde_json::to_value(patches.first().unwrap().apply(&object, "x").value.unwrap()).unwrap()
 }
 
-/// Sorts all lists. rmq orders merged lists as `kubectl` does, and `k8s-openapi` differently.
+/// Sorts all lists. rmq orders merged lists as `kubectl` does, but `k8s-openapi` uses another order.
 fn sort_lists(value: &mut serde_json::Value) {
     match value {
         serde_json::Value::Array(items) => {
@@ -38,7 +39,8 @@ fn sort_lists(value: &mut serde_json::Value) {
     }
 }
 
-/// Covers every list with a merge key, using two items that differ in that key, and the sibling lists without one.
+/// Tests each list that has a merge key, with two items that differ in that key. Also tests the sibling lists that have
+/// no merge key.
 #[test]
 fn lists_merge_by_the_keys_of_the_kubernetes_api() {
     let container = r#"{"name":"a","args":["x"],"command":["x"],"env":[{"name":"a","value":"1"}],

@@ -172,6 +172,7 @@ struct SingleItem<'a> {
 }
 
 impl SingleItem<'_> {
+    /// Deserializes the dummy element, and sets the parent's schema type to `prefix` followed by the element's type.
     fn record<'de, T: DeserializeSeed<'de>>(&self, seed: T) -> Result<T::Value, RecordError> {
         let schema_type = RefCell::default();
         let value = seed.deserialize(Recorder { types: self.parent.types, schema_type: &schema_type, newtype: "" })?;

@@ -21,9 +21,10 @@ export class EngineError extends Error {
   }
 }
 
-/** `unavailable`: no WebAssembly module loaded. `incomplete`: only the small startup module loaded. */
+/** The state is `unavailable` if no WebAssembly module could load, and `incomplete` if the full one could not. */
 export type EngineStatus = { state: "loading" | "ready" } | { state: "unavailable" | "incomplete" | "restarted"; detail: string };
 
+/** A request that is queued or running. `request` is JSON. */
 interface PendingCall {
   call: Call;
   request: string;
@@ -99,6 +100,7 @@ export class Engine {
     );
   }
 
+  /** Rejects the queued requests that have this key. */
   #supersede(coalesceKey: string | null): void {
     if (coalesceKey === null) return;
     const superseded = this.#queue.filter((job) => job.coalesceKey === coalesceKey);
@@ -106,6 +108,7 @@ export class Engine {
     for (const job of superseded) job.onError(new EngineError("superseded", "superseded by a later request"));
   }
 
+  /** If the worker is idle, sends it the first queued request that it can serve. Loads the full module if needed. */
   #dispatch(): void {
     if (this.#exportedCalls.size === 0 || this.#runningJob !== null) return;
     const job = this.#queue.find(({ call }) => this.#exportedCalls.has(call));
@@ -153,6 +156,7 @@ export class Engine {
     this.#dispatch();
   }
 
+  /** Returns the running request, marks the worker as idle, and cancels the timeout. */
   #takeCurrent(): PendingCall | null {
     clearTimeout(this.#timeout);
     const job = this.#runningJob;

@@ -5,6 +5,7 @@ export interface SourceFile {
   text: string;
 }
 
+/** The CLI arguments that describe a cluster: values files, `--set` expressions, release name and namespace. */
 export interface ClusterInput {
   values?: SourceFile[];
   set?: string[];
@@ -26,9 +27,9 @@ export interface Finding {
   labels: { file: string; line: number; column: number; text: string }[];
   notes: string[];
   help?: string;
-  /** The values edit that applies the fix which the finding's `help` text suggests. */
+  /** An edit of the values that carries out the fix in `help`. */
   edit?: { field: string; value: unknown };
-  /** The message templates and arguments behind this finding's texts, which the UI needs to translate them. */
+  /** The template and arguments of each text in this finding. The UI uses them for translation. */
   sentences?: Message[];
 }
 
@@ -47,6 +48,7 @@ interface BaseResponse {
 /** The response of a call that can fail. The fields of `T` are absent if any finding is an error. */
 type Result<T> = BaseResponse & Partial<T>;
 
+/** A rendered Kubernetes object. `from` and `to` delimit its YAML in the response's `output`. */
 export interface RenderedObject {
   kind: string;
   name: string;
@@ -62,7 +64,7 @@ export interface RenderedObject {
 export interface Address {
   component: string;
   name: string;
-  /** The host and port inside Kubernetes. `outside` is the same for external clients. */
+  /** The host and port for in-cluster clients. `outside` holds the host and port for external clients. */
   inside: string;
   outside?: string | null;
   node?: { name: string; address: string; port: number } | null;
@@ -101,6 +103,7 @@ interface Connection {
 export interface SettingRationale {
   from: number;
   to: number;
+  /** The manifest field or line that `text` explains. */
   at: string;
   text: string;
   textZh: string;
@@ -194,7 +197,7 @@ export interface LintCoverage {
 /** What a change does to a running cluster. */
 export type Effect = "none" | "rolling-restart" | "full-restart" | "immutable";
 
-/** What the post-render report says about one object. */
+/** The section of the post-render report for one object. */
 export interface ReportSection {
   object: string;
   template: string | null;
@@ -223,12 +226,14 @@ interface MapOptions {
   without?: string[];
 }
 
+/** `outcome` describes the simulated failure of `without`. `isSurvived` is null if the outcome is unknown. */
 export type MapResponse = Result<{ svg: string; outcome: string; isSurvived: boolean | null; without: string[] }>;
 
 /** The request and response type of each call, by name. */
 export interface Calls {
   render: [{ cluster: ClusterInput; only?: string[] }, Result<{ output: string; objects: RenderedObject[] }>];
   coredns: [{ cluster: ClusterInput; strategy?: string; language: "en" | "zh" }, Result<{ output: string }>];
+  /** `beside` holds the explanatory comments if the format of `output` cannot contain comments. */
   corednsCustom: [
     { cluster: ClusterInput; distribution: string; strategy?: string; nodeLocal: boolean; language: "en" | "zh" },
     Result<{ output: string; beside: string }>,
@@ -247,8 +252,11 @@ export interface Calls {
     { stream: SourceFile; harden: boolean; namespace?: string; language: "en" | "zh" },
     Result<PostRenderResult>,
   ];
+  /** Explains the generated settings of one object. */
   reasons: [{ cluster: ClusterInput; object: string }, Result<{ reasons: SettingRationale[] }>];
+  /** Returns the steps of each install method. */
   commands: [{ cluster: ClusterInput }, Result<{ ways: InstallMethod[] }>];
+  /** Draws the map of a values file. `examples` marks its nodes as placeholders. */
   map: [{ cluster: ClusterInput; examples: boolean } & MapOptions, MapResponse];
   /** Draws the map of third-party manifests. */
   survey: [{ files: SourceFile[] } & MapOptions, MapResponse];

@@ -14,6 +14,7 @@ export function enumControl(field: Field, binding: FieldBinding): Control {
   return selectControl(field, binding, (field.words ?? []).map((option) => [option, option]), (option) => option);
 }
 
+/** Creates a drop-down from `[value, label]` options. An extra first option removes the key from the YAML. */
 function selectControl(field: Field, binding: FieldBinding, options: [string, string][], parse: (option: string) => unknown): Control {
   const { t } = binding.context;
   const list = h("select", { on: { change: () => (list.value === "" ? binding.edit(binding.path) : binding.edit(binding.path, parse(list.value))) } });
@@ -54,6 +55,7 @@ export function formatValue(value: unknown): string {
   return typeof value === "object" ? JSON.stringify(value) : String(value);
 }
 
+/** Wraps `input` in a frame with a label, help and reset button. `set` displays a value in `input`. */
 function withFrame(field: Field, binding: FieldBinding, input: HTMLElement, set: (value: unknown) => void): Control {
   const frame = createFrame(field, binding, (id, describedBy) => {
     input.id = id;

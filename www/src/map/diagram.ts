@@ -12,7 +12,7 @@ export type MapItem = { kind: "from" | "pod" | "finding" | "node"; name: string;
 /** Identifies a finding that a badge on the map counts. `line` is null if the map's input is a values file. */
 export type FindingRef = { code: string; line: number | null };
 
-/** The input of the map: values or third-party manifests. */
+/** The input of the map: values or third-party manifests. `examples` marks the nodes as placeholders. */
 export type MapInput = { cluster: ClusterInput; examples: boolean } | { files: SourceFile[] };
 
 /** A callback that can rewrite the tooltip of an item. */
@@ -47,6 +47,7 @@ svg[data-width="narrow"] { max-width: 400px; }
 [data-node]:hover > .hit { fill: var(--ink); opacity: 0.06; }
 [tabindex]:focus-visible { outline: 2px solid var(--blue); outline-offset: 2px; }`);
 
+/** Builds a map item from the `data-*` attributes of an SVG element. */
 function readItem({ dataset }: SVGElement, kind: MapItem["kind"]): MapItem {
   const refs = (dataset["findings"] ?? dataset["finding"])?.split(" ").map((ref) => ref.split(":")) ?? [];
   return { kind, name: dataset[kind] ?? "", findings: refs.map(([code = "", line]) => ({ code, line: line === undefined ? null : Number(line) })) };

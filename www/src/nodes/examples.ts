@@ -9,7 +9,7 @@ export interface Node {
 
 export const EXAMPLE_DOMAIN = "mq.example.com";
 
-/** The key in `state.options` that stores the user's confirmation that nodes which look like placeholders are real. */
+/** A key in `state.options`. It records that the user's real nodes match the placeholder names or addresses. */
 export const NODES_OPTION = "nodes";
 
 export function exampleNodes(count: number): Node[] {
@@ -20,7 +20,7 @@ export function isExampleAddress(address: unknown): boolean {
   return exampleNodes(3).some((node) => node.address === address);
 }
 
-/** Returns the placeholder node addresses in the values or, if the values have no addresses, the name `node1`. */
+/** Returns the text of the placeholder addresses, or of the name `node1` if there are no addresses. Empty if none. */
 export function exampleNodesSignature(text: string): string {
   const values = withoutComments(text);
   const hasAddresses = /\baddress: /.test(values);

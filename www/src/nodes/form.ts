@@ -109,12 +109,13 @@ export class NodesForm {
   }
 }
 
+/** Returns how many nodes the values need, and whether those nodes must have addresses. */
 function nodeRequirements({ nodes, proxy }: Values): Omit<NodeRequirements, "allowsControlPlane"> {
   const listed = Array.isArray(nodes) ? nodes : [];
   return { count: Math.max(listed.length, 1), needsAddress: isExampleAddress(proxy?.address) || listed.some((node) => node?.address !== undefined) };
 }
 
-/** Returns edits that replace the `nodes` entries and a placeholder proxy address. No `address` key is added. */
+/** Returns edits that replace the `nodes` entries and a placeholder proxy address. They add no new `address` key. */
 function nodeReplacementEdits({ nodes: old, proxy }: Values, nodes: readonly Node[]): ValueEdit[] {
   return nodes.flatMap(({ name, address }, index) => {
     const listed = old?.[index];

@@ -5,6 +5,7 @@ import messageCatalogue from "../../../src/i18n/chinese/diagnostics.txt?raw";
 import type { Finding, Message } from "../engine/protocol";
 import { toSentence } from "./note";
 
+/** The catalogues' lines. Each English line is followed by its Chinese translation. */
 const LINES = [messageCatalogue, connectorCatalogue].flatMap((table) => table.split("\n").filter((line) => line !== ""));
 const TRANSLATIONS = new Map(LINES.flatMap((line, index) => (index % 2 === 0 ? [[line, LINES[index + 1] ?? ""] as const] : [])));
 

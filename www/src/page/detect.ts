@@ -12,6 +12,7 @@ export function mayContainK8sObjects(text: string): boolean {
   return text.includes("apiVersion");
 }
 
+/** Returns `cluster` for rmq values, even invalid ones, and `post-render` for any other text. */
 export async function detectMode(engine: Engine, text: string): Promise<Mode> {
   if (MANIFEST_PATTERN.test(text)) return "post-render";
   const files = [{ name: VALUES_FILE, text }];
