@@ -20,7 +20,7 @@ use crate::yaml::{self, Duplicates, Node, Value, write};
 /// Reports `PATCH_WITHOUT_TARGET`, the diagnostics of [`Patch::apply`], and the schema errors of each changed object.
 pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
-    // The parsed YAML of each patched object: the original, and the version with the patches so far.
+    // For each patched object, the original YAML tree and the tree after the patches applied so far.
     let mut trees: Vec<Option<(Node, Node)>> = objects.iter().map(|_| None).collect();
     for patch in &cluster.patches {
         let mut was_used = false;

@@ -1,4 +1,4 @@
-//! Rendered objects as input for the code that reads manifests.
+//! Joins rendered objects into one YAML file, so that discovery and lint can read them like any other manifests.
 
 use crate::analysis::discovery::Inventory;
 use crate::analysis::load;

@@ -11,7 +11,7 @@ use crate::diagnostic::source::{Location, SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Report, code};
 use crate::k8s::documents::{self, Document, Object};
 
-/// An overview of the cluster in manifests.
+/// An overview of the RocketMQ cluster that manifests describe.
 #[derive(Clone, Debug)]
 #[doc(hidden)]
 pub struct Survey {
@@ -49,7 +49,7 @@ fn line_number(sources: &Sources, location: Location) -> usize {
     sources.get(location.source).map_or(1, |source| source.position(location.span.start).line)
 }
 
-/// Returns the endpoints for clients; `None` unless the input has the Services and the config of every broker.
+/// Returns the endpoints for clients. Returns `None` if the input has no Service, or if a broker's config is unknown.
 fn client_access(LoadedInput { inventory, trees, .. }: &LoadedInput<'_>, model: &Model) -> Option<Access> {
     let is_known = model.brokers.iter().all(|brokers| brokers.config.is_ok()) && !inventory.services.is_empty();
     if !is_known {
@@ -75,9 +75,10 @@ fn affected_workloads(loaded: &LoadedInput<'_>, location: Location) -> Vec<Strin
     path.map(|path| related_workloads(&loaded.inventory, &path, offset)).unwrap_or_default()
 }
 
-/// Returns the names of the workloads that an object defines, configures or selects.
+/// Returns the names of the workloads related to `object`.
 ///
-/// If `offset` is in a config file of a ConfigMap, only the workloads that read that file are returned.
+/// For a workload, this is its own name. For a Service, these are the workloads that it selects.
+/// For a ConfigMap, these are the workloads that read the file at `offset`, or else all that mount the ConfigMap.
 fn related_workloads(inventory: &Inventory, object: &ObjectPath, offset: usize) -> Vec<String> {
     let name = |workload: &Workload| workload.identity.name.clone();
     if let Some(component) = inventory.components_at(object).next() {

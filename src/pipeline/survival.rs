@@ -51,18 +51,18 @@ pub fn assessments(
         .try_map(|setup| failures.iter().map(|failure| assess(&setup, failure)).collect())
 }
 
-/// Returns the cluster whose failures are assessed. Values are assessed by the manifests that they render.
+/// Loads the cluster whose failures are assessed. Values are rendered first, and the resulting manifests are assessed.
 ///
 /// # Diagnostics
-/// For values, reports patch errors and the diagnostics of [`super::cluster_without_notes`].
+/// For values, reports errors in user patches and the diagnostics of [`super::cluster_without_notes`].
 /// For manifests, reports `INVALID_YAML`.
 #[doc(hidden)]
 pub fn setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Setup> {
     load_worst_affected_cluster(sources, inputs, release, Some(&Failure::OneNode))
 }
 
-/// Like [`setup`]. If the input has several `RocketMQCluster` objects, returns the first that does not survive
-/// `failure`.
+/// Loads the cluster to assess, like [`setup`].
+/// If the input has several `RocketMQCluster` objects, prefers the first that does not survive `failure`.
 fn load_worst_affected_cluster(
     sources: &Sources,
     inputs: &[Input],
@@ -78,8 +78,8 @@ fn load_worst_affected_cluster(
         Ok(InputKind::Manifests(files)) => return lint::load_survival_setup(sources, &files),
         Err(error) => return Report::failed(error),
     };
-    // The lowest rank is selected: invalid values first, then clusters that fail, then clusters that survive. Clusters
-    // that contain none of the named nodes or Pods come after those, and unassessable clusters last.
+    // The cluster with the lowest rank is selected. From lowest to highest: its values are invalid, it does not
+    // survive, it survives, it has none of the named nodes or Pods, it cannot be assessed.
     let rank = |report: &Report<Setup>| match (&report.value, failure) {
         (None, _) => 0,
         (Some(setup), Some(failure)) if clusters.len() > 1 => match (assess(setup, failure), failure) {
@@ -97,6 +97,7 @@ fn load_worst_affected_cluster(
     reports.min_by_key(rank).unwrap_or_else(|| Report::failed(Diagnostics::new()))
 }
 
+/// Renders a cluster with its patches, and builds the `Setup` from the resulting manifests.
 fn setup_from_rendered(cluster: &Cluster) -> Report<Setup> {
     super::render_patched(cluster, &[]).map(|objects| {
         let yaml = MultiDocumentYaml::new(&objects);
@@ -118,9 +119,10 @@ fn assess(setup: &Setup, failure: &Failure) -> Result<Assessment, Diagnostics> {
     })
 }
 
-/// Returns true if a name can be a node or Pod of the cluster.
-/// If the cluster lists no nodes, any name is accepted as a node name, except `WORKLOAD-N` with an out-of-range
-/// ordinal.
+/// Returns true if `name` may be a node or a Pod of the cluster.
+///
+/// If the cluster lists no nodes, every name may be a node name. The exception is `WORKLOAD-N` for a known workload,
+/// which must be an existing Pod.
 fn may_be_node_or_pod(setup: &Setup, name: &str) -> bool {
     let model = setup.model();
     let workload =

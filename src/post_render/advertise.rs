@@ -62,9 +62,9 @@ fn append_keys(text: &str, keys: &[&str], address: &str) -> String {
     format!("{text}\n{}", lines.trim_end())
 }
 
-/// Returns the DNS name of the only Pod that reads a file.
+/// Returns the DNS name of the only Pod that reads `file`, or the reason why the broker cannot advertise such a name.
 ///
-/// The name ends in `.svc`, so the DNS search path completes it with any cluster domain.
+/// The name ends in `.svc`, so the DNS search path completes it, whatever the cluster domain is.
 fn pod_dns_name(context: &Context<'_>, file: FileId, component: &DiscoveredComponent) -> Result<String, Message> {
     let inventory = context.found;
     let workload = inventory.workload(component).ok_or("no workload creates its Pods")?;
@@ -101,7 +101,8 @@ fn sole_reader_ordinal(component: &DiscoveredComponent, workload: &Workload, fil
     }
 }
 
-/// Returns the headless Service of the Pods. It must publish unready Pods: a broker resolves its own name at startup.
+/// Returns the name of the StatefulSet's headless Service, or the reason why it is unusable.
+/// The Service must publish unready Pods, because a broker resolves its own name at startup.
 fn headless_service<'a>(inventory: &'a Inventory, workload: &'a Workload) -> Result<&'a str, Message> {
     let name = workload.service_name.as_ref().ok_or("the StatefulSet has no `serviceName`")?;
     let missing = || msg!("the StatefulSet's Service {} is not in the input", name.value);

@@ -55,10 +55,12 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
 /// The mounted keys of a `ConfigMap`; `None` for all keys.
 type MountedKeySet = Option<BTreeSet<String>>;
 
-/// The hash of a workload's mounted `ConfigMaps` as earlier passes left them, and whether those passes changed them.
+/// The checksum of the `ConfigMaps` that a workload mounts.
 #[derive(Clone, Debug)]
 struct Checksum {
+    /// The hash of the mounted files, after the changes of the earlier passes.
     hash: String,
+    /// True if an earlier pass changed one of those files.
     is_changed: bool,
 }
 
@@ -95,7 +97,7 @@ fn mounts(target: &TargetWorkload<'_>) -> Vec<Mount> {
     target.spec.containers_with_paths(&target.path).into_iter().flat_map(mounts_of).collect()
 }
 
-/// Returns the `ConfigMaps` that the Pods mount, by name, with their keys.
+/// Maps the name of each `ConfigMap` that the Pods mount to its mounted keys.
 fn mounted_config_maps<'a>(workload: &'a Workload, mounts: &[Mount]) -> BTreeMap<&'a str, MountedKeySet> {
     let mut names: BTreeMap<&str, MountedKeySet> = BTreeMap::new();
     for mount in mounts {
@@ -142,7 +144,8 @@ impl ConfigMapFiles {
         files
     }
 
-    /// Runs the previous passes on a `ConfigMap`, which may come before or after the workload in the input.
+    /// Reads the files of a `ConfigMap` as the previous passes leave them.
+    /// The passes are run here, because the `ConfigMap` may come after the workload in the input.
     fn new(context: &Context<'_>, map: &ConfigMap) -> Self {
         let texts = map.entries.iter().filter(|entry| !entry.is_binary());
         let data = mapping(texts.map(|entry| (&entry.key, entry.text.value.as_str().into())));
@@ -182,7 +185,7 @@ fn hash_files(files_by_config_map: &[(&str, Vec<&ConfigMapFile>)]) -> String {
     for (name, files) in files_by_config_map {
         let files = files.iter().flat_map(|file| [file.key.as_str(), file.text.as_str()]);
         for item in [*name].into_iter().chain(files) {
-            // The length prefix keeps different splits of the same bytes distinct.
+            // Prefix each item with its length, so that `ab`, `c` and `a`, `bc` have different hashes.
             text.extend([&item.len().to_string(), "\0", item]);
         }
     }

@@ -120,11 +120,11 @@ const DIGEST_FORMAT: Format = Format {
     },
 };
 
-/// Reads a configuration file: top-level fields, or an object of [`KIND`] with the fields under `spec`.
+/// Reads a configuration file. It holds either the settings themselves, or a [`KIND`] object with them under `spec`.
 ///
 /// # Diagnostics
 ///
-/// YAML errors, errors in individual fields, and `WRONG_KIND` for an object of another kind.
+/// Reports YAML errors, errors in individual fields, and `WRONG_KIND` for an object of another kind.
 pub fn load(sources: &Sources, source: SourceId) -> Report<Config> {
     let text = sources.text(source);
     Report::from(parse_config_fields(source, text)).and_then(|node| schema::read(FIELDS, &node, sources))
@@ -154,7 +154,7 @@ pub fn read(object: &Node, sources: &Sources) -> Report<Config> {
     Report::from(extract_spec(object)).and_then(|node| schema::read(FIELDS, &node, sources))
 }
 
-/// Returns the `spec` of a configuration object. Its other fields are for other tools.
+/// Returns the `spec` of a configuration object. The object's other fields, such as `metadata`, are for other tools.
 fn extract_spec(node: &Node) -> Result<Node, Diagnostics> {
     let has = |key: &str, expected: &str| node.get(key).and_then(Node::as_str) == Some(expected);
     if has("apiVersion", API_VERSION) && has("kind", KIND) {

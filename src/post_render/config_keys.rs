@@ -1,7 +1,7 @@
 //! `config-keys`: removes config keys that the RocketMQ version ignores, and corrects values that it misreads.
 //!
-//! A correction either writes the value that RocketMQ already uses, or removes whitespace that made it unreadable.
-//! No correction is made that would change a store path, a name or an address.
+//! A correction either writes the value that RocketMQ already uses, or removes whitespace that made a value unreadable.
+//! The pass never changes the store path, name or address that is in effect.
 
 use super::{Context, Effect, Pass, Steps, Trigger};
 use crate::analysis::discovery::{Config, DiscoveredComponent, FileId, Image, Inventory, ObjectPath};
@@ -23,7 +23,7 @@ pub(super) const PASS: Pass = Pass {
     run,
 };
 
-/// The keys for a broker's identity, store and addresses. They are never corrected if that changes the value in effect.
+/// The keys for a broker's identity, store and addresses. A correction must not change their effective values.
 const IDENTITY_KEYS: [&str; 20] = [
     "brokerClusterName",
     "brokerIP1",
@@ -110,7 +110,8 @@ fn identify_reader(inventory: &Inventory, file: FileId) -> FileReader {
     FileReader::Known(kind, version)
 }
 
-/// Classifies a file that no server is known to read. A start script may still generate the real config from it.
+/// Classifies a file that has no known reader. Returns `Unknown` if a component with an unknown config mounts the file.
+/// That component's start script may generate the real config from the file.
 fn classify_unread_file(inventory: &Inventory, file: FileId) -> FileReader {
     match inventory.first_mounting_component(file).map(|component| (component.role, &component.config)) {
         Some((role, Config::Unknown(reason))) => {
@@ -120,7 +121,8 @@ fn classify_unread_file(inventory: &Inventory, file: FileId) -> FileReader {
     }
 }
 
-/// Returns the version from the tag of an official image. Other images may read additional keys.
+/// Returns the RocketMQ version from the tag of the component's image.
+/// Fails for an unofficial image, which may read additional keys.
 fn official_version(component: &DiscoveredComponent) -> Result<Version, Message> {
     let image = component.image().ok_or("its container has no image")?;
     if !image.is_official() {
@@ -132,9 +134,9 @@ fn official_version(component: &DiscoveredComponent) -> Result<Version, Message>
 /// A corrected config file.
 struct CorrectedFile {
     text: String,
-    /// The corrections by line number, last line first.
+    /// The line number and reason of each correction, last line first.
     corrections: Vec<(usize, Message)>,
-    /// The skipped entries by line number, last line first.
+    /// The line number and reason of each wrong entry that is kept, last line first.
     skipped: Vec<(usize, Message)>,
     effect: Effect,
 }
@@ -159,14 +161,14 @@ enum EntryAction {
     Skip(Message),
 }
 
-/// Corrects a config file. Returns `None` if the keys of the version are unknown.
+/// Corrects a config file. Returns `None` if `rmq` has no key table for this RocketMQ version.
 fn correct_file(text: &str, kind: ConfigFile, version: Version) -> Option<CorrectedFile> {
     let mut out =
         CorrectedFile { text: text.to_owned(), corrections: Vec::new(), skipped: Vec::new(), effect: Effect::None };
     let matched = keys::for_version(version);
     let table = matched.table()?;
     let is_exact_version = matches!(matched, TableMatch::Exact(_));
-    // Edits run from the end, so that the offsets of earlier entries stay valid.
+    // Edit from the last entry to the first, so that the offsets of earlier entries stay valid.
     for entry in properties::read(text).iter().rev() {
         let action = choose_action(table, kind, is_exact_version, version, &entry.key, &entry.value);
         match action {
@@ -186,8 +188,9 @@ fn correct_file(text: &str, kind: ConfigFile, version: Version) -> Option<Correc
     Some(out)
 }
 
-/// Decides what to do with the entry `name=value`. `is_exact_version` is true if `table` lists the keys of exactly
-/// `version`; only then is an unknown key removed.
+/// Decides what to do with the entry `name=value`.
+///
+/// `is_exact_version` is true if `table` belongs to `version` itself. An unknown key is removed only in that case.
 fn choose_action(
     table: Table,
     kind: ConfigFile,
@@ -237,7 +240,10 @@ fn correct_value(key: &Key, value: &str, version: Version, problem: ValueProblem
     }
 }
 
-/// Handles surrounding whitespace. Before 5.2.0 it is part of a string value, and it always invalidates other types.
+/// Decides what to do with a value that is surrounded by whitespace. `trimmed` is the value without it.
+///
+/// Before 5.2.0, RocketMQ keeps the whitespace in a string value. In every version, it ignores a number or a boolean
+/// with whitespace.
 fn trim_whitespace(key: &Key, trimmed: &str, version: Version) -> EntryAction {
     let name = key.name;
     let is_text = matches!(key.kind, KeyType::String);
@@ -271,8 +277,8 @@ fn trim_whitespace(key: &Key, trimmed: &str, version: Version) -> EntryAction {
     EntryAction::Replace(trimmed.to_owned(), reason, Effect::RollingRestart)
 }
 
-/// Returns true if a retention setting keeps messages at least as long as its default. RocketMQ has been using that
-/// default, because whitespace made the configured value unparsable.
+/// Returns true if `value` retains messages at least as long as the key's default does.
+/// The default is currently in effect, because whitespace made the configured value unparsable.
 fn keeps_retention(key: &Key, value: &str) -> bool {
     let number = |text: &str| text.parse::<u64>().ok();
     let DefaultValue::Value(default) = key.default else { return false };

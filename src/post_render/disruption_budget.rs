@@ -17,7 +17,7 @@ pub(super) const PASS: Pass = Pass {
     run,
 };
 
-/// Returns true for the kinds whose replica count Kubernetes knows, which `maxUnavailable` needs.
+/// Returns true if Kubernetes knows the replica count of this workload kind. `maxUnavailable` requires that count.
 fn has_scale_subresource(kind: WorkloadKind) -> bool {
     use WorkloadKind::{Deployment, ReplicaSet, ReplicationController, StatefulSet};
     matches!(kind, Deployment | StatefulSet | ReplicaSet | ReplicationController)
@@ -39,14 +39,15 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     }
 }
 
-/// Returns the selector for a new PodDisruptionBudget; `None` if an earlier workload's PDB covers these Pods.
+/// Returns the selector for a new PodDisruptionBudget, or the reason to skip the workload.
+/// Returns `Ok(None)` if an earlier workload gets the PodDisruptionBudget for these Pods.
 fn pdb_selector<'a>(inventory: &'a Inventory, workload: &'a Workload) -> Result<Option<&'a Selector>, Message> {
     if !workload.kind().is_some_and(has_scale_subresource) {
         return Err(msg!("a PodDisruptionBudget cannot count the replicas of a {}", workload.identity.kind));
     }
     let selector = pod_selector(workload)?;
     let selected = inventory.selected_pods(workload);
-    // A Pod that two `PodDisruptionBudgets` select cannot be evicted.
+    // Kubernetes cannot evict a Pod that is selected by two `PodDisruptionBudgets`.
     if let Some(other) = selected.other {
         return Err(msg!(
             "its selector also matches Pods of {}, and a Pod must have only one PodDisruptionBudget",

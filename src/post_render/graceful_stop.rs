@@ -68,6 +68,7 @@ impl GracePeriod {
         }
     }
 
+    /// Raises the Pod's `terminationGracePeriodSeconds` to `recommended` if it is below `minimum`.
     fn apply(self, target: &TargetWorkload<'_>, steps: &mut Steps) {
         const FIELD: &str = "terminationGracePeriodSeconds";
         let current = match target.spec.get(FIELD).map(|current| &current.value) {
@@ -113,7 +114,7 @@ impl CommandChange {
     }
 }
 
-/// Returns the change that makes SIGTERM reach the JVM; `None` if no change is needed.
+/// Returns the change that makes SIGTERM reach the JVM; `None` if no change is needed. An error is the skip reason.
 fn plan_command_change(
     target: &TargetWorkload<'_>,
     component: &DiscoveredComponent,
@@ -151,7 +152,8 @@ fn plan_command_change(
     }
 }
 
-/// Returns the `sh -c` script rewritten to `exec` the JVM; `None` if it already does. An error is the skip reason.
+/// Returns the change that makes the `sh -c` script `exec` the JVM; `None` if the script already does.
+/// An error is the skip reason.
 fn plan_script_change(
     line: &ShellLine,
     program: &Program,
@@ -188,10 +190,11 @@ fn plan_script_change(
     Ok(Some(CommandChange::ShellScript(line.field.clone(), format!("{before}{command}{after}"))))
 }
 
-/// The skip reason for a start script that word-splits or globs an argument: calling `java` directly would differ.
+/// The skip reason if the start script would word-split or glob-expand an argument.
+/// Calling `java` directly would then pass different arguments to the server.
 const SPLIT_ARGUMENT_SKIP_REASON: &str = "the image's start script would word-split or glob-expand an argument";
 
-/// Returns true for an argument that an unquoted `$@` leaves unchanged.
+/// Returns true if `argument` is unchanged when a script passes it on as an unquoted `$@`.
 fn is_unchanged_by_shell(argument: &str) -> bool {
     !argument.contains(['*', '?', '[', '\\']) && split_unquoted(argument) == [argument]
 }
@@ -209,7 +212,8 @@ fn survives_word_splitting(arguments: &str, container_spec: view::Container<'_>)
     })
 }
 
-/// Returns the `java` command that the official start scripts finally run, up to the main class.
+/// Returns a command that runs `java` as the official start scripts do. It ends with the main class.
+/// An error is the skip reason.
 fn java_command(
     container: &Container,
     container_spec: view::Container<'_>,
@@ -242,7 +246,7 @@ fn java_command(
     ))
 }
 
-/// Returns the option by which the 5.x start scripts select the Logback config file.
+/// Returns the JVM option that selects the Logback config file, as the 5.x start scripts set it.
 fn logback_option(name: &str) -> String {
     format!(" -Drmq.logback.configurationFile=\"${{ROCKETMQ_HOME}}/conf/rmq.{name}.logback.xml\"")
 }
@@ -259,7 +263,7 @@ fn main_class(role: Role) -> (&'static str, &'static str) {
     }
 }
 
-/// Returns the effective `env` entry of this name.
+/// Returns the last `env` entry with this name, which is the one that takes effect.
 fn env_entry<'a>(container_spec: view::Container<'a>, name: &str) -> Option<&'a Node> {
     let entries = container_spec.env();
     entries.iter().rev().find(|entry| entry.get("name").and_then(Node::as_str) == Some(name))

@@ -59,7 +59,8 @@ fn image_change_effect(kind: Option<WorkloadKind>) -> Effect {
     }
 }
 
-/// Returns the rewritten image reference. Rewriting it again changes nothing.
+/// Returns the image reference with the mirror registry and the configured digest, or the reason to leave it unchanged.
+/// The rewrite is idempotent.
 fn rewrite_image(config: &Config, image: &str) -> Result<String, &'static str> {
     let registry = config.images.registry.trim_end_matches('/');
     if !registry.is_empty() && (image == ISTIO_PLACEHOLDER_IMAGE || Reference::parse(image).is_none()) {

@@ -35,8 +35,8 @@ pub use plan::{AddedObject, Effect, ObjectPlan, PlannedChange, Skipped, Steps};
 /// The condition under which a pass runs.
 #[derive(Clone, Copy, Debug)]
 pub enum Trigger {
-    /// The pass runs if the predicate returns true for the configuration. It then applies to every workload, RocketMQ
-    /// or not, whose document contains the given keyword.
+    /// The pass runs if the predicate returns true for the configuration.
+    /// It applies to every workload whose document contains the given keyword, even if it does not run RocketMQ.
     Configured(fn(&Config) -> bool, &'static str),
     /// The pass runs if the user requests hardening, or requests the pass by name.
     Hardening,
@@ -76,12 +76,13 @@ impl<'a> Context<'a> {
         self.found.components_at(&ObjectPath { document: self.document, path: object.path.clone() })
     }
 
-    /// Returns true for a `ConfigMap` that Reloader watches, so that any change restarts Pods.
+    /// Returns true if `object` is a `ConfigMap` that Reloader watches. Reloader restarts the Pods whenever it changes.
     fn is_watched_by_reloader(&self, object: &Object<'_>) -> bool {
         self.mounting_workloads(object).any(|workload| workload.is_reloaded)
     }
 
-    /// Returns the reason if a restart would lose data in the workload's Pods, or in Pods that mount the `ConfigMap`.
+    /// Returns the reason why a restart would lose data, or `None` if a restart is safe.
+    /// `object` is the workload itself, or a `ConfigMap` that workloads mount.
     fn restart_risk(&self, object: &Object<'_>) -> Option<Message> {
         if let Some(component) = self.components(object).next() {
             return self.found.workload(component)?.loss.clone();

@@ -12,7 +12,7 @@ use crate::yaml::{FieldPath, Node};
 pub(super) const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 const REQUIRED_AFFINITY_FIELD: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
-/// Returns the reason if replicas in the workload's group may have to share a node, which anti-affinity would forbid.
+/// Returns the reason why replicas in the workload's group may have to share a node. Anti-affinity would forbid that.
 ///
 /// If the user has requested the `placement` pass by name, only a definite conflict is returned, not a possible one.
 pub(super) fn find_anti_affinity_conflict(
@@ -23,7 +23,7 @@ pub(super) fn find_anti_affinity_conflict(
     let workload = target.workload;
     let is_large = inventory.large_group(workload).is_some();
     let group = if is_large { vec![workload] } else { inventory.replica_workloads(workload).ok()? };
-    // A broker group with very many workloads is not compared pairwise, so any pinned Pod is a possible conflict.
+    // The workloads of a very large broker group are not compared, so every pinned Pod is a possible conflict.
     let large_group_conflict = || {
         let node = pinned_nodes(inventory, workload).next().filter(|_| is_large)?;
         Some(msg!("its Pod is pinned to node `{}`, which other replicas in its group may also use", node))
@@ -43,6 +43,7 @@ fn pinned_nodes<'a>(inventory: &'a Inventory, workload: &'a Workload) -> impl It
     (0..workload.pods()).filter_map(|ordinal| inventory.node_of(workload, ordinal)).filter(|node| !node.is_empty())
 }
 
+/// Returns a skip reason if two Pods of the group are pinned to the same node.
 fn shared_node_conflict(inventory: &Inventory, group: &[&Workload]) -> Option<Message> {
     let mut seen = BTreeSet::new();
     let node = group.iter().flat_map(|workload| pinned_nodes(inventory, workload)).find(|node| !seen.insert(*node))?;
@@ -52,7 +53,7 @@ fn shared_node_conflict(inventory: &Inventory, group: &[&Workload]) -> Option<Me
     ))
 }
 
-/// Describes a PVC that several Pods of the group share. A `ReadWriteOnce` volume binds them all to one node.
+/// Returns a skip reason if several Pods of the group share a PVC. A `ReadWriteOnce` volume binds them to one node.
 fn shared_pvc_conflict(group: &[&Workload]) -> Option<Message> {
     let mut seen = BTreeSet::new();
     let pvc = group.iter().find_map(|workload| {
@@ -69,12 +70,14 @@ fn shared_pvc_conflict(group: &[&Workload]) -> Option<Message> {
     Some(msg!("Pods of its group share the PVC `{}`, which can bind them to one node", pvc))
 }
 
+/// Returns a skip reason if the node affinity allows fewer nodes than the workload has Pods.
 fn node_count_conflict(inventory: &Inventory, workload: &Workload) -> Option<Message> {
     (1..usize::try_from(workload.count()).ok()?).contains(&inventory.allowed_nodes(workload).len()).then(|| {
         msg!("its node affinity allows fewer nodes than it has Pods, so required anti-affinity would leave one Pending")
     })
 }
 
+/// Returns a skip reason if required Pod affinity can bind the Pods to one node.
 fn pod_affinity_conflict(target: &TargetWorkload<'_>) -> Option<Message> {
     let terms =
         target.spec.at(&FieldPath::from(["affinity", "podAffinity", REQUIRED_AFFINITY_FIELD]))?.as_sequence()?;

@@ -1,4 +1,5 @@
-//! `placement`: adds required Pod anti-affinity between the replicas of a broker group, name servers and controllers.
+//! `placement`: adds required Pod anti-affinity, so that replicas run on different nodes.
+//! It applies to each broker group, to the name servers, and to the controllers.
 
 use super::selector::selector_to_yaml;
 use super::strategy::{FirstRolloutStep, disable_surge};
@@ -67,7 +68,8 @@ fn is_pass_requested(context: &Context<'_>) -> bool {
     context.config.passes.iter().any(|name| name == PASS.name)
 }
 
-/// Returns the Pod selectors in the target's replica group that its anti-affinity rules do not cover yet.
+/// Returns the Pod selectors for which the target still needs an anti-affinity term. An error is the skip reason.
+/// Together with the existing terms, they cover all workloads in the target's replica group.
 fn missing_selectors<'a>(context: &Context<'a>, target: &TargetWorkload<'a>) -> Result<Vec<&'a Selector>, Message> {
     if let Some(large_group) = context.found.large_group(target.workload) {
         let selector = large_group.selector.as_ref().ok_or_else(|| {
@@ -95,7 +97,7 @@ fn missing_selectors<'a>(context: &Context<'a>, target: &TargetWorkload<'a>) -> 
     Ok(selectors)
 }
 
-/// Returns the `spec.selector` of a workload, if it is not empty and matches its own Pods.
+/// Returns the `spec.selector` of a workload. Fails if the selector is empty or does not match the workload's Pods.
 pub(super) fn pod_selector(workload: &Workload) -> Result<&Selector, Message> {
     let selector = workload.selector.as_ref().filter(|selector| selector.matches(&workload.labels));
     let is_not_empty = |selector: &&Selector| !selector.labels.is_empty() || !selector.expressions.is_empty();
@@ -106,7 +108,8 @@ fn anti_affinity_term(selector: &Selector) -> Value {
     mapping([("labelSelector", selector_to_yaml(selector)), ("topologyKey", pinning::HOSTNAME_LABEL.into())])
 }
 
-/// Sets `maxSurge: 0` on a Deployment: with required anti-affinity, a surge Pod may have no node to run on.
+/// Sets `maxSurge: 0` on a Deployment, because with required anti-affinity a surge Pod may have no node to run on.
+/// Returns a skip reason if the manifest explicitly starts the new Pod first.
 fn avoid_surge(object: &Object<'_>, workload: &Workload, steps: &mut Steps) -> Result<(), String> {
     match FirstRolloutStep::from_workload(object, workload) {
         FirstRolloutStep::StopOldPod => {}

@@ -1,4 +1,4 @@
-//! The changes that passes plan for one object, with their effects, and what the passes skipped.
+//! Records the plan for one object: the changes of each pass, their effects, and the changes that were skipped.
 
 use crate::diagnostic::{Message, msg};
 use serde::Serialize;
@@ -118,14 +118,15 @@ impl Steps {
         self.added.push((object, effect));
     }
 
-    /// Marks every change as at least a rolling restart if `is_watched` returns true, that is, Reloader restarts Pods.
+    /// Raises the effect of every change to at least a rolling restart if `is_watched` returns true.
+    /// `is_watched` says whether Reloader watches the object, and so restarts Pods on every change.
     pub(super) fn mark_restart_if(&mut self, is_watched: impl FnOnce() -> bool) {
         if !self.changes.is_empty() && is_watched() {
             self.changes.iter_mut().for_each(|(_, effect, _)| *effect = (*effect).max(Effect::RollingRestart));
         }
     }
 
-    /// Returns true if a change both alters the object and restarts Pods.
+    /// Returns true if at least one planned change really alters `object`, and has an effect other than `Effect::None`.
     pub(super) fn restarts_pods(&self, object: &Node) -> bool {
         let is_new = |change: &Change| match change {
             Change::Set(path, value) => !object.at(path).is_some_and(|current| current.is_same(value)),
@@ -136,7 +137,7 @@ impl Steps {
 
     /// Drops all changes of the pass if one of them restarts Pods and `restart_risk` reports a risk.
     ///
-    /// The changes without a restart are dropped too, because they may depend on the others.
+    /// Changes that cause no restart are dropped too, because they may depend on the changes that do.
     pub(super) fn skip_risky_restart(&mut self, object: &Node, restart_risk: impl FnOnce() -> Option<Message>) {
         if !self.restarts_pods(object) {
             return;
@@ -169,6 +170,7 @@ impl ObjectPlan {
         }
     }
 
+    /// Applies and records one change. A change without effect is dropped, and a failed one is recorded as skipped.
     fn apply(&mut self, pass: &'static str, original: &Node, change: Change, effect: Effect, reason: Option<Message>) {
         let path = change.path().clone();
         let mut next = self.changed.take().unwrap_or_else(|| original.clone());
@@ -201,7 +203,8 @@ impl ObjectPlan {
         self.changed = Some(next);
     }
 
-    /// Reapplies the recorded changes to the original, because a failed change may have been applied in part.
+    /// Rebuilds the changed object from `original` and the recorded changes. This undoes a partly applied, failed
+    /// change.
     fn replay(&self, original: &Node) -> Option<Node> {
         let mut node = original.clone();
         let applied = self.changes.iter().try_for_each(|change| change.apply(&mut node));
@@ -242,7 +245,7 @@ fn format_masked_value(path: &FieldPath, node: &Node, original: Option<&Node>) -
         return format!("text with {} lines", text.lines().count());
     }
     let mut text = write::flow(&without_secrets(names().next_back().unwrap_or_default(), node));
-    // Commands and environment variables can hold secrets, so mask everything except the tokens that the pass added.
+    // Commands and environment variables can hold secrets. Mask everything except the tokens that the pass added.
     if let Some(original) =
         original.filter(|_| names().any(|name| matches!(name, "args" | "command" | "env" | "lifecycle")))
     {

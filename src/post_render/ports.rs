@@ -54,7 +54,8 @@ fn correct_service(inventory: &Inventory, service: &Service, object: &Object<'_>
 }
 
 impl ExternalService<'_> {
-    /// Aligns a client port's `nodePort`. For a replication or Raft port that should be removed, returns its listener.
+    /// Corrects one Service port. For a client port, sets `nodePort` to the port that the broker advertises.
+    /// For a replication or Raft port that the caller should remove, returns the port's listener.
     fn correct_port(&self, port: &ServicePort, steps: &mut Steps) -> Option<Listener> {
         let number = self.target_port(port)?;
         let label = port.name.as_ref().map_or_else(|| port.port.to_string(), |name| format!("{} ({name})", port.port));
@@ -84,7 +85,8 @@ impl ExternalService<'_> {
             .find_map(|component| component.container.as_ref()?.target_port(port))
     }
 
-    /// Returns which broker listener uses a port, if it is the same in all selected Pods; `None` otherwise.
+    /// Returns the broker listener that uses `container_port`. Returns `None` unless all selected Pods agree on it.
+    /// Fails if the broker's ports are unknown.
     fn listener_on_port(&self, container_port: u16) -> Result<Option<Listener>, Message> {
         let pods =
             self.service.ordinal(self.workload).map_or_else(|| pod_ordinals(self.workload), |ordinal| vec![ordinal]);
@@ -120,8 +122,9 @@ impl ExternalService<'_> {
         Ok(())
     }
 
-    /// Returns true if a host name refers to this Service. `b-0.mq` means Service `b-0` in namespace `mq`, unless a
-    /// headless Service named `mq` exists; then it means Pod `b-0`.
+    /// Returns true if a host name refers to this Service.
+    ///
+    /// `b-0.mq` normally means Service `b-0` in namespace `mq`. If a headless Service `mq` exists, it means Pod `b-0`.
     fn is_service_host(&self, host: &str) -> bool {
         let name = &self.service.identity.name;
         match host.split_once('.') {
@@ -132,7 +135,7 @@ impl ExternalService<'_> {
         }
     }
 
-    /// Sets the node port to the broker's own port, because a broker cannot advertise another one.
+    /// Sets `nodePort` to the broker's listen port, because a broker can advertise only the port that it listens on.
     fn align_node_port(&self, port: &ServicePort, container_port: u16, port_label: &str, steps: &mut Steps) {
         let Self { inventory, service, broker, workload } = self;
         if service.kind.as_str() != "NodePort"
@@ -195,7 +198,7 @@ fn remove_service_ports(
             kind
         ));
     }
-    // Removal runs from the end, so that earlier indexes stay valid.
+    // Remove the last port first, so that the remaining indexes stay valid.
     for (index, listener) in internal_ports.into_iter().rev() {
         let reason = msg!("the {} is internal to the broker group", listener.as_str());
         steps.remove_because(list.clone().index(index), Effect::None, reason);
@@ -234,7 +237,7 @@ fn remove_stale_container_ports(
 /// A declared port: its index, name and number.
 type DeclaredPort<'a> = (usize, Option<&'a str>, u16);
 
-/// Returns the declared ports on which no Pod listens, the last one first.
+/// Returns the container's declared ports that no Pod listens on, in reverse order.
 fn ports_without_listener<'a>(container: Container<'a>, listen_ports: &[ListenPorts]) -> Vec<DeclaredPort<'a>> {
     let ports = container.ports();
     let port = |(index, port): (usize, &'a Node)| {
@@ -245,7 +248,7 @@ fn ports_without_listener<'a>(container: Container<'a>, listen_ports: &[ListenPo
     ports.iter().enumerate().rev().filter_map(port).filter(|(_, _, number)| !is_open(*number)).collect()
 }
 
-/// Removes the `stale_ports`, on which nothing listens, except those that are referenced by name.
+/// Removes `stale_ports` from the container. A port is kept if a Service, probe or hook refers to it by name.
 fn remove_unreferenced_ports(
     inventory: &Inventory,
     target: &TargetWorkload<'_>,
@@ -264,7 +267,7 @@ fn remove_unreferenced_ports(
     let list = container_path.clone().key("ports");
     let count = container.ports().len();
     if !unused.is_empty() && unused.len() == count {
-        // The API server drops an empty list, so diff tools would report a permanent difference.
+        // Remove the whole list. The API server drops an empty list, so diff tools would report a permanent difference.
         let numbers: Vec<String> = unused.iter().rev().map(|(_, _, number)| number.to_string()).collect();
         return steps.remove_because(list, target.effect, msg!("nothing listens on {}", numbers.join(", ")));
     }
@@ -273,6 +276,7 @@ fn remove_unreferenced_ports(
     }
 }
 
+/// Returns the first of `PORT_OPENING_OPTIONS` that the container is started with.
 fn port_opening_option(container: &Node) -> Option<&'static str> {
     PORT_OPENING_OPTIONS.into_iter().find(|option| launch_strings(container).any(|text| text.contains(option)))
 }

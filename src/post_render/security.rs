@@ -1,6 +1,6 @@
 //! `security`: runs servers from the official image as the image's user, with least privilege.
 //!
-//! Existing files belong to the user that wrote them, so a server that already runs as another user keeps that user.
+//! A server that already runs as another user keeps that user, because that user owns the existing files.
 
 use super::target::TargetWorkload;
 use super::{Context, Pass, Steps, Trigger};
@@ -56,7 +56,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
 /// The user that a container runs as.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ContainerUser {
-    /// The image's user, by default.
+    /// The image's user, because `runAsUser` is not set.
     ImageDefault,
     /// The image's user, set explicitly with `runAsUser`.
     ExplicitImageUid,
@@ -72,7 +72,7 @@ struct TargetContainer<'a> {
 }
 
 impl TargetContainer<'_> {
-    /// Returns a `securityContext` field of the container, or else of its Pod.
+    /// Returns a field of the container's `securityContext`. Falls back to the Pod's `securityContext`.
     fn effective_security_field(&self, field: &str) -> Option<&Value> {
         let node = self.container_spec.security_context(field).or_else(|| self.target.spec.security_context(field));
         node.map(|node| &node.value).filter(|value| **value != Value::Null)
@@ -84,6 +84,7 @@ impl TargetContainer<'_> {
         steps.set(path, value, self.target.effect);
     }
 
+    /// Returns the user that the container runs as, or the reason to leave its user and privileges unchanged.
     fn user(&self) -> Result<ContainerUser, Message> {
         if self.container_spec.security_context("privileged").is_some_and(|flag| flag.value == Value::Bool(true)) {
             return Err("it is privileged".into());
@@ -164,8 +165,8 @@ impl TargetContainer<'_> {
         }
     }
 
-    /// Returns why the root file system cannot be read-only: a directory that the server writes to has no volume, or is
-    /// unknown.
+    /// Returns the reason why the root file system must stay writable, or `None` if it can be read-only.
+    /// It must stay writable if one of the server's write paths is unknown or has no volume.
     fn writable_root_reason(&self, inventory: &Inventory, component: &DiscoveredComponent) -> Option<Message> {
         let mut directories = vec!["/tmp".to_owned(), format!("{IMAGE_HOME_DIR}/logs")];
         match (component.role, &component.config) {
@@ -192,6 +193,7 @@ impl TargetContainer<'_> {
         missing.map(|directory| msg!("no writable volume is mounted at {}", directory))
     }
 
+    /// Returns true if `path` is on a writable persistent or `emptyDir` volume.
     fn is_writable(&self, path: &str) -> bool {
         let Some(mount) = volume::mount_of(&self.container.mounts, path) else { return false };
         let volume = self.target.workload.volume(mount);

@@ -1,7 +1,8 @@
 //! The order in which a Deployment starts and stops Pods during a rollout.
 //!
-//! `Recreate` would wait for the old Pod to terminate, but cannot be set here. The API server has defaulted
-//! `rollingUpdate` on an existing Deployment, and rejects the two together in a server-side apply.
+//! The `Recreate` strategy would wait for the old Pod to terminate, but a pass cannot set it. On an existing
+//! Deployment, the API server has already filled in a default `rollingUpdate`. It rejects a server-side apply that
+//! combines `rollingUpdate` with `Recreate`.
 
 use super::{Context, Effect, Steps};
 use crate::analysis::discovery::Workload;
@@ -14,9 +15,9 @@ use crate::yaml::{FieldPath, Node, Value, mapping};
 pub(super) enum FirstRolloutStep {
     /// An old Pod stops.
     StopOldPod,
-    /// A new Pod starts, by default.
+    /// A new Pod starts, because the manifest does not set `rollingUpdate`.
     SurgeByDefault,
-    /// A new Pod starts, because the manifest specifies that.
+    /// A new Pod starts, because the manifest's `rollingUpdate` allows no unavailable Pod.
     ExplicitSurge,
 }
 
@@ -55,8 +56,10 @@ pub(super) fn disable_surge(steps: &mut Steps, reason: &str) {
     steps.set_because(FieldPath::from(["spec", "strategy", "rollingUpdate"]), no_surge, Effect::None, reason);
 }
 
-/// Makes a single-Pod broker or controller Deployment stop its old Pod before the new one needs the same store.
-/// If the manifest explicitly starts the new Pod first, the changes that would restart it are skipped instead.
+/// Keeps the old and the new Pod of a single-Pod broker or controller Deployment from using the store at the same time.
+///
+/// If the pass restarts the Pod, the Deployment is changed to stop the old Pod first.
+/// If the manifest explicitly starts the new Pod first, the pass's changes are skipped instead.
 pub(super) fn prevent_concurrent_store_use(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let stateful = context.components(object).find(|component| context.found.needs_persistent_store(component));
     let workload =

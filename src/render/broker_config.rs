@@ -10,7 +10,7 @@ use crate::rocketmq::properties;
 use crate::rocketmq::timer::TimerConfig;
 use crate::values::Mode;
 
-/// Returns the file: first the keys that `rmq` derives, then all other keys in alphabetical order.
+/// Returns the text of `broker.conf`: first the keys that `rmq` derives, then all other keys in alphabetical order.
 pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> String {
     let (port, id, ordinal) = (member.port.to_string(), format!("n{}", member.ordinal), member.ordinal.to_string());
     let required_replicas = WriteQuorum::from(cluster).needs;
@@ -46,8 +46,9 @@ pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) 
             derived.extend([("haListenPort", replication_port.as_str()), ("allAckInSyncStateSet", "true")]);
             derived.push(("minInSyncReplicas", &min_replicas));
         }
-        // `enableSlaveActingMaster` stays off. With it, the master waits for connections from the slaves' addresses.
-        // Source IPs never match the slaves' DNS names, so the master stays offline (observed on 5.5.0).
+        // `enableSlaveActingMaster` stays off. If it is on, the master waits for connections from the slaves'
+        // addresses. Those addresses are DNS names, which never match a source IP, so the master stays offline
+        // (observed on 5.5.0).
         Replication::Replicated => {
             let role = match member.ordinal {
                 0 if required_replicas > 1 => "SYNC_MASTER",
@@ -64,12 +65,13 @@ pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) 
     properties::write(derived.into_iter().chain(settings.iter().map(|(key, value)| (key.as_str(), value.as_str()))))
 }
 
-/// Returns the user's numeric value for a broker.conf key. As in the file, `configUnchecked` takes precedence.
+/// Returns the user's numeric value for a broker.conf key. `configUnchecked` takes precedence over `config`.
 pub(super) fn config_number(cluster: &Cluster, key: &str) -> Option<u32> {
     let mut config = cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked);
     config.rfind(|entry| entry.key.value == key)?.value.parse().ok()
 }
 
+/// Returns the settings that follow the derived keys: the defaults of `rmq`, overridden by the user's config.
 fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<String, String> {
     let mut settings = BTreeMap::new();
     let mode_keys: &[_] = match *cluster.mode {
@@ -104,9 +106,9 @@ fn timer_roll_window(cluster: &Cluster) -> Option<u64> {
 
 /// Makes a broker retry writing a due timer (delayed) message until it succeeds.
 ///
-/// By default, a broker discards the message after one second of a full or stalled disk. Retries of gRPC consumers are
-/// timer messages too. The cost is duplicates: a demoted master keeps retrying, and writes the message if it is elected
-/// again.
+/// By default, a broker discards the message if the disk is full or stalled for one second. This also affects gRPC
+/// consumers, whose retries are timer messages. The setting can cause duplicates: a demoted master keeps retrying, and
+/// writes the message if it is elected again.
 const TIMER_RETRY_SETTINGS: [(&str, &str); 1] = [("timerEnableRetryUntilSuccess", "true")];
 
 /// The broker.conf keys that every broker gets, to replace a harmful default or to make a setting explicit.
@@ -122,15 +124,16 @@ const COMMON_BROKER_SETTINGS: [(&str, &str); 4] = [
 
 /// Makes a broker flush every message to disk within half a second.
 ///
-/// RocketMQ checks twice a second, but leaves up to four pages unflushed for ten seconds. On a quiet topic, a power
-/// failure would lose all those messages. Under load more pages are always dirty, so this adds no writes. DLedger does
-/// its own flushing.
+/// By default, RocketMQ checks twice a second, but leaves up to four pages unflushed for ten seconds. On a quiet topic,
+/// a power failure would lose all those messages. Under load, more than four pages are always dirty, so this setting
+/// adds no writes. It is not used with DLedger, which does its own flushing.
 const FLUSH_SETTINGS: [(&str, &str); 1] = [("flushCommitLogLeastPages", "0")];
 
 /// Settings for `replicated` mode. Slaves serve reads, because there is no failover while the master is down.
 ///
 /// `slaveTimeout` is raised to match the disk flush timeout. Its default of 3 s equals the client timeout. With that
-/// default, an unreplicated message gave some clients an error and others only a rarely checked send status.
+/// default, clients saw a replication timeout inconsistently: some got an error, and others got only a send status,
+/// which applications rarely check.
 const REPLICATED_SETTINGS: [(&str, &str); 2] = [("slaveReadEnable", "true"), ("slaveTimeout", "5000")];
 
 /// Fixed sizes for the thread pools that store messages, independent of the node's core count.
@@ -149,7 +152,8 @@ const THREAD_POOL_SIZES: [(&str, &str); 3] = [
 const IDLE_CPU_SETTINGS: [(&str, &str); 2] =
     [("timerFlushIntervalMs", "5000"), ("transactionMetricFlushInterval", "3000")];
 
-/// Allows all ACL users to query a queue's offset by timestamp, its maximum offset and its minimum offset.
+/// Lets every ACL user query queue offsets. Request codes 29, 30 and 31 ask for an offset by timestamp, the maximum
+/// offset and the minimum offset.
 ///
 /// A new consumer group sends these requests once the oldest messages have expired. The ACL 1.0 file cannot grant them.
 pub(super) const OFFSET_QUERY_ALLOWLIST: (&str, &str) = ("authorizationWhitelist", "29,30,31");

@@ -2,7 +2,7 @@
 
 use crate::cluster::{BrokerGroup, Cluster, Metrics};
 
-/// The name of the container port, by which the PodMonitor selects it.
+/// The name of the metrics container port. The PodMonitor selects the port by this name.
 const PORT_NAME: &str = "metrics";
 
 /// The port on which a server serves built-in metrics, if they are enabled.
@@ -15,7 +15,7 @@ impl BuiltinMetrics {
         Self(cluster.metrics_port(group))
     }
 
-    /// Returns the metrics port from `metrics.port`, which proxies use unchanged.
+    /// Returns the port in `metrics.port`, if built-in metrics are enabled. Proxies serve their metrics on this port.
     pub(super) fn new(cluster: &Cluster) -> Self {
         match cluster.metrics {
             Metrics::Brokers(port) => Self(Some(port.into())),

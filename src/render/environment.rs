@@ -9,7 +9,8 @@ use super::filters;
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::yaml;
 
-/// The instruction limit: enough for a ConfigMap with thousands of entries, but stops an infinite loop.
+/// The maximum number of instructions per template. It stops an infinite loop, but allows thousands of ConfigMap
+/// entries.
 const MAX_TEMPLATE_INSTRUCTIONS: u64 = 10_000_000;
 
 macro_rules! templates {
@@ -93,7 +94,7 @@ impl Templates {
     }
 }
 
-/// Returns a syntax in which a line with only a block tag produces no output.
+/// Returns the template syntax settings. With them, a line that has only a block tag produces no output.
 fn syntax_config() -> Result<SyntaxConfig, Error> {
     SyntaxConfig::builder().trim_blocks(true).lstrip_blocks(true).keep_trailing_newline(true).build()
 }
@@ -103,7 +104,8 @@ fn template_source(name: &str) -> Result<&'static str, Error> {
     source.ok_or_else(|| Error::new(ErrorKind::TemplateNotFound, "no such template"))
 }
 
-/// Returns the `apiVersion` and `kind` of a template. An unknown template fails later, when it is rendered.
+/// Returns the `apiVersion` and `kind` of the object that a template renders.
+/// Both are empty for an unknown template, which fails later, when it is rendered.
 pub(super) fn api_version_and_kind(name: &str) -> [&'static str; 2] {
     let text = template_source(name).unwrap_or_default();
     ["apiVersion: ", "kind: "].map(|key| text.lines().find_map(|line| line.strip_prefix(key)).unwrap_or_default())
@@ -132,7 +134,7 @@ fn escape_xml(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
-/// Reports a template error by location and kind only, because values may be secret.
+/// Converts a template error to a diagnostic with only its location and kind. The details may contain secret values.
 fn render_error(error: &Error) -> Diagnostics {
     let location = format!("{}:{}", error.name().unwrap_or("a template"), error.line().unwrap_or(0));
     Diagnostic::error(code::TEMPLATE_FAILURE, msg!("{} cannot be rendered: {}", location, error.kind()))

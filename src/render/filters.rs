@@ -17,7 +17,7 @@ pub(super) fn write_unless_empty(value: &Value, key: &str, indent: usize) -> Res
     Ok(if is_empty { empty_output() } else { write_entry(key, node, indent) })
 }
 
-/// Writes `key: value` at this indentation, or nothing for null. Unlike [`write_unless_empty`], it writes empty values.
+/// Writes `key: value` at this indentation, or nothing if the value is null. An empty string or collection is written.
 pub(super) fn write_unless_null(value: &Value, key: &str, indent: usize) -> Result<Value, Error> {
     let node = subtree_node(value)?;
     Ok(if node.value == yaml::Value::Null { empty_output() } else { write_entry(key, node, indent) })
@@ -36,10 +36,10 @@ pub(super) fn write_block_scalar(text: &str, key: &str, indent: usize) -> Value 
     Value::from_safe_string(format!("\n{margin}{key}: {}", yaml::write::literal(text, indent + 2)))
 }
 
-/// Writes `key: "text"` for base64 text, on lines that end with a backslash.
+/// Writes `key: "text"` for base64 text. The string is wrapped over several lines, each continued with a backslash.
 ///
-/// Unlike a block scalar, the value has no line breaks. The API server would remove those, and Argo CD would report a
-/// diff.
+/// A block scalar would put line breaks into the value. The API server would remove them, and Argo CD would then report
+/// a diff.
 pub(super) fn write_wrapped_base64(text: &str, key: &str, indent: usize) -> Value {
     const WIDTH: usize = 112;
     write_on_new_line(|out| {

@@ -37,7 +37,7 @@ pub enum Component {
 }
 
 impl Component {
-    /// Returns the component names that the command line accepts, except those of individual broker groups.
+    /// Returns the component names that the command line accepts. Names of single broker groups are not included.
     pub fn names() -> impl Iterator<Item = &'static str> {
         Role::ALL.iter().map(|role| role.label())
     }
@@ -119,8 +119,8 @@ impl Rendered {
         self.template == objects::AGENT_TEMPLATE
     }
 
-    /// Updates the content hash in a Job's name after its text has changed. Jobs are immutable, so applying it under
-    /// the old name would fail.
+    /// Updates the content hash in a Job's name after its text has changed.
+    /// Jobs are immutable, so applying the changed Job under the old name would fail.
     pub fn rename_job(&mut self) {
         let stem = self.name.len().saturating_sub(naming::CONTENT_HASH_LENGTH);
         if self.kind == "Job"
@@ -166,6 +166,7 @@ impl ObjectRenderer {
     }
 
     /// Renders a Job. Jobs are immutable, so the name includes a hash of the `spec`.
+    /// `build_job` takes that hash and returns the Job.
     fn emit_job(&mut self, build_job: impl Fn(&str) -> Object) -> Result<(), Diagnostics> {
         let unhashed = build_job("");
         let text = self.templates.render(unhashed.header.template, unhashed.context)?;

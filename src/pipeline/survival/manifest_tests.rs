@@ -3,7 +3,7 @@
 use super::*;
 use crate::analysis::survival::{Messages, Sending};
 
-/// The effect on producers and on messages, and the remaining and total brokers of each kind of group.
+/// The effect on producers, the effect on messages, and a `(remaining, total)` broker count per group outcome.
 type OutcomeSummary = (Sending, Messages, Vec<(u32, u32)>);
 
 /// Returns the outcome of a failure, or the error message.
@@ -144,7 +144,7 @@ fn single_broker_yaml(name: &'static str, conf: &'static str) -> String {
     BrokerFixture { name, replicas: "1", conf: Some(conf), ..DEFAULT_BROKERS }.to_yaml()
 }
 
-/// Returns a StatefulSet whose `brokerName` is set by a start script, so the manifest reveals only the broker role.
+/// Returns a broker StatefulSet whose start script sets `brokerName`, so the manifest does not reveal that name.
 fn script_named_brokers_yaml(name: &'static str, replicas: &'static str, env: &str) -> String {
     let manifests = BrokerFixture {
         name,

@@ -32,8 +32,8 @@ fn job_selector(cluster: &Cluster, role: Role) -> String {
     format!("app.kubernetes.io/instance={},app.kubernetes.io/component={}", cluster.release.name, role.label())
 }
 
-/// Returns the step that runs the smoke test. It first deletes earlier smoke test Jobs, so that `kubectl wait` and
-/// `kubectl logs` see only the new one.
+/// Returns the step that runs the smoke test. `create_command` is the command that creates the Job.
+/// The step first deletes earlier smoke test Jobs, so that `kubectl wait` and `kubectl logs` see only the new one.
 pub(super) fn smoke_test_step(cluster: &Cluster, create_command: &str) -> Step {
     let namespace = &cluster.release.namespace;
     let selector = job_selector(cluster, Role::SmokeTest);
@@ -47,7 +47,7 @@ pub(super) fn smoke_test_step(cluster: &Cluster, create_command: &str) -> Step {
     step(Phase::Try, SMOKE_TEST_TITLE, &[], text)
 }
 
-/// Returns the `LoadBalancer` Services whose addresses brokers, proxies or clients need to know.
+/// Returns the names of the `LoadBalancer` Services whose addresses must be set in the values.
 fn load_balancer_services(cluster: &Cluster) -> Vec<String> {
     let release = &cluster.release.name;
     let uses_load_balancers = *cluster.external.exposure == Exposure::LoadBalancer;
@@ -107,6 +107,7 @@ fn create_topic_step(access: &Access) -> Option<Step> {
     Some(step(Phase::Try, description, &[], topic_command(access, "my-topic")?))
 }
 
+/// Returns the step that opens RocketMQ Dashboard, with a login hint if it uses ACL users.
 fn open_console_step(cluster: &Cluster, access: &Access) -> Option<Step> {
     let console = cluster.console.as_ref()?;
     let mut console_step = console_address_step(cluster, console, access);
@@ -120,6 +121,7 @@ fn open_console_step(cluster: &Cluster, access: &Access) -> Option<Step> {
     Some(console_step)
 }
 
+/// Returns the step that tells the user how to reach RocketMQ Dashboard: by Ingress, external address or port-forward.
 fn console_address_step(cluster: &Cluster, console: &Console, access: &Access) -> Step {
     let (namespace, name) = (&cluster.release.namespace, naming::console(&cluster.release.name));
     let endpoint = access.services.iter().find(|endpoint| endpoint.role == Role::Console);

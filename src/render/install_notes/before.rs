@@ -28,6 +28,7 @@ fn prerequisite_step(description: Localized, format_args: &[&str], commands: imp
     step(Phase::Before, description, format_args, commands)
 }
 
+/// Returns the step that sets the API server's node port range, if the cluster needs a non-default range.
 fn node_port_range_step(cluster: &Cluster) -> Option<Step> {
     let description = Localized(
         "Set this kube-apiserver flag on every control plane node",
@@ -71,6 +72,7 @@ fn storage_class_step(cluster: &Cluster) -> Option<Step> {
     is_default.then(|| prerequisite_step(description, &[], "kubectl get storageclass"))
 }
 
+/// Returns the step that creates the store directories on the nodes, for `local` and `hostPath` persistence.
 fn store_directories_step(cluster: &Cluster) -> Option<Step> {
     let persistence = &cluster.brokers.persistence;
     let is_pinned = persistence.r#type == PersistenceType::Local;

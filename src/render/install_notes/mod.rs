@@ -38,7 +38,7 @@ string_enum! {
     }
 }
 
-/// The prefix of a command in `Step::text` that must run on every node.
+/// The label that precedes a command in `Step::text` if the command must run on every node.
 const EVERY_NODE: Localized = Localized("every node", "每个节点");
 
 /// One installation step.
@@ -53,7 +53,7 @@ pub struct Step {
     pub about_zh: String,
     /// The commands or the file content. May be empty.
     pub text: String,
-    /// For commands that run on nodes, the same commands grouped by node and ready to run.
+    /// The commands of `text`, grouped by node and ready to run. Empty unless the commands run on nodes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub machines: Vec<NodeCommands>,
 }
@@ -92,6 +92,7 @@ pub fn install_methods(cluster: &Cluster) -> Vec<InstallMethod> {
     methods.map(method).into()
 }
 
+/// Creates a step. `format_args` fill the placeholders in `about`, and `text` holds the commands or the file content.
 fn step(phase: Phase, about: Localized, format_args: &[&str], text: impl Into<String>) -> Step {
     let localize = |language| about.format(language, format_args);
     Step {

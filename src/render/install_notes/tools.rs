@@ -8,10 +8,11 @@ use crate::render::shell_quote;
 /// The file name of the chart, both in a release and in the web UI's download.
 const CHART_FILE_NAME: &str = concat!("rocketmq-", env!("CARGO_PKG_VERSION"), ".tgz");
 
-/// Where `cargo xtask install` puts the Helm 4 plugin. In the default directory, it would break the plugins of Helm 3.
+/// The directory in which `cargo xtask install` puts the Helm 4 plugin.
+/// In Helm's default plugin directory, this plugin would break Helm 3's plugins.
 const HELM4_PLUGINS_DIR: &str = "~/.local/share/rmq/helm4";
 
-/// Returns the steps for kubectl. They use files from the web UI, whose users may not have `rmq` installed.
+/// Returns the steps for kubectl. They use files downloaded from the web UI, because its users may not have `rmq`.
 pub(super) fn kubectl_steps(cluster: &Cluster) -> Vec<Step> {
     let apply = |description, text: &str| step(Phase::Apply, description, &[], text);
     vec![

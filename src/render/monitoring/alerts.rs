@@ -40,7 +40,7 @@ pub(in crate::render) fn for_cluster(cluster: &Cluster) -> Vec<Alert> {
     alerts
 }
 
-/// Alerts when Prometheus has no series of the cluster. The other alerts would then either all fire or all stay silent.
+/// Alerts when Prometheus has no metrics from the cluster. In that state, the other alerts cannot detect a fault.
 fn not_scraped_alert(cluster: &Cluster, queries: &QueryBuilder) -> Alert {
     Alert {
         name: "RocketMQNotScraped",
@@ -107,8 +107,10 @@ fn replicas_missing_alerts(cluster: &Cluster, queries: &QueryBuilder, group: &Br
     }
 }
 
-/// Alerts when over 5% of send responses are server-side errors. The `flush_…` and `slave_…` response codes mean that a
-/// message was stored, but not flushed or replicated as configured. Client errors (an unknown topic) are ignored.
+/// Alerts when over 5% of send responses are server-side errors. Client errors, such as an unknown topic, are ignored.
+///
+/// The `flush_…` and `slave_…` response codes count as errors. They mean that a message was stored, but not flushed or
+/// replicated as configured.
 fn sends_rejected_alert(cluster: &Cluster, queries: &QueryBuilder) -> Alert {
     let responses = "rocketmq_rpc_latency_milliseconds_count";
     let rejected = "request_code=~\"send_.*\", response_code=~\"system_error|system_busy|service_not_available|\
@@ -129,16 +131,16 @@ fn sends_rejected_alert(cluster: &Cluster, queries: &QueryBuilder) -> Alert {
     }
 }
 
-/// The default, minimum and maximum of `diskSpaceWarningLevelRatio`, the disk usage at which a broker rejects messages
-/// (`store/.../DefaultMessageStore.java`).
+/// The default, minimum and maximum of `diskSpaceWarningLevelRatio` (see `store/.../DefaultMessageStore.java`).
+/// That key sets the disk usage in percent at which a broker rejects messages.
 const DISK_FULL_PERCENT_BOUNDS: (u32, u32, u32) = (90, 35, 90);
 
-/// How many percentage points below the broker's disk usage limit the disk alert fires.
+/// The disk alert fires this many percentage points below the broker's disk usage limit.
 const ALERT_MARGIN_PERCENT: u32 = 5;
 
 /// Returns the query for each broker's disk usage, computed as RocketMQ computes it.
 ///
-/// The kubelet reports these series only for PVCs, not for `hostPath` or `emptyDir` volumes.
+/// Returns `None` for `hostPath` and `emptyDir` volumes, because the kubelet reports volume metrics only for PVCs.
 pub(super) fn disk_usage_query(cluster: &Cluster) -> Option<String> {
     let kind = cluster.brokers.persistence.r#type;
     let claims = naming::claim(
@@ -175,7 +177,7 @@ fn disk_almost_full_alert(cluster: &Cluster) -> Option<Alert> {
     })
 }
 
-/// Alerts on consumer lag. A new group that starts with old messages also lags, so it gets five minutes to catch up.
+/// Alerts on consumer lag that lasts five minutes. The delay lets a new consumer group catch up on old messages.
 fn consumer_lag_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert> {
     let delay = &cluster.monitoring.alerts.consumer_delay;
     let lag = queries.select("rocketmq_consumer_lag_latency_milliseconds", "is_retry=\"false\", is_system=\"false\"");
@@ -197,7 +199,7 @@ fn consumer_lag_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert
 }
 
 /// Alerts when a consumer group loses all its consumers. Its series then disappear, so the lag alert cannot fire.
-/// Short-lived consumers, such as tests, do not trigger the alert.
+/// Short-lived consumers, such as tests, do not trigger this alert.
 fn no_consumers_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert> {
     let delay = &cluster.monitoring.alerts.consumer_delay;
     let lag = queries.select("rocketmq_consumer_lag_messages", "is_system=\"false\"");
@@ -274,6 +276,7 @@ fn logs_command(cluster: &Cluster) -> String {
     format!("{} logs --tail=50 --prefix -l {labels}", kubectl_prefix(cluster))
 }
 
+/// Returns the command that runs `mqadmin` in the toolbox. Without a toolbox, returns the command that lists the Pods.
 fn mqadmin_command(cluster: &Cluster, command: &str) -> String {
     if cluster.toolbox.is_none() {
         return pods_command(cluster);

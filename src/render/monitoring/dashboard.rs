@@ -47,7 +47,7 @@ pub(in crate::render) fn to_json(cluster: &Cluster) -> String {
     format!("{dashboard:#}\n")
 }
 
-/// Lays out a panel: one row of four stat panels, then two graphs per row.
+/// Returns the JSON of the panel at `index`. The grid has one row of four stat panels, then two graphs per row.
 fn panel_json(index: usize, panel: &Panel) -> Value {
     let (kind, width, height, x, y) = match panel.kind {
         PanelKind::Stat => ("stat", GRID_COLUMNS / 4, 4, index % 4 * (GRID_COLUMNS / 4), 0),

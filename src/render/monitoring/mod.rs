@@ -39,7 +39,8 @@ impl QueryBuilder {
         }
     }
 
-    /// Returns a selector for the cluster's series of this name, with additional label matchers.
+    /// Returns a selector for the cluster's series of `metric`. `matchers` holds additional label matchers, and may be
+    /// empty.
     fn select(&self, metric: &str, matchers: &str) -> String {
         let separator = if matchers.is_empty() { "" } else { ", " };
         format!("{metric}{{job=\"{}\"{separator}{matchers}}}", self.job)
@@ -50,7 +51,8 @@ impl QueryBuilder {
         format!("rate({}[{}])", self.select(metric, matchers), self.rate_window)
     }
 
-    /// Returns a query with one series per broker that was master within the rate window. It tolerates a failed scrape.
+    /// Returns a query that has one series for each broker that was master within the rate window.
+    /// One failed scrape does not change the result.
     fn masters_query(&self, matchers: &str) -> String {
         format!("{} > 0", self.rate("rocketmq_pop_buffer_scan_time_consume_milliseconds_count", matchers))
     }

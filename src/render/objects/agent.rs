@@ -69,7 +69,7 @@ pub(super) fn main_container_mount(cluster: &Cluster, role: Role) -> Option<yaml
     is_needed.then(|| mount(cluster, role))
 }
 
-/// Returns the JVM option that loads the agent into a server, if the server runs it.
+/// Returns the `-javaagent` option for the server of a role, or `None` if that server does not load the agent.
 pub(super) fn jvm_option(cluster: &Cluster, role: Role) -> Option<String> {
     let runs_election =
         *cluster.mode == Mode::Controller && cluster.has_coordinator() && cluster.brokers.coordinator.election;
@@ -92,7 +92,7 @@ pub(super) fn probe_command(cluster: &Cluster, role: Role, probe_name: &str) -> 
     vec!["bash".to_owned(), format!("{}/probe.sh", cluster.agent_dir(role)), probe_name.to_owned()]
 }
 
-/// Returns a wrapper script for `probe.sh` with the file name `name`, which user-defined probes and hooks may call.
+/// Returns a script called `name` that forwards its arguments to `probe.sh`. User-defined probes and hooks may call it.
 pub(super) fn probe_wrapper_script(cluster: &Cluster, role: Role, name: &str) -> ConfigMapFile {
     ConfigMapFile {
         name: name.to_owned(),

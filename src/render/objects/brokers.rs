@@ -27,7 +27,8 @@ const PROBE_TIMINGS: ProbeTimings = ProbeTimings {
     readiness: ProbeTiming { period: 10, timeout: 5, failure_threshold: 3 },
 };
 
-/// The probe timings with a coordinator sidecar. Liveness only reads the sidecar's result, so two failures are enough.
+/// The probe timings with a coordinator sidecar.
+/// The liveness probe only reads the sidecar's verdict, so two failures are enough to restart the broker.
 const COORDINATOR_PROBE_TIMINGS: ProbeTimings = ProbeTimings {
     startup: ProbeTiming { period: 2, timeout: 5, failure_threshold: 1800 },
     liveness: ProbeTiming { period: 5, timeout: 60, failure_threshold: 2 },
@@ -102,8 +103,8 @@ fn config_file(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> Confi
     ConfigMapFile { name: format!("{}.conf", member.pod), text: broker_config::generate(cluster, group, member) }
 }
 
-/// Returns the ports to expose at the advertised address: the main port for clients, and the VIP port for the other
-/// brokers of the group.
+/// Returns the ports to expose at the broker's advertised address.
+/// Clients use the main port, and the other brokers of the group use the VIP port.
 fn exposed_ports(group: &BrokerGroup, member: &Member, service_type: ServiceType) -> Vec<ServicePort> {
     let service_port =
         |name, port| ServicePort { name, port, node_port: (service_type == ServiceType::NodePort).then_some(port) };
@@ -115,8 +116,9 @@ fn exposed_ports(group: &BrokerGroup, member: &Member, service_type: ServiceType
 
 /// Returns the ports of the headless Service.
 ///
-/// The main port is omitted if each replica gets its own, even with one replica, so that scaling up does not remove a
-/// Service port. A standalone broker cannot scale up, so its main port is always listed.
+/// The main port is omitted if the exposure type gives each replica a different one. This applies even to a single
+/// replica, so that scaling up does not remove a Service port. A standalone broker cannot scale up, so its main port is
+/// always listed.
 fn headless_ports(cluster: &Cluster, group: &BrokerGroup) -> Vec<Port> {
     let replication = replication_port(group);
     let has_shared_port = !cluster.external.exposure.has_port_per_replica() || replication.is_none();
@@ -179,8 +181,8 @@ fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerSettings {
 
 /// Makes `RocksDB` extract its 12 MiB native library under a fixed name, which each start overwrites.
 ///
-/// By default the name is random, and a killed JVM leaves the file behind until the kubelet evicts the Pod for a full
-/// `/tmp`. No other server loads `RocksDB`, and Netty and JNA delete their libraries after loading them.
+/// By default the name is random, so each killed JVM leaves a file behind. The files fill `/tmp` until the kubelet
+/// evicts the Pod. Only brokers load `RocksDB`. Netty and JNA delete their native libraries after loading them.
 fn with_rocksdb_directory(cluster: &Cluster, env: Env) -> Env {
     let extra_env = &cluster.brokers.process.workload.extra_env;
     if cluster.version.has_rocksdb() { env.set_default("ROCKSDB_SHAREDLIB_DIR", "/tmp", extra_env) } else { env }

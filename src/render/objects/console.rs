@@ -15,13 +15,15 @@ use crate::yaml;
 
 const COMPONENT: Component = Component::Part(Role::Console);
 
-/// The directory of the console's users file. It is the default in every dashboard version.
+/// The directory of the users file. Every RocketMQ Dashboard version uses this path by default.
 const DATA_PATH: &str = "/tmp/rocketmq-console/data";
 const USERS_FILE: &str = "users.properties";
 
-/// Sticky-session annotations: for ingress-nginx on the Ingress, and for Traefik on the Service. Ingress controllers
-/// route directly to Pods, bypassing the Service's session affinity. Other controllers ignore these annotations.
+/// The Ingress annotation that enables sticky sessions in ingress-nginx. Other Ingress controllers ignore it.
+///
+/// The Service's session affinity is not enough, because Ingress controllers route directly to Pods.
 const STICKY_INGRESS_ANNOTATION: (&str, &str) = ("nginx.ingress.kubernetes.io/affinity", "cookie");
+/// The Service annotation that enables sticky sessions in Traefik. Other Ingress controllers ignore it.
 const STICKY_SERVICE_ANNOTATION: (&str, &str) = ("traefik.ingress.kubernetes.io/service.sticky.cookie", "true");
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
@@ -84,10 +86,12 @@ fn users_volume(secret: &str) -> yaml::Value {
     mapping([("name", "users".into()), ("secret", secret)])
 }
 
-/// The console is a Spring Boot application, so environment variables work with any image entrypoint.
+/// Returns the settings of the RocketMQ Dashboard container.
 ///
-/// The Actuator endpoints stay disabled: console 2.1.0 serves a heap dump, which contains the administrator's password,
-/// to anyone who knows a default password.
+/// The Dashboard is a Spring Boot application, so environment variables configure it regardless of the entrypoint.
+///
+/// The Actuator endpoints stay disabled. In version 2.1.0, they serve a heap dump to anyone who knows a default
+/// password, and the dump contains the administrator's password.
 fn container(cluster: &Cluster, console: &Console) -> ContainerSettings {
     let (servers, port) = (&cluster.name_servers.address_list, u32::from(console.port));
     let mut env = Env::default()
@@ -101,7 +105,8 @@ fn container(cluster: &Cluster, console: &Console) -> ContainerSettings {
         .set("ROCKETMQ_CONFIG_DATAPATH", DATA_PATH)
         .set("ROCKETMQ_CONFIG_LOGINREQUIRED", &(console.login != Login::Nobody).to_string());
     if console.ingress.is_some() {
-        // The console rejects logins that appear to be cross-site, and the browser uses the host of the Ingress.
+        // The Dashboard rejects logins that appear to be cross-site. Behind an Ingress, it must read the browser's host
+        // from the forwarded headers.
         env = env.set("SERVER_FORWARDHEADERSSTRATEGY", "framework");
     }
     if cluster.uses_internal_tls() {

@@ -1,4 +1,4 @@
-//! The controller objects, and the parts that name servers with embedded controllers reuse.
+//! Renders the controller objects. Name servers with embedded controllers reuse some of these functions.
 
 use minijinja::{Value, context};
 
@@ -27,15 +27,17 @@ pub(super) const PROBE_TIMINGS: ProbeTimings = ProbeTimings {
     readiness: ProbeTiming { period: 10, timeout: 5, failure_threshold: 3 },
 };
 
-/// The liveness probe command. It fails once the controller has logged an error that means its master epochs are wrong.
+/// The liveness probe command. It fails after the controller logs the error that indicates wrong master epochs.
 ///
-/// Each controller derives epochs by counting the elections in the Raft log. When asked to apply an entry that it does
-/// not have yet, it replays the whole log and counts every election twice (dledger 0.3.2, in RocketMQ 5.5.0). This is
-/// common after the controllers restart. When another controller later becomes leader, brokers reject that leader's
-/// epochs as stale: no broker becomes master, and all sends fail. Restarting the controller corrects its count.
+/// Each controller derives epochs by counting the elections in the Raft log. If a controller is asked to apply an entry
+/// that it does not have yet, it replays the whole log. It then counts every election twice (dledger 0.3.2, in RocketMQ
+/// 5.5.0). This is common after the controllers restart. When another controller later becomes leader, brokers reject
+/// that leader's epochs as stale: no broker becomes master, and all sends fail. Restarting the affected controller
+/// corrects its count.
 ///
-/// Other errors from the same logger do not fail the probe. After 1,000 entries, each start logs an error about a
-/// snapshot that RocketMQ never populates, and then reads the log instead.
+/// Other errors from the same logger do not fail the probe, because one of them is harmless. Once the Raft log has
+/// 1,000 entries, each start logs an error about a snapshot that RocketMQ never populates. The controller then reads
+/// the Raft log instead.
 const EPOCH_LIVENESS_COMMAND: &[&str] = &["bash", "-c", "! grep -qs '^Apply task exception' /tmp/miscounted"];
 
 pub(super) fn port() -> Port {
@@ -68,9 +70,11 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
 
 /// Returns the config file of each controller, starting with `extra_settings`.
 ///
-/// Controllers scan broker heartbeats every second instead of every five, to detect a failed node sooner. A new leader
-/// has no heartbeats yet, so it waits 30 s for brokers to reconnect before it looks for inactive masters. Otherwise it
-/// would replace a healthy master, and the messages that this master still accepts would be lost (5.5.0).
+/// Controllers scan broker heartbeats every second instead of every five, to detect a failed node sooner.
+///
+/// A new leader has no heartbeats yet, so it waits 30 s for brokers to reconnect before it looks for inactive masters.
+/// Otherwise it would replace a healthy master, and messages that the old master still accepts would be lost (observed
+/// on 5.5.0).
 pub(super) fn config_files(
     cluster: &Cluster,
     controllers: &Controllers,

@@ -20,7 +20,7 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
     ];
     let disabled: Vec<&str> = tasks.iter().filter(|(is_enabled, _)| !is_enabled).map(|(_, name)| *name).collect();
 
-    // Mount the config that the broker started with, which is the file that the agent in the broker's JVM reads.
+    // Mount the config file that the broker started with. The agent in the broker's JVM reads the same file.
     let startup_config = mapping([
         ("name", "config".into()),
         ("mountPath", "/run/broker.conf".into()),
@@ -36,7 +36,7 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
     let copy_offsets = cluster.version.replicas_miss_consumer_offsets().then(|| "--copy-offsets".to_owned());
     let env = Env::default().set("TZ", &cluster.timezone).set_from_field("POD_NAME", "metadata.name");
     let env = env.set_from_field("POD_NAMESPACE", "metadata.namespace").set_from_field("POD_IP", "status.podIP");
-    // Existing values may define their own container named `coordinator`. Use a different name in that case.
+    // If the values define their own container named `coordinator`, this sidecar uses a different name.
     let workload = &cluster.brokers.process.workload;
     let mut names =
         workload.init_containers.iter().chain(&workload.sidecars).filter_map(|other| other.get("name")?.as_str());
