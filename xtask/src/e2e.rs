@@ -58,7 +58,7 @@ pub fn run_scenarios(args: &[&str]) -> Result<()> {
     process::run(prepare_runner_command(&args)?.args(&args))
 }
 
-/// Applies manifest files to an empty API server, and runs the commands in a directory with a shell.
+/// Applies `files` to an empty API server, and runs the shell commands that are saved in `commands_dir`.
 pub fn apply_manifests(files: &[PathBuf], commands_dir: &Path) -> Result<()> {
     let mut args = vec!["manifests", "commands", "--commands"];
     args.push(commands_dir.to_str().context("a path is not valid UTF-8")?);
@@ -75,7 +75,8 @@ pub fn fetch_tools() -> Result<()> {
     rocketmq::E2E_SERVER_VERSIONS.iter().try_for_each(|version| rocketmq::compile_e2e_client(version).map(drop))
 }
 
-/// Builds the e2e runner and the tools that `args` needs. Returns the runner's command, without `args` applied.
+/// Builds the e2e runner and the tools that the scenarios in `args` need.
+/// Returns the command that starts the runner. The caller must add `args` to it.
 fn prepare_runner_command(args: &[String]) -> Result<Command> {
     prerequisites::require(PREREQUISITES)?;
     let program = build_runner()?;
@@ -92,8 +93,8 @@ fn build_runner() -> Result<PathBuf> {
     Ok(build::target().join("debug/e2e"))
 }
 
-/// Builds the tools, and returns their paths as the JSON that tests/e2e/src/tools.rs reads. `optional_tools` names
-/// the additional tools that the selected scenarios use, one per line.
+/// Builds the tools, and returns their paths as JSON for tests/e2e/src/tools.rs.
+/// `optional_tools` lists the additional tools of the selected scenarios, one per line.
 fn build_tools(optional_tools: &str) -> Result<serde_json::Value> {
     let rmq = build::native_binary("rmq", Profile::Dev)?;
     let is_needed = |tool: &str| optional_tools.lines().any(|line| line == tool);
@@ -123,6 +124,7 @@ fn build_tools(optional_tools: &str) -> Result<serde_json::Value> {
     }))
 }
 
+/// Builds Helm 3, Helm 4 and the post-renderer package, and returns their paths as JSON.
 fn helm_paths() -> Result<Value> {
     let helm = |module| go::ensure_installed("helm", module, BuildMode::Unoptimised);
     let post_renderer = dist::build_and_unpack("rmq-post-renderer", Profile::Dev, "e2e")?;
@@ -131,6 +133,7 @@ fn helm_paths() -> Result<Value> {
     )
 }
 
+/// Builds the test clients, and returns them under keys of the form `CLUSTER/LOCATION/LANGUAGE`.
 fn build_client_programs(rmq: &Path) -> Result<BTreeMap<String, Program>> {
     let mut programs = BTreeMap::new();
     for (cluster, arguments, languages) in CLIENT_TEST_CLUSTERS {

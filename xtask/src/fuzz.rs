@@ -34,7 +34,7 @@ const COVERAGE_RUSTFLAGS: &str = "--cfg fuzzing -Cpasses=sancov-module -Cllvm-ar
                         -Cllvm-args=-sanitizer-coverage-pc-table -Cllvm-args=-sanitizer-coverage-trace-compares \
                         -Ccodegen-units=1";
 
-/// Runs a target, or lists them all.
+/// Runs the fuzz target that `args` names. Without arguments, lists all targets.
 pub fn run(args: &[String]) -> Result<()> {
     let Some((name, rest)) = args.split_first() else {
         for (name, about) in TARGETS {
@@ -60,6 +60,7 @@ pub fn run(args: &[String]) -> Result<()> {
 struct Target {
     name: String,
     program: PathBuf,
+    /// The Go oracle, a reference parser. Only the `reader` target uses it.
     oracle: Option<PathBuf>,
     /// The file with the committed corpus.
     corpus: PathBuf,
@@ -152,7 +153,8 @@ fn recreate_empty_dir(dir: PathBuf) -> Result<PathBuf> {
     Ok(dir)
 }
 
-/// Copies the workspace's Cargo.lock if it is newer, to fuzz the same crate versions. Cargo adds libFuzzer's crates.
+/// Copies the workspace's Cargo.lock if it is newer than `copy`, so that fuzzing uses the same crate versions.
+/// Cargo then adds libFuzzer's crates to the copy.
 fn copy_lockfile(workspace_lockfile: &Path, copy: &Path) -> Result<()> {
     let modified_at = |path: &Path| path.metadata().and_then(|metadata| metadata.modified()).ok();
     if modified_at(copy) < modified_at(workspace_lockfile) {

@@ -35,8 +35,8 @@ const CONFIG_CLASSES: [ConfigClass; 10] = [
     },
 ];
 
-/// Keys whose default is the IP address or host name of the machine. Comparing two dumps on one machine cannot
-/// detect that, so they are listed here.
+/// Keys that default to the IP address or host name of the machine.
+/// They are listed by hand, because two dumps on the same machine give the same default.
 const HOST_DEPENDENT_KEYS: [&str; 5] = ["brokerIP1", "brokerIP2", "brokerName", "localServeAddr", "proxyName"];
 
 /// Type and default of a key in one version.
@@ -74,8 +74,8 @@ pub fn add_version(version: &str) -> Result<()> {
     Ok(())
 }
 
-/// Returns the key table of every config class. Keys are dumped from the jars of the releases that `should_dump`
-/// selects. For other releases and for unpublished artifacts, they are copied from the existing data files.
+/// Returns the key table of every config class. `should_dump` selects the releases whose keys are read from jars.
+/// The keys of other releases and of unpublished artifacts are copied from the existing data files.
 fn build_key_tables(
     releases: &[Release],
     should_dump: impl Fn(&Release) -> bool,
@@ -164,7 +164,7 @@ fn parse_dump_line(line: &str) -> Result<((&'static str, String), KeyDefinition)
     Ok(((class.name, key.to_owned()), (kind.to_owned(), default.to_owned())))
 }
 
-/// Copies the definitions of the releases that `should_keep` selects from the current data file.
+/// Copies key definitions from the current data file into `table`, for the releases that `should_keep` selects.
 fn copy_existing_definitions(
     class: &str,
     releases: &[Release],
@@ -196,7 +196,7 @@ fn parse_version_range(releases: &[Release], text: &str) -> Result<std::ops::Ran
     Ok(first..=last)
 }
 
-/// Formats one line per key and range of versions in which its type and default stay the same.
+/// Formats a data file. Each line covers one key over consecutive versions with the same type and default.
 fn format_key_table(releases: &[Release], table: &KeyTable) -> String {
     let mut lines = Vec::new();
     for (key, definitions) in table {

@@ -11,11 +11,11 @@ use anyhow::{Context as _, Result, ensure};
 use super::{PROGRAM_NAMES, describe_first_difference, excerpt, shell::SCRIPT_PRELUDE};
 use crate::support::build::{self, Profile};
 
-/// Mounts a small tmpfs at `disk`, and defines `fill`, which uses up its space.
+/// A script that mounts a small tmpfs at `disk`. It also defines the shell function `fill`, which fills that tmpfs.
 const SMALL_DISK_SCRIPT: &str =
     "mkdir disk; mount -t tmpfs -o size=1m tmpfs disk; fill() { cat /dev/zero > disk/zeros; } 2> /dev/null\n";
 
-/// Each script, with substrings of its expected output in order.
+/// Each test script, with the substrings that its output must contain in this order.
 const FAULT_SCRIPTS: &[(&str, &[&str])] = &[
     (
         "fill; rmq init -q disk/new.yaml; ls -A disk; rm disk/zeros; rmq init -q disk/new.yaml; ls -A disk",

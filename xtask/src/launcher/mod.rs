@@ -1,4 +1,4 @@
-//! Builds and tests the launcher: `kubectl-rmq`, `rmq-post-renderer` and the precompiled `rmq.cwasm` in one directory.
+//! Builds and tests the launcher. Its directory holds `kubectl-rmq`, `rmq-post-renderer` and the module `rmq.cwasm`.
 
 pub mod faults;
 mod shell;
@@ -20,7 +20,8 @@ pub const PROGRAM_NAMES: [&str; 2] = ["kubectl-rmq", "rmq-post-renderer"];
 /// The precompiled module, which the launcher loads from its own directory.
 pub const MODULE_FILE_NAME: &str = "rmq.cwasm";
 
-/// Builds the launcher and its module for this machine. Returns their directory: `target/launcher` for releases.
+/// Builds the launcher and its module for this machine, and returns their directory.
+/// Release builds go to `target/launcher`.
 pub fn build(profile: Profile) -> Result<PathBuf> {
     let dir = build::target().join(match profile {
         Profile::Dev | Profile::Guest => "launcher-dev",

@@ -18,9 +18,11 @@ mod scripts;
 /// The uid and gid of the user `nobody`.
 const NOBODY_UID: u32 = 65_534;
 
+/// How long one script may run on Linux.
 const TIMEOUT_SECONDS: &str = "60";
 
-/// Precedes every script. `as NAME …` runs the program with NAME as `argv[0]`, and `rmq` uses its usual name.
+/// Shell code that runs before every script. It defines two functions:
+/// `as NAME …` runs the program under test with NAME as `argv[0]`, and `rmq …` is short for `as rmq …`.
 pub(super) const SCRIPT_PRELUDE: &str =
     "set -m; exec 2>&1; as() { (exec -a \"$1\" \"$PROGRAM\" \"${@:2}\"); }; rmq() { as rmq \"$@\"; }\n";
 
@@ -31,7 +33,7 @@ nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, ad
 /// The result of a script: its output with the exit code, and the contents of its directory.
 type ScriptResult = (String, BTreeMap<PathBuf, String>);
 
-/// Runs every script with both programs. Fails if they differ, or if the native output lacks the expected text.
+/// Runs every script with both programs. Fails if the results differ, or if the native output lacks the expected text.
 pub fn check(native: &Path, launcher: &Path) -> Result<()> {
     let fixture = Fixture::new(native, launcher)?;
     let mut failures = Vec::new();
@@ -152,7 +154,7 @@ impl Fixture {
     }
 }
 
-/// If running as root, recursively gives the files to the user that runs the scripts.
+/// If xtask runs as root, makes the user `nobody` the owner of `path` and everything below it.
 fn chown_to_nobody(path: &Path) -> Result<()> {
     if !nix::unistd::geteuid().is_root() {
         return Ok(());
@@ -164,7 +166,8 @@ fn chown_to_nobody(path: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Records a directory's files and link targets recursively, without the contents of unreadable entries.
+/// Adds every file, directory and link below `dir` to `files`, by its path relative to `root`.
+/// An unreadable entry is recorded without its contents.
 fn snapshot_directory(root: &Path, dir: &Path, files: &mut BTreeMap<PathBuf, String>) -> Result<()> {
     for entry in fs::read_dir(dir)? {
         let path = entry?.path();

@@ -13,8 +13,8 @@ use nix::sys::termios::{LocalFlags, SetArg, tcgetattr, tcsetattr};
 use super::{describe_first_difference, excerpt};
 use crate::process;
 
-/// The arguments, the typed input, and a substring of the output. Interactive input ends with Ctrl-D, so that an
-/// unexpected prompt cannot hang the test.
+/// Each case has the `rmq` arguments, the typed input, and a substring that the output must contain.
+/// Interactive input ends with Ctrl-D, so that an unexpected prompt cannot hang the test.
 const TERMINAL_CASES: &[(&str, &str, &str)] = &[
     ("render -f examples/by-address.yaml", "", "Send and consume a test message"),
     ("coredns rewrite -f examples/three-nodes.yaml", "", "dnsPolicy: ClusterFirstWithHostNet"),
@@ -25,7 +25,7 @@ const TERMINAL_CASES: &[(&str, &str, &str)] = &[
     ("init", "\nnode1=192.168.1.176\n\u{4}", "the input ended before all prompts were answered"),
 ];
 
-/// Runs every session with both programs.
+/// Runs each of `TERMINAL_CASES` with both programs, and compares their output.
 pub fn check(native: &Path, launcher: &Path) -> Result<()> {
     for (args, typed_input, expected) in TERMINAL_CASES {
         let (native, launcher) =
@@ -37,9 +37,10 @@ pub fn check(native: &Path, launcher: &Path) -> Result<()> {
     Ok(())
 }
 
+/// Runs `program` on a pseudo-terminal, and returns its output followed by its exit status.
 fn run_on_terminal(program: &Path, args: &str, typed_input: &str) -> Result<String> {
     let terminal = openpty(None, None)?;
-    // Disable echo, because its order relative to the program's first output is not deterministic.
+    // Disable echo, because the echoed input and the program's first output can appear in either order.
     let mut termios = tcgetattr(&terminal.slave)?;
     termios.local_flags.remove(LocalFlags::ECHO);
     tcsetattr(&terminal.slave, SetArg::TCSANOW, &termios)?;

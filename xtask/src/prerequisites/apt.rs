@@ -36,7 +36,7 @@ impl PackageManager {
         }
     }
 
-    /// Returns true when this process may install.
+    /// Returns true if this process can install packages, which requires apt and root.
     pub fn may_install(&self) -> bool {
         self.capability == InstallCapability::AptAsRoot
     }

@@ -11,7 +11,8 @@ use crate::process;
 
 /// The environment variable that overrides the browser's path.
 const PATH_OVERRIDE_VARIABLE: &str = "RMQ_CHROMIUM";
-/// The browser's executable names, best first. Ubuntu's `chromium-browser` may be a stub that only asks for a snap.
+/// The browser's executable names, in order of preference.
+/// Ubuntu's `chromium-browser` can be a stub that only tells the user to install the snap.
 const BROWSER_EXECUTABLES: [&str; 4] = ["chromium", "google-chrome", "google-chrome-stable", "chromium-browser"];
 /// The Debian packages to install. Screenshots of the Chinese web UI need a CJK font.
 const APT_PACKAGES: [&str; 2] = ["chromium", "fonts-noto-cjk"];

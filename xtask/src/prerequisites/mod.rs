@@ -62,7 +62,7 @@ pub enum Prerequisite {
     Prometheus,
     /// Root privileges to create Linux namespaces, and the programs that configure them.
     Namespaces,
-    /// Cgroups, overlay mounts, and the package managers that provide the kubelet and containerd.
+    /// Support for real nodes: cgroups, overlay mounts, and micromamba and apt to download the kubelet and containerd.
     RealNodes,
 }
 
@@ -135,7 +135,8 @@ enum InstallDecision {
     Unavailable,
 }
 
-/// Decides whether to install a program. Queries the package manager (`offered`) only if it is missing or too old.
+/// Decides whether to install a program. `offered` queries the package manager for its version.
+/// It is called only if the program is missing or too old.
 fn decide_install(
     detected: Option<Version>,
     min_version: Version,
@@ -179,6 +180,7 @@ impl Requirement {
         oldest
     }
 
+    /// Returns the version that apt offers, or `None` if it offers none or this process cannot install packages.
     fn installable_version(&self, packages: &PackageManager) -> Option<Version> {
         if packages.may_install() { packages.candidate_version(self.packages[0]) } else { None }
     }

@@ -1,4 +1,5 @@
-//! Checks that the e2e tests can create Linux namespaces by trying it: many machines support them but forbid it.
+//! Checks that the e2e tests can create Linux namespaces.
+//! The check creates real ones, because many machines support namespaces but forbid creating them.
 
 use std::process::{Command, Stdio};
 
@@ -23,10 +24,10 @@ const REQUIRED_PROGRAMS: Requirement = Requirement {
     packages: &["iproute2", "nftables", "util-linux", "bind9-dnsutils", "openssl"],
 };
 
-/// The first thing that the e2e runner does in new namespaces: create a bridge and an nftables table.
+/// A script that creates a bridge and an nftables table, as the e2e runner does first in new namespaces.
 const PROBE_SCRIPT: &str = "ip link add trial type bridge && nft add table ip trial";
 
-/// Checks that this process can create namespaces, and installs the programs for it.
+/// Checks that this process can create namespaces, and installs `REQUIRED_PROGRAMS` if they are missing.
 pub fn ensure_available(packages: &PackageManager) -> Result<(), UnmetPrerequisite> {
     let run_as_root = "run it as root on Linux, in a container with `--privileged`";
     if !cfg!(target_os = "linux") {

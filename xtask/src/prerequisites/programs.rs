@@ -1,4 +1,4 @@
-//! The required programs, one per line: the commands that print a version, the minimum version, and Debian's packages.
+//! The table of required programs. Each row has the version commands, the minimum version and the Debian packages.
 
 use super::FIREFOX;
 use super::Prerequisite::{
@@ -7,11 +7,11 @@ use super::Prerequisite::{
 };
 use super::version::Version;
 
-/// A program that must be installed in a minimum version.
+/// A required program and its minimum version.
 pub struct Requirement {
     pub prerequisite: Prerequisite,
     pub name: &'static str,
-    /// Commands that print a version. Each must print at least `min_version`.
+    /// Commands that print a version. Each printed version must be `min_version` or newer.
     pub version_commands: &'static [&'static [&'static str]],
     pub min_version: Version,
     pub packages: &'static [&'static str],

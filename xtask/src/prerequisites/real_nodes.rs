@@ -1,4 +1,5 @@
-//! Checks what running a real kubelet and containerd needs besides namespaces: package managers and writable cgroups.
+//! Checks that the host can run a real kubelet and containerd.
+//! Besides namespaces, they need package managers and writable cgroups.
 
 use std::path::Path;
 use std::process::{Command, Stdio};

@@ -1,7 +1,7 @@
 //! The Rust toolchain of rust-toolchain.toml with its targets and components.
 //!
 //! rustup installs a missing toolchain automatically, but does not add missing targets or components to an existing
-//! one. Running `rustup toolchain install` in the project root does.
+//! toolchain. Running `rustup toolchain install` in the project root adds them.
 
 use std::path::Path;
 use std::process::Command;

@@ -17,7 +17,7 @@ pub enum Profile {
     Dev,
     /// The profile of `cargo run --release`. Used by benchmarks.
     Release,
-    /// Optimised, but compiles quickly: the WebAssembly module that `cargo xtask install` installs and the tests run.
+    /// For the WebAssembly module of `cargo xtask install` and of the tests: optimised, but quick to compile.
     Guest,
     /// For released programs: small executables.
     Dist,
@@ -45,7 +45,7 @@ impl Profile {
         if self == Self::Dev { "debug" } else { self.name() }
     }
 
-    /// Returns the profile of the web module that accompanies programs of this profile.
+    /// Returns the profile to use for the web module when the native programs are built with `self`.
     fn for_web_module(self) -> Self {
         match self {
             Self::Dev | Self::Release | Self::Guest => self,
@@ -80,7 +80,7 @@ pub fn native_binary(package: &str, profile: Profile) -> Result<PathBuf> {
 
 /// Builds a program for a platform and returns its path.
 ///
-/// Only [`Profile::Dist`] builds for the platform's portable target. The others use the faster host build.
+/// Only [`Profile::Dist`] builds for `platform.target`. Other profiles build for the host, which is faster.
 pub fn binary_for_platform(package: &str, name: &str, profile: Profile, platform: Platform) -> Result<PathBuf> {
     let args = ["--package", package, "--bin", name];
     let dir = if profile == Profile::Dist {
@@ -95,7 +95,7 @@ pub fn binary_for_platform(package: &str, name: &str, profile: Profile, platform
     Ok(dir.join(profile.dir()).join(format!("{name}{}", platform.exe_suffix())))
 }
 
-/// Builds the command line for WASI and returns the path of the module.
+/// Builds the `rmq` CLI for WASI, and returns the path of the module.
 pub fn wasi_module(profile: Profile) -> Result<PathBuf> {
     build(&["--package", "rmq", "--bin", "rmq", "--target", "wasm32-wasip1"], profile)?;
     Ok(target().join("wasm32-wasip1").join(profile.dir()).join("rmq.wasm"))
@@ -161,7 +161,7 @@ pub fn web_module(profile: Profile, exports: Exports) -> Result<PathBuf> {
     Ok(copy_path)
 }
 
-/// Runs wasm-bindgen on a web module, which writes `rmq_web.js` and `rmq_web_bg.wasm` to a directory.
+/// Runs wasm-bindgen on a web module, and writes `rmq_web.js` and `rmq_web_bg.wasm` to `dir`.
 pub fn generate_js_bindings(module: &Path, environment: BindgenTarget, dir: &Path) -> Result<()> {
     let environment = if environment == BindgenTarget::Browser { "page" } else { "node" };
     process::timed_step("wasm-bindgen", || {
@@ -174,7 +174,7 @@ pub fn sandbox_tool_command() -> Result<Command> {
     build_tool_command("sandbox", &[])
 }
 
-/// Like [`sandbox_tool_command`], with support for other architectures.
+/// Returns a command for the same compiler as [`sandbox_tool_command`], built with support for other architectures.
 pub fn cross_sandbox_tool_command() -> Result<Command> {
     build_tool_command("sandbox", &["--features", "cross"])
 }

@@ -17,7 +17,7 @@ pub struct Platform {
     pub arch: &'static str,
     /// The Rust target triple.
     pub target: &'static str,
-    /// The operating system that builds for this platform, as Rust names it. Apple's toolchain runs only on macOS.
+    /// The host operating system that can build this platform, as Rust names it. Apple's toolchain runs only on macOS.
     build_os: &'static str,
 }
 

@@ -27,9 +27,10 @@ pub enum OptimisationGoal {
 }
 
 impl OptimisationGoal {
-    /// Returns the wasm-opt flags, chosen by measuring the Helm and web modules. Hoisting constants shrinks the file,
-    /// but enlarges it after gzip. Sorting functions by name puts similar code together, which helps only gzip, as does
-    /// rebuilding the control flow.
+    /// Returns the wasm-opt flags for this goal. They were chosen by measuring the Helm and web modules.
+    ///
+    /// Hoisting constants shrinks the file, but enlarges it after gzip. Rebuilding the control flow helps only gzip.
+    /// Sorting functions by name also helps only gzip, because it puts similar code together.
     ///
     /// `--low-memory-unused` is safe: the first kilobyte is the far end of the stack, which only an overflow reaches.
     fn wasm_opt_flags(self) -> &'static [&'static str] {

@@ -86,6 +86,7 @@ fn print_steps(suites: &[Suite]) {
     println!("\n* runs by default; name any other step to run it");
 }
 
+/// Returns the steps in `names`, or the steps of `suites` if `names` is empty. Fails on an unknown name.
 fn select_steps(suites: &[Suite], names: &[String]) -> Result<Vec<&'static Step>> {
     if let Some(unknown) = names.iter().find(|name| STEPS.iter().all(|step| step.name != name.as_str())) {
         bail!("no step `{unknown}`; `--list` shows them");

@@ -32,7 +32,7 @@ pub fn test_rmq_package() -> Result<()> {
     run_cargo("test --package rmq --no-fail-fast")
 }
 
-/// Runs the tests of the other packages, then builds the library without default features, as the front ends do.
+/// Tests the packages other than `rmq`. Then builds the library without default features, as the front ends do.
 ///
 /// `sandbox` and `glue` have no tests, and testing `sandbox` would rebuild its compiler with different features.
 pub fn test_other_packages() -> Result<()> {

@@ -25,7 +25,7 @@ pub struct Step {
     /// What the step verifies. Printed in progress output and by `--list`.
     pub description: &'static str,
     pub prerequisites: &'static [Prerequisite],
-    /// Downloads and builds the step's tools while earlier steps run. `run` must work without it.
+    /// Downloads and builds the step's tools while earlier steps run. `run` must also work if this has not run.
     pub prefetch: Option<fn() -> Result<()>>,
     pub run: fn() -> Result<()>,
 }
@@ -33,13 +33,13 @@ pub struct Step {
 /// The suite that runs a step by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Suite {
-    /// In `cargo xtask test`.
+    /// The step runs in `cargo xtask test`.
     Test,
-    /// In `cargo xtask prove`.
+    /// The step runs in `cargo xtask prove`, with or without `--all`.
     Prove,
-    /// In `cargo xtask prove` without `--all`. With `--all`, a more thorough step replaces it.
+    /// The step runs in `cargo xtask prove` only without `--all`. With `--all`, a more thorough step replaces it.
     ProveQuick,
-    /// In `cargo xtask prove --all`.
+    /// The step runs only in `cargo xtask prove --all`.
     ProveAll,
 }
 

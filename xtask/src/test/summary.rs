@@ -46,7 +46,7 @@ pub struct Summary {
 }
 
 impl Summary {
-    /// Returns true when nothing failed and, if `fail_on_skip`, nothing was skipped either.
+    /// Returns true if no step failed. With `fail_on_skip`, a skipped step counts as a failure.
     pub fn is_success(&self, fail_on_skip: bool) -> bool {
         self.failed_count() == 0 && !(fail_on_skip && self.skipped_count() > 0)
     }

@@ -1,4 +1,4 @@
-//! Builds the programs that `rmq client` generates, unchanged and with their own build files.
+//! Builds the programs that `rmq client` generates. It uses their own build files and edits nothing.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -11,11 +11,12 @@ use crate::{cache, process};
 
 /// The client languages that work through a RocketMQ proxy.
 pub const PROXY_LANGUAGES: &[&str] = &["java", "spring", "java-grpc", "go-grpc", "python", "node"];
+/// The client languages that use the Remoting protocol, and so need no proxy.
 pub const REMOTING_LANGUAGES: &[&str] = &["java", "spring", "go"];
 /// The client locations that `rmq client --from` accepts.
 pub const CLIENT_LOCATIONS: [&str; 3] = ["same-namespace", "other-namespace", "outside"];
 
-/// The Kubernetes namespace that the programs are for.
+/// The Kubernetes namespace of the cluster that the clients connect to.
 const NAMESPACE: &str = "mq";
 
 /// A built client, serialised for tests/e2e/src/tools.rs.
@@ -51,6 +52,7 @@ pub fn build_client(rmq: &Path, cluster_args: &str, location: &str, language: &s
     }
 }
 
+/// Downloads the libraries of the compiled Java client in `dir`, and returns how to run the client.
 fn java_program(language: &str, dir: PathBuf) -> Result<Program> {
     let title = format!("libraries of the {language} client");
     let pom = std::fs::read_to_string(dir.join("pom.xml"))?;
@@ -61,7 +63,7 @@ fn java_program(language: &str, dir: PathBuf) -> Result<Program> {
     Ok(Program { command_line: command_line.into(), folders: vec![dir, libraries] })
 }
 
-/// Returns the program that runs the script `name` in `dir`. `libraries` is the directory with its dependencies.
+/// Returns how to run the script `name` in `dir`. `libraries` is the directory with the script's dependencies.
 fn script_program(dir: &Path, name: &str, (interpreter, libraries): (PathBuf, PathBuf)) -> Result<Program> {
     let mut folders = vec![dir.to_owned(), libraries];
     // Add the interpreter's directory unless it is below /usr, which the e2e containers always mount.

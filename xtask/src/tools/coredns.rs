@@ -17,7 +17,7 @@ use crate::support::build;
 const COREDNS_GO_MODULE: &str = "github.com/coredns/coredns";
 /// The JSON file that maps each test Corefile to the line that CoreDNS rejects, or to null.
 const CASES_FILE: &str = "tests/corefile/words.json";
-/// Strings in the `case` labels of a plugin's setup.go that are arguments of an option, not options.
+/// Words in the `case` labels of a plugin's setup.go that look like options, but are arguments of an option.
 const NON_OPTION_KEYWORDS: [&str; 7] =
     ["no_rec", "domain", "random", "round_robin", "sequential", "until-ready", "continuously"];
 /// A server block with a deliberate error in `whoami`, the plugin that CoreDNS sets up last. If CoreDNS reports this
@@ -36,7 +36,7 @@ pub fn check() -> Result<()> {
     check_rejected_lines()
 }
 
-/// Returns the source directory of CoreDNS, which the build of the control plane has downloaded.
+/// Returns the source directory of CoreDNS. Building the control plane downloads these sources.
 fn coredns_source_dir() -> Result<PathBuf> {
     kubernetes::build()?;
     let mut go = Command::new("go");
@@ -60,7 +60,8 @@ fn extract_quoted_strings(text: &str, prefix: &str) -> BTreeSet<String> {
     lines.flat_map(|line| line.split('"').skip(1).step_by(2)).map(str::to_owned).collect()
 }
 
-/// Checks that `known_options` has every option in the plugin's setup.go, and none that the plugin's code lacks.
+/// Compares `known_options`, a space-separated list, with a plugin's source code.
+/// Fails if setup.go has an unlisted option, or if a listed option appears nowhere in the plugin's code.
 fn check_plugin_options(sources: &Path, plugin: &str, known_options: &str) -> Result<()> {
     let dir = sources.join("plugin").join(if plugin == "prometheus" { "metrics" } else { plugin });
     let setup = read(&dir.join("setup.go"))?;
@@ -84,6 +85,7 @@ fn check_plugin_options(sources: &Path, plugin: &str, known_options: &str) -> Re
     Ok(())
 }
 
+/// Starts CoreDNS with each Corefile in `CASES_FILE`, and checks that it rejects the expected line, if any.
 fn check_rejected_lines() -> Result<()> {
     let program = kubernetes::build()?.join("coredns");
     let file = build::target().join("words.corefile");
@@ -104,7 +106,8 @@ fn check_rejected_lines() -> Result<()> {
     Ok(())
 }
 
-/// Returns the line that CoreDNS rejected, or `None` if it failed only on the `whoami` error or the missing API server.
+/// Returns the number of the line that CoreDNS rejected, or `None` if the Corefile is valid.
+/// With a valid Corefile, CoreDNS fails only on `SENTINEL_SERVER_BLOCK` or on the missing API server.
 fn parse_rejected_line(output_text: &str) -> Result<Option<usize>> {
     if output_text.contains("plugin/whoami") || output_text.contains("in-cluster") {
         return Ok(None);

@@ -41,7 +41,7 @@ pub fn version() -> Result<String> {
     Ok(String::from_utf8(stdout)?.trim().to_owned())
 }
 
-/// Makes the compiler collect garbage less often, which uses more memory and saves a quarter of the compile time.
+/// Makes the Go compiler collect garbage less often. This uses more memory, but saves a quarter of the compile time.
 const GC_SETTING: (&str, &str) = ("GOGC", "400");
 
 /// Returns a `go` command whose output depends only on the Go toolchain, not on this machine.
@@ -55,7 +55,7 @@ pub fn reproducible_command(subcommand: &str) -> Command {
 /// Downloads a Go module, and returns its source directory.
 pub fn download_module(module: &str) -> Result<PathBuf> {
     let mut go = Command::new("go");
-    // Run outside any module, with the installed toolchain: nothing is compiled.
+    // Run outside any module. The installed toolchain is enough, because nothing is compiled.
     go.args(["mod", "download", "-json", module]).current_dir(cache::root()?).env("GOTOOLCHAIN", "local");
     let metadata: serde_json::Value = serde_json::from_slice(&process::output(&mut go)?)?;
     metadata["Dir"]

@@ -1,4 +1,4 @@
-//! The Go oracle: a wrapper around the Kubernetes YAML parser and the CoreDNS parser, which produces golden files.
+//! The Go oracle: a program that wraps the Kubernetes YAML parser and the CoreDNS parser. It produces golden files.
 
 #![expect(clippy::disallowed_methods, reason = "the rule is for the library")]
 
@@ -42,7 +42,7 @@ pub fn build() -> Result<PathBuf> {
     Ok(dir.join("go-oracle"))
 }
 
-/// Runs the oracle on all test cases and on the output of the YAML writer, and checks or updates the golden files.
+/// Checks or updates the golden files. Runs the oracle on all test cases and on the output of the YAML writer.
 pub fn check_golden_files(mode: GoldenMode) -> Result<()> {
     let (oracle, tests) = (build()?, process::project_root().join("tests"));
     let streams = |texts: &[&str]| raw_yaml_results(&oracle, texts);

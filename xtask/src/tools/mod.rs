@@ -1,4 +1,4 @@
-//! Downloads, builds and caches the reference tools that tests run, one module per tool. The task is called `judges`.
+//! `cargo xtask judges`: downloads, builds and caches the reference tools that tests run. Each tool has a module.
 
 pub mod argo_cd;
 pub mod clients;

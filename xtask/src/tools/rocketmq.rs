@@ -13,7 +13,7 @@ use crate::{cache, process};
 /// The file that lists the RocketMQ releases with a key table. The `rmq` library reads it too.
 const RELEASES_FILE: &str = "src/rocketmq/keys/data/releases.txt";
 
-/// The artifacts that contain config classes. Some releases lack some of them on Maven Central.
+/// The Maven artifacts that contain config classes. Not every release has published all of them.
 const CONFIG_MAVEN_ARTIFACTS: [&str; 6] = ["common", "remoting", "store", "tiered-store", "auth", "proxy"];
 
 /// A RocketMQ version for which `rmq` has a key table, and the [`CONFIG_MAVEN_ARTIFACTS`] that were published for it.
@@ -121,10 +121,10 @@ fn generate_pom(version: &str, artifacts: &[impl Display]) -> String {
     )
 }
 
-/// The versions whose servers the e2e tests run. Every run downloads the first.
+/// The RocketMQ versions that the e2e tests run as servers. Every e2e run downloads the first version.
 pub const E2E_SERVER_VERSIONS: [&str; 2] = ["4.9.7", "5.5.0"];
 
-/// Returns the directory with the server and tool jars, which corresponds to `lib` in the official image.
+/// Returns the directory with the server and tool jars. It corresponds to `lib` in the official image.
 pub fn fetch_server_jars(version: &str) -> Result<PathBuf> {
     let proxy = if version.starts_with('4') { None } else { Some("proxy") };
     fetch_artifact_jars(version, &["namesrv", "broker", "tools"].into_iter().chain(proxy).collect::<Vec<_>>())
@@ -144,7 +144,8 @@ pub fn acl_probe_command(version: &str, jars: &Path) -> Result<Command> {
     Ok(command)
 }
 
-/// Compiles the Java files in a project directory against these jars, and returns the directory with the classes.
+/// Compiles the Java files in `sources` against `jars`, and returns the directory with the classes.
+/// `sources` is a directory relative to the project root. `tool` names the cache entry.
 fn compile_java_classes(tool: &str, sources: &str, version: &str, jars: &Path) -> Result<PathBuf> {
     let mut paths = sorted_dir_entries(&process::project_root().join(sources))?;
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "java"));
@@ -183,7 +184,7 @@ pub struct KeyReadResult {
 
 /// Loads the config files of one role (`broker`, `namesrv`, `controller`) with the config classes of a version.
 ///
-/// The same run loads a file with injected faults. If they go undetected, the reader is broken and this fails.
+/// The same run also loads a file with injected faults, as a self-test. Fails if the reader misses one of them.
 pub fn read_configs(version: &str, role: &str, files: &[PathBuf]) -> Result<Vec<KeyReadResult>> {
     let injected = std::env::temp_dir().join(format!("rmq-planted-{}-{version}.conf", std::process::id()));
     std::fs::write(&injected, INJECTED_FAULTS)?;

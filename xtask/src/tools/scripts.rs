@@ -51,7 +51,8 @@ pub fn interpreter_prefix(interpreter: &Path) -> Result<PathBuf> {
     Ok(home.with_context(|| format!("{} has no installation prefix", program.display()))?.to_owned())
 }
 
-/// Checks that a client loads its libraries: it rejects an invalid `RMQ_COUNT` only after it has loaded them all.
+/// Checks that a client can load its libraries, by running it with an invalid `RMQ_COUNT`.
+/// The client reports that error only after it has loaded all libraries.
 pub fn check_client_starts(interpreter: &Path, program: &Path) -> Result<()> {
     let mut command = Command::new(interpreter);
     // Some libraries write a log file in the home directory as soon as they are loaded.

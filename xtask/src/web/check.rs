@@ -1,4 +1,5 @@
-//! The web UI's test steps: browser tests from tests/page, and a check of its downloads and commands on an API server.
+//! The web UI's test steps. They run the browser tests in tests/page, and try the UI's downloads and suggested
+//! commands against an API server.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -29,7 +30,7 @@ pub const FIREFOX_PREREQUISITES: &[Prerequisite] = &[
     Prerequisite::Firefox,
 ];
 
-/// The prerequisites of the browser tests, and of the control plane that their downloads are applied to.
+/// The prerequisites of `run_on_api_server`, which needs both a browser and a Kubernetes control plane.
 pub const API_SERVER_PREREQUISITES: &[Prerequisite] = &[
     Prerequisite::RustToolchain,
     Prerequisite::CCompiler,
@@ -45,7 +46,8 @@ pub const API_SERVER_PREREQUISITES: &[Prerequisite] = &[
 /// The tests that follow a typical user's path, on the site and in the single-file build.
 const USER_TOUR_TESTS: [&str; 2] = ["tour: preset", "tour: the same from one file"];
 
-/// The tests that Playwright can run in a stock Firefox. The others need printing, axe-core, or focus outside the page.
+/// The tests that Playwright can run in an unpatched Firefox.
+/// The other tests need printing, axe-core, or focus outside the page.
 const FIREFOX_TESTS: [&str; 6] = ["commands:", "errors:", "form:", "map:", "policy:", "tour:"];
 
 /// Runs the browser tests of a typical user's path, with the development build that the parity tests also use.
@@ -80,7 +82,7 @@ pub fn run_on_api_server() -> Result<()> {
     e2e::apply_manifests(&downloads, &prepare_commands_dir(&output_dir)?)
 }
 
-/// Returns the directory with the commands that the browser tests saved, after adding the files that they refer to.
+/// Returns the directory in which the browser tests saved commands. First adds the files that those commands need.
 fn prepare_commands_dir(output_dir: &Path) -> Result<PathBuf> {
     let dir = output_dir.join("commands");
     ensure!(dir.join("commands.json").is_file(), "the browser left no commands");
@@ -93,7 +95,7 @@ fn run_all_browser_tests(profile: Profile) -> Result<()> {
     run_tests(profile, &build::target().join("page/shots"), &[])
 }
 
-/// Runs the tests whose names contain one of the filters, or all tests if there are none.
+/// Runs in Chromium each test whose name contains one of `filters`. Runs all tests if `filters` is empty.
 fn run_tests(profile: Profile, output_dir: &Path, filters: &[&str]) -> Result<()> {
     run_tests_in_browser(("--chromium", chromium::find_browser()?), profile, output_dir, filters)
 }

@@ -14,6 +14,7 @@ use crate::support::npm;
 
 /// The source directories of the web module, relative to the project root.
 const WATCHED_DIRS: [&str; 4] = ["src", "templates", "agent", "edges/web/src"];
+/// How often the server checks `WATCHED_DIRS` for changes.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Serves until the process is interrupted or Vite exits.

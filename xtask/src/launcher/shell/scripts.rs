@@ -1,4 +1,5 @@
-//! The bash scripts to compare. Each has an expected output, which shows that it exercises the intended behaviour.
+//! The bash scripts that compare the launcher with the native program.
+//! Each script has an expected output, to show that the script exercises the intended behaviour.
 
 /// A script, and a substring of its output.
 pub type Script = (&'static str, &'static str);

@@ -43,7 +43,7 @@ pub fn build() -> Result<PathBuf> {
     })
 }
 
-/// Returns the source directory of the binary.
+/// Returns the directory with the Go sources of the combined binary.
 pub fn source_dir() -> PathBuf {
     process::project_root().join("tests/tools/kubernetes")
 }
@@ -67,7 +67,8 @@ fn compile(sources: &Path, dir: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Stamps the version as upstream releases do, because clients such as Helm query the API server for it.
+/// Returns the linker flags that embed the Kubernetes version, as upstream releases do.
+/// Clients such as Helm query the API server for this version.
 fn link_flags() -> String {
     let package = "k8s.io/component-base/version";
     let mut numbers = KUBERNETES_VERSION.split('.');

@@ -1,7 +1,7 @@
 //! `cargo xtask judges pin`: writes go.mod and go.sum of the control plane.
 //!
-//! Kubernetes replaces its own libraries with paths in its `staging` directory, which other modules cannot do. Each
-//! library is also published (as 0.37.2 for Kubernetes 1.37.2), so the generated go.mod uses that version instead.
+//! The go.mod of Kubernetes redirects its own libraries to its `staging` directory, but other modules cannot do that.
+//! Each library is also published (as 0.37.2 for Kubernetes 1.37.2), so the generated go.mod uses that version.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -20,7 +20,7 @@ struct GoModDownload {
     go_mod: PathBuf,
 }
 
-/// Writes go.mod for the pinned versions, then runs `go mod tidy` to complete it and go.sum.
+/// Writes go.mod for the pinned versions. Then runs `go mod tidy`, which completes go.mod and writes go.sum.
 pub fn pin() -> Result<()> {
     let upstream_go_mod = fetch_upstream_go_mod()?;
     let module = source_dir().join("go.mod");

@@ -1,4 +1,5 @@
-//! Builds the container images for e2e tests on a real kubelet as one OCI archive, without pulling from a registry.
+//! Builds the container images for the e2e tests that use a real kubelet.
+//! The images go into one OCI archive, and nothing is pulled from a registry.
 //!
 //! The RocketMQ image imitates the official one: Java 8, the published jars, user 3000, and the same paths and
 //! environment variables. Its shell and utilities are copied from the host.
@@ -25,7 +26,7 @@ const JAVA_HOME: &str = "/opt/java/openjdk";
 const DEBIAN_PACKAGES: [&str; 9] =
     ["bash", "coreutils", "dash", "findutils", "grep", "hostname", "openssl", "sed", "util-linux"];
 
-/// Shared libraries that the JVM or the DNS resolver loads at run time, and that `ldd` therefore does not list.
+/// Shared libraries that the JVM or the DNS resolver loads at run time. `ldd` does not list them.
 const DLOPENED_LIBRARIES: [&str; 8] = [
     "libdl.so.2",
     "libgcc_s.so.1",
@@ -115,6 +116,7 @@ fn copy_system_files(root: &Path) -> Result<()> {
     Ok(fs::write(root.join("etc/group"), "root:x:0:\nrocketmq:x:3000:\n")?)
 }
 
+/// Copies the JDK and RocketMQ's jars into the image's file system at `root`. `home` is RocketMQ's path in the image.
 fn copy_jdk_and_rocketmq(root: &Path, home: &str, jdk: &Path, jars: &Path) -> Result<()> {
     let [java, home] = [JAVA_HOME, home].map(|path| root.join(path.trim_start_matches('/')));
     [&java, &home.join("bin"), &home.join("conf")].into_iter().try_for_each(fs::create_dir_all)?;
@@ -165,7 +167,8 @@ fn add_image(layout: &Path, name: &str, config: &Value, layers: &[&Value]) -> Re
     Ok(descriptor)
 }
 
-/// Moves the temporary file `new` in the OCI layout to `blobs/sha256/DIGEST`, and returns its descriptor.
+/// Adds a blob to the OCI layout by moving the temporary file `layout/new` to `blobs/sha256/DIGEST`.
+/// Returns the blob's descriptor.
 fn add_blob(layout: &Path, media_type_suffix: &str) -> Result<Value> {
     let file = layout.join("new");
     let (line, size) = (stdout_text(Command::new("sha256sum").arg(&file))?, fs::metadata(&file)?.len());

@@ -1,4 +1,5 @@
-//! Downloads what e2e nodes run: Kubernetes, runc, the CNI plugins and JDK 8 from conda-forge, and containerd from apt.
+//! Downloads the programs that e2e nodes run.
+//! Kubernetes, runc, the CNI plugins and JDK 8 come from conda-forge, and containerd comes from apt.
 //!
 //! The programs are unpacked into the cache instead of installed, because the containerd package would start a service.
 
@@ -40,7 +41,7 @@ pub fn fetch_node_tools() -> Result<Value> {
     }))
 }
 
-/// Returns a directory with links to the control plane programs, in the same Kubernetes version as the kubelet.
+/// Returns a directory with links to control plane programs that match the kubelet's Kubernetes version.
 pub fn link_control_plane() -> Result<PathBuf> {
     let (released, built) =
         (create_conda_env("node-runtime", &RUNTIME_CONDA_PACKAGES)?.join("bin"), kubernetes::build()?);
@@ -76,6 +77,7 @@ fn download_containerd() -> Result<PathBuf> {
     })
 }
 
+/// Returns the .deb file that `apt-get download` wrote. It must be the only file in `directory`.
 fn downloaded_deb(directory: &Path) -> Result<PathBuf> {
     Ok(std::fs::read_dir(directory)?.next().context("apt-get has downloaded nothing")??.path())
 }
