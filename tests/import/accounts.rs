@@ -52,7 +52,7 @@ fn inexpressible_permissions_are_narrowed_with_a_warning() {
         (
             "topicPerms: ['%DLQ%g=SUB']",
             "",
-            "resource name that the values do not support: `shop` (topicPerms: %DLQ%g=SUB)",
+            "resource names are not valid in values: `shop` (topicPerms: %DLQ%g=SUB)",
         ),
         ("defaultTopicPerm: SUB, topicPerms: [a=ANY]", "", "grant no access: `shop` (topicPerms: a, 0:3)"),
         ("defaultTopicPerm: \"SUB\\_\"", "", "grant no access: `shop` (defaultTopicPerm, 0:3)"),

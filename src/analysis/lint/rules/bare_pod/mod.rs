@@ -7,8 +7,12 @@ use crate::k8s::view::WorkloadKind;
 
 pub(crate) const CODE: Code = Code { number: 319, name: "bare-pod" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Server(BROKER_ROLES, check_owner)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: None,
+    manifest_checks: &[Check::Server(BROKER_ROLES, check_owner)],
+    suppresses: &[],
+};
 
 fn check_owner(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let message = "broker runs as a bare Pod: it is not recreated if its node fails";

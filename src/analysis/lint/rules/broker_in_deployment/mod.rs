@@ -6,8 +6,12 @@ use crate::diagnostic::{Code, Diagnostic};
 
 pub(crate) const CODE: Code = Code { number: 337, name: "broker-in-deployment" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Server(BROKER_ROLES, check_deployment)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: None,
+    manifest_checks: &[Check::Server(BROKER_ROLES, check_deployment)],
+    suppresses: &[],
+};
 
 fn check_deployment(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     if let Some(finding) = broker_name_changes::check_broker_name(context, server) {

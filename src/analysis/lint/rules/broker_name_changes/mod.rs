@@ -6,8 +6,12 @@ use crate::k8s::view::WorkloadKind;
 
 pub(crate) const CODE: Code = Code { number: 334, name: "broker-name-changes" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[], suppresses: &[Suppression::InFile(broker_in_deployment::CODE)] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: None,
+    manifest_checks: &[],
+    suppresses: &[Suppression::InFile(broker_in_deployment::CODE)],
+};
 
 /// Reports a broker in a Deployment that has a persistent store but no `brokerName`. The `broker-in-deployment` rule
 /// calls this function, and prefers this finding to its own.

@@ -15,7 +15,10 @@ pub(crate) const CODE: Code = Code { number: 709, name: "controller-port-open" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model_check: Some(ModelCheck::Values(check_values, "manifests do not say which ports a policy is meant to protect")),
+    model_check: Some(ModelCheck::Values(
+        check_values,
+        "manifests do not say which ports a policy is meant to protect",
+    )),
     manifest_checks: &[],
     suppresses: &[],
 };

@@ -16,7 +16,10 @@ pub(crate) const CODE: Code = Code { number: 202, name: "join-unfit" };
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model_check: Some(ModelCheck::Values(check_values, "manifests do not say which name servers belong to another cluster")),
+    model_check: Some(ModelCheck::Values(
+        check_values,
+        "manifests do not say which name servers belong to another cluster",
+    )),
     manifest_checks: &[],
     suppresses: &[],
 };

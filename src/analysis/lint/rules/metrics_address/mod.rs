@@ -9,8 +9,12 @@ use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 517, name: "metrics-address" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Server(BROKER_ROLES, check_bind_address)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: None,
+    manifest_checks: &[Check::Server(BROKER_ROLES, check_bind_address)],
+    suppresses: &[],
+};
 
 fn check_bind_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let file = &server.config;

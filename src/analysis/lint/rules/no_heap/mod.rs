@@ -9,8 +9,12 @@ use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 326, name: "no-heap" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Server(SERVER_ROLES, check_heap_size)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: None,
+    manifest_checks: &[Check::Server(SERVER_ROLES, check_heap_size)],
+    suppresses: &[],
+};
 
 fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let environment = server.environment;

@@ -6,8 +6,12 @@ use crate::diagnostic::{Code, Diagnostic};
 
 pub(crate) const CODE: Code = Code { number: 324, name: "overridden-option" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Server(SERVER_ROLES, check_java_opt)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: None,
+    manifest_checks: &[Check::Server(SERVER_ROLES, check_java_opt)],
+    suppresses: &[],
+};
 
 /// Reports a heap size in `JAVA_OPT`. RocketMQ's start scripts append their own heap options, and the last option wins.
 fn check_java_opt(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {

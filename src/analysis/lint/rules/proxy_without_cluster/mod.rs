@@ -6,8 +6,12 @@ use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(crate) const CODE: Code = Code { number: 335, name: "proxy-without-cluster" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Server(&[Role::Proxy], check_cluster_name)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: None,
+    manifest_checks: &[Check::Server(&[Role::Proxy], check_cluster_name)],
+    suppresses: &[],
+};
 
 fn check_cluster_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let configured = ["rocketMQClusterName", "rocketmqClusterName"].iter().find_map(|key| server.config.get(key));

@@ -7,8 +7,12 @@ use crate::diagnostic::{Code, Diagnostic};
 
 pub(crate) const CODE: Code = Code { number: 317, name: "scaled-by-load" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Server(SERVER_ROLES, check_autoscaler)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: None,
+    manifest_checks: &[Check::Server(SERVER_ROLES, check_autoscaler)],
+    suppresses: &[],
+};
 
 fn check_autoscaler(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let message = match server.role {

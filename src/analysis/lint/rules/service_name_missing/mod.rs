@@ -7,8 +7,12 @@ use crate::diagnostic::{Code, Diagnostic, Severity, msg};
 
 pub(crate) const CODE: Code = Code { number: 122, name: "service-name-missing" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Server(Role::ALL, check_service_name)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: None,
+    manifest_checks: &[Check::Server(Role::ALL, check_service_name)],
+    suppresses: &[],
+};
 
 /// Reports a `serviceName` that names no Service. The check applies only if the input has other Services for RocketMQ,
 /// because otherwise all Services may be in another file.

@@ -8,8 +8,12 @@ use crate::yaml::Value;
 
 pub(crate) const CODE: Code = Code { number: 328, name: "time-to-stop" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Server(BROKER_ROLES, check_grace_period)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: None,
+    manifest_checks: &[Check::Server(BROKER_ROLES, check_grace_period)],
+    suppresses: &[],
+};
 
 const DEFAULT_GRACE_SECONDS: i64 = 30;
 

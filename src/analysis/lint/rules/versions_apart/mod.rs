@@ -7,8 +7,12 @@ use crate::diagnostic::{Code, Diagnostic, Severity, msg};
 
 pub(crate) const CODE: Code = Code { number: 332, name: "versions-apart" };
 
-pub(super) const RULE: Rule =
-    Rule { code: CODE, model_check: None, manifest_checks: &[Check::Server(Role::ALL, check_versions)], suppresses: &[] };
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: None,
+    manifest_checks: &[Check::Server(Role::ALL, check_versions)],
+    suppresses: &[],
+};
 
 fn check_versions<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let (image, version) = (server.container.image.as_ref()?, server.version()?);
