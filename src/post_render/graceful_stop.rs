@@ -39,7 +39,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
                 longest_grace_period = longest_grace_period.max(Some(grace_period));
             }
             Err(reason) => {
-                steps.skip(msg!("SIGTERM does not reach the JVM in container {}: {}", container.name, reason))
+                steps.skip(msg!("SIGTERM does not reach the JVM in container {}: {}", container.name, reason));
             }
         }
     }

@@ -44,7 +44,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
                 }
             }
             Err(why) => {
-                steps.skip(msg!("the user and privileges of container {} are unchanged: {}", container.name, why))
+                steps.skip(msg!("the user and privileges of container {} are unchanged: {}", container.name, why));
             }
         }
     }

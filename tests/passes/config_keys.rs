@@ -96,7 +96,7 @@ fn unknown_keys_are_removed_and_misparsed_values_are_corrected() {
 }
 
 #[test]
-fn values_with_side_effects_and_unverifiable_keys_are_unchanged() {
+fn values_with_side_effects_are_unchanged() {
     let valid = "# brokerName\nbrokerName=a\n\nlistenPort = 10911\ndeleteWhen:04\nfileReservedTime=72";
     let cases = [
         ("a valid file", IMAGE_V4, valid, Expected::Unchanged),
@@ -132,6 +132,13 @@ fn values_with_side_effects_and_unverifiable_keys_are_unchanged() {
             "fileReservedTime=72 # hours",
             Expected::Skipped("`fileReservedTime` has an invalid value:"),
         ),
+    ];
+    check_config_cases(cases);
+}
+
+#[test]
+fn unverifiable_keys_are_unchanged() {
+    let cases = [
         (
             "between two tables",
             "apache/rocketmq:4.9.5",
@@ -157,6 +164,11 @@ fn values_with_side_effects_and_unverifiable_keys_are_unchanged() {
             Expected::Skipped("`corp/rocketmq:4.9.7` is not an official image"),
         ),
     ];
+    check_config_cases(cases);
+}
+
+/// Runs the pass on each `(name, image, broker.conf, expected result)`.
+fn check_config_cases<const N: usize>(cases: [(&'static str, &str, &str, Expected); N]) {
     let case = |(name, image, conf, expected)| Case { name, stream: broker_manifests(image, conf), expected };
     check_pass("config-keys", cases.into_iter().map(case).collect());
 }

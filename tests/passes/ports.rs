@@ -262,6 +262,11 @@ fn container_ports_without_a_listener_are_removed() {
             },
         ],
     );
+}
+
+#[test]
+fn the_ports_field_is_removed_with_its_last_port() {
+    let cluster_ip = service_spec("ClusterIP", &["{port: 10911, targetPort: old}"]);
     let all = "        ports:\n        - containerPort: 10910\n        - containerPort: 20911\n";
     let output = run_pass("ports", &broker_manifests("brokerId=0", all, &cluster_ip));
     assert_eq!(output.text, broker_manifests("brokerId=0", "", &cluster_ip));

@@ -141,19 +141,23 @@ impl Container {
         if container.image.as_ref().is_some_and(|image| image.is_official()) {
             container.start.apply_entrypoint();
         }
-        let config_arg = |program: &Program| container.resolve_config_arg(program, &variables, pod.volumes);
-        let config_args: Vec<ConfigArg> = container.start.programs.iter().map(config_arg).collect();
-        container.config_args =
-            if config_args.is_empty() { vec![container.fallback_config_arg()] } else { config_args };
-        if container.config_args.contains(&ConfigArg::Unknown(OTHER_VOLUME_REASON)) {
-            container.init_mounts =
-                pod.spec.init_containers().flat_map(|init| volume::mounts(&init, str::to_owned)).collect();
-        }
+        container.find_config_args(&variables, pod);
         if !container.evidence.is_empty() {
             container.memory = Memory::from_resources(&node, &container.path);
             container.environment = Environment::new(node, &container.path);
         }
         container
+    }
+
+    /// Records the config file argument of each program, and the init container mounts that may provide the file.
+    fn find_config_args(&mut self, variables: &Variables, pod: &PodContext<'_>) {
+        let config_arg = |program: &Program| self.resolve_config_arg(program, variables, pod.volumes);
+        let config_args: Vec<ConfigArg> = self.start.programs.iter().map(config_arg).collect();
+        self.config_args = if config_args.is_empty() { vec![self.fallback_config_arg()] } else { config_args };
+        if self.config_args.contains(&ConfigArg::Unknown(OTHER_VOLUME_REASON)) {
+            self.init_mounts =
+                pod.spec.init_containers().flat_map(|init| volume::mounts(&init, str::to_owned)).collect();
+        }
     }
 
     /// Resolves environment variables from `ConfigMaps`, and updates the facts that depend on them.

@@ -106,12 +106,12 @@ impl Inventory {
             (None, None) if directory.is_some() || container.has_standard_home() => {
                 Ok((PersistenceType::EmptyDir, None))
             }
-            (_, reason) => store.common_ephemeral_type(workload).ok_or_else(|| match reason {
-                Some(reason) => msg!("the config file that sets the store path is unknown: {}", reason),
-                None => {
-                    let key = if store.is_controller { "controllerStorePath" } else { "storePathRootDir" };
-                    msg!("`{}` does not determine the store path, and the user's home directory is unknown", key)
-                }
+            (_, Some(reason)) => store
+                .common_ephemeral_type(workload)
+                .ok_or_else(|| msg!("the config file that sets the store path is unknown: {}", reason)),
+            (_, None) => store.common_ephemeral_type(workload).ok_or_else(|| {
+                let key = if store.is_controller { "controllerStorePath" } else { "storePathRootDir" };
+                msg!("`{}` does not determine the store path, and the user's home directory is unknown", key)
             }),
         }
     }

@@ -191,13 +191,8 @@ impl<'a> Side<'a> {
     /// Returns true if both sides have a RocketMQ workload with the same kind and name.
     pub fn shares_workload_with(&self, other: &Self) -> bool {
         let names = |side: &Self| -> BTreeSet<String> {
-            let names = side
-                .inventory
-                .workloads
-                .iter()
-                .map(|workload| label(&workload.identity.kind, &workload.identity.name))
-                .collect_set();
-            names
+            let workloads = side.inventory.workloads.iter();
+            workloads.map(|workload| label(&workload.identity.kind, &workload.identity.name)).collect_set()
         };
         !names(self).is_disjoint(&names(other))
     }

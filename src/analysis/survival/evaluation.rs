@@ -111,7 +111,7 @@ fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
     for brokers in &model.brokers {
         let is_address_lost = is_address_lost(brokers, scenario);
         for pod_group in brokers.known_pod_groups()? {
-            let group = Group { brokers, pod_group, has_controller_quorum, has_name_server, is_address_lost };
+            let group = Group { brokers, workload: pod_group, has_controller_quorum, has_name_server, is_address_lost };
             results.push((group, group.outcome(scenario.impact(pod_group, Role::Broker))?));
         }
     }
@@ -151,12 +151,12 @@ fn has_same_effect(left: &GroupOutcome, right: &GroupOutcome) -> bool {
 fn limit_affected_groups(results: &mut [GroupResult<'_>], scenario: &Scenario<'_>) -> Known<()> {
     let mut exclusive_sets: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (index, (group, _)) in
-        results.iter().enumerate().filter(|(_, (group, _))| scenario.may_affect_any_pod(group.pod_group))
+        results.iter().enumerate().filter(|(_, (group, _))| scenario.may_affect_any_pod(group.workload))
     {
         // A group that is already down has no Pod on a failed node.
         let is_up =
-            scenario.impact_without_node_failure(group.pod_group).down < saturating_u32(group.pod_group.pods.len());
-        if let Some(key) = group.pod_group.circle.as_ref().filter(|_| is_up) {
+            scenario.impact_without_node_failure(group.workload).down < saturating_u32(group.workload.pods.len());
+        if let Some(key) = group.workload.circle.as_ref().filter(|_| is_up) {
             exclusive_sets.entry(key).or_default().push(index);
         }
     }
@@ -170,7 +170,7 @@ fn limit_affected_groups(results: &mut [GroupResult<'_>], scenario: &Scenario<'_
         }
         for index in indexes {
             if let Some((group, outcome)) = results.get_mut(index) {
-                *outcome = group.outcome(scenario.impact_without_node_failure(group.pod_group))?;
+                *outcome = group.outcome(scenario.impact_without_node_failure(group.workload))?;
             }
         }
     }

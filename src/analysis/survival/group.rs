@@ -11,7 +11,7 @@ use crate::values::Mode;
 #[derive(Clone, Copy)]
 pub(super) struct Group<'a> {
     pub(super) brokers: &'a Brokers,
-    pub(super) pod_group: &'a PodGroup,
+    pub(super) workload: &'a PodGroup,
     pub(super) has_controller_quorum: bool,
     pub(super) has_name_server: bool,
     /// True when the brokers may advertise the address of a failed node.
@@ -22,7 +22,7 @@ impl Group<'_> {
     /// Returns the outcome for the group, and the cause of any message loss.
     pub(super) fn outcome(&self, impact: Impact) -> Known<(GroupOutcome, Option<LossCause>)> {
         let (mode, quorum) = (self.brokers.mode.clone()?, self.brokers.acknowledged.clone()?);
-        let brokers = saturating_u32(self.pod_group.pods.len());
+        let brokers = saturating_u32(self.workload.pods.len());
         let left = brokers - impact.unavailable_pod_count();
         let local_reason = self.outcome_reason(impact, mode, quorum, left);
         let keeps_sending = |reason| matches!(reason, Reason::Untouched | Reason::TakenOver | Reason::MasterLeft);
@@ -40,7 +40,7 @@ impl Group<'_> {
             _ => 0,
         };
         let (messages, cause) = self.assess_message_loss(impact, mode, quorum.holders, local_reason)?;
-        let group = self.pod_group.name.clone();
+        let group = self.workload.name.clone();
         Ok((GroupOutcome { group, count: 1, brokers, left, sending, pause, messages, reason }, cause))
     }
 
@@ -96,7 +96,7 @@ impl Group<'_> {
         if matches!(reason, Reason::TakenOver | Reason::NoNameServer) && impact.failed >= min_replicas {
             return Ok((Messages::Lost, Some(LossCause::Unreplicated)));
         }
-        let ready = saturating_u32(self.pod_group.pods.len()) - impact.down;
+        let ready = saturating_u32(self.workload.pods.len()) - impact.down;
         let all_replicas_fail = impact.failed > 0 && impact.failed >= min_replicas.min(ready);
         // Unflushed messages in the page cache survive a process crash; those in the transient store pool do not.
         let is_memory_lost =

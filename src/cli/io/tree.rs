@@ -128,7 +128,7 @@ impl DirectoryListing {
             }
             _ if !is_candidate => self.other_extensions.push(path),
             Ok(target) if target.is_file() && (is_in_linked_dir || file_type.is_symlink()) => {
-                self.linked_files.push(path)
+                self.linked_files.push(path);
             }
             Ok(target) if target.is_file() => self.files.push(path),
             _ => self.special_files.push(path),

@@ -54,7 +54,7 @@ impl FreeTextMasker<'_> {
             match masked_ranges.last_mut() {
                 _ if visible_len == word.len() => {}
                 Some(last) if visible_len == 0 && last.end == end && separator.trim().is_empty() => {
-                    last.end = range.end
+                    last.end = range.end;
                 }
                 _ => masked_ranges.push(range.start + visible_len..range.end),
             }

@@ -45,10 +45,30 @@ fn apply(object: &str, patch_yaml: &str) -> (Option<Node>, Vec<String>) {
     (value, lines)
 }
 
+/// Asserts that each patch has the effect of replacing the text `old` with `new` in the StatefulSet.
+fn assert_applied<const N: usize>(cases: [(String, &str, &str); N]) {
+    for (patch_yaml, old, new) in cases {
+        let (value, lines) = apply(STATEFUL_SET_YAML, &patch_yaml);
+        let value = value.unwrap_or_else(|| panic!("{patch_yaml}: {lines:?}"));
+        let want = parse_yaml(&STATEFUL_SET_YAML.replacen(old, new, 1));
+        assert!(value.is_same(&want), "{patch_yaml}\n{}", write::document(&value));
+        assert_eq!(lines, [""; 0], "{patch_yaml}");
+    }
+}
+
+/// Asserts that each patch is rejected with the given diagnostic.
+fn assert_rejected(cases: &[(&str, &str)]) {
+    for (patch_yaml, want) in cases {
+        let (value, lines) = apply(STATEFUL_SET_YAML, patch_yaml);
+        assert!(value.is_none(), "{patch_yaml}");
+        assert_eq!(lines, [*want], "{patch_yaml}");
+    }
+}
+
 #[test]
-fn strategic_merge_and_json_patches_are_applied() {
+fn strategic_and_merge_patches_are_applied() {
     let pod = "spec: {template: {spec: ";
-    for (patch_yaml, old, new) in [
+    assert_applied([
         (format!("strategic: {{{pod} {{containers: [{{name: broker, args: [z]}}]}}}}}}}}"), "[x, y]", "[z]"),
         (
             format!("strategic: {{{pod} {{containers: [{{name: broker, env: [{{name: A, value: \"3\"}}]}}]}}}}}}}}"),
@@ -91,6 +111,12 @@ fn strategic_merge_and_json_patches_are_applied() {
             "{name: w}",
         ),
         ("merge: {metadata: {labels: {a: null, b: {c: null}}}}".to_owned(), "{a: \"1\"}", "{b: {}}"),
+    ]);
+}
+
+#[test]
+fn json_patches_are_applied() {
+    assert_applied([
         (
             "json: [{op: add, path: /metadata/labels/b~1c, value: \"2\"}]".to_owned(),
             "{a: \"1\"}",
@@ -127,13 +153,7 @@ fn strategic_merge_and_json_patches_are_applied() {
             "",
             "",
         ),
-    ] {
-        let (value, lines) = apply(STATEFUL_SET_YAML, &patch_yaml);
-        let value = value.unwrap_or_else(|| panic!("{patch_yaml}: {lines:?}"));
-        let want = parse_yaml(&STATEFUL_SET_YAML.replacen(old, new, 1));
-        assert!(value.is_same(&want), "{patch_yaml}\n{}", write::document(&value));
-        assert_eq!(lines, [""; 0], "{patch_yaml}");
-    }
+    ]);
 }
 
 #[test]
@@ -144,8 +164,8 @@ fn a_custom_resource_has_no_merge_keys() {
 }
 
 #[test]
-fn an_inapplicable_patch_is_rejected() {
-    for (patch_yaml, want) in [
+fn an_inapplicable_strategic_patch_is_rejected() {
+    assert_rejected(&[
         (
             "strategic: {spec: {$retainKeys: [a]}}",
             "error RMQ026 `patches[0].strategic` cannot be applied to StatefulSet/a: `$retainKeys` is not supported",
@@ -173,6 +193,12 @@ fn an_inapplicable_patch_is_rejected() {
             "error RMQ026 `patches[0].strategic` cannot be applied to StatefulSet/a: the list `tolerations` has no \
              merge key, so its items cannot use `$patch`",
         ),
+    ]);
+}
+
+#[test]
+fn an_inapplicable_json_or_merge_patch_is_rejected() {
+    assert_rejected(&[
         (
             "json: [{op: replace, path: /spec/x, value: 1}]",
             "error RMQ026 `patches[0].json[0]` cannot be applied to StatefulSet/a: path `/spec/x` does not exist",
@@ -211,11 +237,7 @@ fn an_inapplicable_patch_is_rejected() {
         ("merge: {}", "error RMQ013 `patches[0]` contains no changes"),
         ("merge: {metadata: {name: b}}", "error RMQ027 `patches[0]` changes `metadata.name` of StatefulSet/a"),
         ("merge: {kind: Deployment}", "error RMQ027 `patches[0]` changes `kind` of StatefulSet/a"),
-    ] {
-        let (value, lines) = apply(STATEFUL_SET_YAML, patch_yaml);
-        assert!(value.is_none(), "{patch_yaml}");
-        assert_eq!(lines, [want], "{patch_yaml}");
-    }
+    ]);
 }
 
 #[test]

@@ -149,7 +149,7 @@ fn mask_free_text(node: &mut Node) {
         Value::Mapping(mapping) => mapping.iter_mut().for_each(|entry| mask_free_text(&mut entry.value)),
         Value::Sequence(items) => items.iter_mut().for_each(mask_free_text),
         Value::String(text) => {
-            *text = FreeTextMasker { public_words: Vec::new(), is_public_config_key: |_| false }.mask_text(text)
+            *text = FreeTextMasker { public_words: Vec::new(), is_public_config_key: |_| false }.mask_text(text);
         }
         _ => {}
     }

@@ -171,7 +171,7 @@ impl Policies {
             }
             let rules = if request.is_ingress { &policy.ingress } else { &policy.egress };
             let Some(rules) = rules.as_ref().filter(|_| policy.selector.matches(&pod.labels)) else { continue };
-            if !policy.is_network_policy {
+            if !policy.is_standard {
                 unsupported = Some(&policy.identity);
                 continue;
             }

@@ -31,7 +31,7 @@ struct Policy {
     ingress: Option<Vec<Rule>>,
     egress: Option<Vec<Rule>>,
     /// True for a Kubernetes NetworkPolicy. False for a network plugin or service mesh policy, whose rules are ignored.
-    is_network_policy: bool,
+    is_standard: bool,
 }
 
 /// An ingress or egress rule of a NetworkPolicy. An empty list matches all peers or all ports.
@@ -148,7 +148,7 @@ impl Policy {
                 selector: selector("podSelector").unwrap_or_default(),
                 ingress: rules("Ingress", true, "ingress", "from"),
                 egress: rules("Egress", !items("egress").is_empty(), "egress", "to"),
-                is_network_policy: true,
+                is_standard: true,
             });
         }
         THIRD_PARTY_POLICY_KINDS
@@ -159,7 +159,7 @@ impl Policy {
         selector.labels.retain(|key, _| !key.contains(':') && !key.starts_with("io."));
         selector.expressions.clear();
         let (ingress, egress) = (Some(Vec::new()), Some(Vec::new()));
-        Some(Self { identity: identity.clone(), selector, ingress, egress, is_network_policy: false })
+        Some(Self { identity: identity.clone(), selector, ingress, egress, is_standard: false })
     }
 }
 

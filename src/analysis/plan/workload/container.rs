@@ -77,15 +77,7 @@ pub(super) fn assess_change(
         }
         ["env", variable] | ["env", variable, "value"] => assess_env_var(context, &container, variable),
         ["ports", port, ..] if port.contains("metrics") => assess_metrics_port(context, &container),
-        ["ports", _, rest @ ..] => {
-            let binds_node = matches!(rest, ["hostPort" | "hostIP"])
-                || [change.old, change.new].iter().any(|port| !port.at("hostPort").is_null());
-            // The `routing` module checks the Service ports that refer to a container port by its name.
-            harmless_if(
-                !binds_node && !matches!(rest, ["protocol"]) && !is_probed_port_changed(&container),
-                "container ports are only informational",
-            )
-        }
+        ["ports", _, rest @ ..] => assess_port(&container, rest, change),
         ["startupProbe" | "livenessProbe", ..] if server.is_some() && pod::is_coordinator_switched(pair) => {
             Verdict::Covered
         }
@@ -103,6 +95,17 @@ pub(super) fn assess_change(
         }
         _ => NOT_ASSESSED,
     }
+}
+
+/// Assesses a changed container port. `path` is relative to the port.
+fn assess_port(container: &Container<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
+    let binds_node = matches!(path, ["hostPort" | "hostIP"])
+        || [change.old, change.new].iter().any(|port| !port.at("hostPort").is_null());
+    // The `routing` module checks the Service ports that refer to a container port by its name.
+    harmless_if(
+        !binds_node && !matches!(path, ["protocol"]) && !is_probed_port_changed(container),
+        "container ports are only informational",
+    )
 }
 
 fn find_container<'a>(resource: &'a ObjectVersion<'_>, list_field: &str, name: &str) -> &'a Value {
