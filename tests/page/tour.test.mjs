@@ -195,7 +195,7 @@ export const tests = {
       data.items.add(new File([new Uint8Array(bytes), new Uint8Array(padding)], "dropped.yaml"));
       element.dispatchEvent(new DragEvent("drop", { dataTransfer: data, bubbles: true, cancelable: true }));
     }, { bytes: [...bytes], padding });
-    const waitForRejection = (reason) => page.getByRole("alert").filter({ hasText: `dropped.yaml is ${reason}` }).waitFor();
+    const waitForRejection = (reason) => page.getByRole("alert").filter({ hasText: `dropped.yaml: it is ${reason}` }).waitFor();
     await drop(Buffer.alloc(0), (64 << 20) + 1);
     await waitForRejection("larger than 64 MB");
     await drop(Buffer.from([0xff, 0xfe, ...Buffer.from(second, "utf16le")]));

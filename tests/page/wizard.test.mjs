@@ -66,7 +66,7 @@ export const tests = {
     const { page } = await open((await serve()).url);
     const storageClassRadio = page.getByLabel("In volumes from the default StorageClass");
     await completeWizard(page, ["Also external clients, through node ports"]);
-    assert.match(await readValues(page), /^# Where are messages stored\? On the local disks[^]*type: local/m);
+    assert.match(await readValues(page), /^# Where are messages stored\? On the nodes' local disks[^]*type: local/m);
     await page.goBack();
     assert.deepEqual([await storageClassRadio.isDisabled(), await page.getByLabel("through node ports").isChecked()], [true, true]);
     await page.getByLabel("through load balancers").check();
