@@ -62,7 +62,7 @@ fn persist_all(directory: &Path, temp_files: Vec<(&ManifestFile, TempFile)>) -> 
         return Ok(());
     }
     let help = msg!(
-        "only {} of {} files were written; check the permissions of this file, then run `rmq` again",
+        "this file keeps its old content, and {} of {} files were written; fix the cause, then run `rmq` again",
         total - failed.len(),
         total
     );

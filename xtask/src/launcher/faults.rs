@@ -33,14 +33,14 @@ const FAULT_SCRIPTS: &[(&str, &[&str])] = &[
     (
         "rmq render -n old --output-dir out; held=out/Service-rocketmq-console.yaml; cp $held held; mount --bind held $held
          rmq render -n new --output-dir out; grep -L 'namespace: new' out/Service*; ls -A out | grep -c part",
-        &["cannot replace `out/Service-rocketmq-console.yaml`: the file is busy", "this file is unchanged", "\nout/Service-rocketmq-console.yaml\n0\n"],
+        &["cannot replace `out/Service-rocketmq-console.yaml`: the file is busy", "this file keeps its old content", "\nout/Service-rocketmq-console.yaml\n0\n"],
     ),
     (
         // Falls back to a bind mount, because not every file system supports `chattr +i`.
         "rmq render -n old --output-dir out; held=out/Service-rocketmq-console.yaml
          chattr +i $held 2> /dev/null || mount --bind $held $held
          rmq render -n new --output-dir out | sed 's/: .*//'; chattr -i $held 2> /dev/null; grep -L 'namespace: new' out/Service*",
-        &["this file is unchanged", "\nout/Service-rocketmq-console.yaml\n"],
+        &["this file keeps its old content", "\nout/Service-rocketmq-console.yaml\n"],
     ),
     (
         "touch held report; mount --bind held report; rmq init -q --force report; cmp held <(rmq init -q | sed s/values.yaml/report/) && ls -A",

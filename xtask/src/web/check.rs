@@ -74,7 +74,7 @@ pub fn run_on_release_build() -> Result<()> {
 /// Applies the web UI's downloads to an API server, and runs its suggested commands in a shell.
 pub fn run_on_api_server() -> Result<()> {
     let output_dir = build::target().join("page/applied");
-    run_tests(Profile::Dev, &output_dir, &[&USER_TOUR_TESTS[..], &["commands: every tool"]].concat())?;
+    run_tests(Profile::Dev, &output_dir, &[&USER_TOUR_TESTS[..], &["commands: records the commands"]].concat())?;
     let downloads = ["site", "file"].map(|name| output_dir.join(format!("download-{name}.yaml")));
     for download in &downloads {
         ensure!(download.is_file(), "the browser left no {}", download.display());
