@@ -34,7 +34,7 @@ impl<'a> GuideSession<'a> {
     /// Opens a guide with its own shell.
     pub fn open(testbed: &'a Arc<Testbed>, page: &'static str) -> Result<Self> {
         let name = page.rsplit('/').next().unwrap_or(page).trim_end_matches(".md");
-        Ok(Self { shell: Shell::new(testbed, name, &[])?, testbed, page })
+        Ok(Self { shell: Shell::new(testbed, &format!("guide-{name}"), &[])?, testbed, page })
     }
 
     /// Installs the cluster that the guide assumes to exist.

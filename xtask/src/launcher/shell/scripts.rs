@@ -44,7 +44,7 @@ pub const ALL: &[Script] = &[
     ("rmq render -f unreadable.yaml", "permission denied"),
     ("rmq render -f ''", "code 2"),
     ("rmq render -f big.yaml", "larger than 8 MiB"),
-    ("rmq render -f latin.yaml", "not UTF-8"),
+    ("rmq render -f latin.yaml", "not valid UTF-8"),
     ("rmq render -f https://example.com/values.yaml", "does not fetch"),
     ("rmq render --set-file clusterName=nowhere.txt", "no such file or directory"),
     ("rmq render --set-file clusterName", "RMQ"),
