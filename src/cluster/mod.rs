@@ -7,10 +7,10 @@
 //! a [`Fact`].
 
 pub(crate) mod agent;
+mod config;
 mod console;
 mod encryption;
 mod external;
-mod fact;
 pub mod image_reference;
 mod listener;
 mod members;
@@ -19,6 +19,7 @@ pub mod naming;
 pub mod node_ports;
 pub mod reach;
 mod resolve;
+pub(crate) mod retention;
 mod role;
 
 use std::collections::BTreeMap;
@@ -26,12 +27,12 @@ use std::sync::Arc;
 
 pub use console::{Console, Login};
 pub use external::{External, ExternalAddress};
-pub use fact::Fact;
 pub use listener::Listener;
 pub use members::{Advertised, BrokerGroup, Member, Replication};
 pub use resolve::{RequestedRelease, certificate_command, password_command, resolve, secret_command};
 pub use role::Role;
 
+pub use crate::diagnostic::fact::Fact;
 use crate::k8s::patch::Patch;
 use crate::k8s::{PortRange, Quantity};
 use crate::rocketmq::Version;

@@ -7,6 +7,7 @@
 
 pub mod code;
 mod edit;
+pub(crate) mod fact;
 pub mod message;
 pub mod redact;
 pub(crate) mod shell;

@@ -6,6 +6,7 @@ pub mod patch;
 mod port_range;
 mod quantity;
 pub mod schema;
+pub(crate) mod topology;
 pub(crate) mod view;
 
 pub use port_range::PortRange;

@@ -6,12 +6,13 @@ use serde::Serialize;
 
 use super::{json, one_line};
 use crate::analysis::survival::{
-    Assessment, Assumption, CutOff, Failure, GroupOutcome, LossCause, Messages, Outcome, Reason, Sending,
+    AnyZone, Assessment, Assumption, CutOff, Failure, GroupOutcome, LossCause, Messages, Outcome, Reason, Sending,
 };
 use crate::i18n::{Language, Localized};
 
 const IF_ONE_NODE_FAILS: Localized = Localized("If any one node fails", "任意一个节点故障时");
 const IF_TWO_NODES_FAIL: Localized = Localized("If any two nodes fail", "任意两个节点同时故障时");
+const IF_ONE_ZONE_FAILS: Localized = Localized("If any one zone fails", "任意一个可用区故障时");
 const IF_NAMED_FAILS: Localized = Localized("If {} fails", "{} 故障时");
 const IF_SEVERAL_NAMED_FAIL: Localized = Localized("If {} fail", "{} 故障时");
 
@@ -39,6 +40,10 @@ const GROUP_OUTCOME_TEMPLATE: Localized =
 const OTHER_GROUPS: Localized = Localized("{} and {} other groups", "{} 等 {} 组");
 const ONE_OTHER_GROUP: Localized = Localized("{} and {} other group", "{} 等 {} 组");
 const WORST_NODES: Localized = Localized("The worst case is the failure of {}.", "最坏的情况是 {} 故障。");
+const TWO_ZONES: Localized = Localized(
+    "Two zones cannot both hold a quorum, so the cluster cannot survive the failure of each of them. Use three zones.",
+    "两个可用区不可能各自都拥有多数派，因此集群无法容忍其中任意一个故障。请使用三个可用区。",
+);
 const PENDING_PODS: Localized = Localized(
     "These Pods stay Pending until a node is uncordoned: {}.",
     "解除节点封锁之前，这些 Pod 将一直处于 Pending：{}。",
@@ -101,6 +106,10 @@ fn assessment_text(failure: &Failure, assessment: &Assessment, language: Languag
     };
     let mut lines = vec![first];
     lines.extend(with_names(WORST_NODES, &assessment.worst_nodes));
+    if let Some(zone) = &assessment.any_zone {
+        lines.extend(with_names(WORST_NODES, zone.worst.as_slice()));
+        lines.extend(zone.has_two_zones.then(|| TWO_ZONES.text(language).to_owned()));
+    }
     lines.extend(detail_lines(outcome, language));
     lines.extend(assessment.causes.iter().map(|cause| describe_loss_cause(*cause).text(language).to_owned()));
     lines.extend(with_names(PENDING_PODS, &assessment.pending));
@@ -138,6 +147,9 @@ fn format_verdict(failure: &Failure, outcome: &Outcome, assessment: Option<&Asse
         (Messages::Lost, _) => MESSAGES_LOST,
     };
     let failure = match failure {
+        _ if assessment.is_some_and(|assessment| assessment.any_zone.is_some()) => {
+            IF_ONE_ZONE_FAILS.format(language, &[])
+        }
         Failure::OneNode => IF_ONE_NODE_FAILS.format(language, &[]),
         Failure::TwoNodes => IF_TWO_NODES_FAIL.format(language, &[]),
         Failure::Named(names) => (if names.len() == 1 { IF_NAMED_FAILS } else { IF_SEVERAL_NAMED_FAIL })
@@ -304,6 +316,9 @@ pub fn report_json(assessment: &Assessment) -> String {
         /// The codes of the lint findings that report message loss.
         loss_findings: Vec<String>,
         worst_nodes: &'a [String],
+        /// Present only if the outcome is that of the failure of any one zone.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        any_zone: Option<&'a AnyZone>,
         pending_pods: &'a [String],
         assumptions: Vec<AssumptionEntry<'a>>,
     }
@@ -328,6 +343,7 @@ pub fn report_json(assessment: &Assessment) -> String {
         loss_causes: &assessment.causes,
         loss_findings: risk_codes(assessment),
         worst_nodes: &assessment.worst_nodes,
+        any_zone: assessment.any_zone.as_ref(),
         pending_pods: &assessment.pending,
         assumptions: entries,
     })

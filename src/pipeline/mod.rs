@@ -44,6 +44,8 @@ pub use post_render::{
     try_pass_through,
 };
 pub use survey::{Survey, survey};
+#[cfg(feature = "cli")]
+pub(crate) use survival::default_assessments;
 pub use survival::{assessments, setup, survival};
 
 #[cfg(not(test))]

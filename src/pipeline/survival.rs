@@ -6,7 +6,7 @@ use super::rendered::MultiDocumentYaml;
 use crate::analysis::survival::{Assessment, Failure, Outcome, Setup};
 use crate::cluster::{Cluster, RequestedRelease};
 use crate::diagnostic::source::Sources;
-use crate::diagnostic::{Diagnostic, Diagnostics, Report, code, msg, nearest};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, Report, code, msg, nearest};
 use crate::values::Input;
 
 /// Returns the outcome of each failure. The inputs are values or third-party manifests.
@@ -47,8 +47,41 @@ pub fn assessments(
     release: &RequestedRelease,
     failures: &[Failure],
 ) -> Report<Vec<Assessment>> {
-    load_worst_affected_cluster(sources, inputs, release, failures.first())
+    load_worst_affected_cluster(sources, inputs, release, failures.first(), |_| false)
         .try_map(|setup| failures.iter().map(|failure| assess(&setup, failure)).collect())
+}
+
+/// Returns the outcomes that `rmq survives` shows if the user names no nodes or Pods. The first one is the verdict.
+///
+/// The verdict is about a zone failure if `is_zone_requested` or if the values set `zones`. Otherwise it is about a
+/// node failure, and the zone failure follows if the input has zones.
+#[cfg(feature = "cli")]
+pub(crate) fn default_assessments(
+    sources: &Sources,
+    inputs: &[Input],
+    release: &RequestedRelease,
+    is_zone_requested: bool,
+) -> Report<Vec<(Failure, Assessment)>> {
+    let is_zone_first = |setup: &Setup| is_zone_requested || setup.declares_zones;
+    load_worst_affected_cluster(sources, inputs, release, Some(&Failure::OneNode), is_zone_first).try_map(|setup| {
+        let mut all = Vec::new();
+        if is_zone_first(&setup) {
+            all.push((Failure::OneNode, setup.assess_any_zone().map_err(unknown_outcome_error)?));
+        }
+        if is_zone_requested {
+            return Ok(all);
+        }
+        let one_node = assess(&setup, &Failure::OneNode)?;
+        let survives_one_node = one_node.outcome().is_survived();
+        all.push((Failure::OneNode, one_node));
+        if survives_one_node {
+            all.push((Failure::TwoNodes, assess(&setup, &Failure::TwoNodes)?));
+        }
+        if survives_one_node && setup.has_zones() && !is_zone_first(&setup) {
+            all.extend(setup.assess_any_zone().ok().map(|zone| (Failure::OneNode, zone)));
+        }
+        Ok(all)
+    })
 }
 
 /// Loads the cluster whose failures are assessed. Values are rendered first, and the resulting manifests are assessed.
@@ -58,16 +91,18 @@ pub fn assessments(
 /// For manifests, reports `INVALID_YAML`.
 #[doc(hidden)]
 pub fn setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Setup> {
-    load_worst_affected_cluster(sources, inputs, release, Some(&Failure::OneNode))
+    load_worst_affected_cluster(sources, inputs, release, Some(&Failure::OneNode), |_| false)
 }
 
 /// Loads the cluster to assess, like [`setup`].
-/// If the input has several `RocketMQCluster` objects, prefers the first that does not survive `failure`.
+/// If the input has several `RocketMQCluster` objects, prefers the first that does not survive `failure`. For a
+/// cluster that satisfies `is_zone_failure`, the failure of any one zone replaces `failure`.
 fn load_worst_affected_cluster(
     sources: &Sources,
     inputs: &[Input],
     release: &RequestedRelease,
     failure: Option<&Failure>,
+    is_zone_failure: impl Fn(&Setup) -> bool,
 ) -> Report<Setup> {
     let for_values = |values: &[Input]| {
         super::cluster_without_notes(sources, values, release).and_then(|cluster| setup_from_rendered(&cluster))
@@ -80,6 +115,13 @@ fn load_worst_affected_cluster(
     };
     // The cluster with the lowest rank is selected. From lowest to highest: its values are invalid, it does not
     // survive, it survives, it has none of the named nodes or Pods, it cannot be assessed.
+    let assess = |setup: &Setup, failure| {
+        if is_zone_failure(setup) {
+            setup.assess_any_zone().map_err(unknown_outcome_error)
+        } else {
+            assess(setup, failure)
+        }
+    };
     let rank = |report: &Report<Setup>| match (&report.value, failure) {
         (None, _) => 0,
         (Some(setup), Some(failure)) if clusters.len() > 1 => match (assess(setup, failure), failure) {
@@ -112,11 +154,12 @@ fn assess(setup: &Setup, failure: &Failure) -> Result<Assessment, Diagnostics> {
     {
         return Err(unknown_name_error(setup, name).into());
     }
-    setup.assess(failure).map_err(|why| {
-        Diagnostic::error(code::OUTCOME_UNKNOWN, "cannot determine the effect of the failure from these manifests")
-            .note(why)
-            .into()
-    })
+    setup.assess(failure).map_err(unknown_outcome_error)
+}
+
+fn unknown_outcome_error(reason: Message) -> Diagnostics {
+    let message = "cannot determine the effect of the failure from these manifests";
+    Diagnostic::error(code::OUTCOME_UNKNOWN, message).note(reason).into()
 }
 
 /// Returns true if `name` may be a node or a Pod of the cluster.

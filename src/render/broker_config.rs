@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::builtin_metrics::BuiltinMetrics;
 use crate::cluster::model::WriteQuorum;
+use crate::cluster::retention::{BATCH_KEY, Retention};
 use crate::cluster::{BrokerGroup, Cluster, Member, Replication};
 use crate::rocketmq::FAILOVER_TIMERS;
 use crate::rocketmq::properties;
@@ -65,10 +66,12 @@ pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) 
     properties::write(derived.into_iter().chain(settings.iter().map(|(key, value)| (key.as_str(), value.as_str()))))
 }
 
-/// Returns the user's numeric value for a broker.conf key. `configUnchecked` takes precedence over `config`.
-pub(super) fn config_number(cluster: &Cluster, key: &str) -> Option<u32> {
-    let mut config = cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked);
-    config.rfind(|entry| entry.key.value == key)?.value.parse().ok()
+/// Returns the line that limits how many files a broker deletes at once, if `rmq` derives that limit.
+///
+/// The limit follows the volume size. It is left out of the config checksum, so that expanding a volume restarts no
+/// broker. Until its next restart, a broker keeps the earlier, lower limit.
+pub(super) fn deletion_batch_line(cluster: &Cluster) -> Option<String> {
+    Retention::derived_batch_files(cluster).map(|files| format!("{BATCH_KEY}={files}\n"))
 }
 
 /// Returns the settings that follow the derived keys: the defaults of `rmq`, overridden by the user's config.
@@ -100,7 +103,7 @@ fn non_derived_settings(cluster: &Cluster, group: &BrokerGroup) -> BTreeMap<Stri
 
 /// Returns a shorter `timerRollWindowSlot` if timer messages would otherwise expire before they are due.
 fn timer_roll_window(cluster: &Cluster) -> Option<u64> {
-    let timer = TimerConfig::new(|key| config_number(cluster, key));
+    let timer = TimerConfig::new(|key| cluster.brokers.config_number(key));
     timer.safe_roll_window_slots().filter(|_| cluster.version.is_v5() && !timer.rolls_within_retention())
 }
 

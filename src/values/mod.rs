@@ -23,6 +23,8 @@ pub use fields::*;
 pub(crate) use load::MAX_INPUT_BYTES;
 pub use load::{Input, Loaded, load};
 pub use show::{secret_locations, show};
+#[cfg(feature = "cli")]
+pub(crate) use starter::starter_with_zones;
 pub use starter::{Starter, Storage, starter};
 
 use crate::i18n::Language;

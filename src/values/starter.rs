@@ -56,11 +56,19 @@ pub enum Storage {
 
 /// Generates the text of the starter values file.
 pub fn starter(options: &Starter) -> String {
+    starter_with_zones(options, None)
+}
+
+/// Like [`starter`], and sets `zones` if it is given.
+pub(crate) fn starter_with_zones(options: &Starter, zones: Option<u32>) -> String {
     let mut writer = StarterWriter { language: options.language, mode: options.mode, out: header_comment(options) };
     writer.write_string("mode", options.mode.as_str());
     writer.write_default("version");
     writer.write_default("timezone");
     writer.write_nodes(options);
+    writer.out.push('\n');
+    writer.write_field(if zones.is_some() { "" } else { "# " }, "zones", &zones.unwrap_or(3).to_string());
+    writer.write_field("# ", "traffic", "{perSecond: 50, size: 1Ki}");
     writer.write_section("image");
     writer.write_string("image.registry", &options.registry);
     writer.write_section("broker");
@@ -69,7 +77,7 @@ pub fn starter(options: &Starter) -> String {
     if matches!(options.mode, Mode::Controller | Mode::Replicated) {
         writer.write_default("broker.acknowledge");
     }
-    writer.write_field("# ", "broker.config", "{fileReservedTime: 72}");
+    writer.write_config();
     writer.write_section("broker.jvm");
     writer.write_default("broker.jvm.heap");
     writer.write_default("broker.jvm.direct");
@@ -170,6 +178,21 @@ impl StarterWriter {
                 format!("{prefix}- {{name: {}, address: {}}}", quote_flow_scalar(name), quote_flow_scalar(address));
             self.write_line(0, &line);
         }
+    }
+
+    /// Writes `broker.config`. DLedger always deletes ten commit log files at once, so a new store gets smaller files.
+    fn write_config(&mut self) {
+        if self.mode != Mode::Dledger {
+            return self.write_field("# ", "broker.config", "{fileReservedTime: 72}");
+        }
+        self.write_section("broker.config");
+        let comment = Localized(
+            "Smaller commit log files limit how many messages a broker deletes at once when its volume fills up. \
+             Remove this key if you reuse existing volumes: the file size of a message store cannot change.",
+            "较小的 CommitLog 文件可以减少卷将满时 Broker 一次删除的消息量。沿用已有的卷时请删除此键：消息存储的文件大小不能更改。",
+        );
+        write_comment(&mut self.out, 4, comment.text(self.language));
+        self.write_line(4, "mappedFileSizeCommitLog: 134217728");
     }
 
     fn write_storage(&mut self, storage: &Storage) {

@@ -33,10 +33,12 @@ mod patches;
 mod post_render;
 mod render;
 mod resource_list;
+mod retention;
 mod secret;
 mod several_clusters;
 mod survives;
 mod survives_live;
+mod survives_zones;
 mod unusable_files;
 mod usage;
 

@@ -3,6 +3,7 @@
 use super::workload::controlling_owner;
 use crate::analysis::survival::NodeStatus;
 use crate::k8s::documents::Object;
+use crate::k8s::topology::{REGION_LABEL, ZONE_LABEL};
 use crate::yaml::{FieldPath, Node, Value};
 
 /// The Pods and Nodes in the input.
@@ -23,8 +24,6 @@ pub(super) struct LivePod {
     pub(super) is_ready: Option<bool>,
 }
 
-const FAILURE_DOMAIN_LABELS: [&str; 2] = ["topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
-
 impl LiveObjects {
     pub(super) fn add(&mut self, Object { identity, node: object, .. }: &Object<'_>) {
         let at = |path: [&str; 2]| object.at(&FieldPath::from(path));
@@ -38,10 +37,11 @@ impl LiveObjects {
                 is_ready: if is_terminating { Some(false) } else { object.get("status").and_then(is_pod_ready) },
             });
         } else if identity.is_kind("", "Node") {
-            let label = |key: &&str| at(["metadata", "labels"])?.get(key)?.scalar_to_string();
+            let label = |key: &str| at(["metadata", "labels"])?.get(key)?.scalar_to_string();
             self.nodes.push(NodeStatus {
                 name: identity.name.clone(),
-                failure_domains: FAILURE_DOMAIN_LABELS.iter().filter_map(label).collect(),
+                zone: label(ZONE_LABEL),
+                region: label(REGION_LABEL),
                 is_cordoned: at(["spec", "unschedulable"]).is_some_and(|flag| flag.value == Value::Bool(true)),
                 is_ready: object.get("status").and_then(ready_condition) != Some(false),
             });

@@ -45,6 +45,7 @@ mod variables;
 pub mod volume;
 mod workload;
 mod workload_facts;
+mod zones;
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};

@@ -10,6 +10,9 @@ use crate::yaml::{FieldPath, Node};
 /// The label that holds the name of a node.
 pub(super) const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
+/// The label and the field by which a node selector names nodes.
+const NODE_NAME_KEYS: [&str; 2] = [HOSTNAME_LABEL, "metadata.name"];
+
 /// Maps `NAMESPACE/NAME` of a PVC to the node of the local `PersistentVolume` that is reserved for it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LocalVolumeNodes(BTreeMap<String, String>);
@@ -19,7 +22,8 @@ impl LocalVolumeNodes {
     pub(super) fn add(&mut self, object: &Node) -> Option<()> {
         let spec = object.get("spec")?;
         let pvc = |field| spec.get("claimRef")?.get(field)?.as_str();
-        let node = only_node(nodes_by_name(spec.at(&FieldPath::from(["nodeAffinity", "required"]))?)?)?;
+        let node =
+            only_node(listed_values(spec.at(&FieldPath::from(["nodeAffinity", "required"]))?, &NODE_NAME_KEYS)?)?;
         self.0.entry(format!("{}/{}", pvc("namespace").unwrap_or(""), pvc("name")?)).or_insert(node);
         Some(())
     }
@@ -43,22 +47,25 @@ pub(super) fn required_node(spec: PodSpec<'_>) -> Option<String> {
 
 /// Returns the node names that required node affinity allows; `None` unless it lists nodes by name.
 pub(super) fn allowed_nodes(spec: PodSpec<'_>) -> Option<Vec<String>> {
-    nodes_by_name(spec.at(&FieldPath::from([
-        "affinity",
-        "nodeAffinity",
-        "requiredDuringSchedulingIgnoredDuringExecution",
-    ]))?)
+    allowed_label_values(spec, &NODE_NAME_KEYS)
+}
+
+/// Returns the values that required node affinity allows for one of the Node labels in `keys`; `None` unless it lists
+/// them.
+pub(super) fn allowed_label_values(spec: PodSpec<'_>, keys: &[&str]) -> Option<Vec<String>> {
+    let path = FieldPath::from(["affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]);
+    listed_values(spec.at(&path)?, keys)
 }
 
 fn only_node(mut nodes: Vec<String>) -> Option<String> {
     nodes.pop().filter(|_| nodes.is_empty())
 }
 
-/// Returns the node names that a node selector allows; `None` unless every term lists nodes by name.
-fn nodes_by_name(selector: &Node) -> Option<Vec<String>> {
+/// Returns the values that a node selector allows for one of `keys`; `None` unless every term lists such values.
+fn listed_values(selector: &Node, keys: &[&str]) -> Option<Vec<String>> {
     let lists_names = |rule: &&Node| {
         let text = |field| rule.get(field).and_then(Node::as_str);
-        matches!(text("key"), Some(HOSTNAME_LABEL | "metadata.name")) && text("operator") == Some("In")
+        text("key").is_some_and(|key| keys.contains(&key)) && text("operator") == Some("In")
     };
     let mut nodes = BTreeSet::new();
     for term in selector.items("nodeSelectorTerms") {

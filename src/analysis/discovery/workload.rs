@@ -9,6 +9,7 @@ use crate::cluster::{Fact, Role};
 use crate::diagnostic::Message;
 use crate::diagnostic::source::Location;
 use crate::k8s::documents::{Identity, Object};
+use crate::k8s::topology::{REGION_LABEL, ZONE_LABEL};
 use crate::k8s::view::{PodSpec, WorkloadKind};
 use crate::yaml::{FieldPath, Mapping, Node, Value};
 
@@ -224,8 +225,7 @@ impl Workload {
 }
 
 /// The topology keys for which Pod anti-affinity puts Pods on different nodes.
-const NODE_TOPOLOGY_KEYS: [&str; 3] =
-    ["kubernetes.io/hostname", "topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
+const NODE_TOPOLOGY_KEYS: [&str; 3] = [pinned::HOSTNAME_LABEL, ZONE_LABEL, REGION_LABEL];
 
 /// Returns the required Pod anti-affinity terms of a Pod spec.
 pub fn required_anti_affinity(spec: Option<&Node>) -> &[Node] {
@@ -241,7 +241,7 @@ fn preferred_anti_affinity(pod_template: &Node) -> &[Node] {
 
 /// Returns the `labelSelector` of an anti-affinity term. Returns `None` if its `topologyKey` may not separate nodes, or
 /// if a field such as `namespaces` narrows the term.
-fn anti_affinity_selector(term: &Node) -> Option<Selector> {
+pub(super) fn anti_affinity_selector(term: &Node) -> Option<Selector> {
     let separates_nodes =
         term.get("topologyKey").and_then(Node::as_str).is_some_and(|key| NODE_TOPOLOGY_KEYS.contains(&key));
     let is_narrowed = ["namespaces", "namespaceSelector", "matchLabelKeys", "mismatchLabelKeys"]

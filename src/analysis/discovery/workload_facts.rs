@@ -1,6 +1,7 @@
 //! Additional facts about a workload that affect the outcome of a failure.
 
 use super::pinned::{self, HOSTNAME_LABEL};
+use super::zones::ZoneConstraints;
 use super::{Inventory, Selector, Workload, agent, is_rendered_by_rmq};
 use crate::k8s::view::{Container, PodSpec};
 use crate::rocketmq::Version;
@@ -13,6 +14,7 @@ pub(super) struct WorkloadFacts {
     allowed_nodes: Option<Vec<String>>,
     /// The selectors of the required Pod affinity terms whose topology key is the hostname.
     affinity_selectors: Vec<Selector>,
+    zones: ZoneConstraints,
     /// True if the Pods run `rmq`'s coordinator sidecar with all features enabled.
     has_coordinator: bool,
     /// The RocketMQ version in the workload's version label, if `rmq` rendered the workload.
@@ -30,6 +32,7 @@ impl WorkloadFacts {
         Self {
             allowed_nodes: pinned::allowed_nodes(spec),
             affinity_selectors: by_node.filter_map(|term| Selector::from_node(term.get("labelSelector")?)).collect(),
+            zones: ZoneConstraints::new(spec),
             has_coordinator: spec.containers().any(is_coordinator),
             rendered_version: version
                 .filter(|_| is_rendered_by_rmq(object))
@@ -82,6 +85,10 @@ impl Inventory {
     /// Returns true if the workload's Pods run `rmq`'s coordinator sidecar with all features enabled.
     pub(crate) fn has_coordinator(&self, workload: &Workload) -> bool {
         self.workload_facts.get(&workload.place).is_some_and(|workload_facts| workload_facts.has_coordinator)
+    }
+
+    pub(super) fn zone_constraints(&self, workload: &Workload) -> Option<&ZoneConstraints> {
+        Some(&self.workload_facts.get(&workload.place)?.zones)
     }
 
     pub(super) fn rendered_version(&self, workload: &Workload) -> Option<Version> {

@@ -21,6 +21,18 @@ pub struct Assessment {
     /// The failed Pods that stay Pending, because the only nodes that fit them are cordoned.
     pub(crate) pending: Vec<String>,
     pub(crate) assumptions: Vec<Assumption>,
+    /// Set if the failure is that of any one zone.
+    pub(crate) any_zone: Option<AnyZone>,
+}
+
+/// The details of the worst-case failure of one zone.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct AnyZone {
+    /// The zone whose failure has the worst outcome, if the input names zones and the failure is not survived.
+    pub(crate) worst: Option<String>,
+    /// True if the cluster needs a quorum, but has only two zones.
+    pub(crate) has_two_zones: bool,
 }
 
 impl Assessment {
@@ -114,4 +126,14 @@ pub(crate) enum AssumptionKind {
     Unschedulable,
     /// The listed nodes are cordoned.
     Cordoned,
+    /// No required rule spreads the listed workloads across zones, so any of their Pods may be in the failed zone.
+    NotSpread,
+    /// The Pods were scheduled under their current zone rules.
+    SpreadInEffect,
+    /// The Pods can be scheduled in at least as many zones as the subject says.
+    ZoneCount,
+    /// The listed Pods stay Pending, because the Nodes have fewer zones than `minDomains`.
+    TooFewZones,
+    /// The Node objects in the input are all nodes of the listed zones.
+    ZonesFromNodes,
 }

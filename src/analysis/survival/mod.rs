@@ -1,4 +1,4 @@
-//! The effect of a node or Pod failure on producers and on acknowledged messages.
+//! The effect of a zone, node or Pod failure on producers and on acknowledged messages.
 //!
 //! The result is the worst case: the failed broker is the master, a failed node loses power, and brokers and
 //! controllers without anti-affinity share a node. [`Setup::assess`] also reports the assumptions behind a result.
@@ -11,15 +11,16 @@ mod pause;
 mod scenario;
 mod setup;
 mod status;
+mod zones;
 
 use serde::Serialize;
 
 pub use assessment::Assessment;
-pub(crate) use assessment::{Assumption, AssumptionKind};
+pub(crate) use assessment::{AnyZone, Assumption, AssumptionKind};
 pub(crate) use durability::LossCause;
 pub(crate) use pause::is_measured;
 pub use setup::Setup;
-pub(crate) use status::{NodeStatus, Status, UnreadyPodCount};
+pub(crate) use status::{NodeStatus, Status, UnreadyPodCount, ZoneRule, ZoneSpread};
 
 use crate::cluster::model::{Known, Model, ModelSource, PodGroup};
 use crate::macros::string_enum;

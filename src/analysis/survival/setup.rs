@@ -23,6 +23,8 @@ pub struct Setup {
     /// True if every broker Pod runs `rmq`'s coordinator sidecar with all features enabled. The sidecar shortens
     /// failovers.
     pub(crate) has_coordinator: bool,
+    /// True if the values set `zones`, which states that the cluster should survive a zone outage.
+    pub(crate) declares_zones: bool,
     /// The codes of the lint findings that report message loss.
     risks: Vec<Code>,
     /// The assumptions that apply to every failure, because they follow from the input alone.
@@ -40,6 +42,7 @@ impl From<Model> for Setup {
             clusters: Vec::new(),
             status: Status::default(),
             has_coordinator: false,
+            declares_zones: false,
             risks,
             assumptions: Vec::new(),
         }
@@ -55,6 +58,9 @@ impl From<&Cluster> for Setup {
             brokers.config.iter_mut().for_each(|config| config.extend_from_slice(&cluster.brokers.config_unchecked));
         }
         let mut setup = Self::from(model).with_values(cluster);
+        if let Some(zones) = cluster.zones() {
+            setup.spread_across_zones(zones.value);
+        }
         let coordinator = cluster.brokers.coordinator;
         setup.has_coordinator = cluster.has_coordinator()
             && coordinator.election
@@ -122,6 +128,7 @@ impl Setup {
             .filter(|pod_group| pod_group.is_apart && pod_group.pods.len() > nodes.len())
             .for_each(|pod_group| pod_group.restrict_to_nodes(&nodes));
         self.model.nodes = nodes;
+        self.declares_zones = cluster.zones().is_some();
         self
     }
 
@@ -148,7 +155,7 @@ impl Setup {
     }
 
     /// Returns whether `name` refers to a Pod, a node, a zone or nothing in the input, in that order of precedence.
-    fn classify_name(&self, name: &str) -> AssumptionKind {
+    pub(super) fn classify_name(&self, name: &str) -> AssumptionKind {
         let pods = || self.model.pod_groups().flat_map(|pod_group| pod_placements(pod_group, &self.status));
         if pods().any(|(pod, _)| pod == name) {
             AssumptionKind::Pod
@@ -164,8 +171,9 @@ impl Setup {
         }
     }
 
-    fn nodes_in_zone(&self, zone: &str) -> impl Iterator<Item = &NodeStatus> {
-        self.status.nodes.iter().filter(move |node| node.failure_domains.iter().any(|domain| domain == zone))
+    /// Returns the nodes of a zone or region.
+    pub(super) fn nodes_in_zone(&self, zone: &str) -> impl Iterator<Item = &NodeStatus> {
+        self.status.nodes.iter().filter(move |node| node.zone.iter().chain(&node.region).any(|name| name == zone))
     }
 
     /// Returns the outcome of a failure with its assumptions. With several clusters, it reports the worst affected one.
@@ -174,23 +182,35 @@ impl Setup {
     ///
     /// Returns the reason if the input does not contain enough information to determine the outcome.
     pub fn assess(&self, failure: &Failure) -> Known<Assessment> {
+        let zones = self.named_zones(failure);
         let (failure, assumptions) = self.resolve_names(failure);
+        self.assess_worst_cluster(|single| {
+            let Failure::Named(names) = &failure else {
+                return single.evaluate(&single.status, &failure, assumptions.clone());
+            };
+            // A Pod of another cluster must not be counted as an unknown node.
+            let is_relevant = |name: &&String| {
+                single.classify_name(name) == AssumptionKind::Pod || self.classify_name(name) != AssumptionKind::Pod
+            };
+            let names = names.iter().filter(is_relevant).cloned().collect();
+            if zones.is_empty() {
+                single.evaluate(&single.status, &Failure::Named(names), assumptions.clone())
+            } else {
+                single.evaluate_zones(&zones, names, assumptions.clone())
+            }
+        })
+    }
+
+    /// Runs `assess` on each independent cluster, and returns the worst result.
+    pub(super) fn assess_worst_cluster(&self, assess: impl Fn(&Self) -> Known<Assessment>) -> Known<Assessment> {
         if self.clusters.is_empty() {
-            return self.evaluate(&failure, assumptions);
+            return assess(self);
         }
         let mut single = Self { clusters: Vec::new(), ..self.clone() };
         let mut all = Vec::new();
         for (name, model) in &self.clusters {
             single.model.clone_from(model);
-            // A Pod of another cluster must not be counted as an unknown node.
-            let is_relevant = |name: &&String| {
-                single.classify_name(name) == AssumptionKind::Pod || self.classify_name(name) != AssumptionKind::Pod
-            };
-            let in_cluster = match &failure {
-                Failure::Named(names) => Failure::Named(names.iter().filter(is_relevant).cloned().collect()),
-                other => other.clone(),
-            };
-            let mut assessment = single.evaluate(&in_cluster, assumptions.clone())?;
+            let mut assessment = assess(&single)?;
             assessment.assumptions.extend(Assumption::with_subjects(AssumptionKind::WorstCluster, [name]));
             all.push(assessment);
         }
@@ -202,12 +222,18 @@ impl Setup {
     }
 
     /// Assesses a failure in a single cluster. Zones in the failure must already be expanded to their nodes.
-    fn evaluate(&self, failure: &Failure, mut assumptions: Vec<Assumption>) -> Known<Assessment> {
-        let evaluation = evaluate_worst_case(&self.model, &self.status, failure, None)?;
+    /// `status` gives the placement of the Pods; for a zone failure, it differs from the status in the input.
+    pub(super) fn evaluate(
+        &self,
+        status: &Status,
+        failure: &Failure,
+        mut assumptions: Vec<Assumption>,
+    ) -> Known<Assessment> {
+        let evaluation = evaluate_worst_case(&self.model, status, failure, None)?;
         let outcome = evaluation.outcome;
         let are_only_pods =
             !assumptions.is_empty() && assumptions.iter().all(|assumption| assumption.premise == AssumptionKind::Pod);
-        assumptions.extend(self.anti_affinity_assumptions(failure, &outcome)?);
+        assumptions.extend(self.anti_affinity_assumptions(status, failure, &outcome)?);
         assumptions.extend(self.missing_input_assumptions(&outcome));
         let applies = |assumption: &&Assumption| !(are_only_pods && assumption.premise == AssumptionKind::ProxyAddress);
         assumptions.extend(self.assumptions.iter().filter(applies).cloned());
@@ -215,7 +241,10 @@ impl Setup {
         let is_degraded = assumptions.iter().any(|assumption| {
             matches!(
                 assumption.premise,
-                AssumptionKind::Unready | AssumptionKind::UnreadyUnnamed | AssumptionKind::Unschedulable
+                AssumptionKind::Unready
+                    | AssumptionKind::UnreadyUnnamed
+                    | AssumptionKind::Unschedulable
+                    | AssumptionKind::TooFewZones
             )
         });
         Ok(Assessment {
@@ -228,6 +257,7 @@ impl Setup {
                 &evaluation.nodes
             }),
             worst_nodes: if outcome.is_survived() { Vec::new() } else { evaluation.nodes },
+            any_zone: None,
             assumptions,
             outcome,
         })
@@ -253,7 +283,12 @@ impl Setup {
 
     /// Returns an assumption for each role whose preferred anti-affinity matters: if the scheduler ignored the
     /// preference, more clients would be cut off.
-    fn anti_affinity_assumptions(&self, failure: &Failure, outcome: &Outcome) -> Known<Vec<Assumption>> {
+    fn anti_affinity_assumptions(
+        &self,
+        status: &Status,
+        failure: &Failure,
+        outcome: &Outcome,
+    ) -> Known<Vec<Assumption>> {
         let proxies = self.model.proxies.iter().map(|proxies| &proxies.team);
         let all: [(_, _, Vec<&PodGroup>); 2] = [
             (Role::NameServer, AssumptionKind::NameServersSpread, self.model.registries.iter().collect()),
@@ -266,7 +301,7 @@ impl Setup {
             else {
                 continue;
             };
-            if evaluate_worst_case(&self.model, &self.status, failure, Some(role))?.outcome.cut_off != outcome.cut_off {
+            if evaluate_worst_case(&self.model, status, failure, Some(role))?.outcome.cut_off != outcome.cut_off {
                 assumptions.push(assumption);
             }
         }

@@ -1,4 +1,4 @@
-//! `rmq survives`: reports the effect of node and Pod failures on a cluster.
+//! `rmq survives`: reports the effect of zone, node and Pod failures on a cluster.
 
 use std::path::PathBuf;
 
@@ -15,11 +15,12 @@ use crate::values::Input;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "survives",
-    about: "Predict the effect of a node failure: whether producers can still send, and whether messages are lost",
+    about: "Predict the effect of a node or zone failure: whether producers can still send, and whether messages are lost",
     examples: "\
 Examples:
   {program} survives -f values.yaml
   {program} survives -f values.yaml --without node2
+  {program} survives -f values.yaml --zone
   helm template mq ./chart | {program} survives -f -       manifests from any chart
 
 Exit codes: 0 producers can still send and no acknowledged message is lost; 1 producers cannot send or messages are lost; 2 the input is unreadable or insufficient.",
@@ -29,9 +30,11 @@ Exit codes: 0 producers can still send and no acknowledged message is lost; 1 pr
 };
 
 fn define(command: Command) -> Command {
-    let without = "Comma-separated nodes or Pods that are assumed to fail; default: any one node";
+    let without = "Comma-separated zones, nodes or Pods that are assumed to fail; default: any one node";
     let output = flags::output_format("FORMAT", &["text", "json"], "Output format");
-    inputs::define(command).args([flags::repeatable_option("without", "NAME", without).value_delimiter(','), output])
+    let zone = flags::switch("zone", "Assume that any one zone fails; the default if the values set `zones`");
+    let without = flags::repeatable_option("without", "NAME", without).value_delimiter(',');
+    inputs::define(command).args([without, zone.conflicts_with("without"), output])
 }
 
 /// Reads the `-f` and `--set` inputs. Each file may hold manifests, so the larger manifest size limit applies.
@@ -62,18 +65,21 @@ fn split_names(lists: &[String]) -> Vec<String> {
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     load_inputs(matches, session)?;
     let names = split_names(&string_args(matches, "without"));
-    let failures =
-        if names.is_empty() { vec![Failure::OneNode, Failure::TwoNodes] } else { vec![Failure::Named(names)] };
     let release = inputs::requested_release(matches, session);
-    let all =
-        session.report_to_result(pipeline::assessments(&session.sources, &session.inputs, &release, &failures))?;
-    session.has_failing_findings = !all.first().is_some_and(|first| first.outcome().is_survived());
+    let report = if names.is_empty() {
+        pipeline::default_assessments(&session.sources, &session.inputs, &release, matches.get_flag("zone"))
+    } else {
+        let failures = [Failure::Named(names)];
+        let report = pipeline::assessments(&session.sources, &session.inputs, &release, &failures);
+        report.map(|assessments| failures.into_iter().zip(assessments).collect())
+    };
+    let all = session.report_to_result(report)?;
+    let verdict = all.first().map(|(_, assessment)| assessment);
+    session.has_failing_findings = !verdict.is_some_and(|verdict| verdict.outcome().is_survived());
     if string_arg(matches, "output") == Some("json") {
-        return io::write_stdout(&all.first().map(output::survival::report_json).unwrap_or_default());
+        return io::write_stdout(&verdict.map(output::survival::report_json).unwrap_or_default());
     }
-    // If the cluster does not survive the loss of one node, the loss of two is not shown.
-    let shown_count = if session.has_failing_findings { 1 } else { failures.len() };
-    let answers: Vec<_> = failures.iter().zip(&all).take(shown_count).collect();
+    let answers: Vec<_> = all.iter().map(|(failure, assessment)| (failure, assessment)).collect();
     io::write_stdout(&output::survival::report(&answers, io::language()))
 }
 

@@ -6,7 +6,7 @@ use crate::cluster::{
     Replication, Role, naming,
 };
 use crate::rocketmq::ports;
-use crate::values::{Exposure, GroupOverride, Mode, PersistenceType};
+use crate::values::{Exposure, GroupOverride, Mode, Persistence, PersistenceType};
 
 /// The UID and GID of `rocketmq` in the official images.
 pub(super) const ROCKETMQ_UID: i64 = 3000;
@@ -21,6 +21,8 @@ const FIRST_NODE_PORT: u16 = 30011;
 pub(super) fn brokers(input: &ResolveInput<'_>, image: &Image, external: &External) -> Brokers {
     let broker = &input.values.broker;
     let jvm = input.jvm_settings(Role::Broker, &broker.jvm.heap, Some(&broker.jvm.direct), &broker.jvm.options);
+    let traffic = Some(input.multiline_fact("traffic", input.values.traffic.clone()));
+    let persistence = Persistence { traffic, ..broker.persistence.clone() };
     Brokers {
         process: resolve_process(input, Role::Broker, image.mirrored_and_original(), &broker.workload, Some(jvm)),
         replicas: input.field_fact("broker.replicas", broker.replicas),
@@ -31,7 +33,7 @@ pub(super) fn brokers(input: &ResolveInput<'_>, image: &Image, external: &Extern
         group_port_stride: input.field_fact("broker.groupPortStride", broker.group_port_stride),
         config: config_entries(input, "broker.config", &broker.config),
         config_unchecked: config_entries(input, "broker.configUnchecked", &broker.config_unchecked),
-        persistence: input.field_fact("broker.persistence.type", broker.persistence.clone()),
+        persistence: input.field_fact("broker.persistence.type", persistence),
         config_secret: broker.config_secret.clone(),
         claim_size: (broker.persistence.r#type == PersistenceType::Claim)
             .then(|| input.field_fact("broker.persistence.size", broker.persistence.size.units())),

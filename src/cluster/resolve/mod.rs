@@ -79,6 +79,11 @@ impl<'a> ResolveInput<'a> {
 }
 
 impl Cluster {
+    /// Returns the number of zones that the servers are spread across, if the values set `zones`.
+    pub(crate) fn zones(&self) -> Option<&Fact<u32>> {
+        self.brokers.process.workload.zones.as_ref()
+    }
+
     /// Returns true if brokers need the coordinator sidecar. They need it in controller mode. They also need it in
     /// replicated mode if the RocketMQ version does not replicate consumer offsets.
     fn needs_coordinator(&self) -> bool {
@@ -245,7 +250,10 @@ fn resolve_process(
         let Resources { requests, limits } = &mut resources;
         requests.retain(|name, request| input.loaded.is_set(&request.field) || !limits.contains_key(name));
     }
-    Process { role, image, origin, memory: Memory { resources, jvm }, workload: workload.clone() }
+    let is_server = matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
+    let zones = input.values.zones.filter(|_| is_server).map(|zones| input.field_fact("zones", zones));
+    let workload = values::Workload { zones, ..workload.clone() };
+    Process { role, image, origin, memory: Memory { resources, jvm }, workload }
 }
 
 fn resolve_resources(input: &ResolveInput<'_>, field: &str, resources: &values::Resources) -> Resources {

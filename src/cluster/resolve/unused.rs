@@ -225,6 +225,9 @@ impl UnusedKeyChecker<'_> {
         if !matches!(kind, PersistenceType::Claim | PersistenceType::Local) {
             self.report(&["broker.persistence.size"], "only PVCs and local volumes have a size");
         }
+        if self.values.traffic.per_second.is_none() {
+            self.report(&["traffic.size"], "`traffic.perSecond` is not set");
+        }
         if kind != PersistenceType::Claim {
             let reason = "a StorageClass is only used with `broker.persistence.type: claim`";
             self.report(&["broker.persistence.storageClass"], reason);

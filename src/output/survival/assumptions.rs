@@ -31,6 +31,7 @@ pub(super) fn condition_clause(assumption: &Assumption, language: Language) -> O
         AssumptionKind::UnreadValues => {
             Localized("your settings ({}) do not affect the result", "你的设置（{}）不影响结果")
         }
+        AssumptionKind::ZoneCount => Localized("the Pods can run in {} zones", "Pod 可以在 {} 个可用区中运行"),
         _ => return None,
     };
     Some(clause.format(language, &[&join_names(&assumption.subjects, language)]))
@@ -48,9 +49,9 @@ fn premise_template(premise: AssumptionKind) -> Localized {
             Localized("Treated as a zone or region with these nodes: {}.", "按可用区或地域处理，包含节点：{}。")
         }
         AssumptionKind::UnknownName => Localized(
-            "Not a known node or Pod, so treated as one node: {}. To assess a zone, add the Node objects to the \
-             manifests.",
-            "不是已知的节点或 Pod，按单个节点处理：{}。要评估可用区故障，请在清单中加入 Node 对象。",
+            "Not a known node or Pod, so treated as one node: {}. To assess a zone, use `--zone`, or add the Node \
+             objects to the manifests.",
+            "不是已知的节点或 Pod，按单个节点处理：{}。要评估可用区故障，请使用 `--zone`，或在清单中加入 Node 对象。",
         ),
         AssumptionKind::InSync => Localized(
             "Before the failure, all replicas are ready and in sync, unless listed here. Persistent volumes stay \
@@ -122,6 +123,29 @@ fn premise_template(premise: AssumptionKind) -> Localized {
         AssumptionKind::Unschedulable => Localized(
             "Unschedulable because of required anti-affinity, so treated as down: {}.",
             "硬性反亲和性导致没有节点可供调度，按已停机处理：{}。",
+        ),
+        AssumptionKind::NotSpread => Localized(
+            "No required rule spreads these Pods across zones, so they may share one zone: {}. In `rmq` values, set \
+             `zones: 3`.",
+            "没有硬性规则把这些 Pod 分散到各可用区，它们可能位于同一个可用区：{}。使用 `rmq` 的 values 时，请设置 `zones: 3`。",
+        ),
+        AssumptionKind::SpreadInEffect => Localized(
+            "All Pods were scheduled under their current zone rules. Kubernetes does not move Pods or volumes when \
+             these rules change.",
+            "所有 Pod 都是按当前的可用区规则调度的。规则变化时，Kubernetes 不会迁移 Pod 和卷。",
+        ),
+        AssumptionKind::ZoneCount => Localized(
+            "The input does not show in how many zones the Pods can run, so {} zones are assumed. To enforce this, \
+             set `minDomains`.",
+            "从输入中看不出 Pod 能在几个可用区中运行，按 {} 个处理。可设置 `minDomains` 来强制这一点。",
+        ),
+        AssumptionKind::TooFewZones => Localized(
+            "Unschedulable because the Nodes have too few zones, so treated as down: {}.",
+            "Node 所在的可用区太少而无法调度，按已停机处理：{}。",
+        ),
+        AssumptionKind::ZonesFromNodes => Localized(
+            "The Node objects in the input are all nodes of the cluster. Their zones: {}.",
+            "输入中的 Node 对象就是集群的全部节点。它们所在的可用区：{}。",
         ),
         AssumptionKind::Cordoned => Localized(
             "Cordoned nodes, to which failed Pods cannot be rescheduled: {}.",

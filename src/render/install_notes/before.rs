@@ -4,8 +4,10 @@ use std::fmt::Write;
 
 use super::{EVERY_NODE, NodeCommands, Phase, Step, step};
 use crate::cluster::node_ports;
+use crate::cluster::retention::Retention;
 use crate::cluster::{Cluster, Login, certificate_command, naming, password_command, secret_command};
 use crate::i18n::{Language, Localized};
+use crate::k8s::topology::ZONE_LABEL;
 use crate::render::{UID, shell_quote};
 use crate::values::PersistenceType;
 
@@ -14,7 +16,9 @@ pub(super) fn prerequisite_steps(cluster: &Cluster) -> Vec<Step> {
         node_port_range_step(cluster),
         namespace_step(cluster),
         pull_secrets_step(cluster),
+        zones_step(cluster),
         storage_class_step(cluster),
+        Some(volume_size_step(cluster)),
         store_directories_step(cluster),
         acl_secrets_step(cluster),
         certificate_step(cluster),
@@ -37,6 +41,44 @@ fn node_port_range_step(cluster: &Cluster) -> Option<Step> {
     let range = &cluster.external.node_port_range;
     let flag = format!("--service-node-port-range={}-{}", range.first, range.last);
     node_ports::needs_other_range(cluster).then(|| prerequisite_step(description, &[], flag))
+}
+
+fn zones_step(cluster: &Cluster) -> Option<Step> {
+    let description = Localized(
+        "Check that the nodes are labelled with {} zones; otherwise Pods stay Pending",
+        "确认节点的标签中有 {} 个可用区，否则 Pod 会一直处于 Pending",
+    );
+    let zones = cluster.zones()?.to_string();
+    Some(prerequisite_step(description, &[&zones], format!("kubectl get nodes -L {ZONE_LABEL}")))
+}
+
+/// Returns the step that states how much traffic the volumes hold. If the volume size is unknown, the step states the
+/// disk space that the expected traffic needs instead.
+fn volume_size_step(cluster: &Cluster) -> Step {
+    /// The rate that the step assumes if the values set no `traffic`.
+    const EXAMPLE_MESSAGES_PER_SECOND: u32 = 100;
+    let (retention, persistence) = (Retention::new(cluster), &cluster.brokers.persistence);
+    let description = if retention.is_volume_size_known {
+        Localized(
+            "Check the volume size: {} keeps messages for {} hours at up to {} messages of {} per second. At a higher \
+             rate (`traffic`), even unconsumed messages are deleted earlier",
+            "确认卷的大小：{} 的卷要保留消息 {} 小时，每秒最多写入 {} 条 {} 的消息。速率（`traffic`）更高时，未消费的消息也会被提前删除",
+        )
+    } else {
+        Localized(
+            "Check the nodes' disks: each broker needs {} to keep messages for {} hours at {} messages of {} per \
+             second (`traffic`)",
+            "确认节点的磁盘：每个 Broker 需要 {}，才能保留消息 {} 小时（按 `traffic` 为每秒 {} 条 {} 的消息计）",
+        )
+    };
+    let (size, rate) = if retention.is_volume_size_known {
+        (persistence.size.to_string(), cluster.max_messages_per_second())
+    } else {
+        let rate = cluster.messages_per_second().unwrap_or(EXAMPLE_MESSAGES_PER_SECOND);
+        (format!("{}Gi", retention.recommended_gibibytes(cluster.broker_bytes_per_second(rate))), rate.into())
+    };
+    let message_size = persistence.traffic.as_ref().map_or("1Ki", |traffic| traffic.size.as_str());
+    prerequisite_step(description, &[&size, &retention.hours.to_string(), &rate.to_string(), message_size], "")
 }
 
 /// Returns the step that creates the namespace, which must exist before the Secrets are created in it.

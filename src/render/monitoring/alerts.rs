@@ -1,8 +1,7 @@
 //! The Prometheus alerts. Each alert is actionable and has a runbook section in docs/metrics.md.
 
-use super::{QueryBuilder, controller_container};
+use super::{QueryBuilder, controller_container, retention};
 use crate::cluster::{BrokerGroup, Cluster, Role, naming};
-use crate::render::broker_config::config_number;
 use crate::render::objects::CLAIM_TEMPLATE_NAME;
 use crate::values::PersistenceType;
 use crate::values::schema::format;
@@ -33,6 +32,7 @@ pub(in crate::render) fn for_cluster(cluster: &Cluster) -> Vec<Alert> {
     }
     alerts.push(sends_rejected_alert(cluster, &queries));
     alerts.extend(disk_almost_full_alert(cluster));
+    alerts.extend(retention::alerts(cluster, &queries));
     alerts.extend(consumer_lag_alert(cluster, &queries));
     alerts.extend(no_consumers_alert(cluster, &queries));
     alerts.extend(proxies_failing_alert(cluster, &queries));
@@ -157,7 +157,7 @@ pub(super) fn disk_usage_query(cluster: &Cluster) -> Option<String> {
 fn disk_almost_full_alert(cluster: &Cluster) -> Option<Alert> {
     let (default, min, max) = DISK_FULL_PERCENT_BOUNDS;
     let full_percent =
-        config_number(cluster, "diskSpaceWarningLevelRatio").map_or(default, |ratio| ratio.clamp(min, max));
+        cluster.brokers.config_number("diskSpaceWarningLevelRatio").map_or(default, |ratio| ratio.clamp(min, max));
     let broker = naming::pod(&naming::broker_group(&cluster.release.name, 0), 0);
     let directory = cluster.groups.first().map_or("/", |group| &group.store_path);
     disk_usage_query(cluster).map(|usage| Alert {
@@ -259,7 +259,7 @@ fn controllers_missing_alert(cluster: &Cluster, queries: &QueryBuilder) -> Optio
     })
 }
 
-fn kubectl_prefix(cluster: &Cluster) -> String {
+pub(super) fn kubectl_prefix(cluster: &Cluster) -> String {
     format!("kubectl -n {}", cluster.release.namespace)
 }
 
@@ -277,7 +277,7 @@ fn logs_command(cluster: &Cluster) -> String {
 }
 
 /// Returns the command that runs `mqadmin` in the toolbox. Without a toolbox, returns the command that lists the Pods.
-fn mqadmin_command(cluster: &Cluster, command: &str) -> String {
+pub(super) fn mqadmin_command(cluster: &Cluster, command: &str) -> String {
     if cluster.toolbox.is_none() {
         return pods_command(cluster);
     }

@@ -17,6 +17,7 @@
 
 pub(super) mod alerts;
 pub(super) mod dashboard;
+mod retention;
 
 use super::Component;
 use crate::cluster::{Cluster, Role, naming};

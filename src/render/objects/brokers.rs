@@ -58,6 +58,9 @@ fn render_group(
     files.push(logback.clone());
     files.extend(cluster.acl.iter().map(|acl| credentials::users_file(acl)));
     let checksum = network::checksum_annotation(&files);
+    if let Some(line) = broker_config::deletion_batch_line(cluster) {
+        files.iter_mut().take(group.members.len()).for_each(|file| file.text.push_str(&line));
+    }
     files.extend(cluster.has_broker_agent().then(|| agent::probe_wrapper_script(cluster, Role::Broker, "broker.sh")));
     renderer.emit(network::config_map(Metadata::new(cluster, component, config_map_name(cluster, name)), files)?)?;
     renderer.emit(network::headless_service(

@@ -15,6 +15,7 @@ mod metrics;
 mod monitoring;
 mod namesrv;
 mod network;
+mod placement;
 mod pod;
 mod policies;
 mod probe;

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use minijinja::{Value, context};
 
-use super::metadata::{StringMap, pod_labels, selector, string_map_subtree, string_map_yaml};
+use super::metadata::{StringMap, pod_labels, selector, string_map_subtree};
 use super::network::Port;
 use super::probe::{ProbeHandler, ProbeHandlers, ProbeTiming, ProbeTimings, exec_action, probe};
-use super::{agent, credentials, joined, tls, wait_for_dns};
+use super::{agent, credentials, joined, placement, tls, wait_for_dns};
 use crate::cluster::{Advertised, BrokerGroup, Cluster, Fact, Process, Resources, Role};
 use crate::k8s::Quantity;
 use crate::render::Component;
@@ -57,7 +57,8 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
     let pull_secrets = cluster.image.pull_secrets.iter().map(|name| mapping([("name", name.as_str().into())]));
     let account = &workload.service_account;
     let is_on_host_network = is_broker && cluster.external.is_on_host_network();
-    let affinity = anti_affinity(settings.anti_affinity, selector(cluster, settings.component));
+    let affinity = placement::anti_affinity(settings.anti_affinity, selector(cluster, settings.component));
+    let zone_spread = placement::zone_spread(settings.process, selector(cluster, settings.component));
     context! {
         labels => string_map_subtree(labels),
         annotations => string_map_subtree(annotations),
@@ -70,7 +71,7 @@ pub(super) fn pod_context(cluster: &Cluster, settings: PodSettings<'_>) -> Value
         node_selector => string_map_subtree(&workload.node_selector),
         affinity => subtree(merge(affinity, &workload.affinity.value, ListMerge::Concatenate)),
         tolerations => list_subtree(&workload.tolerations),
-        topology_spread => list_subtree(&workload.topology_spread),
+        topology_spread => subtree(sequence(yaml_values(&workload.topology_spread).chain(zone_spread))),
         host_network => subtree(if is_on_host_network { true.into() } else { yaml::Value::Null }),
         // By default, a Pod on the host network uses the node's resolver, which cannot resolve cluster DNS names.
         dns_policy => subtree(if is_on_host_network { "ClusterFirstWithHostNet" } else { "" }),
@@ -115,23 +116,6 @@ fn host_aliases(cluster: &Cluster, component: Component) -> Value {
         mapping([("ip", address.into()), ("hostnames", sequence(hostnames))])
     };
     subtree(sequence(aliases.into_iter().map(alias)))
-}
-
-/// Returns the Pod anti-affinity that spreads the selected Pods across nodes.
-fn anti_affinity(kind: AntiAffinity, selector: StringMap) -> yaml::Value {
-    let term = mapping([
-        ("topologyKey", "kubernetes.io/hostname".into()),
-        ("labelSelector", mapping([("matchLabels", string_map_yaml(selector))])),
-    ]);
-    let rule = match kind {
-        AntiAffinity::None => return mapping::<&str>([]),
-        AntiAffinity::Required => ("requiredDuringSchedulingIgnoredDuringExecution", sequence([term])),
-        AntiAffinity::Preferred => {
-            let weighted = mapping([("weight", yaml::Value::Int(100)), ("podAffinityTerm", term)]);
-            ("preferredDuringSchedulingIgnoredDuringExecution", sequence([weighted]))
-        }
-    };
-    mapping([("podAntiAffinity", mapping([rule]))])
 }
 
 /// The container settings that differ between components. An empty field keeps the image's default.

@@ -13,7 +13,7 @@ use super::{Object, ObjectRenderer, agent, credentials, disruption_budget, netwo
 use crate::cluster::{Cluster, Proxies, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
-use crate::render::broker_config::{OFFSET_QUERY_ALLOWLIST, config_number};
+use crate::render::broker_config::OFFSET_QUERY_ALLOWLIST;
 use crate::render::builtin_metrics::BuiltinMetrics;
 use crate::render::subtree::{port_or_null, subtree};
 use crate::rocketmq::ports;
@@ -70,7 +70,10 @@ fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
         }
         settings.extend(tls::proxy_settings(cluster));
         settings.extend(
-            config_number(cluster, MAX_MESSAGE_SIZE_KEY).map(|bytes| (MAX_MESSAGE_SIZE_KEY.to_owned(), bytes.into())),
+            cluster
+                .brokers
+                .config_number(MAX_MESSAGE_SIZE_KEY)
+                .map(|bytes| (MAX_MESSAGE_SIZE_KEY.to_owned(), bytes.into())),
         );
     }
     for (key, value) in BuiltinMetrics::new(cluster).settings() {

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::common::{JVM_OPTIONS_FIELD, Workload, heap_field, limits_field, requests_field, resources_field};
+use crate::diagnostic::fact::Fact;
 use crate::k8s::Quantity;
 use crate::values::schema::{Field, Kind, format};
 use crate::values::{Acknowledge, AntiAffinity, OnConfigChange, PersistenceType, StringMap};
@@ -107,22 +108,38 @@ const DIRECT_MEMORY_FIELD: Field = Field::new(
 section! {
     /// The storage for a broker's message store.
     #[expect(rustdoc::broken_intra_doc_links, reason = "`nodes[i]` in a description is not a link")]
-    Persistence;
+    Persistence {
+        /// This is the top-level `traffic`. `cluster::resolve` sets it.
+        #[doc(hidden)]
+        #[serde(skip)]
+        traffic: Option<Fact<Traffic>>
+    };
     "type" r#type: PersistenceType = Kind::Choice { default: "claim", words: PersistenceType::NAMES },
         "The volume type. `claim`: a PVC from a StorageClass. `local`: replica i uses a directory on nodes[i] and is \
          pinned to that node. `hostPath`: a directory on whichever node runs the Pod. `emptyDir`: all data is lost \
          when the Pod is deleted.",
         "卷类型。`claim`：通过存储类创建 PVC。`local`：第 i 个副本使用 nodes[i] 上的目录，Pod 固定在该节点。`hostPath`：使用 Pod 所在节点的目录。`emptyDir`：Pod 删除后数据全部丢失。";
     "size" size: Quantity = Kind::Amount { default: "20Gi", format: &format::SIZE },
-        "The size of each broker's volume. Allow 1.5 times the data that its broker group receives during the \
-         retention period (`fileReservedTime`, 72 hours by default).",
-        "每个 Broker 的卷大小。建议取该组在保留期（`fileReservedTime`，默认 72 小时）内写入量的 1.5 倍。";
+        "The size of each broker's volume. At 85% usage, a broker deletes its oldest messages, even unconsumed ones. \
+         Set `traffic` to calculate the size that you need.",
+        "每个 Broker 的卷大小。使用率达到 85% 时，Broker 会删除最早的消息，包括未消费的。设置 `traffic` 可算出所需的大小。";
     "storageClass" storage_class: String = Kind::optional_text(&format::NAME),
         "The StorageClass of the PVCs. If empty, the default StorageClass is used.",
         "卷使用的存储类。留空则用默认存储类。";
     "path" path: String = Kind::text("/var/lib/rocketmq", &format::ABSOLUTE_PATH),
         "The base directory on the node for `local` and `hostPath` volumes. Each Pod gets its own subdirectory.",
         "`local` 和 `hostPath` 在节点上的目录；每个 Pod 在其下有独立的子目录。";
+}
+
+section! {
+    /// The expected load, from which `rmq` calculates the effective retention.
+    Traffic;
+    "perSecond" per_second: Option<u32> = Kind::Number { default: None, min: 1, max: 10_000_000 },
+        "The number of messages per second that all producers send together, averaged over the retention period.",
+        "所有生产者合计每秒发送的消息数，取保留期内的平均值。";
+    "size" size: Quantity = Kind::Amount { default: "1Ki", format: &format::MESSAGE_SIZE },
+        "The average size of a message body, after any compression by the client.",
+        "消息体的平均大小，按客户端压缩之后计。";
 }
 
 section! {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::diagnostic::fact::Fact;
 use crate::k8s::Quantity;
 use crate::values::StringMap;
 use crate::values::schema::{Field, Fragment, Kind, format};
@@ -22,7 +23,11 @@ section! {
     Workload {
         resources: Resources,
         #[serde(default, skip_serializing_if = "Option::is_none")]
-        probes: Option<Probes>
+        probes: Option<Probes>,
+        /// This is the top-level `zones`, if it applies to the component. `cluster::resolve` sets it.
+        #[doc(hidden)]
+        #[serde(skip)]
+        zones: Option<Fact<u32>>
     };
     "labels" labels: StringMap = LABELS_KIND,
         "Extra labels for the component's objects and Pods.",
@@ -43,10 +48,9 @@ section! {
         "Affinity rules for the Pods (`spec.affinity`), added to those that `rmq` generates.",
         "额外的亲和性，写法同 Pod 的 `spec.affinity`。`rmq` 生成的规则会保留。";
     "topologySpread" topology_spread: Vec<Node> = Kind::Objects(Fragment::TopologySpreadConstraints),
-        "Topology spread constraints for the Pods (`spec.topologySpreadConstraints`), for example across zones. A \
-         constraint has no effect without a `labelSelector`: match the labels `app.kubernetes.io/instance` and \
-         `app.kubernetes.io/component`, and for brokers add `matchLabelKeys: [rmq.dev/group]`.",
-        "Pod 的拓扑分布约束（`spec.topologySpreadConstraints`），例如按可用区分布。没有 `labelSelector` 的约束不起作用：请匹配标签 `app.kubernetes.io/instance` 和 `app.kubernetes.io/component`，Broker 还需加上 `matchLabelKeys: [rmq.dev/group]`。";
+        "Extra topology spread constraints for the Pods (`spec.topologySpreadConstraints`). Each needs a \
+         `labelSelector`. To spread the Pods across zones, set `zones` instead.",
+        "Pod 的额外拓扑分布约束（`spec.topologySpreadConstraints`），每条都须带 `labelSelector`。要跨可用区分布，请改用 `zones`。";
     "priorityClassName" priority_class_name: String = Kind::optional_text(&format::NAME),
         "The PriorityClass of the Pods. If empty, the default priority applies.",
         "Pod 的 PriorityClass。留空则使用默认优先级。";

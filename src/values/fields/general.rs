@@ -4,7 +4,7 @@ use super::common::{AGENT_RESOURCES, MQADMIN_RESOURCES, PROBES_FIELD, SMALL_RESO
 use super::patches::PATCH_FIELDS;
 use super::{
     Acl, Broker, COMMON, Console, ConsumerGroup, Controller, Dns, External, Logs, Metrics, Namesrv, NetworkPolicy,
-    Proxy, SmokeTest, Tls, Toolbox, Topic, TopicsJob,
+    Proxy, SmokeTest, Tls, Toolbox, Topic, TopicsJob, Traffic,
 };
 use crate::values::schema::{Kind, format};
 use crate::values::{Mode, PullPolicy};
@@ -64,6 +64,15 @@ section! {
         "An ordered list of Kubernetes nodes: replica i of each broker group is assigned to node i. Required for \
          local volumes, and for external clients that connect through nodes.",
         "按顺序列出 Kubernetes 节点：每个 Broker 组的第 i 个副本对应第 i 个节点。使用本地卷，或集群外的客户端经由节点连接时，必须设置。";
+    "zones" zones: Option<u32> = Kind::Number { default: None, min: 2, max: 9 },
+        "The number of availability zones to spread the brokers of each group, the controllers, the name servers and \
+         the proxies across. Surviving a zone outage requires 3. If unset, zones are ignored. Existing volumes stay \
+         in their zone: see docs/guides/zones.md.",
+        "可用区的数量：每组的 Broker、控制器、NameServer 和 Proxy 会分散到这些可用区。容忍一个可用区故障需要 3 个。不设置则不考虑可用区。已有的卷仍留在原可用区：见 docs/zh/guides/zones.md。";
+    "traffic" traffic: Traffic = Kind::Section(&[Traffic::FIELDS]),
+        "The expected load. `rmq` warns if the volumes cannot hold it for the whole retention period. It does not \
+         change the manifests. See docs/sizing.md.",
+        "预期的负载。如果卷容纳不下整个保留期的消息，`rmq` 会给出警告。它不改变清单：见 docs/zh/sizing.md。";
     "namesrv" namesrv: Namesrv = Kind::Section(&[Namesrv::FIELDS, SMALL_RESOURCES, PROBES_FIELD, COMMON]),
         "The name servers, which clients query to find brokers.",
         "NameServer（路由注册中心）：客户端从这里得知 Broker 的地址。";

@@ -6,14 +6,15 @@
 /// secret. Users see both descriptions.
 ///
 /// A struct field in braces after the section's name gets no entry in `FIELDS`. Components declare their shared
-/// `workload` field this way.
+/// `workload` field this way. It also carries cluster-wide settings into [`Cluster`](crate::cluster::Cluster), whose
+/// own structs are released and cannot gain fields.
 ///
 /// A line `+ entry;` adds an entry to `FIELDS` without a struct field. Components declare `resources` this way, because
 /// its defaults differ per component.
 macro_rules! section {
     (
         $(#[$attribute:meta])+
-        $name:ident $({ $($(#[$serde:meta])? $shared:ident: $shared_type:ty),+ })?;
+        $name:ident $({ $($(#[$serde:meta])* $shared:ident: $shared_type:ty),+ })?;
         $(
             $key:literal $field:ident: $type:ty = $kind:expr, $doc:literal, $doc_zh:literal $(, $mark:ident)?;
             $(+ $row:expr;)?
@@ -23,7 +24,7 @@ macro_rules! section {
         #[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
         pub struct $name {
             $(#[doc = $doc] #[serde(rename = $key)] pub $field: $type,)*
-            $($(#[doc = "Fields shared by several components."] $(#[$serde])? pub $shared: $shared_type,)+)?
+            $($(#[doc = "Settings that have no row of their own in this section."] $(#[$serde])* pub $shared: $shared_type,)+)?
         }
 
         impl $name {

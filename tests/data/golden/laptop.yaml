@@ -607,6 +607,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=1
   rocketmq-broker-1.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -643,6 +644,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=1
   rocketmq-broker-2.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -679,6 +681,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=1
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>

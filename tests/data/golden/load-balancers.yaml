@@ -664,6 +664,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rocketmq-broker-1.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -700,6 +701,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rocketmq-broker-2.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -736,6 +738,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>

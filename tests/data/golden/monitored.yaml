@@ -636,6 +636,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rocketmq-broker-1.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -672,6 +673,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rocketmq-broker-2.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -708,6 +710,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -1661,6 +1664,45 @@ spec:
         summary_zh: "{{ $labels.persistentvolumeclaim }} 已用 {{ $value | humanizePercentage }}：达到 90% 时 Broker 不再接收消息。"
         command: "kubectl -n default exec rocketmq-broker-0 -- df -h /home/rocketmq/store"
         runbook: "docs/metrics.md, RocketMQDiskAlmostFull"
+    - alert: RocketMQUnconsumedNearDeletion
+      expr: |-
+        max by (consumer_group, topic) (
+          rocketmq_consumer_lag_latency_milliseconds{job="default/rocketmq", is_retry="false", is_system="false"}
+          > on (pod) group_left () 0.71 * max by (pod) (clamp_max(rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"}, 259200000))
+          and on (pod) (rate(rocketmq_pop_buffer_scan_time_consume_milliseconds_count{job="default/rocketmq"}[120s]) > 0)
+          and on (pod) (rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"} > 184032000
+          or resets(rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"}[6h]) > 0
+          or label_replace(kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} / (kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} + kubelet_volume_stats_available_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"}) > 0.70, "pod", "$1", "persistentvolumeclaim", "store-(.*)"))
+        ) / 1000
+      for: 1m
+      labels:
+        severity: critical
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "Consumer group {{ $labels.consumer_group }} is about to lose messages of topic {{ $labels.topic }}: the broker will soon delete them unconsumed."
+        summary_zh: "消费组 {{ $labels.consumer_group }} 即将丢失主题 {{ $labels.topic }} 的消息：它们尚未消费，很快会被 Broker 删除。"
+        command: "kubectl -n default exec deploy/rocketmq-toolbox -- sh mqadmin consumerProgress"
+        runbook: "docs/metrics.md, RocketMQUnconsumedNearDeletion"
+    - alert: RocketMQRetentionShort
+      expr: |-
+        min by (node_id) (
+          rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"}
+          and on (pod) (rate(rocketmq_pop_buffer_scan_time_consume_milliseconds_count{job="default/rocketmq"}[120s]) > 0)
+          and on (pod) (resets(rocketmq_storage_message_reserve_time_milliseconds{job="default/rocketmq"}[6h]) > 0
+          or label_replace(kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} / (kubelet_volume_stats_used_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"} + kubelet_volume_stats_available_bytes{namespace="default", persistentvolumeclaim=~"store-rocketmq-broker(-g[0-9]+)?-[0-9]+"}) > 0.70, "pod", "$1", "persistentvolumeclaim", "store-(.*)"))
+        ) / 1000
+        < 129600
+      for: 1m
+      labels:
+        severity: warning
+        namespace: default
+        rocketmq: rocketmq
+      annotations:
+        summary: "The volumes of broker group {{ $labels.node_id }} are too small for the retention of 72 hours: the oldest message is {{ $value | humanizeDuration }} old."
+        summary_zh: "Broker 组 {{ $labels.node_id }} 的卷容纳不下 72 小时的保留期：最早的消息只保存了 {{ $value | humanizeDuration }}。"
+        command: "kubectl -n default get pvc"
+        runbook: "docs/metrics.md, RocketMQRetentionShort"
     - alert: RocketMQConsumersBehind
       expr: |-
         max by (consumer_group, topic) (

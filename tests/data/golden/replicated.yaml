@@ -316,6 +316,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rocketmq-broker-1.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -344,6 +345,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rocketmq-broker-2.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -372,6 +374,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -765,6 +768,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rocketmq-broker-g1-1.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker-g1
@@ -793,6 +797,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rocketmq-broker-g1-2.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker-g1
@@ -821,6 +826,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>

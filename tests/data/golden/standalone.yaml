@@ -312,6 +312,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -619,6 +620,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>

@@ -636,6 +636,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rocketmq-broker-1.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -672,6 +673,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rocketmq-broker-2.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker
@@ -708,6 +710,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -1116,6 +1119,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rocketmq-broker-g1-1.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker-g1
@@ -1152,6 +1156,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rocketmq-broker-g1-2.conf: |
     brokerClusterName=DefaultCluster
     brokerName=rocketmq-broker-g1
@@ -1188,6 +1193,7 @@ data:
     timerFlushIntervalMs=5000
     transactionMetricFlushInterval=3000
     waitTimeMillsInSendQueue=1000
+    deleteFileBatchMax=2
   rmq.broker.logback.xml: |
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>

@@ -37,6 +37,11 @@ impl Inventory {
             || !self.workloads.is_empty() && has(&self.services, document, |service| &service.place)
     }
 
+    /// Returns the number of RocketMQ Pods that `selector` matches in the namespace of `workload`.
+    pub(in crate::analysis::discovery) fn count_pods_matching(&self, workload: &Workload, selector: &Selector) -> u32 {
+        self.index().count_selected_pods(self, workload, selector).pods
+    }
+
     /// Returns the components of the workload at this position in the input.
     pub fn components_at<'a>(
         &'a self,

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{BrokerGroups, ModelBuilder};
 use crate::analysis::discovery::live::{self, LivePod};
+use crate::analysis::discovery::zones::ZoneRuleResolver;
 use crate::analysis::discovery::{Inventory, Workload};
 use crate::analysis::survival::{Assumption, AssumptionKind, Setup, Status, UnreadyPodCount};
 use crate::cluster::Role;
@@ -80,6 +81,7 @@ struct StatusReader<'a> {
     /// Maps the model's `NAME-ORDINAL` Pod names to live Pod names. Holds only names that differ, as in a Deployment.
     live_names: BTreeMap<String, String>,
     seen_pod_names: BTreeSet<String>,
+    zone_rules: ZoneRuleResolver,
     status: Status,
 }
 
@@ -100,6 +102,7 @@ impl<'a> StatusReader<'a> {
             unready_nodes: nodes.iter().filter(|node| !node.is_ready).map(|node| node.name.as_str()).collect(),
             live_names: BTreeMap::new(),
             seen_pod_names: BTreeSet::new(),
+            zone_rules: ZoneRuleResolver::default(),
             status: Status { nodes: nodes.clone(), ..Status::default() },
         }
     }
@@ -124,9 +127,10 @@ impl<'a> StatusReader<'a> {
         ordinals.map(|_| owned.next()).collect()
     }
 
-    /// Records the node and the readiness of each Pod of a workload in `status`.
+    /// Records the node, the zone rule and the readiness of each Pod of a workload in `status`.
     fn add_workload(&mut self, workload: &Workload) {
         let (mut candidates, mut known_unready) = (Vec::new(), 0);
+        let zone_rule = self.zone_rules.resolve(self.inventory, workload);
         for (ordinal, pod) in (0..).zip(self.pods_of(workload)) {
             let ordinal_name = workload.pod_name(ordinal);
             // The model identifies Pods by name only. If two namespaces have a Pod of the same name, leave its node
@@ -139,6 +143,10 @@ impl<'a> StatusReader<'a> {
             match pod.and_then(|pod| pod.node.clone()).filter(|_| is_unique) {
                 Some(node) => self.status.placement.insert(name.clone(), node),
                 None => self.status.placement.remove(&name),
+            };
+            match zone_rule.clone().filter(|_| is_unique) {
+                Some(rule) => self.status.zone_rules.insert(name.clone(), rule),
+                None => self.status.zone_rules.remove(&name),
             };
             if pod.is_some_and(|pod| self.is_down(pod)) {
                 known_unready += usize::from(pod.is_some_and(|pod| pod.is_ready == Some(false)));

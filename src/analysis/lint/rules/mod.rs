@@ -91,6 +91,8 @@ rules! {
     rollout_stuck
     broker_in_deployment
     probe_kills_recovery
+    zone_count
+    spread_without_selector
     // 4xx: Replication and version requirements
     raft_group_size
     peers_mismatch
@@ -136,6 +138,8 @@ rules! {
     store_shared
     store_not_writable
     timer_message_loss
+    retention_exceeds_volume
+    large_deletion_batch
     // 7xx: Security
     console_without_login
     password_in_config

@@ -83,6 +83,18 @@ pub(super) fn parse_node(answer: &str, existing_nodes: &[(String, String)]) -> R
     Ok((node, address))
 }
 
+/// Parses the number of zones. An empty answer leaves `zones` unset.
+pub(super) fn parse_zones(answer: &str) -> Result<Option<u32>, InvalidAnswer> {
+    match answer.parse() {
+        _ if answer.is_empty() => Ok(None),
+        Ok(zones @ 2..=9) => Ok(Some(zones)),
+        _ => reject(
+            msg!("expected a number of zones from 2 to 9, found `{}`", answer),
+            "use 3 to survive a zone outage, or give no value for a single zone",
+        ),
+    }
+}
+
 /// Parses a registry. An empty answer selects the public registries.
 pub(in crate::cli::commands) fn parse_registry(answer: &str) -> Result<String, InvalidAnswer> {
     if answer.is_empty() { Ok(String::new()) } else { validate_format(answer.trim_end_matches('/'), &REGISTRY) }

@@ -49,6 +49,7 @@ fn define(command: Command) -> Command {
         option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
         choice("mode", "MODE", Mode::NAMES, mode),
         repeatable_option("node", "NAME=ADDRESS", node),
+        option("zones", "COUNT", "Number of availability zones to spread the Pods across, e.g. 3; default: none"),
         option("registry", "REGISTRY", "Registry to pull all images from, e.g. registry.example:5000"),
         choice("storage", "TYPE", &["claim", "local"], storage),
         option("storage-class", "CLASS", "StorageClass for the PVCs"),
@@ -77,9 +78,10 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         io::ensure_absent(path, "choose another file name, or use `--force` to overwrite the file")?;
     }
     let mut terminal = Terminal;
-    let prompter = io::is_interactive().then_some(&mut terminal as &mut dyn Prompter);
-    let starter = collect_answers(matches, prompter, session)?;
-    let text = values::starter(&starter);
+    let is_interactive = io::is_interactive();
+    let starter = collect_answers(matches, is_interactive.then_some(&mut terminal), session)?;
+    let zones = collect_zones(matches, is_interactive.then_some(&mut terminal), starter.mode)?;
+    let text = values::starter_with_zones(&starter, zones);
     check_values_render(&text, &starter, session)?;
     let Some(path) = file else { return io::write_stdout(&text) };
     if is_forced { io::overwrite_file(path, &text) } else { io::write_new_file(path, &text) }?;
@@ -142,6 +144,26 @@ fn collect_answers(
     let language = string_arg(matches, "lang").and_then(Language::parse).unwrap_or_else(io::language);
     let file = output_file(matches).map_or("values.yaml".to_owned(), |path| shell_quote(&path.display().to_string()));
     Ok(Starter { language, name, namespace, file, mode, nodes, registry, storage, external, schema })
+}
+
+/// Returns the number of zones from `--zones`, or prompts for it.
+///
+/// There is no prompt for a cluster without replicas. There is also none if flags answer all other prompts, so that
+/// such a command line never waits for input.
+fn collect_zones(
+    matches: &ArgMatches,
+    prompter: Option<&mut dyn Prompter>,
+    mode: Mode,
+) -> Result<Option<u32>, Diagnostics> {
+    let is_given = |name| string_arg(matches, name).is_some();
+    let has_other_prompts = !is_given("mode")
+        || !is_given("registry")
+        || string_args(matches, "node").is_empty()
+        || storage_from_flags(matches)?.is_none();
+    match (string_arg(matches, "zones"), prompter) {
+        (None, Some(prompter)) if has_other_prompts && mode != Mode::Standalone => prompt::ask_zones(prompter),
+        (given, _) => Ok(answer::parse_zones(given.unwrap_or_default())?),
+    }
 }
 
 /// Returns the storage that `--storage`, `--storage-class` and `--path` select; `None` if none of them is given.

@@ -81,6 +81,11 @@ pub(super) fn ask_registry(prompter: &mut dyn Prompter) -> Result<String, Diagno
     )
 }
 
+pub(super) fn ask_zones(prompter: &mut dyn Prompter) -> Result<Option<u32>, Diagnostics> {
+    let prompt = msg!("Availability zones to spread the Pods across; 3 survive a zone outage (leave empty for none):");
+    ask_until_valid(prompter, "\n", &prompt, answer::parse_zones)
+}
+
 /// Asks for the storage. Local storage is offered only if the user has named nodes.
 pub(super) fn ask_storage(prompter: &mut dyn Prompter, has_nodes: bool) -> Result<Storage, Diagnostics> {
     let prompt =

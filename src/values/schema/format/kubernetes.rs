@@ -72,6 +72,23 @@ pub const SIZE: Format = Format {
     check: check_size,
 };
 
+/// The size of a message body.
+pub(crate) const MESSAGE_SIZE: Format = Format {
+    expected: "a size from 1 byte to 1Gi",
+    help: "use a number of bytes, optionally with a unit suffix: `512`, `1Ki` or `2Mi`",
+    pattern: QUANTITY.pattern,
+    check: check_message_size,
+};
+
+fn check_message_size(text: &str) -> Result<(), FormatError> {
+    if text.ends_with(['B', 'b', 'K']) {
+        return Err(FormatError::Because("use the suffix `Ki` or `Mi`, such as `1Ki`; a bare number means bytes"));
+    }
+    check_quantity(text)?;
+    let is_in_range = |size: Quantity| size.milli() >= 1000 && size.units() <= 1 << 30;
+    require(!text.ends_with('m') && Quantity::parse(text).is_some_and(is_in_range))
+}
+
 fn check_quantity(text: &str) -> Result<(), FormatError> {
     if Quantity::parse(text).is_some() {
         return Ok(());

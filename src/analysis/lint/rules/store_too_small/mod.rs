@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 use super::{Check, LintContext, ModelCheck, Rule};
 use crate::analysis::lint::shared::memory::format_size;
 use crate::cluster::model::{Model, ModelSource};
+use crate::cluster::retention::DEFAULT_FILE_BYTES;
 use crate::cluster::{ConfigEntry, Fact, Role};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
 use crate::values::PersistenceType;
@@ -25,9 +26,6 @@ pub(super) const RULE: Rule = Rule {
 /// The minimum PVC size, measured in commit log files. The PVC must hold the current file, which RocketMQ never
 /// deletes, and one file that consumers still read. The consume queues and the index take the space of a third.
 const MIN_COMMIT_LOG_FILES: u64 = 3;
-
-/// The default of `mappedFileSizeCommitLog`.
-const DEFAULT_COMMIT_LOG_BYTES: u64 = 1 << 30;
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
@@ -63,7 +61,7 @@ fn check_size(source: ModelSource, size: &Fact<u64>, config: &[ConfigEntry]) -> 
 
 fn commit_log_file_size(config: &[ConfigEntry]) -> u64 {
     let entry = config.iter().rfind(|entry| entry.key.value == "mappedFileSizeCommitLog");
-    entry.and_then(|entry| entry.value.trim().parse().ok()).unwrap_or(DEFAULT_COMMIT_LOG_BYTES)
+    entry.and_then(|entry| entry.value.trim().parse().ok()).unwrap_or(DEFAULT_FILE_BYTES)
 }
 
 /// Checks the PVC size of brokers that the RocketMQ Operator manages. The operator builds broker.conf from the

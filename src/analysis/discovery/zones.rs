@@ -1,0 +1,118 @@
+//! Reads the required scheduling rules that determine the zones of a workload's Pods.
+//!
+//! Source: Kubernetes documentation, "Pod Topology Spread Constraints" and "Assigning Pods to Nodes".
+
+use std::collections::BTreeMap;
+
+use super::labels::POD_NAME;
+use super::workload::anti_affinity_selector;
+use super::{Inventory, NodeConstraint, Selector, Workload, pinned, required_anti_affinity};
+use crate::analysis::survival::{ZoneRule, ZoneSpread};
+use crate::k8s::topology::{REGION_LABEL, ZONE_LABEL, counts_no_pods, is_required_zone_spread};
+use crate::k8s::view::PodSpec;
+use crate::yaml::Node;
+
+/// Labels that a controller adds, and that differ between workloads and between their revisions.
+const REVISION_LABELS: [&str; 2] = ["pod-template-hash", "controller-revision-hash"];
+
+/// Labels that differ between the Pods of one StatefulSet.
+const PER_POD_LABELS: [&str; 2] = [POD_NAME, "apps.kubernetes.io/pod-index"];
+
+/// The zone rules of a Pod spec.
+#[derive(Clone, Debug)]
+pub(super) struct ZoneConstraints {
+    /// The zones that the node selector or node affinity allows; empty if it allows all.
+    allowed: Vec<String>,
+    /// The Pod anti-affinity terms, followed by the topology spread constraint.
+    spreads: Vec<SpreadConstraint>,
+}
+
+#[derive(Clone, Debug)]
+struct SpreadConstraint {
+    selector: Selector,
+    match_label_keys: Vec<String>,
+    max_skew: u32,
+    min_domains: u32,
+}
+
+impl ZoneConstraints {
+    pub(super) fn new(spec: PodSpec<'_>) -> Self {
+        let separates_zones =
+            |term: &&Node| matches!(term.get("topologyKey").and_then(Node::as_str), Some(ZONE_LABEL | REGION_LABEL));
+        let terms = required_anti_affinity(Some(spec.node())).iter().filter(separates_zones);
+        let terms = terms.filter_map(anti_affinity_selector).map(|selector| SpreadConstraint {
+            selector,
+            match_label_keys: Vec::new(),
+            max_skew: 1,
+            min_domains: u32::MAX,
+        });
+        let constraint =
+            spec.node().items("topologySpreadConstraints").iter().find(|node| is_required_zone_spread(node));
+        let selected =
+            spec.get("nodeSelector").and_then(|labels| Some(vec![labels.get(ZONE_LABEL)?.scalar_to_string()?]));
+        Self {
+            allowed: selected.or_else(|| pinned::allowed_label_values(spec, &[ZONE_LABEL])).unwrap_or_default(),
+            spreads: terms.chain(constraint.and_then(SpreadConstraint::from_node)).collect(),
+        }
+    }
+}
+
+impl SpreadConstraint {
+    /// Reads a topology spread constraint. Returns `None` if it is invalid or spreads nothing.
+    fn from_node(constraint: &Node) -> Option<Self> {
+        let number =
+            |field| constraint.get(field)?.scalar_to_string()?.parse::<u32>().ok().filter(|number| *number > 0);
+        let keys = constraint.items("matchLabelKeys").iter().filter_map(Node::as_str);
+        if counts_no_pods(constraint) || keys.clone().any(|key| PER_POD_LABELS.contains(&key)) {
+            return None;
+        }
+        Some(Self {
+            selector: Selector::from_node(constraint.get("labelSelector")?)?,
+            match_label_keys: keys.map(str::to_owned).collect(),
+            max_skew: number("maxSkew")?,
+            min_domains: number("minDomains").unwrap_or(1),
+        })
+    }
+}
+
+/// Resolves the zone rules of workloads. Workloads with the same constraint get the same [`ZoneSpread`].
+#[derive(Default)]
+pub(super) struct ZoneRuleResolver {
+    spreads: BTreeMap<String, ZoneSpread>,
+}
+
+impl ZoneRuleResolver {
+    /// Returns the rule for the Pods of a workload, or `None` if they can run in any zone together.
+    pub(super) fn resolve(&mut self, inventory: &Inventory, workload: &Workload) -> Option<ZoneRule> {
+        let ZoneConstraints { allowed, spreads } = inventory.zone_constraints(workload)?;
+        // A constraint spreads only the Pods that it selects.
+        let constraint = spreads.iter().find(|constraint| constraint.selector.matches(&workload.labels));
+        let spread = constraint.map(|constraint| self.resolve_spread(inventory, workload, constraint));
+        let has_node_constraint = workload.nodes == NodeConstraint::Chosen;
+        (spread.is_some() || !allowed.is_empty()).then(|| ZoneRule {
+            allowed: allowed.clone(),
+            has_node_constraint,
+            spread,
+        })
+    }
+
+    fn resolve_spread(
+        &mut self,
+        inventory: &Inventory,
+        workload: &Workload,
+        constraint: &SpreadConstraint,
+    ) -> ZoneSpread {
+        let SpreadConstraint { match_label_keys, max_skew, min_domains, .. } = constraint;
+        let mut selector = constraint.selector.clone();
+        let own_labels = workload.labels.iter().filter(|(key, _)| match_label_keys.contains(key));
+        selector.labels.extend(own_labels.map(|(key, value)| (key.clone(), value.clone())));
+        let is_per_workload = match_label_keys.iter().any(|key| REVISION_LABELS.contains(&key.as_str()));
+        let scope =
+            if is_per_workload { workload.identity.key() } else { format!("{:?}", workload.identity.namespace) };
+        let id = self.spreads.len();
+        *self.spreads.entry(format!("{scope} {selector:?} {max_skew} {min_domains}")).or_insert_with(|| {
+            let selected = if is_per_workload { 0 } else { inventory.count_pods_matching(workload, &selector) };
+            ZoneSpread { id, pods: selected.max(workload.count()), max_skew: *max_skew, min_domains: *min_domains }
+        })
+    }
+}

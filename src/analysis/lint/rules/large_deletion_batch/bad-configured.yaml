@@ -1,0 +1,3 @@
+broker:
+  config:
+    deleteFileBatchMax: 10  # RMQ609

@@ -1,0 +1,1 @@
+mode: dledger  # RMQ609

@@ -1,0 +1,4 @@
+mode: dledger
+broker:
+  persistence:
+    size: 100Gi

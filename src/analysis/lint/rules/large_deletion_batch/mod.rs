@@ -1,0 +1,44 @@
+//! A broker that deletes a large share of its messages at once when its volume fills up.
+//!
+//! Sources: see `cluster::retention`. RocketMQ 4.9.7 and DLedger fix the batch size in `DELETE_FILES_BATCH_MAX`.
+
+use super::{ModelCheck, Rule};
+use crate::cluster::Cluster;
+use crate::cluster::retention::{BATCH_KEY, Retention};
+use crate::diagnostic::{Code, Diagnostics, msg};
+
+pub(crate) const CODE: Code = Code { number: 609, name: "large-deletion-batch" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: Some(ModelCheck::Values(check_values, "the rule checks the batch size that `rmq` derives from values")),
+    manifest_checks: &[],
+    suppresses: &[],
+};
+
+/// The largest share of the stored messages, in percent, that one deletion may remove without a finding.
+const MAX_BATCH_PERCENT: u64 = 25;
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let retention = Retention::new(cluster);
+    let percent = retention.batch_percent();
+    if !retention.is_volume_size_known || retention.batch_files == 1 || percent <= MAX_BATCH_PERCENT {
+        return;
+    }
+    let message = msg!(
+        "at {}% disk usage, a broker deletes {}% of its messages at once, even unconsumed ones",
+        retention.limit_percent,
+        percent
+    );
+    let entry = cluster.brokers.config_entry(BATCH_KEY).filter(|_| retention.is_batch_configurable);
+    diagnostics.push(if let Some(entry) = entry {
+        entry.value.warning(CODE, message).help("remove the key: `rmq` derives it from the volume size")
+    } else {
+        let size = cluster.brokers.claim_size.clone().unwrap_or_else(|| cluster.brokers.persistence.with(0));
+        let size = if size.location.or(size.section).is_some() { size } else { cluster.mode.with(0) };
+        let gibibytes = retention.batch_bytes().saturating_mul(10).div_ceil(1 << 30);
+        size.warning(CODE, message).note("RocketMQ 4.9 and DLedger always delete ten commit log files at once").help(
+            msg!("use a volume of {}Gi, or for a new cluster only, lower `mappedFileSizeCommitLog`", gibibytes),
+        )
+    });
+}

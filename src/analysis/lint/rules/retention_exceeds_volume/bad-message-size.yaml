@@ -1,0 +1,1 @@
+traffic: {perSecond: 1, size: 100Mi}  # RMQ608

@@ -1,0 +1,3 @@
+traffic: {perSecond: 1000}  # RMQ608
+broker:
+  config: {cleanFileForciblyEnable: false}

@@ -1,0 +1,4 @@
+traffic: {perSecond: 1000}  # RMQ608
+broker:
+  config: {mappedFileSizeCommitLog: 1048576}
+  persistence: {size: 460Gi}

@@ -1,0 +1,1 @@
+traffic: {perSecond: 1000, size: 1Ki}  # RMQ608

@@ -1,0 +1,74 @@
+//! A volume that cannot hold the expected `traffic` for the whole retention period.
+//!
+//! Sources: see `cluster::retention`.
+
+use super::{ModelCheck, Rule};
+use crate::cluster::retention::{Retention, approximate_duration};
+use crate::cluster::{Cluster, Fact};
+use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
+use crate::values::Traffic;
+
+pub(crate) const CODE: Code = Code { number: 608, name: "retention-exceeds-volume" };
+
+pub(super) const RULE: Rule = Rule {
+    code: CODE,
+    model_check: Some(ModelCheck::Values(check_values, "manifests do not state the traffic")),
+    manifest_checks: &[],
+    suppresses: &[],
+};
+
+/// The largest volume that the finding recommends, in GiB. The block storage of the major clouds ends at 64 TiB.
+const MAX_VOLUME_GIBIBYTES: u64 = 64 << 10;
+
+fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
+    let (Some(traffic), Some(rate)) = (&cluster.brokers.persistence.traffic, cluster.messages_per_second()) else {
+        return;
+    };
+    let finding = check_message_size(cluster, traffic).or_else(|| check_volume(cluster, traffic, rate));
+    diagnostics.extend(finding.into_iter().collect());
+}
+
+fn check_message_size(cluster: &Cluster, traffic: &Fact<Traffic>) -> Option<Diagnostic> {
+    let limit = cluster.brokers.config_number("maxMessageSize").unwrap_or(4 << 20);
+    (cluster.message_bytes() > u64::from(limit)).then(|| {
+        traffic
+            .warning(CODE, msg!("`traffic.size` is {}, but brokers reject messages above {} bytes", traffic.size, limit))
+            .help("use the size of one message, or raise `broker.config.maxMessageSize`")
+    })
+}
+
+fn check_volume(cluster: &Cluster, traffic: &Fact<Traffic>, rate: u32) -> Option<Diagnostic> {
+    let (retention, bytes_per_second) = (Retention::new(cluster), cluster.broker_bytes_per_second(rate));
+    let needed = retention.recommended_gibibytes(bytes_per_second);
+    if !retention.is_volume_size_known {
+        let message = msg!("the retention is unknown: `hostPath` and `emptyDir` volumes have no fixed size");
+        return Some(traffic.info(CODE, message).help(msg!("provide {}Gi of disk space for each broker", needed)));
+    }
+    let Some(seconds) = retention.shortened_seconds(bytes_per_second) else {
+        return check_deletion_rate(cluster, traffic, bytes_per_second);
+    };
+    let (size, kept) = (&cluster.brokers.persistence.size, approximate_duration(seconds));
+    let deletes_early = cluster.brokers.config_entry("cleanFileForciblyEnable");
+    let message = if deletes_early.is_none_or(|entry| entry.value.eq_ignore_ascii_case("true")) {
+        msg!("a {} volume keeps messages for {}, not {} hours: even unconsumed ones are then deleted", size, kept, retention.hours)
+    } else {
+        msg!("a {} volume fills up within the retention of {} hours: the broker then rejects messages", size, retention.hours)
+    };
+    let help = if needed > MAX_VOLUME_GIBIBYTES {
+        msg!("check `traffic`, add broker groups, or lower `fileReservedTime`: each broker would need {}Ti", needed >> 10)
+    } else {
+        msg!("set `broker.persistence.size: {}Gi`, add broker groups, or lower `fileReservedTime`", needed)
+    };
+    Some(traffic.warning(CODE, message).help(help))
+}
+
+/// Reports traffic that exceeds one deletion batch per `cleanResourceInterval`.
+fn check_deletion_rate(cluster: &Cluster, traffic: &Fact<Traffic>, bytes_per_second: u64) -> Option<Diagnostic> {
+    let interval_ms = cluster.brokers.config_number("cleanResourceInterval").unwrap_or(10_000).max(1);
+    let deleted_per_second = Retention::new(cluster).batch_bytes().saturating_mul(1000) / u64::from(interval_ms);
+    (bytes_per_second > deleted_per_second).then(|| {
+        traffic
+            .warning(CODE, "messages arrive faster than a broker deletes them: its volume fills up")
+            .help("add broker groups, or raise `broker.config.deleteFileBatchMax`")
+    })
+}

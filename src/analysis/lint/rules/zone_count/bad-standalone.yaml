@@ -1,0 +1,2 @@
+mode: standalone
+zones: 3  # RMQ339

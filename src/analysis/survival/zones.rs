@@ -1,0 +1,277 @@
+//! The failure of a zone.
+//!
+//! A zone failure is evaluated as a node failure. This module first decides which Pods can be in the failed zone, and
+//! records that in a copy of the [`Status`]. Each broker group gets its own worst case, which can overstate the effect
+//! on a cluster with several groups, but never understates it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::assessment::AnyZone;
+use super::scenario::{pod_placements, saturating_u32, unschedulable_pods};
+use super::{Assessment, Assumption, AssumptionKind, Failure, Sending, Setup, Status, ZoneRule, ZoneSpread};
+use crate::cluster::model::{Known, PodGroup};
+use crate::collect::CollectOrdered;
+use crate::diagnostic::msg;
+use crate::values::Mode;
+
+/// Placeholders for the nodes inside and outside the failed zone. No real node can have these names.
+const FAILED_NODE: &str = "(failed zone)";
+const HEALTHY_NODE: &str = "(other zone)";
+
+/// The number of zones that is assumed if neither Nodes nor scheduling rules state it.
+const ASSUMED_ZONE_COUNT: u32 = 3;
+
+/// Each zone is evaluated separately, so the number of zones is limited.
+const MAX_ZONES: usize = 64;
+
+impl ZoneSpread {
+    /// Returns the largest number of Pods that the scheduler puts into one zone if it can use `zones` zones.
+    fn max_pods_per_zone(self, zones: u32) -> u64 {
+        // Every other zone has at most `max_skew` fewer Pods than the fullest one.
+        let zones = u64::from(zones.max(self.min_domains).max(1));
+        (u64::from(self.pods) + (zones - 1) * u64::from(self.max_skew)) / zones
+    }
+}
+
+impl Setup {
+    /// Returns the worst-case outcome of the failure of any one zone.
+    ///
+    /// [`Failure`] has no variant for this. Pass the result to the output functions with [`Failure::OneNode`].
+    ///
+    /// # Errors
+    ///
+    /// Returns the reason if the input does not contain enough information to determine the outcome.
+    pub fn assess_any_zone(&self) -> Known<Assessment> {
+        let labelled = self.node_zones();
+        let mut zones = labelled.clone();
+        zones.extend(self.status.zone_rules.values().flat_map(|rule| &rule.allowed).map(String::as_str));
+        if zones.len() > MAX_ZONES {
+            return Err(msg!("the input has more than {} zones", MAX_ZONES));
+        }
+        let spreads = self.status.zone_rules.values().filter_map(|rule| rule.spread);
+        let required_zones = spreads.map(|spread| spread.min_domains).max();
+        let has_two_zones = if zones.is_empty() { required_zones == Some(2) } else { zones.len() == 2 };
+        let from_nodes = Assumption::with_subjects(AssumptionKind::ZonesFromNodes, labelled.iter().copied());
+        // Without Nodes, the Pods may also run in a zone that the input does not name.
+        let candidates: Vec<&str> = zones.into_iter().chain(labelled.is_empty().then_some(FAILED_NODE)).collect();
+        self.assess_worst_cluster(|single| {
+            let is_elected = |mode| single.model.brokers.iter().any(|brokers| brokers.has_mode(mode));
+            let needs_quorum = is_elected(Mode::Controller) || is_elected(Mode::Dledger);
+            let mut all = Vec::new();
+            for zone in candidates.iter().copied() {
+                let nodes = single.nodes_in_zone(zone).map(|node| node.name.clone()).collect();
+                let mut assessment = single.evaluate_zones(&[zone], nodes, from_nodes.iter().cloned().collect())?;
+                let outcome = &assessment.outcome;
+                assessment.any_zone = Some(AnyZone {
+                    worst: (zone != FAILED_NODE && !outcome.is_survived()).then(|| zone.to_owned()),
+                    has_two_zones: has_two_zones && needs_quorum && outcome.sending == Sending::Stops,
+                });
+                all.push(assessment);
+            }
+            let severity = |next: &Assessment| (!next.outcome.is_survived(), next.outcome.severity_key());
+            all.into_iter().rev().max_by_key(severity).ok_or_else(|| "the input contains no brokers".into())
+        })
+    }
+
+    /// Returns true if the input has Nodes with a zone label, or scheduling rules about zones.
+    #[cfg(feature = "cli")]
+    pub(crate) fn has_zones(&self) -> bool {
+        !self.status.zone_rules.is_empty() || !self.node_zones().is_empty()
+    }
+
+    /// Adds the rules that `zones` in the values renders.
+    pub(super) fn spread_across_zones(&mut self, zones: u32) {
+        for (id, pod_group) in self.model.pod_groups().enumerate() {
+            let spread = ZoneSpread { id, pods: saturating_u32(pod_group.pods.len()), max_skew: 1, min_domains: zones };
+            let rule = ZoneRule { spread: Some(spread), ..ZoneRule::default() };
+            self.status.zone_rules.extend(pod_group.pods.iter().map(|pod| (pod.clone(), rule.clone())));
+        }
+    }
+
+    fn node_zones(&self) -> BTreeSet<&str> {
+        self.status.nodes.iter().filter_map(|node| node.zone.as_deref()).collect_set()
+    }
+
+    /// Returns the zones that a failure names. Returns none if the zone rules cannot narrow down the failed Pods: if
+    /// there are no rules, or if the failure also names a node, which may be in any other zone.
+    pub(super) fn named_zones<'a>(&'a self, failure: &'a Failure) -> Vec<&'a str> {
+        let (Failure::Named(names), false) = (failure, self.status.zone_rules.is_empty()) else { return Vec::new() };
+        let is_allowed_zone = |name| self.status.zone_rules.values().any(|rule| rule.allowed.contains(name));
+        let mut zones = BTreeSet::new();
+        for name in names {
+            match self.classify_name(name) {
+                AssumptionKind::Pod => {}
+                AssumptionKind::Zone => zones.extend(self.nodes_in_zone(name).map(|node| node.zone.as_deref())),
+                AssumptionKind::UnknownName if is_allowed_zone(name) => zones.extend([Some(name.as_str())]),
+                _ => return Vec::new(),
+            }
+        }
+        zones.into_iter().collect::<Option<_>>().unwrap_or_default()
+    }
+
+    /// Assesses the failure of `zones` in a single cluster. `names` lists their known nodes, and other failed Pods.
+    pub(super) fn evaluate_zones(
+        &self,
+        zones: &[&str],
+        mut names: Vec<String>,
+        mut assumptions: Vec<Assumption>,
+    ) -> Known<Assessment> {
+        let mut placer = ZonePlacer::new(self, zones);
+        let model = &self.model;
+        for pod_group in model.brokers.iter().flat_map(|brokers| &brokers.teams) {
+            placer.place(&[pod_group]);
+        }
+        placer.place(&model.controllers.iter().map(|controllers| &controllers.team).collect::<Vec<_>>());
+        placer.place(&model.registries.iter().collect::<Vec<_>>());
+        placer.place(&model.proxies.iter().map(|proxies| &proxies.team).collect::<Vec<_>>());
+        names.extend(placer.known_node.is_none().then(|| FAILED_NODE.to_owned()));
+        let entry_nodes = model.proxies.iter().filter_map(|proxies| proxies.entrance.as_ref());
+        names.extend(entry_nodes.filter(|node| !placer.zone_of_node.contains_key(node.as_str())).cloned());
+        assumptions.retain(|assumption| assumption.premise != AssumptionKind::UnknownName);
+        assumptions.extend(placer.assumptions());
+        self.evaluate(&placer.status, &Failure::Named(names), assumptions)
+    }
+}
+
+/// Places as many Pods in the failed zones as their scheduling rules allow, and the other Pods outside them.
+struct ZonePlacer<'a> {
+    input: &'a Status,
+    failed_zones: &'a [&'a str],
+    zone_of_node: BTreeMap<&'a str, &'a str>,
+    node_zones: BTreeSet<&'a str>,
+    /// A node in a failed zone, if the input has Node objects for all failed zones.
+    known_node: Option<&'a str>,
+    /// The resulting placement.
+    status: Status,
+    /// The workloads that have Pods of unknown zone and no spread rule.
+    not_spread: BTreeSet<&'a str>,
+    /// The Pods that `minDomains` leaves Pending.
+    pending: BTreeSet<&'a str>,
+    /// The highest number of zones that the placement relies on without evidence.
+    assumed_zones: Option<u32>,
+    relies_on_spread: bool,
+}
+
+/// The Pods that have been counted against one spread rule.
+#[derive(Default)]
+struct SpreadUsage {
+    in_failed_zones: u64,
+    scheduled: u64,
+}
+
+impl<'a> ZonePlacer<'a> {
+    fn new(setup: &'a Setup, failed_zones: &'a [&'a str]) -> Self {
+        let (input, node_zones) = (&setup.status, setup.node_zones());
+        let mut zone_of_node = BTreeMap::new();
+        zone_of_node.extend(input.nodes.iter().filter_map(|node| Some((node.name.as_str(), node.zone.as_deref()?))));
+        let known_node = zone_of_node.iter().find(|(_, zone)| failed_zones.contains(zone)).map(|(node, _)| *node);
+        let mut status = input.clone();
+        // The placeholders would hide Pods that are pinned to the same node, so record those Pods first.
+        status.unready.extend(unschedulable_pods(&setup.model, input).into_iter().map(str::to_owned));
+        Self {
+            input,
+            failed_zones,
+            known_node: known_node.filter(|_| failed_zones.iter().all(|zone| node_zones.contains(zone))),
+            zone_of_node,
+            node_zones,
+            status,
+            not_spread: BTreeSet::new(),
+            pending: BTreeSet::new(),
+            assumed_zones: None,
+            relies_on_spread: false,
+        }
+    }
+
+    /// Places the Pods of groups that replace each other. The first Pods fail, because the first is the master in
+    /// modes without failover.
+    fn place(&mut self, pod_groups: &[&'a PodGroup]) {
+        let mut usage: BTreeMap<usize, SpreadUsage> = BTreeMap::new();
+        let mut undecided = Vec::new();
+        for pod_group in pod_groups {
+            for (pod, node) in pod_placements(pod_group, self.input) {
+                let rule = self.input.zone_rules.get(pod);
+                let zone = node.and_then(|node| self.zone_of_node.get(node));
+                let is_failed = zone.map(|zone| self.failed_zones.contains(zone)).or_else(|| self.is_confined(rule?));
+                let Some(is_failed) = is_failed else {
+                    undecided.push((*pod_group, pod, node, rule));
+                    continue;
+                };
+                if let Some(spread) = rule.and_then(|rule| rule.spread) {
+                    let used = usage.entry(spread.id).or_default();
+                    used.scheduled += 1;
+                    used.in_failed_zones += u64::from(is_failed);
+                }
+                if zone.is_none() {
+                    self.assign(pod, is_failed);
+                }
+            }
+        }
+        for (pod_group, pod, node, rule) in undecided {
+            if self.status.unready.contains(pod) {
+                continue;
+            }
+            let may_fail = if let Some((rule, spread)) = rule.and_then(|rule| Some((rule, rule.spread?))) {
+                self.fits_failed_zones(pod, rule, spread, usage.entry(spread.id).or_default())
+            } else {
+                self.not_spread.extend(rule.is_none().then_some(pod_group.name.as_str()));
+                true
+            };
+            // If the nodes of the zone are known, Pod anti-affinity still limits how many unscheduled Pods fail.
+            if !may_fail || node.is_some() || self.known_node.is_none() {
+                self.assign(pod, may_fail);
+            }
+        }
+    }
+
+    /// Returns whether a Pod is in a failed zone, if its allowed zones decide that.
+    fn is_confined(&self, rule: &ZoneRule) -> Option<bool> {
+        let failed = rule.allowed.iter().filter(|zone| self.failed_zones.contains(&zone.as_str())).count();
+        (!rule.allowed.is_empty() && (failed == 0 || failed == rule.allowed.len())).then_some(failed > 0)
+    }
+
+    /// Returns true if the spread rule allows one more Pod in the failed zones, and counts the Pod in `used`.
+    fn fits_failed_zones(&mut self, pod: &'a str, rule: &ZoneRule, spread: ZoneSpread, used: &mut SpreadUsage) -> bool {
+        let has_nodes = !self.node_zones.is_empty();
+        let zones = match (rule.allowed.as_slice(), has_nodes) {
+            ([], false) if spread.min_domains > 1 => spread.min_domains,
+            ([], false) => ASSUMED_ZONE_COUNT,
+            ([], true) => saturating_u32(self.node_zones.len()),
+            (allowed, _) => {
+                let exists = |zone: &&String| !has_nodes || self.node_zones.contains(zone.as_str());
+                saturating_u32(allowed.iter().filter(exists).count())
+            }
+        };
+        let limit = spread.max_pods_per_zone(zones);
+        used.scheduled += 1;
+        // With fewer zones than `minDomains`, each zone accepts only `maxSkew` Pods.
+        let is_scheduled = self.input.placement.contains_key(pod);
+        if zones < spread.min_domains && !is_scheduled && used.scheduled > u64::from(zones) * u64::from(spread.max_skew)
+        {
+            self.pending.insert(pod);
+            self.status.unready.insert(pod.to_owned());
+            return false;
+        }
+        if (!has_nodes || rule.has_node_constraint) && limit < spread.max_pods_per_zone(1) {
+            self.assumed_zones = self.assumed_zones.max(Some(zones));
+        }
+        let fits = used.in_failed_zones < limit.saturating_mul(saturating_u32(self.failed_zones.len()).into());
+        used.in_failed_zones += u64::from(fits);
+        self.relies_on_spread |= !fits;
+        fits
+    }
+
+    fn assign(&mut self, pod: &str, is_failed: bool) {
+        let node = if is_failed { self.known_node.unwrap_or(FAILED_NODE) } else { HEALTHY_NODE };
+        self.status.placement.insert(pod.to_owned(), node.to_owned());
+    }
+
+    fn assumptions(&self) -> impl Iterator<Item = Assumption> + use<> {
+        let all = [
+            Assumption::with_subjects(AssumptionKind::NotSpread, self.not_spread.iter().copied()),
+            Assumption::with_subjects(AssumptionKind::TooFewZones, self.pending.iter().copied()),
+            Assumption::with_subjects(AssumptionKind::ZoneCount, self.assumed_zones.map(|zones| zones.to_string())),
+            self.relies_on_spread.then(|| Assumption::new(AssumptionKind::SpreadInEffect)),
+        ];
+        all.into_iter().flatten()
+    }
+}

@@ -1,0 +1,200 @@
+//! Calculates how long a broker's volume keeps messages, and how much a broker deletes when the volume fills up.
+//!
+//! Above a disk usage limit, a broker deletes a batch of its oldest commit log files, regardless of their age and of
+//! consumer offsets. It does not check the usage again within the batch. docs/sizing.md explains the formulas.
+//!
+//! Sources, in RocketMQ 5.5.0: `DefaultMessageStore.CleanCommitLogService`, `MappedFileQueue.deleteExpiredFileByTime`
+//! and `MessageExtEncoder.calMsgLength`.
+
+use super::Cluster;
+use crate::diagnostic::{Message, msg};
+use crate::values::{Mode, PersistenceType};
+
+/// The broker.conf key for the number of files that one deletion removes.
+pub(crate) const BATCH_KEY: &str = "deleteFileBatchMax";
+
+/// The default of `deleteFileBatchMax`. RocketMQ 4.9 and DLedger always use this batch size.
+const DEFAULT_BATCH_FILES: u64 = 10;
+
+/// The default of `mappedFileSizeCommitLog`.
+pub(crate) const DEFAULT_FILE_BYTES: u64 = 1 << 30;
+
+/// The bytes that a message uses in addition to its body: 91 for the header, 20 in the consume queue, 20 in the index,
+/// and an estimated 100 for the topic and the properties.
+const MESSAGE_OVERHEAD_BYTES: u64 = 231;
+
+/// The approximate size of an empty store: the timer wheel and the hash slots of the index.
+const STORE_OVERHEAD_BYTES: u64 = 64 << 20;
+
+/// The settings that determine when a broker deletes messages.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Retention {
+    /// `broker.persistence.size`. It is the real capacity only if `is_volume_size_known`.
+    pub(crate) volume_bytes: u64,
+    /// False for `hostPath` and `emptyDir` volumes, which share the node's disk.
+    pub(crate) is_volume_size_known: bool,
+    /// `fileReservedTime`.
+    pub(crate) hours: u64,
+    /// The disk usage, in percent, above which a broker deletes files that have not expired.
+    pub(crate) limit_percent: u64,
+    /// `mappedFileSizeCommitLog`.
+    pub(crate) file_bytes: u64,
+    /// The number of commit log files that one deletion removes.
+    pub(crate) batch_files: u64,
+    /// False on RocketMQ 4.9 and with DLedger, which ignore `deleteFileBatchMax`.
+    pub(crate) is_batch_configurable: bool,
+}
+
+impl Retention {
+    pub(crate) fn new(cluster: &Cluster) -> Self {
+        let (brokers, persistence) = (&cluster.brokers, &cluster.brokers.persistence);
+        let number = |key| brokers.config_number(key).map(u64::from);
+        let is_batch_configurable = cluster.version.is_v5() && *cluster.mode != Mode::Dledger;
+        let volume_bytes = persistence.size.units();
+        let file_bytes = number("mappedFileSizeCommitLog").unwrap_or(DEFAULT_FILE_BYTES).max(1);
+        let tenth_of_volume = (volume_bytes / 10 / file_bytes).min(DEFAULT_BATCH_FILES);
+        let batch_files = number(BATCH_KEY).unwrap_or(tenth_of_volume).max(1);
+        let limit_percent = number("diskSpaceCleanForciblyRatio").filter(|_| is_batch_configurable);
+        Self {
+            volume_bytes,
+            is_volume_size_known: matches!(persistence.r#type, PersistenceType::Claim | PersistenceType::Local),
+            hours: number("fileReservedTime").unwrap_or(72),
+            limit_percent: limit_percent.unwrap_or(85).clamp(30, 85),
+            file_bytes,
+            batch_files: if is_batch_configurable { batch_files } else { DEFAULT_BATCH_FILES },
+            is_batch_configurable,
+        }
+    }
+
+    /// Returns the `deleteFileBatchMax` that `rmq` adds to broker.conf. Returns `None` if the user sets the key, or if
+    /// RocketMQ's default already deletes at most a tenth of the volume.
+    pub(crate) fn derived_batch_files(cluster: &Cluster) -> Option<u64> {
+        let files = Self::new(cluster).batch_files;
+        (files < DEFAULT_BATCH_FILES && cluster.brokers.config_entry(BATCH_KEY).is_none()).then_some(files)
+    }
+
+    /// Returns the bytes of messages that the volume holds when deletion starts.
+    pub(crate) fn capacity_bytes(self) -> u64 {
+        (self.volume_bytes / 100 * self.limit_percent).saturating_sub(STORE_OVERHEAD_BYTES)
+    }
+
+    pub(crate) fn batch_bytes(self) -> u64 {
+        self.batch_files.saturating_mul(self.file_bytes)
+    }
+
+    /// Returns the share of the stored messages that one deletion removes, in percent.
+    pub(crate) fn batch_percent(self) -> u64 {
+        (self.batch_bytes().saturating_mul(100) / self.capacity_bytes().max(1)).min(100)
+    }
+
+    /// Returns the highest write rate, in bytes per second, at which no message is deleted before it expires.
+    /// A file expires with its newest message, so the volume must hold one file more than the retention period.
+    pub(crate) fn max_bytes_per_second(self) -> u64 {
+        self.capacity_bytes().saturating_sub(self.file_bytes) / self.seconds().max(1)
+    }
+
+    /// Returns the age of the oldest message just after a deletion, in seconds. Returns `None` if the volume holds the
+    /// whole retention period at this write rate.
+    pub(crate) fn shortened_seconds(self, bytes_per_second: u64) -> Option<u64> {
+        let kept_bytes = self.capacity_bytes().saturating_sub(self.batch_bytes());
+        (bytes_per_second > self.max_bytes_per_second()).then(|| kept_bytes / bytes_per_second)
+    }
+
+    /// Returns the recommended volume size for a write rate, in GiB, rounded up to two significant digits.
+    ///
+    /// The messages of one retention period fill two thirds of that volume, which leaves room for growth.
+    pub(crate) fn recommended_gibibytes(self, bytes_per_second: u64) -> u64 {
+        let messages = u128::from(bytes_per_second) * u128::from(self.seconds());
+        let minimum = messages + u128::from(self.file_bytes + STORE_OVERHEAD_BYTES);
+        let at_default_limit = (messages * 3 / 2).max(minimum * 5 / 4).max(u128::from(self.file_bytes) * 3);
+        let gibibytes = (at_default_limit * 85 / u128::from(self.limit_percent)).div_ceil(1 << 30);
+        let gibibytes = u64::try_from(gibibytes).unwrap_or(u64::MAX);
+        let step = two_digit_step(gibibytes);
+        gibibytes.div_ceil(step).saturating_mul(step)
+    }
+
+    pub(crate) fn seconds(self) -> u64 {
+        self.hours * 3600
+    }
+}
+
+/// Returns the power of ten that leaves two significant digits of `number`.
+fn two_digit_step(number: u64) -> u64 {
+    10_u64.pow(number.checked_ilog10().unwrap_or(0).saturating_sub(1))
+}
+
+impl Cluster {
+    /// Returns `traffic.size`, in bytes.
+    pub(crate) fn message_bytes(&self) -> u64 {
+        self.brokers.persistence.traffic.as_ref().map_or(1024, |traffic| traffic.size.units())
+    }
+
+    /// Returns the bytes per second that each broker stores if the cluster receives `per_second` messages per second.
+    /// Assumes that the messages are distributed evenly across the broker groups.
+    pub(crate) fn broker_bytes_per_second(&self, per_second: u32) -> u64 {
+        let total = u64::from(per_second) * (self.message_bytes() + MESSAGE_OVERHEAD_BYTES);
+        total.div_ceil(u64::from(*self.brokers.groups).max(1))
+    }
+
+    /// Returns `traffic.perSecond`, if the values set it.
+    pub(crate) fn messages_per_second(&self) -> Option<u32> {
+        self.brokers.persistence.traffic.as_ref()?.per_second
+    }
+
+    /// Returns the highest rate of messages at which the volumes hold the whole retention period, rounded down to two
+    /// significant digits.
+    pub(crate) fn max_messages_per_second(&self) -> u64 {
+        let total = Retention::new(self).max_bytes_per_second().saturating_mul(u64::from(*self.brokers.groups));
+        let rate = total / (self.message_bytes() + MESSAGE_OVERHEAD_BYTES);
+        rate - rate % two_digit_step(rate)
+    }
+}
+
+/// Formats an estimated duration, such as "about 4 hours". Long durations are rounded down, so that a retention that is
+/// slightly too short is not shown as the configured one.
+pub(crate) fn approximate_duration(seconds: u64) -> Message {
+    match seconds {
+        0..10 => msg!("less than 10 seconds"),
+        10..300 => msg!("about {} seconds", seconds),
+        300..10_800 => msg!("about {} minutes", seconds / 60),
+        10_800..18_000 => msg!("about {} hours", (seconds + 1800) / 3600),
+        _ => msg!("about {} hours", seconds / 3600),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const GIB: u64 = 1 << 30;
+
+    fn retention(volume_gibibytes: u64, batch_files: u64) -> Retention {
+        Retention {
+            volume_bytes: volume_gibibytes * GIB,
+            is_volume_size_known: true,
+            hours: 72,
+            limit_percent: 85,
+            file_bytes: GIB,
+            batch_files,
+            is_batch_configurable: true,
+        }
+    }
+
+    #[test]
+    fn a_larger_batch_shortens_the_retention() {
+        let minutes = |batch_files| retention(20, batch_files).shortened_seconds(1_255_000).map(|seconds| seconds / 60);
+        assert_eq!([minutes(2), minutes(10), minutes(20)], [Some(213), Some(98), Some(0)]);
+    }
+
+    #[test]
+    fn the_recommended_volume_holds_the_whole_retention() {
+        for (hours, limit_percent) in [(1, 85), (72, 85), (72, 30), (8760, 60)] {
+            for bytes_per_second in [1, 232, 12_550, 1_255_000, 5_000_000_000] {
+                let small = Retention { hours, limit_percent, ..retention(1, 1) };
+                let volume_bytes = small.recommended_gibibytes(bytes_per_second) * GIB;
+                let shortened = Retention { volume_bytes, ..small }.shortened_seconds(bytes_per_second);
+                assert_eq!(shortened, None, "{bytes_per_second} B/s for {hours} h at {limit_percent} %");
+            }
+        }
+    }
+}

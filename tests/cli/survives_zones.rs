@@ -1,0 +1,139 @@
+//! `rmq survives` for the failure of a zone.
+
+use serde_json::{Value, json};
+
+use crate::rmq;
+
+const ZONE: &str = "topology.kubernetes.io/zone";
+const SURVIVES: &str = "producers resume within 20 s, and no acknowledged message is lost.";
+const STOPS: &str = "producers cannot send until recovery";
+
+fn render(values: &Value) -> String {
+    rmq(["render", "-f", "-"]).stdin(values.to_string()).run().success()
+}
+
+/// Returns values in which every component has the fields that `fields` returns for it.
+fn values_for_each_component(fields: impl Fn(&str) -> Value) -> Value {
+    json!({"broker": fields("broker"), "controller": fields("controller"), "namesrv": fields("namesrv")})
+}
+
+/// Returns manifests in which each component has a zone constraint. `overrides` replaces its fields.
+fn manifests_with_constraint(overrides: &Value) -> String {
+    render(&values_for_each_component(|component| {
+        let mut constraint = json!({
+            "maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule",
+            "labelSelector": {"matchLabels": {"app.kubernetes.io/component": component}},
+        });
+        constraint.as_object_mut().unwrap().extend(overrides.as_object().unwrap().clone());
+        json!({"topologySpread": [constraint]})
+    }))
+}
+
+/// Returns one Node per character of `zones`. Node `n0` is in the first zone.
+fn nodes(zones: &str) -> String {
+    let node = |(index, zone)| {
+        let metadata = json!({"name": format!("n{index}"), "labels": {ZONE: format!("zone-{zone}")}});
+        format!("---\n{}\n", json!({"apiVersion": "v1", "kind": "Node", "metadata": metadata}))
+    };
+    zones.chars().enumerate().map(node).collect()
+}
+
+/// Runs `rmq survives`, and asserts its exit code and texts in its output.
+#[track_caller]
+fn assert_report(input: &str, flags: &[&str], code: i32, expected: &[&str]) -> String {
+    let output = rmq([&["survives", "-f", "-"], flags].concat()).stdin(input).run();
+    assert!(output.code == code && expected.iter().all(|text| output.stdout.contains(text)), "{}", output.transcript());
+    output.stdout
+}
+
+#[test]
+fn values_with_zones_get_the_zone_verdict_first() {
+    let text = assert_report("zones: 3", &[], 0, &["If any one node fails"]);
+    assert!(text.starts_with(&format!("If any one zone fails: {SURVIVES}\n")), "{text}");
+    assert_report("zones: 2", &[], 1, &[STOPS, "Two zones cannot both hold a quorum", "1 of 3 brokers remain"]);
+    assert_report("{zones: 3, broker: {groups: 3}, proxy: {enabled: true}}", &[], 0, &[SURVIVES]);
+    assert_report("{zones: 3, mode: dledger, broker: {replicas: 5}}", &[], 0, &["3 of 5 brokers remain"]);
+    assert_report("{zones: 3, mode: replicated}", &[], 1, &["no automatic failover"]);
+    assert_report("{zones: 3, controller: {replicas: 1}}", &[], 1, &["no quorum"]);
+}
+
+#[test]
+fn pods_without_a_zone_rule_may_share_a_zone() {
+    let text = assert_report("mode: controller", &[], 0, &[]);
+    assert!(!text.contains("zone"), "{text}");
+    assert_report("mode: controller", &["--zone"], 1, &[STOPS, "0 of 3 brokers remain", "set `zones: 3`"]);
+}
+
+#[test]
+fn only_a_required_constraint_that_selects_the_pods_spreads_them() {
+    assert_report(&manifests_with_constraint(&json!({"minDomains": 3})), &["--zone"], 0, &[&format!("{SURVIVES}\n")]);
+    assert_report(&manifests_with_constraint(&json!({})), &["--zone"], 0, &["only if the Pods can run in 3 zones"]);
+    for overrides in [
+        json!({"whenUnsatisfiable": "ScheduleAnyway"}),
+        json!({"labelSelector": null}),
+        json!({"labelSelector": {}}),
+        json!({"labelSelector": {"matchLabels": {"app": "other"}}}),
+        json!({"labelSelector": {"matchLabels": {"app.kubernetes.io/name": "rocketmq"}}}),
+        json!({"matchLabelKeys": ["statefulset.kubernetes.io/pod-name"]}),
+        json!({"topologyKey": "kubernetes.io/hostname"}),
+        json!({"maxSkew": 2}),
+    ] {
+        assert_report(&manifests_with_constraint(&overrides), &["--zone"], 1, &[STOPS]);
+    }
+}
+
+#[test]
+fn anti_affinity_across_zones_spreads_the_pods() {
+    let manifests = render(&values_for_each_component(|component| {
+        let selector = json!({"matchLabels": {"app.kubernetes.io/component": component}});
+        let terms = json!([{"topologyKey": ZONE, "labelSelector": selector}]);
+        json!({"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}})
+    }));
+    assert_report(&manifests, &["--zone"], 0, &[&format!("{SURVIVES}\n")]);
+    assert_report(&(manifests + &nodes("aabb")), &["--zone"], 1, &["too few zones"]);
+}
+
+#[test]
+fn a_node_selector_confines_the_pods_to_its_zone() {
+    let manifests = render(&json!({"broker": {"nodeSelector": {ZONE: "zone-a"}}}));
+    assert_report(&manifests, &["--zone"], 1, &["The worst case is the failure of zone-a.", "0 of 3 brokers remain"]);
+    assert_report(&manifests, &["--without", "zone-a"], 1, &["0 of 3 brokers remain"]);
+}
+
+#[test]
+fn node_labels_determine_the_zones() {
+    let (spread, unspread) = (render(&json!({"zones": 3})), render(&json!({})));
+    assert_report(&(spread.clone() + &nodes("aabbcc")), &["--zone"], 0, &[SURVIVES, "zone-a, zone-b and zone-c"]);
+    assert_report(&(spread.clone() + &nodes("aabbcc")), &["--without", "zone-b"], 0, &["2 of 3 brokers remain"]);
+    assert_report(&(spread.clone() + &nodes("aabbcc")), &["--without", "zone-a,zone-b"], 1, &["1 of 3 brokers remain"]);
+    assert_report(&(spread.clone() + &nodes("aabbcc")), &["--without", "zone-a,n5"], 1, &[STOPS]);
+    assert_report(&(spread + &nodes("aabb")), &["--zone"], 1, &[STOPS, "too few zones"]);
+    assert_report(&(unspread.clone() + &nodes("abc")), &["--zone"], 0, &[SURVIVES]);
+    assert_report(&(unspread.clone() + &nodes("abbc")), &["--zone"], 1, &["the failure of zone-b."]);
+    // Without `--zone`, the zone failure is shown, but only a node failure determines the exit code.
+    assert_report(&(unspread + &nodes("abbc")), &[], 0, &[&format!("If any one zone fails: {STOPS}")]);
+}
+
+#[test]
+fn live_placement_overrides_the_rules() {
+    let pod = |(ordinal, node)| {
+        let metadata = json!({"name": format!("rocketmq-broker-{ordinal}"), "namespace": "default"});
+        format!(
+            "---\n{}\n",
+            json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"nodeName": node}})
+        )
+    };
+    let pods: String = ["n0", "n2", "n3"].into_iter().enumerate().map(pod).collect();
+    let input = render(&json!({"zones": 3})) + &nodes("aabbcc") + &pods;
+    assert_report(&input, &["--zone"], 1, &["the failure of zone-b.", "1 of 3 brokers remain"]);
+}
+
+#[test]
+fn json_marks_a_zone_verdict() {
+    let report = |values: &str, code| -> Value {
+        serde_json::from_str(&assert_report(values, &["-o", "json"], code, &[])).unwrap()
+    };
+    assert_eq!(report("zones: 2", 1)["anyZone"], json!({"worst": null, "hasTwoZones": true}));
+    assert_eq!(report("zones: 3", 0)["survived"], true);
+    assert_eq!(report("mode: controller", 0).get("anyZone"), None);
+}

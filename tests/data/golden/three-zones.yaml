@@ -1,0 +1,1347 @@
+---
+# Source: rmq/templates/service-account.yaml.j2
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: rocketmq
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+automountServiceAccountToken: false
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-namesrv-config
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+data:
+  namesrv.conf: |
+    listenPort=9876
+    needWaitForService=true
+    waitSecondsForService=12
+  rmq.namesrv.logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="file" class="ch.qos.logback.core.rolling.RollingFileAppender">
+        <file>/home/rocketmq/logs/namesrv.log</file>
+        <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
+          <fileNamePattern>/home/rocketmq/logs/namesrv.%i.log</fileNamePattern>
+          <minIndex>1</minIndex>
+          <maxIndex>7</maxIndex>
+        </rollingPolicy>
+        <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
+          <maxFileSize>131072KB</maxFileSize>
+        </triggeringPolicy>
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqColdCtr" level="WARN"/>
+      <logger name="RocketmqPop" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="RocketmqTraffic" level="WARN"/>
+      <logger name="RocketmqWaterMark" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="file"/>
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+---
+# Source: rmq/templates/headless-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-namesrv-headless
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  clusterIP: None
+  # Pods must resolve each other's names before they are ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+  ports:
+  - name: namesrv
+    port: 9876
+    targetPort: 9876
+    protocol: TCP
+---
+# Source: rmq/templates/namesrv-statefulset.yaml.j2
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: rocketmq-namesrv
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  serviceName: rocketmq-namesrv-headless
+  replicas: 3
+  podManagementPolicy: Parallel
+  minReadySeconds: 15
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
+      partition: 0
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: namesrv
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: namesrv
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "13dc0dc3539673b6d0ed17983feeaac4"
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            podAffinityTerm:
+              topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: namesrv
+                  app.kubernetes.io/instance: rocketmq
+                  app.kubernetes.io/name: rocketmq
+      topologySpreadConstraints:
+      - maxSkew: 1
+        minDomains: 3
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: DoNotSchedule
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: namesrv
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+      containers:
+      - name: namesrv
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - java
+        args:
+        - "-Xms256m"
+        - "-Xmx256m"
+        - "-XX:+UseG1GC"
+        - "-XX:+ExitOnOutOfMemoryError"
+        - "-XX:-UsePerfData"
+        - "-Dsun.net.inetaddr.ttl=5"
+        - "-Duser.home=/home/rocketmq"
+        - "-Duser.timezone=UTC"
+        - "-Dtls.server.mode=disabled"
+        - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.namesrv.logback.xml"
+        - "-cp"
+        - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - org.apache.rocketmq.namesrv.NamesrvStartup
+        - "-c"
+        - /etc/rocketmq/namesrv.conf
+        env:
+        - name: TZ
+          value: UTC
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        ports:
+        - name: namesrv
+          containerPort: 9876
+          protocol: TCP
+        startupProbe:
+          tcpSocket:
+            port: 9876
+          periodSeconds: 5
+          timeoutSeconds: 5
+          failureThreshold: 60
+        livenessProbe:
+          tcpSocket:
+            port: 9876
+          periodSeconds: 20
+          timeoutSeconds: 5
+          failureThreshold: 6
+        readinessProbe:
+          tcpSocket:
+            port: 9876
+          periodSeconds: 10
+          timeoutSeconds: 5
+          failureThreshold: 3
+        resources:
+          requests:
+            cpu: 100m
+            memory: 256Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: data
+          mountPath: /home/rocketmq/namesrv
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+      volumes:
+      - name: config
+        configMap:
+          name: rocketmq-namesrv-config
+      # Holds only the name server's KV config. Brokers register their routes again after a restart.
+      - name: data
+        emptyDir:
+          sizeLimit: 64Mi
+      - name: logs
+        emptyDir:
+          sizeLimit: 2Gi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+---
+# Source: rmq/templates/disruption-budget.yaml.j2
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rocketmq-namesrv
+  namespace: default
+  labels:
+    app.kubernetes.io/component: namesrv
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: namesrv
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-controller-config
+  namespace: default
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "1"
+data:
+  rocketmq-controller-0.conf: |
+    controllerDLegerGroup=rocketmq-controller
+    controllerDLegerPeers=n0-rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;n1-rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;n2-rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
+    controllerDLegerSelfId=n0
+    controllerStorePath=/home/rocketmq/store/controller
+    scanInactiveMasterInterval=30000
+    scanNotActiveBrokerInterval=1000
+    metricsExporterType=PROM
+    metricsPromExporterHost=0.0.0.0
+    metricsPromExporterPort=5557
+  rocketmq-controller-1.conf: |
+    controllerDLegerGroup=rocketmq-controller
+    controllerDLegerPeers=n0-rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;n1-rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;n2-rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
+    controllerDLegerSelfId=n1
+    controllerStorePath=/home/rocketmq/store/controller
+    scanInactiveMasterInterval=30000
+    scanNotActiveBrokerInterval=1000
+    metricsExporterType=PROM
+    metricsPromExporterHost=0.0.0.0
+    metricsPromExporterPort=5557
+  rocketmq-controller-2.conf: |
+    controllerDLegerGroup=rocketmq-controller
+    controllerDLegerPeers=n0-rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;n1-rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;n2-rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
+    controllerDLegerSelfId=n2
+    controllerStorePath=/home/rocketmq/store/controller
+    scanInactiveMasterInterval=30000
+    scanNotActiveBrokerInterval=1000
+    metricsExporterType=PROM
+    metricsPromExporterHost=0.0.0.0
+    metricsPromExporterPort=5557
+  rmq.controller.logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="file" class="ch.qos.logback.core.rolling.RollingFileAppender">
+        <file>/home/rocketmq/logs/controller.log</file>
+        <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
+          <fileNamePattern>/home/rocketmq/logs/controller.%i.log</fileNamePattern>
+          <minIndex>1</minIndex>
+          <maxIndex>7</maxIndex>
+        </rollingPolicy>
+        <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
+          <maxFileSize>131072KB</maxFileSize>
+        </triggeringPolicy>
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <!-- The liveness probe looks at it: who has miscounted is started anew. -->
+      <appender name="miscounted" class="ch.qos.logback.core.FileAppender">
+        <file>/tmp/miscounted</file>
+        <append>false</append>
+        <encoder>
+          <pattern>%m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="io.openmessaging.storage.dledger.statemachine.StateMachineCaller" level="ERROR">
+        <appender-ref ref="miscounted"/>
+      </logger>
+      <logger name="RocketmqColdCtr" level="WARN"/>
+      <logger name="RocketmqPop" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="RocketmqTraffic" level="WARN"/>
+      <logger name="RocketmqWaterMark" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="file"/>
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+---
+# Source: rmq/templates/headless-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-controller-headless
+  namespace: default
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "1"
+spec:
+  clusterIP: None
+  # Pods must resolve each other's names before they are ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+  ports:
+  - name: controller
+    port: 9878
+    targetPort: 9878
+    protocol: TCP
+---
+# Source: rmq/templates/controller-statefulset.yaml.j2
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: rocketmq-controller
+  namespace: default
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "1"
+spec:
+  serviceName: rocketmq-controller-headless
+  replicas: 3
+  # Start Pods in parallel: controllers need a quorum to become ready, so an ordered start would deadlock.
+  podManagementPolicy: Parallel
+  minReadySeconds: 15
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
+      partition: 0
+  # Keep the PVCs: controllers that lose their state reject the existing brokers.
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: controller
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: controller
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: "62ee934a53d481b3614657d8f6a00225"
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels:
+                app.kubernetes.io/component: controller
+                app.kubernetes.io/instance: rocketmq
+                app.kubernetes.io/name: rocketmq
+      topologySpreadConstraints:
+      - maxSkew: 1
+        minDomains: 3
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: DoNotSchedule
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: controller
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+      containers:
+      - name: controller
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - java
+        args:
+        - "-Xms256m"
+        - "-Xmx256m"
+        - "-XX:+UseG1GC"
+        - "-XX:+ExitOnOutOfMemoryError"
+        - "-XX:-UsePerfData"
+        - "-Dsun.net.inetaddr.ttl=5"
+        - "-Duser.home=/home/rocketmq"
+        - "-Duser.timezone=UTC"
+        - "-Dtls.server.mode=disabled"
+        - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.controller.logback.xml"
+        - "-cp"
+        - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - org.apache.rocketmq.controller.ControllerStartup
+        - "-c"
+        - "/etc/rocketmq/$(POD_NAME).conf"
+        env:
+        - name: TZ
+          value: UTC
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        ports:
+        - name: controller
+          containerPort: 9878
+          protocol: TCP
+        - name: metrics
+          containerPort: 5557
+          protocol: TCP
+        startupProbe:
+          tcpSocket:
+            port: 9878
+          periodSeconds: 5
+          timeoutSeconds: 5
+          failureThreshold: 60
+        livenessProbe:
+          exec:
+            command:
+            - bash
+            - "-c"
+            - "! grep -qs '^Apply task exception' /tmp/miscounted"
+          periodSeconds: 3
+          timeoutSeconds: 10
+          failureThreshold: 2
+        readinessProbe:
+          tcpSocket:
+            port: 9878
+          periodSeconds: 10
+          timeoutSeconds: 5
+          failureThreshold: 3
+        resources:
+          requests:
+            cpu: 100m
+            memory: 256Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: store
+          mountPath: /home/rocketmq/store
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+      volumes:
+      - name: config
+        configMap:
+          name: rocketmq-controller-config
+      - name: logs
+        emptyDir:
+          sizeLimit: 2Gi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: store
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      volumeMode: Filesystem
+      resources:
+        requests:
+          storage: 1Gi
+---
+# Source: rmq/templates/disruption-budget.yaml.j2
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rocketmq-controller
+  namespace: default
+  labels:
+    app.kubernetes.io/component: controller
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "1"
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: controller
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+---
+# Source: rmq/templates/agent.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-agent-0000000000
+  namespace: default
+  labels:
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    rmq.dev/agent-build: "cargo xtask agent"
+    rmq.dev/agent-sha256: "0000000000000000000000000000000000000000000000000000000000000000"
+    rmq.dev/agent-source: agent/
+immutable: true
+data:
+  probe.sh: ""
+  run.sh: ""
+binaryData:
+  rmq-agent.jar: ""
+---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-broker-config-controller-v2
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "2"
+data:
+  rocketmq-broker-0.conf: |
+    brokerClusterName=DefaultCluster
+    brokerName=rocketmq-broker
+    brokerIP1=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local
+    brokerIP2=rocketmq-broker-0.rocketmq-broker-headless.default.svc.cluster.local
+    listenPort=10911
+    namesrvAddr=rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876
+    brokerId=-1
+    brokerRole=SLAVE
+    enableControllerMode=true
+    controllerAddr=rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
+    haListenPort=10912
+    allAckInSyncStateSet=true
+    minInSyncReplicas=2
+    storePathRootDir=/home/rocketmq/store
+    autoCreateTopicEnable=false
+    checkSyncStateSetPeriod=1000
+    deleteWhen=04
+    endTransactionThreadPoolNums=24
+    fileReservedTime=72
+    flushCommitLogLeastPages=0
+    haHousekeepingInterval=5000
+    haMaxTimeSlaveNotCatchup=5000
+    haSendHeartbeatInterval=500
+    metricsExporterType=PROM
+    metricsPromExporterHost=0.0.0.0
+    metricsPromExporterPort=5557
+    processReplyMessageThreadPoolNums=24
+    pullMessageThreadPoolNums=32
+    registerBrokerTimeoutMills=3000
+    registerNameServerPeriod=10000
+    syncControllerMetadataPeriod=2000
+    timerEnableRetryUntilSuccess=true
+    timerFlushIntervalMs=5000
+    transactionMetricFlushInterval=3000
+    waitTimeMillsInSendQueue=1000
+  rocketmq-broker-1.conf: |
+    brokerClusterName=DefaultCluster
+    brokerName=rocketmq-broker
+    brokerIP1=rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local
+    brokerIP2=rocketmq-broker-1.rocketmq-broker-headless.default.svc.cluster.local
+    listenPort=10911
+    namesrvAddr=rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876
+    brokerId=-1
+    brokerRole=SLAVE
+    enableControllerMode=true
+    controllerAddr=rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
+    haListenPort=10912
+    allAckInSyncStateSet=true
+    minInSyncReplicas=2
+    storePathRootDir=/home/rocketmq/store
+    autoCreateTopicEnable=false
+    checkSyncStateSetPeriod=1000
+    deleteWhen=04
+    endTransactionThreadPoolNums=24
+    fileReservedTime=72
+    flushCommitLogLeastPages=0
+    haHousekeepingInterval=5000
+    haMaxTimeSlaveNotCatchup=5000
+    haSendHeartbeatInterval=500
+    metricsExporterType=PROM
+    metricsPromExporterHost=0.0.0.0
+    metricsPromExporterPort=5557
+    processReplyMessageThreadPoolNums=24
+    pullMessageThreadPoolNums=32
+    registerBrokerTimeoutMills=3000
+    registerNameServerPeriod=10000
+    syncControllerMetadataPeriod=2000
+    timerEnableRetryUntilSuccess=true
+    timerFlushIntervalMs=5000
+    transactionMetricFlushInterval=3000
+    waitTimeMillsInSendQueue=1000
+  rocketmq-broker-2.conf: |
+    brokerClusterName=DefaultCluster
+    brokerName=rocketmq-broker
+    brokerIP1=rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local
+    brokerIP2=rocketmq-broker-2.rocketmq-broker-headless.default.svc.cluster.local
+    listenPort=10911
+    namesrvAddr=rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876
+    brokerId=-1
+    brokerRole=SLAVE
+    enableControllerMode=true
+    controllerAddr=rocketmq-controller-0.rocketmq-controller-headless.default.svc.cluster.local:9878;rocketmq-controller-1.rocketmq-controller-headless.default.svc.cluster.local:9878;rocketmq-controller-2.rocketmq-controller-headless.default.svc.cluster.local:9878
+    haListenPort=10912
+    allAckInSyncStateSet=true
+    minInSyncReplicas=2
+    storePathRootDir=/home/rocketmq/store
+    autoCreateTopicEnable=false
+    checkSyncStateSetPeriod=1000
+    deleteWhen=04
+    endTransactionThreadPoolNums=24
+    fileReservedTime=72
+    flushCommitLogLeastPages=0
+    haHousekeepingInterval=5000
+    haMaxTimeSlaveNotCatchup=5000
+    haSendHeartbeatInterval=500
+    metricsExporterType=PROM
+    metricsPromExporterHost=0.0.0.0
+    metricsPromExporterPort=5557
+    processReplyMessageThreadPoolNums=24
+    pullMessageThreadPoolNums=32
+    registerBrokerTimeoutMills=3000
+    registerNameServerPeriod=10000
+    syncControllerMetadataPeriod=2000
+    timerEnableRetryUntilSuccess=true
+    timerFlushIntervalMs=5000
+    transactionMetricFlushInterval=3000
+    waitTimeMillsInSendQueue=1000
+  rmq.broker.logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="file" class="ch.qos.logback.core.rolling.RollingFileAppender">
+        <file>/home/rocketmq/logs/broker.log</file>
+        <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
+          <fileNamePattern>/home/rocketmq/logs/broker.%i.log</fileNamePattern>
+          <minIndex>1</minIndex>
+          <maxIndex>7</maxIndex>
+        </rollingPolicy>
+        <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
+          <maxFileSize>131072KB</maxFileSize>
+        </triggeringPolicy>
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqColdCtr" level="WARN"/>
+      <logger name="RocketmqPop" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="RocketmqTraffic" level="WARN"/>
+      <logger name="RocketmqWaterMark" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="file"/>
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+  broker.sh: |
+    exec bash /opt/rmq-agent/probe.sh "$@"
+---
+# Source: rmq/templates/headless-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-broker-headless
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "2"
+spec:
+  clusterIP: None
+  # Pods must resolve each other's names before they are ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+    rmq.dev/group: "0"
+  ports:
+  - name: broker
+    port: 10911
+    targetPort: 10911
+    protocol: TCP
+  - name: replication
+    port: 10912
+    targetPort: 10912
+    protocol: TCP
+---
+# Source: rmq/templates/broker-statefulset.yaml.j2
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: rocketmq-broker
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-options: "Prune=confirm"
+    argocd.argoproj.io/sync-wave: "2"
+spec:
+  serviceName: rocketmq-broker-headless
+  replicas: 3
+  podManagementPolicy: Parallel
+  minReadySeconds: 10
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      # Without this, Kubernetes 1.37 keeps recreating a broken Pod from the old revision and deleting it.
+      partition: 0
+  # Keep the PVCs, and their messages, when the StatefulSet is deleted or scaled down.
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Retain
+    whenScaled: Retain
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: broker
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+      rmq.dev/group: "0"
+      rmq.dev/mode: controller
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: broker
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+        rmq.dev/group: "0"
+        rmq.dev/mode: controller
+      annotations:
+        kubectl.kubernetes.io/default-container: broker
+        rmq.dev/config-checksum: "15f7e41f61247efea8cb1ef0cb7fe9df"
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 120
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - topologyKey: kubernetes.io/hostname
+            labelSelector:
+              matchLabels:
+                app.kubernetes.io/component: broker
+                app.kubernetes.io/instance: rocketmq
+                app.kubernetes.io/name: rocketmq
+                rmq.dev/group: "0"
+      topologySpreadConstraints:
+      - maxSkew: 1
+        minDomains: 3
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: DoNotSchedule
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: broker
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+            rmq.dev/group: "0"
+      containers:
+      - name: broker
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - java
+        args:
+        - "-Xms1024m"
+        - "-Xmx1024m"
+        - "-XX:MaxDirectMemorySize=768m"
+        - "-XX:+UseG1GC"
+        - "-XX:+ExitOnOutOfMemoryError"
+        - "-XX:-UsePerfData"
+        - "-Dsun.net.inetaddr.ttl=5"
+        - "-Duser.home=/home/rocketmq"
+        - "-Duser.timezone=UTC"
+        - "-Dtls.server.mode=disabled"
+        - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.broker.logback.xml"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=broker,election"
+        - "-cp"
+        - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - org.apache.rocketmq.broker.BrokerStartup
+        - "-c"
+        - "/etc/rocketmq/$(POD_NAME).conf"
+        env:
+        - name: TZ
+          value: UTC
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: ROCKSDB_SHAREDLIB_DIR
+          value: /tmp
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        ports:
+        - name: broker
+          containerPort: 10911
+          protocol: TCP
+        - name: vip
+          containerPort: 10909
+          protocol: TCP
+        - name: replication
+          containerPort: 10912
+          protocol: TCP
+        - name: metrics
+          containerPort: 5557
+          protocol: TCP
+        startupProbe:
+          tcpSocket:
+            port: 10911
+          periodSeconds: 2
+          timeoutSeconds: 5
+          failureThreshold: 1800
+        livenessProbe:
+          exec:
+            command:
+            - bash
+            - /opt/rmq-agent/probe.sh
+            - live
+          periodSeconds: 5
+          timeoutSeconds: 60
+          failureThreshold: 2
+        readinessProbe:
+          exec:
+            command:
+            - bash
+            - /opt/rmq-agent/probe.sh
+            - in-sync
+          periodSeconds: 5
+          timeoutSeconds: 5
+          failureThreshold: 3
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - bash
+              - /opt/rmq-agent/probe.sh
+              - hand-over
+        resources:
+          requests:
+            cpu: 500m
+            memory: 2Gi
+          limits:
+            memory: 3Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        # The config that the broker started with. A subPath mount does not follow ConfigMap updates.
+        - name: config
+          mountPath: /run/broker.conf
+          subPathExpr: $(POD_NAME).conf
+          readOnly: true
+
+        - name: store
+          mountPath: /home/rocketmq/store
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+      - name: coordinator
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - bash
+        - /opt/rmq-agent/run.sh
+        args:
+        - watch
+        - ""
+        - "--copy-offsets"
+        env:
+        - name: TZ
+          value: UTC
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: POD_IP
+          valueFrom:
+            fieldRef:
+              fieldPath: status.podIP
+        resources:
+          requests:
+            cpu: 20m
+            memory: 64Mi
+          limits:
+            memory: 128Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: config
+          mountPath: /run/broker.conf
+          subPathExpr: "$(POD_NAME).conf"
+          readOnly: true
+        - name: store
+          mountPath: /home/rocketmq/store
+        - name: tmp
+          mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+      volumes:
+      - name: config
+        configMap:
+          name: rocketmq-broker-config-controller-v2
+      - name: logs
+        emptyDir:
+          sizeLimit: 2Gi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+  volumeClaimTemplates:
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: store
+    spec:
+      accessModes:
+      - ReadWriteOnce
+      volumeMode: Filesystem
+      resources:
+        requests:
+          storage: 100Gi
+---
+# Source: rmq/templates/disruption-budget.yaml.j2
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rocketmq-broker
+  namespace: default
+  labels:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+    rmq.dev/group: "0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "2"
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: broker
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+      rmq.dev/group: "0"
+---
+# Source: rmq/templates/console-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-console
+  namespace: default
+  labels:
+    app.kubernetes.io/component: console
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/component: console
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+  ports:
+  - name: http
+    port: 8082
+    targetPort: 8082
+    protocol: TCP
+---
+# Source: rmq/templates/console-deployment.yaml.j2
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: rocketmq-console
+  namespace: default
+  labels:
+    app.kubernetes.io/component: console
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: console
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: console
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            podAffinityTerm:
+              topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: console
+                  app.kubernetes.io/instance: rocketmq
+                  app.kubernetes.io/name: rocketmq
+      containers:
+      - name: console
+        image: apacherocketmq/rocketmq-dashboard:2.1.0
+        imagePullPolicy: IfNotPresent
+        env:
+        - name: TZ
+          value: UTC
+        - name: JAVA_TOOL_OPTIONS
+          value: "-Duser.home=/tmp -Duser.timezone=UTC"
+        - name: SERVER_PORT
+          value: "8082"
+        - name: NAMESRV_ADDR
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: ROCKETMQ_CONFIG_NAMESRVADDR
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: ROCKETMQ_CONFIG_NAMESRVADDRS_0
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_EXCLUDE
+          value: "*"
+        - name: ROCKETMQ_CONFIG_ISVIPCHANNEL
+          value: "false"
+        - name: ROCKETMQ_CONFIG_DATAPATH
+          value: /tmp/rocketmq-console/data
+        - name: ROCKETMQ_CONFIG_LOGINREQUIRED
+          value: "false"
+        ports:
+        - name: http
+          containerPort: 8082
+          protocol: TCP
+        startupProbe:
+          tcpSocket:
+            port: 8082
+          periodSeconds: 5
+          timeoutSeconds: 5
+          failureThreshold: 60
+        livenessProbe:
+          tcpSocket:
+            port: 8082
+          periodSeconds: 30
+          timeoutSeconds: 10
+          failureThreshold: 5
+        readinessProbe:
+          tcpSocket:
+            port: 8082
+          periodSeconds: 10
+          timeoutSeconds: 5
+          failureThreshold: 3
+        resources:
+          requests:
+            cpu: 100m
+            memory: 256Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: tmp
+          mountPath: /tmp
+        - name: data
+          mountPath: /tmp/rocketmq-console/data
+      volumes:
+      - name: tmp
+        emptyDir:
+          sizeLimit: 1Gi
+      - name: data
+        emptyDir:
+          sizeLimit: 1Gi
+---
+# Source: rmq/templates/metrics-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-broker-metrics
+  namespace: default
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  selector:
+    app.kubernetes.io/component: broker
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+  ports:
+  - name: metrics
+    port: 5557
+    targetPort: metrics
+    protocol: TCP
+---
+# Source: rmq/templates/toolbox-deployment.yaml.j2
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: rocketmq-toolbox
+  namespace: default
+  labels:
+    app.kubernetes.io/component: toolbox
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: toolbox
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: toolbox
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 1
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+      # Run admin tools here with `kubectl exec`, to avoid starting a second JVM in a broker Pod.
+      - name: toolbox
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        workingDir: /home/rocketmq/rocketmq-5.5.0/bin
+        command:
+        - sleep
+        - infinity
+        env:
+        - name: TZ
+          value: UTC
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        - name: NAMESRV_ADDR
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        resources:
+          requests:
+            cpu: 100m
+            memory: 128Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+      volumes:
+      - name: logs
+        emptyDir:
+          sizeLimit: 1Gi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 1Gi
