@@ -1,6 +1,8 @@
 # Three availability zones: the cluster keeps running if one zone fails.
 # The nodes need the label topology.kubernetes.io/zone. See docs/guides/zones.md.
 zones: 3
+proxy:
+  enabled: true
 
 # rmq checks that the volumes hold this load for the whole retention period (72 hours).
 traffic: {perSecond: 200, size: 1Ki}

@@ -177,7 +177,7 @@ fn next_steps_are_in_chinese() {
 #[test]
 fn addresses_are_explained_in_chinese() {
     let calls: [&[&str]; 3] =
-        [&["--set", "mode=dledger"], &["-f", "examples/host-network.yaml"], &["-f", "examples/proxies.yaml"]];
+        [&["--set", "mode=dledger,broker.persistence.size=100Gi"], &["-f", "examples/host-network.yaml"], &["-f", "examples/proxies.yaml"]];
     let text = calls.map(|args| run_rmq(&[&["addresses"], args].concat(), "C")).concat();
     let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with(' '));
     // Check the prose lines, and the last two columns of the tables.

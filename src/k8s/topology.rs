@@ -2,6 +2,7 @@
 //!
 //! Source: Kubernetes documentation, "Pod Topology Spread Constraints".
 
+use crate::diagnostic::source::Location;
 use crate::yaml::Node;
 
 /// The Node label that holds the availability zone.
@@ -25,4 +26,9 @@ pub(crate) fn counts_no_pods(constraint: &Node) -> bool {
 pub(crate) fn is_required_zone_spread(constraint: &Node) -> bool {
     let text = |field| constraint.get(field).and_then(Node::as_str);
     text("topologyKey") == Some(ZONE_LABEL) && text("whenUnsatisfiable") == Some("DoNotSchedule")
+}
+
+/// Returns the location at which findings about a topology spread constraint point.
+pub(crate) fn topology_key_location(constraint: &Node) -> Option<Location> {
+    constraint.get("topologyKey").and_then(|key| key.location).or(constraint.location)
 }

@@ -41,8 +41,8 @@ const OTHER_GROUPS: Localized = Localized("{} and {} other groups", "{} 等 {} �
 const ONE_OTHER_GROUP: Localized = Localized("{} and {} other group", "{} 等 {} 组");
 const WORST_NODES: Localized = Localized("The worst case is the failure of {}.", "最坏的情况是 {} 故障。");
 const TWO_ZONES: Localized = Localized(
-    "Two zones cannot both hold a quorum, so the cluster cannot survive the failure of each of them. Use three zones.",
-    "两个可用区不可能各自都拥有多数派，因此集群无法容忍其中任意一个故障。请使用三个可用区。",
+    "Two zones cannot both hold a quorum: producers stop if the zone with the majority fails. Use three zones.",
+    "两个可用区不可能各自都拥有多数派：多数派所在的可用区故障后，生产者无法写入。请使用三个可用区。",
 );
 const PENDING_PODS: Localized = Localized(
     "These Pods stay Pending until a node is uncordoned: {}.",

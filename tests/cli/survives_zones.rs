@@ -48,7 +48,7 @@ fn assert_report(input: &str, flags: &[&str], code: i32, expected: &[&str]) -> S
 
 #[test]
 fn values_with_zones_get_the_zone_verdict_first() {
-    let text = assert_report("zones: 3", &[], 0, &["If any one node fails"]);
+    let text = assert_report("zones: 3", &[], 0, &[&format!("If any one node fails: {SURVIVES}\n")]);
     assert!(text.starts_with(&format!("If any one zone fails: {SURVIVES}\n")), "{text}");
     assert_report("zones: 2", &[], 1, &[STOPS, "Two zones cannot both hold a quorum", "1 of 3 brokers remain"]);
     assert_report("{zones: 3, broker: {groups: 3}, proxy: {enabled: true}}", &[], 0, &[SURVIVES]);

@@ -42,6 +42,11 @@ fn annotated_codes(text: &str) -> BTreeSet<(Option<usize>, String)> {
     expected
 }
 
+/// Returns false for `large-deletion-batch` in the fixtures of other rules: it applies to every default 4.9 cluster.
+fn is_relevant(rule: rmq::diagnostic::Code, finding: rmq::diagnostic::Code) -> bool {
+    finding == rule || finding.name != "large-deletion-batch"
+}
+
 #[test]
 fn bad_values_have_their_annotated_findings() {
     for rule in MODEL_RULES {
@@ -50,6 +55,7 @@ fn bad_values_have_their_annotated_findings() {
             let actual: BTreeSet<_> = outcome
                 .diagnostics
                 .iter()
+                .filter(|finding| is_relevant(rule.code, finding.code))
                 .map(|finding| (outcome.line_number(finding), finding.code.to_string()))
                 .collect();
             let all: Vec<String> = outcome.diagnostics.iter().map(|finding| outcome.format_concise(finding)).collect();
@@ -85,7 +91,8 @@ fn findings_match_their_snapshots() {
 fn good_values_render_without_any_finding() {
     for rule in MODEL_RULES {
         let outcome = render("good.yaml", &read(&format!("{}/good.yaml", rule_directory(rule))), None, &[]);
-        let findings: Vec<String> = outcome.diagnostics.iter().map(|finding| outcome.format_concise(finding)).collect();
+        let findings = outcome.diagnostics.iter().filter(|finding| is_relevant(rule.code, finding.code));
+        let findings: Vec<String> = findings.map(|finding| outcome.format_concise(finding)).collect();
         assert!(findings.is_empty(), "{}: {findings:?}", rule_directory(rule));
         assert!(outcome.manifests.is_some_and(|manifests| !manifests.objects.is_empty()), "{}", rule_directory(rule));
     }

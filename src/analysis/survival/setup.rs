@@ -297,6 +297,7 @@ impl Setup {
         let mut assumptions = Vec::new();
         for (role, premise, pod_groups) in all {
             let preferred = pod_groups.into_iter().filter(|pod_group| pod_group.is_apart && pod_group.circle.is_none());
+            let preferred = preferred.filter(|pod_group| !self.zone_spread_keeps_a_pod(pod_group, failure));
             let Some(assumption) = Assumption::with_subjects(premise, preferred.map(|pod_group| &pod_group.name))
             else {
                 continue;

@@ -88,6 +88,20 @@ impl Setup {
         }
     }
 
+    /// Returns true if a required zone spread leaves a Pod of the group running when the nodes of `failure` fail.
+    /// A node runs no more of the Pods than its zone does.
+    pub(super) fn zone_spread_keeps_a_pod(&self, pod_group: &PodGroup, failure: &Failure) -> bool {
+        let nodes = match failure {
+            Failure::OneNode => 1,
+            Failure::TwoNodes => 2,
+            Failure::Named(names) => saturating_u32(names.len()),
+        };
+        let spread = pod_group.pods.first().and_then(|pod| self.status.zone_rules.get(pod)?.spread);
+        let pods = u64::from(saturating_u32(pod_group.pods.len()));
+        let are_all_ready = self.status.unready.is_empty() && self.status.unready_counts.is_empty();
+        are_all_ready && spread.is_some_and(|spread| spread.max_pods_per_zone(1).saturating_mul(nodes.into()) < pods)
+    }
+
     fn node_zones(&self) -> BTreeSet<&str> {
         self.status.nodes.iter().filter_map(|node| node.zone.as_deref()).collect_set()
     }

@@ -34,10 +34,12 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     diagnostics.push(if let Some(entry) = entry {
         entry.value.warning(CODE, message).help("remove the key: `rmq` derives it from the volume size")
     } else {
-        let size = cluster.brokers.claim_size.clone().unwrap_or_else(|| cluster.brokers.persistence.with(0));
-        let size = if size.location.or(size.section).is_some() { size } else { cluster.mode.with(0) };
+        // Point at the volume size if the values set it, and otherwise at the setting that selects 4.9 or DLedger.
+        let size = cluster.brokers.claim_size.as_ref().map(|size| size.with(()));
+        let cause = size.into_iter().chain([cluster.version.with(())]).find(|setting| setting.location.is_some());
+        let cause = cause.unwrap_or_else(|| cluster.mode.with(()));
         let gibibytes = retention.batch_bytes().saturating_mul(10).div_ceil(1 << 30);
-        size.warning(CODE, message).note("RocketMQ 4.9 and DLedger always delete ten commit log files at once").help(
+        cause.warning(CODE, message).note("RocketMQ 4.9 and DLedger always delete ten commit log files at once").help(
             msg!("use a volume of {}Gi, or for a new cluster only, lower `mappedFileSizeCommitLog`", gibibytes),
         )
     });

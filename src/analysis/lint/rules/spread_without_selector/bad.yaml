@@ -1,5 +1,5 @@
 broker:
   topologySpread:
-  - maxSkew: 1  # RMQ340
-    topologyKey: topology.kubernetes.io/zone
+  - maxSkew: 1
+    topologyKey: topology.kubernetes.io/zone  # RMQ340
     whenUnsatisfiable: DoNotSchedule

@@ -10,7 +10,7 @@ use super::{Check, LintContext, ModelCheck, Rule};
 use crate::analysis::discovery::Workload;
 use crate::cluster::{Cluster, Role};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
-use crate::k8s::topology::counts_no_pods;
+use crate::k8s::topology::{counts_no_pods, topology_key_location};
 use crate::yaml::{Mapping, Node, write};
 
 pub(crate) const CODE: Code = Code { number: 340, name: "spread-without-selector" };
@@ -25,7 +25,7 @@ pub(super) const RULE: Rule = Rule {
 /// Returns the finding for a constraint. `fields` are the YAML fields that make the constraint effective.
 fn finding(constraint: &Node, fields: &str) -> Diagnostic {
     Diagnostic::warning(CODE, "this topology spread constraint selects no Pods, so it spreads none")
-        .at(constraint.location)
+        .at(topology_key_location(constraint))
         .note("existing volumes stay in their zone, so an effective constraint can leave a restarted Pod Pending")
         .help(msg!("add `{}`; in `rmq` values, `zones: 3` replaces a constraint for zones", fields))
 }

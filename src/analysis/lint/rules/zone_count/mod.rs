@@ -9,7 +9,7 @@ use super::{ModelCheck, Rule};
 use crate::cluster::model::WriteQuorum;
 use crate::cluster::{Cluster, Fact};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
-use crate::k8s::topology::is_required_zone_spread;
+use crate::k8s::topology::{is_required_zone_spread, topology_key_location};
 
 pub(crate) const CODE: Code = Code { number: 339, name: "zone-count" };
 
@@ -29,7 +29,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         if let Some(constraint) = process.workload.topology_spread.iter().find(|node| is_required_zone_spread(node)) {
             let field = format!("{}.topologySpread", process.role.section());
             let message = msg!("`{}` duplicates the constraint that `zones` adds: Kubernetes rejects the Pods", field);
-            let error = Diagnostic::error(CODE, message).at(constraint.location).path(field);
+            let error = Diagnostic::error(CODE, message).at(topology_key_location(constraint)).path(field);
             diagnostics.push(error.help("remove this constraint, or remove `zones`"));
         }
     }
