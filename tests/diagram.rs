@@ -6,7 +6,7 @@
 
 use std::path::Path;
 
-use rmq::analysis::survival::{Failure, Setup, survive};
+use rmq::analysis::survival::{Failure, Outcome, Sending, Setup, survive};
 use rmq::cluster::RequestedRelease;
 use rmq::cluster::model::Model;
 use rmq::diagnostic::source::Sources;
@@ -232,4 +232,103 @@ fn clients_are_not_shown_as_working_without_evidence() {
     let connectivity = pipeline::connectivity(&sources, &[input], &RequestedRelease::default()).value.unwrap();
     let image = &svg_variants(&unchecked.with_connectivity(&connectivity))[0];
     assert!(!image.contains("may work") && !image.contains(": works"), "{image}");
+}
+
+/// Simulates the failure of one zone of the diagram. Returns the SVG variants and the outcome.
+fn fail_zone(values: &str, zone: &str) -> (Vec<String>, Outcome) {
+    let mut sources = Sources::default();
+    let input = Input::File(sources.add("values.yaml", values));
+    let cluster = pipeline::cluster(&sources, &[input], &RequestedRelease::default()).value.unwrap();
+    let (diagram, failed) = (diagram_from_values(values), [zone.to_owned()]);
+    let setup = Setup::from(&cluster).with_zones(diagram.node_zones());
+    let assessment = setup.assess(&Failure::Named(failed.to_vec())).unwrap();
+    (svg_variants(&diagram.with_assessment(&failed, Some(&assessment))), assessment.outcome().clone())
+}
+
+/// Returns the number of boxes that are drawn as failed, among the Pods of a component.
+fn failed_pod_count(image: &str, component: &str) -> u32 {
+    image.matches(&format!("class=\"gone\" data-pod=\"rocketmq-{component}")).count().try_into().unwrap()
+}
+
+const THREE_NODES: &str = "nodes: [{name: a}, {name: b}, {name: c}]";
+
+#[test]
+fn zones_are_drawn_only_if_the_values_set_them() {
+    for (values, expected) in [
+        ("", &[][..]),
+        ("zones: 2", &["zone 1", "zone 2"]),
+        ("zones: 3", &["zone 1", "zone 2", "zone 3"]),
+        ("{zones: 3, broker: {replicas: 5, groups: 100}}", &["zone 1", "zone 2", "zone 3"]),
+        ("{zones: 3, broker: {antiAffinity: none}}", &["zone 1", "zone 2", "zone 3"]),
+    ] {
+        for image in svg_variants(&diagram_from_values(values)) {
+            assert_eq!(attribute_values(&image, "data-zone"), expected, "{values}");
+            assert_eq!(image.matches("data-zone").count(), expected.len(), "{values}");
+        }
+    }
+    let images = svg_variants(&diagram_from_values("zones: 9"));
+    assert!(images[0].contains(">6 more zones<") && images[1].contains(">可用区 3<") && images[2].contains(">zone 9<"));
+}
+
+#[test]
+fn the_zones_of_listed_nodes_are_marked_as_examples() {
+    let is_marked = |image: &String| image.contains(">example zone 1<") || image.contains(">示例可用区 1<");
+    assert!(svg_variants(&diagram_from_values(&format!("zones: 3\n{THREE_NODES}"))).iter().all(is_marked));
+    assert!(!svg_variants(&diagram_from_values("zones: 3")).iter().any(is_marked));
+}
+
+#[test]
+fn with_two_zones_only_the_failure_of_the_larger_one_stops_sending() {
+    for (zone, brokers, sending) in [("zone 1", 2, Sending::Stops), ("zone 2", 1, Sending::GoesOn)] {
+        let (images, outcome) = fail_zone("zones: 2", zone);
+        assert_eq!((outcome.sending, outcome.groups[0].left), (sending, 3 - brokers), "{zone}");
+        assert!(images.iter().all(|image| failed_pod_count(image, "broker") == brokers), "{zone}");
+        assert_eq!(images[0].contains("cannot send until recovery"), sending == Sending::Stops, "{zone}");
+    }
+}
+
+#[test]
+fn the_drawn_brokers_obey_the_spread_and_the_outcome_is_never_better_than_the_drawing() {
+    let pinned = format!("{THREE_NODES}\nbroker: {{persistence: {{type: local}}}}");
+    for (values, replicas) in [
+        ("", 3_u32),
+        ("broker: {replicas: 5}", 5),
+        ("broker: {antiAffinity: none}", 3),
+        ("namesrv: {replicas: 7}", 3),
+        ("mode: replicated", 3),
+        (THREE_NODES, 3),
+        (&pinned, 3),
+    ] {
+        for zones in 2..=4 {
+            let mut total = 0;
+            for zone in 1..=zones {
+                let (images, outcome) = fail_zone(&format!("zones: {zones}\n{values}"), &format!("zone {zone}"));
+                // The narrow layout has one box per Pod.
+                let drawn = failed_pod_count(&images[2], "broker");
+                let context = format!("{values}: zone {zone} of {zones}");
+                assert!((replicas / zones..=replicas.div_ceil(zones)).contains(&drawn), "{context}: {drawn}");
+                assert!(outcome.groups[0].left <= replicas - drawn, "{context}: {outcome:?}");
+                assert_eq!(failed_pod_count(&images[0], "broker") > 0, drawn > 0, "{context}");
+                total += drawn;
+            }
+            assert_eq!(total, replicas, "{values} in {zones} zones");
+        }
+    }
+}
+
+#[test]
+fn a_box_with_brokers_of_two_nodes_fails_only_with_both() {
+    for (nodes, expected) in [(&["node 1"][..], 0), (&["node 4"], 0), (&["node 1", "node 4"], 1)] {
+        let failed: Vec<String> = nodes.iter().map(|node| (*node).to_owned()).collect();
+        let diagram = diagram_from_values("{zones: 3, broker: {replicas: 5}}").with_assessment(&failed, None);
+        assert_eq!(failed_pod_count(&svg_variants(&diagram)[0], "broker"), expected, "{nodes:?}");
+    }
+}
+
+#[test]
+fn standalone_brokers_fail_with_the_zone_that_they_are_drawn_in() {
+    let (images, outcome) = fail_zone("{zones: 3, mode: standalone, broker: {groups: 6}}", "zone 2");
+    let failed: usize = outcome.groups.iter().filter(|group| group.left == 0).map(|group| group.count).sum();
+    assert_eq!(failed_pod_count(&images[2], "broker"), 2);
+    assert!(failed >= 2, "{outcome:?}");
 }

@@ -6,6 +6,7 @@
 mod assessment;
 mod durability;
 mod evaluation;
+mod example_zones;
 mod group;
 mod pause;
 mod scenario;

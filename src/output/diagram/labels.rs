@@ -22,6 +22,13 @@ pub(super) const NODE: Localized = Localized("node {}", "节点 {}");
 pub(super) const SCHEDULER_PICKS_NODE: Localized = Localized("auto-scheduled", "自动调度");
 pub(super) const SCHEDULER_PICKS_NODES: Localized = Localized("one or more, auto-scheduled", "一个或多个，自动调度");
 pub(super) const MORE_NODES: Localized = Localized("{} more nodes", "另外 {} 个节点");
+pub(super) const NODE_COUNT: Localized = Localized("{} nodes", "{} 个节点");
+pub(super) const ZONE: Localized = Localized("zone {}", "可用区 {}");
+pub(super) const EXAMPLE_ZONE: Localized = Localized("example zone {}", "示例可用区 {}");
+pub(super) const EXAMPLE_ZONES_NOTE: Localized =
+    Localized("Your nodes' actual zones may differ", "节点实际所在的可用区可能与此不同");
+pub(super) const ZONE_COUNT: Localized = Localized("{} zones", "{} 个可用区");
+pub(super) const MORE_ZONES: Localized = Localized("{} more zones", "另外 {} 个可用区");
 pub(super) const ANY_NODE: Localized = Localized("On any node", "任意节点");
 pub(super) const EXPOSED_PORT: Localized = Localized("external port", "对外开放的端口");
 

@@ -57,8 +57,8 @@ impl Diagram {
                 .flat_map(|access| CLIENT_POSITIONS.map(|from| diagram_client(access, &access.reach(from))))
                 .collect(),
             findings: builder.general_findings(),
-            failed: Vec::new(),
             name: builder.name,
+            ..Self::default()
         };
         diagram.with_errors(findings)
     }

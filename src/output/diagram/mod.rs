@@ -16,6 +16,7 @@ mod panel;
 mod ports;
 mod svg_writer;
 mod wide;
+mod zones;
 
 pub use model::Diagram;
 
@@ -82,13 +83,15 @@ pub fn svg(diagram: &Diagram, options: SvgOptions) -> String {
     svg.into_text()
 }
 
-/// Returns the alternative text for screen readers: the replication summary and every client verdict.
+/// Returns the alternative text for screen readers: the replication summary, the zones and every client verdict.
 fn alt_text(diagram: &Diagram, language: Language) -> String {
     let clients = diagram.clients.iter().map(|client| {
         let title = client::title(client, diagram, language);
         format!("{title}: {}", client::verdict_label(client, language))
     });
-    let all: Vec<String> =
-        diagram.replication.map(|replication| replication.text(language)).into_iter().chain(clients).collect();
+    let replication = diagram.replication.map(|replication| replication.text(language));
+    let zones =
+        (diagram.zone_count > 0).then(|| labels::ZONE_COUNT.format(language, &[&diagram.zone_count.to_string()]));
+    let all: Vec<String> = replication.into_iter().chain(zones).chain(clients).collect();
     all.join("; ")
 }

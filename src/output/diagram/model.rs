@@ -11,6 +11,7 @@ use crate::values::{AntiAffinity, Mode, PersistenceType};
 use super::hops::diagram_client;
 use super::labels;
 use super::outage::Outage;
+use super::zones::zone_name;
 
 /// The content of a cluster diagram, independent of its layout.
 #[derive(Clone, Debug, Default)]
@@ -22,6 +23,10 @@ pub struct Diagram {
     pub(super) replication: Option<Replication>,
     /// The nodes, one column each.
     pub(super) nodes: Vec<Node>,
+    /// The number of zones, or 0 if the values do not set `zones`.
+    pub(super) zone_count: usize,
+    /// The number of nodes that the spread across zones needs, or 0 without zones.
+    pub(super) zoned_node_count: usize,
     /// True if no anti-affinity spreads the brokers of a group across nodes.
     pub(super) may_share_node: bool,
     /// False for a diagram of a single `broker.conf`, which has no node information.
@@ -35,7 +40,7 @@ pub struct Diagram {
     pub(super) clients: Vec<Client>,
     /// Warnings and errors that concern no single Pod. The field path of a finding decides which row shows it.
     pub(super) findings: Vec<Diagnostic>,
-    /// The names of the nodes and Pods whose failure is simulated.
+    /// The names of the zones, nodes and Pods whose failure is simulated.
     pub(super) failed: Vec<String>,
 }
 
@@ -209,8 +214,9 @@ impl Diagram {
                 .filter(|finding| finding.severity > Severity::Info && finding.path.is_some())
                 .cloned()
                 .collect(),
-            failed: Vec::new(),
+            ..Self::default()
         }
+        .with_zones_of(cluster)
     }
 
     /// Replaces each client's verdict with the result of `rmq addresses --from`.
@@ -224,12 +230,12 @@ impl Diagram {
         self
     }
 
-    /// Returns the number of columns: enough for all nodes and for the largest broker group.
+    /// Returns the number of columns: enough for all nodes, for all zones and for the largest broker group.
     /// If the input names no nodes, there are also enough columns for all name servers and for all controllers.
     pub(super) fn column_count(&self) -> usize {
         let members = self.groups.brokers.iter().map(Vec::len).max().unwrap_or(0);
         let others = self.rows.iter().map(|row| row.pods.len()).max().filter(|_| self.nodes.is_empty());
-        members.max(self.nodes.len()).max(others.unwrap_or(1)).max(1)
+        members.max(self.nodes.len()).max(others.unwrap_or(1)).max(self.zoned_node_count).max(1)
     }
 
     /// Returns the number of nodes that the diagram shows.
@@ -247,10 +253,11 @@ impl Diagram {
         self.nodes.get(node_index).map_or_else(|| format!("node {}", node_index + 1), |node| node.name.clone())
     }
 
-    /// Returns the display name of the node `name`, or `None` if the diagram has no such node.
+    /// Returns the display name of the node or zone `name`, or `None` if the diagram has neither.
     pub fn label(&self, name: &str, language: Language) -> Option<String> {
         let node_index = (0..self.node_count()).find(|node_index| self.node_name(*node_index) == name);
-        node_index.map(|node_index| self.node_label(node_index, language))
+        let zone = (0..self.zone_count).find(|zone| zone_name(*zone) == name);
+        node_index.map(|node| self.node_label(node, language)).or(zone.map(|zone| self.zone_label(zone, language)))
     }
 
     /// Returns the display name of a node. For an unnamed node, this is a translation of `node 1`, `node 2` and so on.

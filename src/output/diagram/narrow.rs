@@ -1,7 +1,7 @@
 //! The 360-pixel layout, with one row per node. Replication is drawn vertically.
 
 use super::model::{Client, Diagram, Pod};
-use super::panel::Panel;
+use super::panel::{Panel, ZONE_HEIGHT};
 use super::svg_writer::{Font, Point, SvgWriter, truncate, width};
 use super::{Drawing, client, labels};
 use crate::cluster::reach::Verdict;
@@ -28,8 +28,8 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     let top = PANEL_TOP + clients_height;
     let mut panel = Panel::new(diagram, language, top);
     draw_header(&mut panel);
-    let brokers: Vec<[i32; 2]> =
-        (0..diagram.node_count().min(MAX_NODES)).filter_map(|node_index| draw_node(&mut panel, node_index)).collect();
+    panel.draw_example_zones_note(26);
+    let brokers = draw_nodes(&mut panel);
     draw_unpinned_pods(&mut panel);
     if let ([first, .., last], true) = (brokers.as_flattened(), diagram.groups.is_replicated()) {
         panel.background.path(&format!("M322 {first}V{last}"), "copies");
@@ -64,6 +64,22 @@ fn draw_header(panel: &mut Panel) {
         panel.draw_row_findings(&diagram.findings.iter().collect::<Vec<_>>(), (334, panel.y + 8));
         panel.y += 18;
     }
+}
+
+/// Draws the nodes, grouped by zone if there are zones. Returns the result of [`draw_node`] for each node with brokers.
+fn draw_nodes(panel: &mut Panel) -> Vec<[i32; 2]> {
+    let (diagram, mut brokers) = (panel.diagram, Vec::new());
+    let node_count = diagram.node_count().min(MAX_NODES);
+    if diagram.zone_count == 0 {
+        brokers.extend((0..node_count).filter_map(|node_index| draw_node(panel, node_index)));
+    }
+    for zone in 0..diagram.zone_count {
+        panel.background.path(&format!("M18 {}h324", panel.y), "frame");
+        panel.draw_zone_header(zone, (18, 342), (8, 30));
+        panel.y += ZONE_HEIGHT;
+        brokers.extend(diagram.nodes_in_zone(zone, node_count).filter_map(|node_index| draw_node(panel, node_index)));
+    }
+    brokers
 }
 
 /// Draws a node with its Pods. Returns the y coordinates of its first and last broker box, if it has brokers.

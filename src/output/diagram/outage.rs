@@ -119,8 +119,13 @@ impl Diagram {
 
     /// Returns true if the Pod or its node has failed. `node` is the index of the Pod's node, if it has one.
     pub(super) fn is_failed(&self, pod: &Pod, node: Option<usize>) -> bool {
-        let node = node.map(|number| self.node_name(number));
-        self.failed.contains(&self.pod_name(pod)) || node.is_some_and(|node| self.failed.contains(&node))
+        self.failed.contains(&self.pod_name(pod)) || node.is_some_and(|node| self.is_node_failed(node))
+    }
+
+    /// Returns true if the node or its zone has failed.
+    pub(super) fn is_node_failed(&self, node_index: usize) -> bool {
+        self.failed.contains(&self.node_name(node_index))
+            || self.zone_of(node_index).is_some_and(|zone| self.is_zone_failed(zone))
     }
 }
 

@@ -4,9 +4,13 @@ use super::labels;
 use super::model::{Diagram, Pod, PodFinding, RoleChange};
 use super::ports::{draw_ports, name_width};
 use super::svg_writer::{Font, Point, SvgWriter, truncate, width};
+use super::zones::zone_name;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::i18n::Language;
 use crate::values::Mode;
+
+/// The height of a zone's header.
+pub(super) const ZONE_HEIGHT: i32 = 28;
 
 /// The box that contains the cluster's nodes and Pods. It is drawn from top to bottom, in three layers.
 pub(super) struct Panel<'a> {
@@ -38,10 +42,31 @@ impl<'a> Panel<'a> {
         }
     }
 
+    /// Draws the clickable header of a zone. `padding` is the space to the left and to the right of its text.
+    pub(super) fn draw_zone_header(&mut self, zone: usize, (left, right): (i32, i32), padding: (i32, i32)) {
+        let (is_failed, size, y) = (self.diagram.is_zone_failed(zone), (right - left, ZONE_HEIGHT), self.y + 19);
+        self.background.rect((left + 1, self.y + 1), (right - left - 2, ZONE_HEIGHT - 1), 0, "ground");
+        self.svg.open_group(&[("class", if is_failed { "gone" } else { "" }), ("data-zone", &zone_name(zone))]);
+        self.svg.rect((left, self.y), size, 0, "hit");
+        self.svg.text((left + padding.0, y), &self.diagram.zone_label(zone, self.language), "head");
+        if is_failed {
+            self.svg.text((right - padding.1, y), labels::NODE_FAILED.text(self.language), "head shut sign end");
+        }
+        self.svg.close_group();
+    }
+
+    /// Draws a line that says that the zones are examples, if the diagram shows the user's own nodes in zones.
+    pub(super) fn draw_example_zones_note(&mut self, x: i32) {
+        if self.diagram.has_example_zones() {
+            self.svg.text((x, self.y + 7), labels::EXAMPLE_ZONES_NOTE.text(self.language), "small quiet");
+            self.y += 17;
+        }
+    }
+
     /// Opens the SVG `<g>` element of a node header, and draws the header's clickable area.
     pub(super) fn open_node_group(&mut self, node_index: usize, left: i32, size: Point) {
         let name = self.diagram.node_name(node_index);
-        let failed = if self.diagram.failed.contains(&name) { "gone" } else { "" };
+        let failed = if self.diagram.is_node_failed(node_index) { "gone" } else { "" };
         self.svg.open_group(&[("class", failed), ("data-node", &name), ("data-at", &node_index.to_string())]);
         self.svg.rect((left, self.y), size, 0, "hit");
     }
@@ -56,7 +81,7 @@ impl<'a> Panel<'a> {
         unnamed_note: &str,
     ) -> (String, Font, &'static str) {
         match self.diagram.nodes.get(node_index) {
-            _ if self.diagram.failed.contains(&self.diagram.node_name(node_index)) => {
+            _ if self.diagram.is_node_failed(node_index) => {
                 (labels::NODE_FAILED.text(self.language).to_owned(), Font::Proportional(13), "head shut sign end")
             }
             Some(node) => (truncate(&node.address, box_width, Font::Mono(12)), Font::Mono(12), "mono quiet end"),

@@ -1,7 +1,7 @@
-//! The 800-pixel layout, with one column per node.
+//! The 800-pixel layout, with one column per node. If there are zones and many nodes, it has one column per zone.
 
 use super::model::{Diagram, Pod, Row, format_bytes};
-use super::panel::Panel;
+use super::panel::{Panel, ZONE_HEIGHT};
 use super::ports::{draw_port_range, draw_ports, name_width, port_width};
 use super::svg_writer::{Font, SvgWriter, truncate, width};
 use super::{Drawing, client, labels};
@@ -28,6 +28,7 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     let top = if diagram.clients.is_empty() { PANEL_TOP } else { PANEL_TOP + CLIENTS_HEIGHT };
     let mut panel = Panel::new(diagram, language, top);
     draw_header(&mut panel);
+    panel.draw_example_zones_note(PANEL_LEFT + 14);
     draw_nodes(&mut panel);
     for item in &diagram.rows {
         draw_row(&mut panel, item);
@@ -51,9 +52,36 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     Drawing { svg, width: WIDTH, height }
 }
 
+/// Returns true if each column shows a whole zone, because there are too many nodes for one column each.
+fn has_zone_columns(panel: &Panel) -> bool {
+    panel.diagram.zone_count > 0 && panel.columns > MAX_COLUMNS
+}
+
+/// Returns the number of columns that are drawn.
+fn column_count(panel: &Panel) -> usize {
+    if has_zone_columns(panel) { panel.diagram.zone_count } else { panel.columns }.min(MAX_COLUMNS)
+}
+
+/// Returns the column that shows a node. The nodes of a zone are adjacent.
+fn column_of(panel: &Panel, node: usize) -> usize {
+    let diagram = panel.diagram;
+    let column = match diagram.zone_of(node) {
+        None => node,
+        Some(zone) if has_zone_columns(panel) => zone,
+        Some(zone) => (0..panel.columns).filter(|other| (diagram.zone_of(*other), *other) < (Some(zone), node)).count(),
+    };
+    column.min(MAX_COLUMNS - 1)
+}
+
+/// Returns the zone of a column. Returns `None` if there are no zones, or if the column represents several zones.
+fn zone_of_column(panel: &Panel, column: usize) -> Option<usize> {
+    let has_several = column + 1 == MAX_COLUMNS && panel.diagram.zone_count > MAX_COLUMNS;
+    panel.diagram.zone_of(node_index(panel, column)).filter(|_| !has_several)
+}
+
 /// Returns the left and right edge of each column.
 fn column_edges(panel: &Panel) -> Vec<(i32, i32)> {
-    let count = i32::try_from(panel.columns.min(MAX_COLUMNS)).unwrap_or(1);
+    let count = i32::try_from(column_count(panel)).unwrap_or(1);
     (0..count)
         .map(|column| (PANEL_LEFT + column * PANEL_WIDTH / count, PANEL_LEFT + (column + 1) * PANEL_WIDTH / count))
         .collect()
@@ -66,19 +94,27 @@ fn pod_box_bounds(panel: &Panel) -> Vec<(i32, i32)> {
 
 /// Returns true if there are so few columns that a Pod's box has room for details, such as both port numbers.
 fn has_wide_columns(panel: &Panel) -> bool {
-    panel.columns < MAX_COLUMNS
+    column_count(panel) < MAX_COLUMNS
 }
 
 /// Returns the Pods of a row or broker group that belong in a column.
 fn pods_in_column<'a>(panel: &Panel, pods: &'a [Pod], column: usize) -> Vec<&'a Pod> {
     let is_in_column =
-        |(number, pod): &(usize, &Pod)| (pod.column.unwrap_or(*number) % panel.columns).min(MAX_COLUMNS - 1) == column;
+        |(number, pod): &(usize, &Pod)| column_of(panel, pod.column.unwrap_or(*number) % panel.columns) == column;
     pods.iter().enumerate().filter(is_in_column).map(|(_, pod)| pod).collect()
 }
 
-/// Returns the index of the node that a column shows. If the brokers may share a node, every column shows node 0.
+/// Returns the index of the first node in a column. If the brokers may share a node, every column shows node 0.
 fn node_index(panel: &Panel, column: usize) -> usize {
-    if panel.diagram.may_share_node { 0 } else { column }
+    let first = (0..panel.columns).find(|node| column_of(panel, *node) == column);
+    first.filter(|_| !panel.diagram.may_share_node).unwrap_or(0)
+}
+
+/// Returns the node that decides whether a box is drawn as failed. In a zone column, a box can have Pods of several
+/// nodes, and fails only with all of them.
+fn box_node(panel: &Panel, pods: &[&Pod], column: usize) -> usize {
+    let nodes = pods.iter().filter_map(|pod| pod.column).filter(|_| has_zone_columns(panel));
+    nodes.min_by_key(|node| panel.diagram.is_node_failed(*node)).unwrap_or_else(|| node_index(panel, column))
 }
 
 fn draw_header(panel: &mut Panel) {
@@ -109,16 +145,48 @@ fn draw_nodes(panel: &mut Panel) {
     }
     let header_bounds =
         if panel.diagram.may_share_node { vec![(PANEL_LEFT, PANEL_LEFT + PANEL_WIDTH)] } else { column_edges(panel) };
-    for (node_index, (begin, end)) in header_bounds.into_iter().enumerate() {
-        if node_index + 1 == MAX_COLUMNS && panel.columns > MAX_COLUMNS {
-            let rest = labels::MORE_NODES.format(panel.language, &[&(panel.columns - node_index).to_string()]);
-            panel.svg.text((begin + 14, panel.y + 22), &rest, "head");
+    draw_zones(panel);
+    let nodes_top = panel.y;
+    for (column, (begin, end)) in header_bounds.into_iter().enumerate() {
+        let count = (0..panel.columns).filter(|node| column_of(panel, *node) == column).count();
+        if count > 1 {
+            let label = if has_zone_columns(panel) { labels::NODE_COUNT } else { labels::MORE_NODES };
+            panel.svg.text((begin + 14, panel.y + 22), &label.format(panel.language, &[&count.to_string()]), "head");
         } else {
-            draw_node(panel, node_index, (begin, end));
+            draw_node(panel, node_index(panel, column), (begin, end));
         }
     }
     panel.y += 34;
-    draw_dividers(panel, top);
+    draw_dividers(panel, nodes_top);
+}
+
+/// Draws the header of each zone above the columns of its nodes.
+fn draw_zones(panel: &mut Panel) {
+    if panel.diagram.zone_count == 0 {
+        return;
+    }
+    let edges = column_edges(panel).into_iter().enumerate();
+    let columns: Vec<_> = edges.map(|(column, edges)| (zone_of_column(panel, column), edges)).collect();
+    for adjacent in columns.chunk_by(|left, right| left.0 == right.0) {
+        let (Some(&(zone, (begin, _))), Some(&(_, (_, end)))) = (adjacent.first(), adjacent.last()) else { continue };
+        if let Some(zone) = zone {
+            panel.draw_zone_header(zone, (begin, end), (14, 14));
+        } else {
+            let count = (panel.diagram.zone_count + 1 - MAX_COLUMNS).to_string();
+            panel.svg.text((begin + 14, panel.y + 19), &labels::MORE_ZONES.format(panel.language, &[&count]), "head");
+        }
+    }
+    draw_zone_borders(panel, panel.y, panel.y + ZONE_HEIGHT);
+    panel.y += ZONE_HEIGHT;
+}
+
+/// Draws the lines between the zones.
+fn draw_zone_borders(panel: &mut Panel, top: i32, bottom: i32) {
+    for (column, (x, _)) in column_edges(panel).into_iter().enumerate().skip(1) {
+        if zone_of_column(panel, column) != zone_of_column(panel, column - 1) {
+            panel.background.path(&format!("M{x} {top}V{bottom}"), "frame");
+        }
+    }
 }
 
 /// Draws the header of a node: its name, and its address or a note that Kubernetes picks the node.
@@ -145,6 +213,7 @@ fn draw_dividers(panel: &mut Panel, top: i32) {
     for (x, _) in column_edges(panel).into_iter().skip(1).filter(|_| !panel.diagram.may_share_node) {
         panel.background.path(&format!("M{x} {top}V{}", panel.y), "line");
     }
+    draw_zone_borders(panel, top, panel.y);
 }
 
 fn draw_row(panel: &mut Panel, row: &Row) {
@@ -155,7 +224,8 @@ fn draw_row(panel: &mut Panel, row: &Row) {
     panel.y += 22;
     for (column, (x, width)) in pod_box_bounds(panel).into_iter().enumerate() {
         let column_pods = pods_in_column(panel, &row.pods, column);
-        panel.draw_pods(&column_pods, Some(node_index(panel, column)), (x, panel.y), width, has_wide_columns(panel));
+        let node = box_node(panel, &column_pods, column);
+        panel.draw_pods(&column_pods, Some(node), (x, panel.y), width, has_wide_columns(panel));
     }
     panel.y += 42;
     draw_dividers(panel, top);
@@ -166,17 +236,19 @@ fn draw_brokers(panel: &mut Panel) {
     let start = panel.y;
     let is_collapsed = groups.brokers.len() > MAX_GROUPS;
     panel.svg.text((PANEL_LEFT + 14, panel.y + 18), &brokers_title(panel, is_collapsed), "small");
-    draw_findings(panel, panel.y + 18, &["broker", "external", "mode"]);
+    draw_findings(panel, panel.y + 18, &["broker", "external", "mode", "zones"]);
     panel.y += 26;
     let drawn = if is_collapsed { 1 } else { groups.brokers.len() };
     for group_index in 0..drawn {
         draw_group(panel, group_index, is_collapsed);
     }
+    let groups_bottom = panel.y;
     if is_collapsed {
         draw_group_squares(panel, groups.brokers.len());
     }
     let band = format!("M{} {start}h{}v{}h{}z", PANEL_LEFT + 1, PANEL_WIDTH - 2, panel.y - start, 2 - PANEL_WIDTH);
     panel.background.path(&band, "band");
+    draw_zone_borders(panel, start + 26, groups_bottom);
 }
 
 fn brokers_title(panel: &Panel, is_collapsed: bool) -> String {
@@ -199,8 +271,13 @@ fn brokers_title(panel: &Panel, is_collapsed: bool) -> String {
 fn draw_group(panel: &mut Panel, group_index: usize, is_collapsed: bool) {
     let groups = &panel.diagram.groups;
     let boxes = pod_box_bounds(panel);
-    let members = groups.brokers.get(group_index).map_or(0, Vec::len).min(boxes.len());
-    if let ([(first, _), .., (last, _)], true) = (boxes.get(..members).unwrap_or_default(), groups.is_replicated()) {
+    let members = groups.brokers.get(group_index).map_or(&[][..], Vec::as_slice);
+    let is_connected = |column: usize| match panel.diagram.zone_count {
+        0 => column < members.len(),
+        _ => !pods_in_column(panel, members, column).is_empty(),
+    };
+    let connected: Vec<_> = boxes.iter().enumerate().filter(|(column, _)| is_connected(*column)).collect();
+    if let ([(_, (first, _)), .., (_, (last, _))], true) = (connected.as_slice(), groups.is_replicated()) {
         panel.svg.path(&format!("M{} {}H{}", first + 40, panel.y + 22, last + 9), "copies");
     }
     let shown =
@@ -208,7 +285,7 @@ fn draw_group(panel: &mut Panel, group_index: usize, is_collapsed: bool) {
     for (column, (x, width)) in boxes.into_iter().enumerate() {
         let column_pods: Vec<&Pod> = shown.iter().flat_map(|members| pods_in_column(panel, members, column)).collect();
         if let (Some(first), Some(last)) = (column_pods.first(), column_pods.last()) {
-            panel.open_pod_group(first, Some(node_index(panel, column)));
+            panel.open_pod_group(first, Some(box_node(panel, &column_pods, column)));
             draw_broker_stack(panel, (x, width), (first, last), column_pods.len());
             panel.svg.close_group();
             panel.draw_pod_findings(&column_pods, (x, panel.y), width);
