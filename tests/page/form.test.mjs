@@ -1,6 +1,6 @@
 // The form view: each type of control is checked by the YAML that it produces.
 import assert from "node:assert/strict";
-import { waitForResult, replaceEditorText, readValues, selectView, waitFor } from "./user.mjs";
+import { openTab, waitForResult, replaceEditorText, readValues, selectView, waitFor } from "./user.mjs";
 
 const VALUES_LABEL = "Values as YAML";
 const INITIAL_VALUES = "# my cluster\nversion: 4.9.7 # pinned\nnodes:\n- name: a\n  address: 10.0.0.1\nbroker:\n  groups: 2\n";
@@ -63,6 +63,30 @@ export const tests = {
     await fieldLocator(page, "timezone").getByRole("button", { name: "Reset to default" }).or(fieldLocator(page, "timezone").locator(".reset")).first().click();
     await page.waitForFunction(() => document.querySelector('.field[data-path="timezone"] .reset')?.hidden);
     assert.equal(await readValues(page), INITIAL_VALUES.replace("groups: 2\n", "groups: 3\nmode: dledger\n"));
+  },
+
+  "zones and traffic are optional: an empty field removes the key": async (fixtures) => {
+    const page = await openForm(fixtures);
+    const input = (path) => fieldLocator(page, path).locator("input");
+    await setValues(page, "# my cluster\nversion: 4.9.7 # pinned\n");
+    for (const [path, text, lines] of [["zones", "3", "\nzones: 3\n"], ["traffic.perSecond", "5", "\ntraffic:\n  perSecond: 5\n"], ["traffic.size", "4Ki", "\n  size: 4Ki\n"]]) {
+      await expandSection(page, "traffic");
+      assert.deepEqual([await input(path).inputValue(), (await input(path).getAttribute("placeholder")) ?? ""], ["", path === "traffic.size" ? "1Ki" : ""], path);
+      await input(path).fill(text);
+      await waitForLines(page, lines);
+    }
+    await openTab(page, "Install");
+    const step = page.locator(".steps li", { hasText: /^Check the volume size: .* messages of 4Ki per second/ });
+    await step.waitFor();
+    assert.equal(await step.locator(".command").count(), 0);
+    await fixtures.screenshot(page, "install-volume-size");
+    for (const path of ["traffic.size", "traffic.perSecond", "zones"]) {
+      await expandSection(page, "traffic");
+      await input(path).press("Control+a");
+      await input(path).press("Delete");
+      await waitFor(async () => !(await readValues(page)).includes(`${path.split(".").at(-1)}:`), `the removal of ${path}`);
+    }
+    await waitForResult(page);
   },
 
   "defaults depend on the mode": async (fixtures) => {

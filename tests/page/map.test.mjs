@@ -1,7 +1,8 @@
-// The Map tab for values: the topology, simulated node failures, and the replacement of example nodes.
+// The Map tab for values: the topology, simulated node and zone failures, and the replacement of example nodes.
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { importSource } from "./source.mjs";
-import { completeWizard, waitForResult, chooseFromMenu, KUBECTL_NODES_OUTPUT, replaceEditorText, openTab, readValues, waitFor } from "./user.mjs";
+import { completeWizard, waitForResult, chooseFromMenu, KUBECTL_NODES_OUTPUT, PHONE_VIEWPORT, replaceEditorText, openTab, readValues, waitFor } from "./user.mjs";
 
 /** Runs in the browser: returns the elements of the panel that have the colour of an error. */
 function redElements(panel) {
@@ -74,6 +75,62 @@ export const tests = {
     assert.deepEqual([...new Set(await page.evaluate(() => window.moved))].sort(), ["good back", "won"]);
     assert.deepEqual(await page.locator("#panel").evaluate(redElements), []);
     await screenshot(page, "map-without-any");
+  },
+
+  "a zone can be switched off with the mouse and the keyboard": async ({ serve, open, screenshot, rmq }) => {
+    const { page } = await open((await serve()).url);
+    await chooseFromMenu(page, '[data-example="three-zones"]');
+    await openTab(page, "Map");
+    await waitForResult(page);
+    const [map, verdict] = [page.locator(".map"), page.locator(".outcome p").first()];
+    const failedItems = async () => (await map.locator(".gone").evaluateAll((all) => all.map(({ dataset }) => dataset.pod ?? dataset.node ?? dataset.zone))).sort();
+    const waitForCliVerdict = async () => {
+      const [line] = spawnSync(rmq, ["survives", "-f", "-"], { input: await readValues(page), encoding: "utf8" }).stdout.split("\n");
+      assert.match(line, /^If any one zone fails/);
+      await verdict.getByText(line).waitFor();
+    };
+    await waitForCliVerdict();
+    await page.getByText("Select a zone or a node to simulate its failure").waitFor();
+    await page.locator(".left").getByText(/100Gi keeps messages for 72 hours at up to \d+ messages of 1Ki per second/).waitFor();
+    await screenshot(page, "map-zones");
+    await map.getByRole("button", { name: /^zone 2/ }).click();
+    await page.locator(".off.survived").getByText("zone 2 is down. Producers resume within 20 s").waitFor();
+    assert.deepEqual(await failedItems(), ["node 2", "rocketmq-broker-1", "rocketmq-controller-1", "rocketmq-namesrv-1", "zone 2"]);
+    await screenshot(page, "map-without-zone");
+    await page.locator('.loss [data-value="zone 3"]').click();
+    await verdict.getByText("If zone 2 and zone 3 fail: producers cannot send").waitFor();
+
+    // Of two zones, the first has the quorum. The third zone no longer exists, so its failure is ignored.
+    await replaceEditorText(page, "Values as YAML", "zones: 2\n");
+    await verdict.getByText("If zone 2 fails: producers resume").waitFor();
+    await page.getByRole("button", { name: "Restore all" }).click();
+    await waitForCliVerdict();
+    await page.bringToFront();
+    await map.getByRole("button", { name: /^zone 1/ }).press("Enter");
+    await verdict.getByText("If zone 1 fails: producers cannot send").waitFor();
+    assert.deepEqual((await failedItems()).filter((name) => name.includes("broker")), ["rocketmq-broker-0", "rocketmq-broker-2"]);
+    await screenshot(page, "map-without-larger-zone");
+    await page.keyboard.press("Space");
+    await waitForCliVerdict();
+
+    await replaceEditorText(page, "Values as YAML", "zones: 3\nbroker: {replicas: 5}\n");
+    await map.getByRole("button", { name: /^zone 3/ }).click();
+    await page.locator(".outcome").getByText("4 of 5 brokers remain").waitFor();
+    await screenshot(page, "map-zones-five-replicas");
+  },
+
+  "the zones of listed nodes are marked as examples, on a phone and in Chinese": async ({ serve, open, screenshot }) => {
+    const { page } = await open((await serve()).url, { ...PHONE_VIEWPORT, locale: "zh-CN" });
+    await openTab(page, "Values");
+    await page.locator(".menu summary").click();
+    assert.match(await page.locator('[data-example="three-zones"]').innerText(), /可用区/);
+    await page.locator(".menu summary").click();
+    await replaceEditorText(page, "YAML 形式的 values", "zones: 2\nnodes: [{name: a}, {name: b}, {name: c}]\n");
+    await openTab(page, "拓扑图");
+    await page.locator("#panel .map").getByRole("button", { name: /^示例可用区 2/ }).click();
+    await page.locator(".outcome").getByText("示例可用区 2 故障时").waitFor();
+    await page.setViewportSize({ width: 360, height: 1300 });
+    await screenshot(page, "telephone-zones");
   },
 
   "example nodes must be replaced with the user's nodes": async ({ serve, open, screenshot }) => {

@@ -33,7 +33,7 @@ function runCli(rmq, args, files) {
 
 async function runTour({ page }, { rmq, open, out, screenshot }, title) {
   await completeWizard(page, ["Also external clients, through node ports"]);
-  assert.match(await readValues(page), /^# What is acceptable when a node fails\? No acknowledged message is lost: .*\n(# .*\? .*\n){4}mode: controller\n/);
+  assert.match(await readValues(page), /^# What is acceptable when a node fails\? No acknowledged message is lost: .*\n(# .*\? .*\n){5}mode: controller\n/);
   await selectView(page, "Form");
   await page.locator('details[data-path="external"] > summary').click();
   await page.locator('.field[data-path="external.advertise"] select').selectOption("name");

@@ -7,11 +7,11 @@ import { completeWizard, waitForResult, openTab, readValues } from "./user.mjs";
 /** Returns every combination of the answers that the form offers. */
 function answerCombinations({ QUESTIONS, DEFAULT_ANSWERS, applyConstraints }) {
   const all = QUESTIONS.reduce((partials, { id, answers }) => partials.flatMap((partial) => answers.map(({ value }) => ({ ...partial, [id]: value }))), [DEFAULT_ANSWERS]);
-  return all.filter((answers) => applyConstraints(answers).data === answers.data);
+  return all.filter((answers) => QUESTIONS.every(({ id }) => applyConstraints(answers)[id] === answers[id]));
 }
 
 /** Asserts that the generated values in `text` pass `rmq lint` and describe the cluster that the answers ask for. */
-function assertMatchesAnswers(rmq, { loss, clients, data, library, accounts }, text) {
+function assertMatchesAnswers(rmq, { loss, zones, clients, data, library, accounts }, text) {
   const run = (...args) => spawnSync(rmq, args, { input: text, encoding: "utf8" }).stdout;
   const json = (command, ...args) => JSON.parse(run(command, "-f", "-", "-o", "json", ...args));
   assert.equal(run("lint", "--message-format", "concise", "-"), "");
@@ -20,6 +20,7 @@ function assertMatchesAnswers(rmq, { loss, clients, data, library, accounts }, t
 
   const [brokers, ...otherGroups] = find("StatefulSet", "broker");
   assert.deepEqual([brokers.spec.replicas, otherGroups.length], [loss === "no" ? 3 : 1, 0]);
+  assert.deepEqual(brokers.spec.template.spec.topologySpreadConstraints?.map(({ minDomains }) => minDomains), zones === "three" ? [3] : undefined);
   if (loss === "no") {
     const { sending, messages, cutOff } = json("survives");
     // Proxies on node ports advertise a single node's address. A comment in the values mentions this.
@@ -50,7 +51,7 @@ export const tests = {
   "every combination of answers gives matching manifests and no finding": async ({ rmq }) => {
     const [questions, { generateValues }, { translator }] = await Promise.all(["wizard/questions.ts", "wizard/values.ts", "i18n/index.ts"].map(importSource));
     const all = answerCombinations(questions);
-    assert.equal(all.length, 60);
+    assert.equal(all.length, 80);
     for (const answers of all) {
       const [english, chinese] = ["en", "zh"].map((language) => generateValues(answers, translator(language)));
       assert.equal(chinese.replaceAll(/#.*/g, ""), english.replaceAll(/#.*/g, ""));
@@ -60,6 +61,22 @@ export const tests = {
         throw new Error(`${english}\n${error.stack}`);
       }
     }
+  },
+
+  "the wizard offers zones only for a replicated cluster": async ({ serve, open, screenshot }) => {
+    const { page } = await open((await serve()).url);
+    const answer = "Yes: spread the Pods across three zones";
+    await completeWizard(page, [answer]);
+    assert.match(await readValues(page), /^zones: 3$/m);
+    await page.goBack();
+    await page.locator('.map [data-zone="zone 3"]').waitFor();
+    await screenshot(page, "questions-zones");
+    await page.getByLabel("Try it on one machine").check();
+    await page.getByText("A single broker cannot survive the outage of its zone.").waitFor();
+    assert.deepEqual([await page.getByLabel(answer).isDisabled(), await page.getByLabel(answer).isChecked()], [true, false]);
+    await page.getByRole("button", { name: "Generate values" }).click();
+    await waitForResult(page);
+    assert.doesNotMatch(await readValues(page), /^zones:/m);
   },
 
   "the wizard disables StorageClass volumes for node ports, accepts a domain, and keeps its answers": async ({ serve, open }) => {

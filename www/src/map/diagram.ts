@@ -6,8 +6,8 @@ import type { ClusterInput, MapResponse, SourceFile } from "../engine/protocol";
 import type { Language } from "../state/state";
 import SHAPES from "../../../src/output/diagram/shapes.css?raw";
 
-/** A clickable element of the map: a client location (`from`), a Pod, a finding badge or a node. */
-export type MapItem = { kind: "from" | "pod" | "finding" | "node"; name: string; findings: FindingRef[] };
+/** A clickable element of the map: a client location (`from`), a Pod, a finding badge, a node or a zone. */
+export type MapItem = { kind: "from" | "pod" | "finding" | "node" | "zone"; name: string; findings: FindingRef[] };
 
 /** Identifies a finding that a badge on the map counts. `line` is null if the map's input is a values file. */
 export type FindingRef = { code: string; line: number | null };
@@ -18,7 +18,7 @@ export type MapInput = { cluster: ClusterInput; examples: boolean } | { files: S
 /** A callback that can rewrite the tooltip of an item. */
 type TitleWriter = (title: Element, item: MapItem) => void;
 
-/** A Kubernetes node on the map, with its display label. */
+/** A Kubernetes node or a zone on the map, with its display label. */
 export interface MapNode {
   name: string;
   label: string;
@@ -44,7 +44,7 @@ svg[data-width="narrow"] { max-width: 400px; }
 .lost, .won { pointer-events: none; }
 [tabindex] { cursor: pointer; }
 [tabindex]:hover > .box { stroke: var(--ink); }
-[data-node]:hover > .hit { fill: var(--ink); opacity: 0.06; }
+:is([data-node], [data-zone]):hover > .hit { fill: var(--ink); opacity: 0.06; }
 [tabindex]:focus-visible { outline: 2px solid var(--blue); outline-offset: 2px; }`);
 
 /** Builds a map item from the `data-*` attributes of an SVG element. */
@@ -75,7 +75,7 @@ export class Diagram {
     this.#resizeObserver.observe(this.host);
   }
 
-  /** Draws the cluster as if the nodes and Pods in `without` had failed. On error, the response has no SVG. */
+  /** Draws the cluster as if the zones, nodes and Pods in `without` had failed. On error, the response has no SVG. */
   async show(input: MapInput, without: string[] = []): Promise<MapResponse> {
     const failuresChanged = this.#lastRequest !== null && this.#lastRequest.without.join() !== without.join();
     const last = { input, without };
@@ -94,8 +94,17 @@ export class Diagram {
 
   /** The nodes on the map. */
   get nodes(): MapNode[] {
-    const elements = [...this.#root.querySelectorAll<SVGElement>("[data-node]")];
-    return elements.map((element) => ({ name: element.dataset["node"] ?? "", label: element.querySelector(".head")?.textContent?.trim() ?? "" }));
+    return this.#headers("node");
+  }
+
+  /** The zones on the map. There are none unless the values set `zones`. */
+  get zones(): MapNode[] {
+    return this.#headers("zone");
+  }
+
+  #headers(kind: "node" | "zone"): MapNode[] {
+    const elements = [...this.#root.querySelectorAll<SVGElement>(`[data-${kind}]`)];
+    return elements.map((element) => ({ name: element.dataset[kind] ?? "", label: element.querySelector(".head")?.textContent?.trim() ?? "" }));
   }
 
   /** The names of the Pods that the map draws on a node. Pods with generated names are not drawn on any node. */
@@ -117,13 +126,14 @@ export class Diagram {
     image.setAttribute("data-width", this.#layout);
     image.setAttribute("role", "group");
     image.classList.toggle("changed", failuresChanged);
-    for (const kind of ["from", "pod", "finding", "node"] as const) {
+    for (const kind of ["from", "pod", "finding", "node", "zone"] as const) {
       for (const element of image.querySelectorAll<SVGElement>(`[data-${kind}]`)) this.#makeButton(element, readItem(element, kind));
     }
-    // Keep the focus on the toggled node, so that a keyboard user can toggle it back.
-    const focused = this.#root.activeElement?.getAttribute("data-node");
+    // Keep the focus on the toggled node or zone, so that a keyboard user can toggle it back.
+    const nameOf = (element: Element | null) => element?.getAttribute("data-node") ?? element?.getAttribute("data-zone");
+    const focused = nameOf(this.#root.activeElement);
     this.#root.replaceChildren(image);
-    [...image.querySelectorAll<SVGElement>("[data-node]")].find(({ dataset }) => dataset["node"] === focused)?.focus({ preventScroll: true });
+    [...image.querySelectorAll<SVGElement>("[data-node], [data-zone]")].find((element) => nameOf(element) === focused)?.focus({ preventScroll: true });
     if (failuresChanged && !matchMedia("(prefers-reduced-motion: reduce)").matches) this.#animateFailover();
   }
 

@@ -1,4 +1,4 @@
-/** Failure simulation: lets the user fail nodes and Pods on the cluster map, and shows the outcome. */
+/** Failure simulation: lets the user fail zones, nodes and Pods on the cluster map, and shows the outcome. */
 
 import { button, setChildren, h, icon, renderInlineCode, labelledSelect } from "../dom";
 import type { MapResponse } from "../engine/protocol";
@@ -14,6 +14,7 @@ export class FailureSimulationPanel {
   readonly banner = h("p", { hidden: true });
   readonly element: HTMLElement;
   readonly #context: AppContext;
+  readonly #title = h("h2", {});
   readonly #toggleButtons = h("div", { class: "switches", role: "group" });
   readonly #podChooser = h("div", {});
   readonly #outcome = h("div", { class: "outcome", role: "status" });
@@ -21,17 +22,15 @@ export class FailureSimulationPanel {
 
   constructor(context: AppContext) {
     this.#context = context;
-    const { t } = context;
-    this.#toggleButtons.setAttribute("aria-label", t("failTitle"));
-    this.element = h("section", { class: "loss" }, h("h2", {}, t("failTitle")), this.#toggleButtons, this.#podChooser, this.#outcome);
+    this.element = h("section", { class: "loss" }, this.#title, this.#toggleButtons, this.#podChooser, this.#outcome);
   }
 
-  /** The names of the nodes and Pods whose failure is simulated. */
+  /** The names of the zones, nodes and Pods whose failure is simulated. */
   get failedNames(): string[] {
     return this.#context.store.option(ID, "without", "").split(",").filter((name) => name !== "");
   }
 
-  /** Starts or ends the simulated failure of a node or a Pod. */
+  /** Starts or ends the simulated failure of a zone, a node or a Pod. */
   toggleFailure(name: string): void {
     const { failedNames } = this;
     this.#setFailed(failedNames.includes(name) ? failedNames.filter((other) => other !== name) : [...failedNames, name]);
@@ -41,8 +40,11 @@ export class FailureSimulationPanel {
     const { t, store, language } = this.#context;
     this.element.hidden = outcome === "";
     this.banner.hidden = outcome === "";
+    const hasZones = diagram.zones.length > 0;
+    this.#title.textContent = t(hasZones ? "failZoneTitle" : "failTitle");
+    this.#toggleButtons.setAttribute("aria-label", this.#title.textContent);
     const [summary = "", ...reasons] = outcome.split("\n").filter((line) => line !== "");
-    this.#updateBanner(this.#renderControls(without, diagram), isSurvived, isSurvived === null ? t("failUnknown") : toSentence(summary.replace(/^.*?(: |：)/, "")));
+    this.#updateBanner(this.#renderControls(without, diagram), hasZones, isSurvived, isSurvived === null ? t("failUnknown") : toSentence(summary.replace(/^.*?(: |：)/, "")));
     // The reason why the outcome is unknown has no translation, so only the English UI shows it.
     if (isSurvived === null) return setChildren(this.#outcome, h("p", {}, t("failUnknown")), language === "en" && h("p", { class: "quiet" }, ...renderInlineCode(toSentence(outcome))));
     const state = !isSurvived ? "bad" : hasExampleNodes(store.state) ? "" : "good";
@@ -50,10 +52,10 @@ export class FailureSimulationPanel {
       ...reasons.map((reason) => h("p", { class: "quiet" }, ...renderInlineCode(reason.trim()))));
   }
 
-  #updateBanner(labels: readonly string[], isSurvived: boolean | null, result: string): void {
+  #updateBanner(labels: readonly string[], hasZones: boolean, isSurvived: boolean | null, result: string): void {
     const { t } = this.#context;
     this.banner.className = labels.length === 0 ? "on" : `off ${isSurvived === null ? "unknown" : isSurvived ? "survived" : "outage"}`;
-    if (labels.length === 0) return setChildren(this.banner, t("failHint"));
+    if (labels.length === 0) return setChildren(this.banner, t(hasZones ? "failZoneHint" : "failHint"));
     const failureSummary = t(labels.length === 1 ? "failOne" : "failMany", labels.join(t("comma")), labels.length);
     setChildren(this.banner, h("span", {}, h("strong", {}, failureSummary), " ", ...renderInlineCode(result)), button(t("failReset"), () => this.#setFailed([])));
   }
@@ -62,12 +64,12 @@ export class FailureSimulationPanel {
     this.#context.store.setOption(ID, "without", failedNames.join(","));
   }
 
-  /** Renders a toggle for each node and each failed Pod, and a Pod selector. Returns the labels of what is down. */
+  /** Renders a toggle for each zone, node and failed Pod, and a Pod selector. Returns the labels of what is down. */
   #renderControls(failedNames: readonly string[], diagram: Diagram): string[] {
     const { t } = this.#context;
-    const { nodes } = diagram;
-    const failedPods = failedNames.filter((name) => nodes.every((node) => node.name !== name));
-    const all: MapNode[] = [...nodes, ...failedPods.map((name) => ({ name, label: name }))];
+    const places = [...diagram.zones, ...diagram.nodes];
+    const failedPods = failedNames.filter((name) => places.every((place) => place.name !== name));
+    const all: MapNode[] = [...places, ...failedPods.map((name) => ({ name, label: name }))];
     const pods = ["", ...diagram.pods.filter((name) => !failedNames.includes(name))];
     const signature = JSON.stringify([all, pods]);
     if (signature !== this.#renderedControlsJson) {

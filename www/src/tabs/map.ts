@@ -81,7 +81,7 @@ class MapView implements TabView {
     const { kind, name } = item;
     const { store } = this.#context;
     const isPostRender = store.state.mode === "post-render";
-    if (kind === "node") {
+    if (kind === "node" || kind === "zone") {
       this.#failurePanel.toggleFailure(name);
     } else if (kind === "pod") {
       if (isPostRender) this.#revealWorkload(name);

@@ -6,6 +6,8 @@ import { EXAMPLE_DOMAIN } from "../nodes/examples";
 export interface RadioAnswers {
   /** Whether a node failure may lose messages. `trial` is a minimal cluster for one machine. */
   loss: "no" | "yes" | "trial";
+  /** Whether the Pods are spread across three availability zones. */
+  zones: "none" | "three";
   /** How clients connect: from inside Kubernetes, through node ports, or through load balancers. */
   clients: "inside" | "nodes" | "balancers";
   /** Where brokers store messages: in PVCs of the default StorageClass, or on local disks. */
@@ -22,7 +24,7 @@ export interface Answers extends RadioAnswers {
 }
 
 export const DEFAULT_ANSWERS: Readonly<Answers> = {
-  loss: "no", clients: "inside", data: "claim", library: "classic", accounts: "no", domain: EXAMPLE_DOMAIN,
+  loss: "no", zones: "none", clients: "inside", data: "claim", library: "classic", accounts: "no", domain: EXAMPLE_DOMAIN,
 };
 
 interface Question<K extends keyof RadioAnswers> {
@@ -32,7 +34,7 @@ interface Question<K extends keyof RadioAnswers> {
 }
 
 export const QUESTIONS: readonly [
-  Question<"loss">, Question<"clients">, Question<"data">, Question<"library">, Question<"accounts">,
+  Question<"loss">, Question<"zones">, Question<"clients">, Question<"data">, Question<"library">, Question<"accounts">,
 ] = [
   {
     id: "loss",
@@ -41,6 +43,14 @@ export const QUESTIONS: readonly [
       { value: "no", label: "startLossNo" },
       { value: "yes", label: "startLossYes" },
       { value: "trial", label: "startLossTrial" },
+    ],
+  },
+  {
+    id: "zones",
+    title: "startZones",
+    answers: [
+      { value: "none", label: "startZonesNo" },
+      { value: "three", label: "startZonesThree" },
     ],
   },
   {
@@ -87,7 +97,12 @@ export function needsLocalDisks({ clients }: Answers): boolean {
   return clients === "nodes";
 }
 
-/** Returns the wizard's answers, with storage forced to local disks if brokers advertise node addresses. */
+/** Returns true if the answers ask for a single broker, which cannot be spread across zones. */
+export function isStandalone({ loss }: Answers): boolean {
+  return loss !== "no";
+}
+
+/** Returns the wizard's answers, with local disks if brokers advertise node addresses, and no zones for one broker. */
 export function applyConstraints(answers: Answers): Answers {
-  return needsLocalDisks(answers) ? { ...answers, data: "local" } : answers;
+  return { ...answers, data: needsLocalDisks(answers) ? "local" : answers.data, zones: isStandalone(answers) ? "none" : answers.zones };
 }

@@ -17,6 +17,7 @@ export function generateValues(selected: Answers, t: Translate): string {
   const sections = [
     // Pin `mode` and `version`, because a later rmq can have other defaults.
     [...header, `mode: ${answers.loss === "no" ? "controller" : "standalone"}`, "version: 5.5.0"],
+    answers.zones === "three" ? [`# ${t("commentZones")}`, "zones: 3"] : [],
     nodesSection(answers, t), externalSection(answers, t), brokerSection(answers), proxySection(answers, t), aclSection(answers), trialSection(answers),
   ];
   const blocks = sections.map((lines) => lines.filter((line) => line !== false).map((line) => `${line}\n`).join(""));

@@ -6,7 +6,7 @@ import { Diagram } from "../map/diagram";
 import { exampleNodesSignature } from "../nodes/examples";
 import { VALUES_FILE, type AppContext } from "../page/context";
 import { generateValues } from "./values";
-import { needsLocalDisks, QUESTIONS, applyConstraints, type Answers } from "./questions";
+import { isStandalone, needsLocalDisks, QUESTIONS, applyConstraints, type Answers } from "./questions";
 
 export interface WizardCallbacks {
   onSubmit(values: string): void;
@@ -21,6 +21,7 @@ export class Wizard {
   readonly #form: HTMLFormElement;
   readonly #domainField: HTMLElement;
   readonly #localDiskHint: HTMLElement;
+  readonly #standaloneHint: HTMLElement;
 
   constructor(context: AppContext, answers: Answers, callbacks: WizardCallbacks) {
     this.#answers = answers;
@@ -35,6 +36,7 @@ export class Wizard {
     this.#diagram = new Diagram(engine, language, onSubmit);
     this.#domainField = this.#renderDomainField();
     this.#localDiskHint = h("p", { class: "quiet follow-up" }, t("startDataForced"));
+    this.#standaloneHint = h("p", { class: "quiet follow-up" }, t("startZonesForced"));
     this.#form = h("form", { "aria-labelledby": title, on: { submit, change: () => void this.#update() } },
       ...QUESTIONS.map((question) => this.#renderQuestion(question)),
       h("div", { class: "choosers" }, h("button", { type: "submit", class: "main" }, t("startGo")), button(t("cancel"), callbacks.onCancel)));
@@ -49,9 +51,10 @@ export class Wizard {
     const answers = applyConstraints(this.#answers);
     for (const radio of this.#form.querySelectorAll<HTMLInputElement>("[type=radio]")) {
       radio.checked = QUESTIONS.some(({ id }) => id === radio.name && answers[id] === radio.value);
-      radio.disabled = radio.name === "data" && !radio.checked && needsLocalDisks(answers);
+      radio.disabled = !radio.checked && ((radio.name === "data" && needsLocalDisks(answers)) || (radio.name === "zones" && isStandalone(answers)));
     }
     this.#localDiskHint.hidden = !needsLocalDisks(answers);
+    this.#standaloneHint.hidden = !isStandalone(answers);
     this.#domainField.hidden = answers.clients !== "balancers";
     const text = generateValues(answers, this.#context.t);
     try {
@@ -68,7 +71,8 @@ export class Wizard {
       const radio = h("input", { type: "radio", name: id, value, on: { change: () => Object.assign(this.#answers, { [id]: value }) } });
       return h("label", { class: "answer" }, radio, h("span", {}, t(label)));
     });
-    return h("fieldset", {}, h("legend", {}, t(title)), ...radios, id === "clients" && this.#domainField, id === "data" && this.#localDiskHint);
+    return h("fieldset", {}, h("legend", {}, t(title)), ...radios,
+      id === "zones" && this.#standaloneHint, id === "clients" && this.#domainField, id === "data" && this.#localDiskHint);
   }
 
   #renderDomainField(): HTMLElement {

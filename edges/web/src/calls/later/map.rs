@@ -1,6 +1,7 @@
-//! Draws a cluster diagram like `rmq addresses -o svg`, and simulates node or Pod failures like `rmq survives`.
+//! Draws a cluster diagram like `rmq addresses -o svg`, and simulates failures like `rmq survives`.
 
-use rmq::analysis::survival::{Failure, Setup};
+use rmq::analysis::survival::{Assessment, Failure, Setup};
+use rmq::cluster::model::Known;
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
@@ -17,7 +18,7 @@ pub(crate) struct Request {
     cluster: Cluster,
     width: Width,
     language: Language,
-    /// The nodes and Pods that fail, as for `--without`. If empty, every single-node failure is assessed.
+    /// The zones, nodes and Pods that fail. If empty, the failure of any one zone and of any one node is assessed.
     #[serde(default)]
     without: Vec<String>,
     /// True if the nodes in the values are placeholders instead of real nodes. The diagram marks them as examples.
@@ -33,7 +34,7 @@ pub(crate) struct Response {
     outcome: String,
     /// Whether the cluster tolerates the failure, or `None` if the outcome is unknown.
     is_survived: Option<bool>,
-    /// The failed nodes and Pods: the request's `without`, minus names that do not exist in the cluster.
+    /// The failed zones, nodes and Pods: the request's `without`, minus names that do not exist in the cluster.
     without: Vec<String>,
 }
 
@@ -55,7 +56,7 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
         .prepend(report.diagnostics)
 }
 
-/// Draws a diagram, and reports the outcome when the nodes and Pods in `without` fail.
+/// Draws a diagram, and reports the outcome when the zones, nodes and Pods in `without` fail.
 pub(crate) fn draw_with_failure_outcome(
     diagram: Diagram,
     setup: Setup,
@@ -64,7 +65,7 @@ pub(crate) fn draw_with_failure_outcome(
 ) -> Response {
     let model = setup.model();
     let label = |name: &String| diagram.label(name, options.language).or_else(|| model.has(name).then(|| name.clone()));
-    // Drop unknown node and Pod names: the user may have edited the input after selecting them.
+    // Drop unknown names: the user may have edited the input after selecting them.
     let without: Vec<String> = without.into_iter().filter(|name| label(name).is_some()).collect();
     let labels = without.iter().filter_map(label).collect();
     let [failure, labelled] = if without.is_empty() {
@@ -72,16 +73,30 @@ pub(crate) fn draw_with_failure_outcome(
     } else {
         [Failure::Named(without.clone()), Failure::Named(labels)]
     };
-    let assessment = setup.with_nodes(&without).assess(&failure);
-    let diagram =
-        if without.is_empty() { diagram } else { diagram.with_assessment(&without, assessment.as_ref().ok()) };
+    let assessments = assess(setup, diagram.node_zones(), &failure);
+    let verdict = assessments.as_ref().ok().and_then(|all| all.first());
+    let diagram = if without.is_empty() { diagram } else { diagram.with_assessment(&without, verdict) };
     Response {
         svg: diagram::svg(&diagram, options),
-        is_survived: assessment.as_ref().ok().map(|assessment| assessment.outcome().is_survived()),
-        outcome: assessment
-            .map_or_else(String::from, |assessment| survival::report(&[(&labelled, &assessment)], options.language)),
+        is_survived: verdict.map(|verdict| verdict.outcome().is_survived()),
+        outcome: assessments.map_or_else(String::from, |all| {
+            survival::report(
+                &all.iter().map(|assessment| (&labelled, assessment)).collect::<Vec<_>>(),
+                options.language,
+            )
+        }),
         without,
     }
+}
+
+/// Returns the assessments to report, with the verdict first. `node_zones` has the zone of each node in the diagram.
+fn assess(setup: Setup, node_zones: Vec<(String, String)>, failure: &Failure) -> Known<Vec<Assessment>> {
+    Ok(match failure {
+        Failure::Named(names) => vec![setup.with_zones(node_zones).with_nodes(names).assess(failure)?],
+        _ if node_zones.is_empty() => vec![setup.assess(failure)?],
+        // The diagram's zones are left out, because this verdict must hold wherever the nodes really are.
+        _ => vec![setup.assess_any_zone()?, setup.assess(failure)?],
+    })
 }
 
 #[cfg(test)]
