@@ -1,7 +1,7 @@
 //! `plan`: converts the old and the new input to manifests, and compares them.
 
 use super::input_kind::manifest_files;
-use crate::analysis::plan::{self, Assessment, Plan, Side};
+use crate::analysis::plan::{self, Assessment, Plan, Side, Traffic};
 use crate::cluster::{RequestedRelease, naming};
 use crate::diagnostic::source::{SourceId, Sources};
 use crate::diagnostic::{Diagnostic, Diagnostics, Report, code};
@@ -56,8 +56,8 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
         ..release.clone()
     };
     let mut rendered = Sources::new();
-    let before = to_manifests(sources, old, before, &release, &mut rendered)?;
-    let after = to_manifests(sources, new, after, &release, &mut rendered)?;
+    let (before, old_traffic) = to_manifests(sources, old, before, &release, &mut rendered)?;
+    let (after, new_traffic) = to_manifests(sources, new, after, &release, &mut rendered)?;
     let [before, after] = [before, after].map(|manifests| match manifests {
         ManifestSource::UserProvided(file) => (sources, file),
         ManifestSource::Rendered(file) => (&rendered, file),
@@ -68,34 +68,39 @@ fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelea
         let help = "pass the manifests or values from before and after the change, with the same cluster name";
         return Err(Diagnostic::error(code::NOTHING_IN_COMMON, message).help(help).into());
     }
-    Ok(plan::assess(&old, &new))
+    Ok(plan::assess(&old.with_traffic(old_traffic), &new.with_traffic(new_traffic)))
 }
 
 /// Converts an input to manifests. Values are rendered, and `RocketMQCluster` documents are post-rendered.
 ///
 /// `manifest_file` is the file of `input`, or `None` if `input` is values. Generated manifests are added to `rendered`.
+/// Also returns the `traffic` of each cluster, which manifests do not contain.
 fn to_manifests(
     sources: &Sources,
     input: &Input,
     manifest_file: Option<SourceId>,
     release: &RequestedRelease,
     rendered: &mut Sources,
-) -> Result<ManifestSource, Diagnostics> {
-    let text = match manifest_file {
-        Some(file) if super::cluster_documents(sources, file).is_empty() => {
-            return Ok(ManifestSource::UserProvided(file));
+) -> Result<(ManifestSource, Vec<Traffic>), Diagnostics> {
+    let documents = manifest_file.map(|file| super::cluster_documents(sources, file)).unwrap_or_default();
+    let (text, traffic): (String, _) = match manifest_file {
+        Some(file) if documents.is_empty() => {
+            return Ok((ManifestSource::UserProvided(file), Vec::new()));
         }
         Some(file) => {
             let report = super::post_render(sources, file, &Config::default(), release);
-            report.value.ok_or(report.diagnostics)?.texts(sources.text(file)).collect()
+            let text = report.value.ok_or(report.diagnostics)?.texts(sources.text(file)).collect();
+            let traffic = |input| Traffic::new(&super::cluster(sources, std::slice::from_ref(input), release).value?);
+            (text, documents.iter().filter_map(traffic).collect())
         }
         None => {
             let report = super::render(sources, std::slice::from_ref(input), release, &[]);
-            let objects = report.value.ok_or(report.diagnostics)?.objects;
-            objects.iter().map(|object| object.text.as_str()).collect::<Vec<_>>().join("---\n")
+            let manifests = report.value.ok_or(report.diagnostics)?;
+            let texts: Vec<_> = manifests.objects.iter().map(|object| object.text.as_str()).collect();
+            (texts.join("---\n"), Traffic::new(&manifests.cluster).into_iter().collect())
         }
     };
-    Ok(ManifestSource::Rendered(rendered.add("", text)))
+    Ok((ManifestSource::Rendered(rendered.add("", text)), traffic))
 }
 
 /// Finds a cluster in `file` that matches `requested`, and returns its release name and namespace.

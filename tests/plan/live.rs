@@ -9,7 +9,7 @@ const BROKER_STATEFUL_SET_HEADER: &str = "kind: StatefulSet\nmetadata:\n  uid: a
 const RESTARTING_VALUES: &str = "broker: {resources: {limits: {memory: 8Gi}}}";
 
 /// Renders `values` as an API server would return the objects. Adds `broker_fields` to the brokers' StatefulSet.
-fn render_as_live(values: &str, broker_fields: &str) -> String {
+pub(crate) fn render_as_live(values: &str, broker_fields: &str) -> String {
     let text = render(values).replace("\nmetadata:\n", "\nmetadata:\n  uid: abc\n");
     apply_replacements(
         &text,

@@ -7,8 +7,10 @@ mod agent;
 mod live;
 mod manifests;
 mod output;
+mod retention;
 mod sweep;
 mod values;
+mod zones;
 
 use rmq::analysis::plan::{Assessment, Severity};
 use rmq::cluster::RequestedRelease;

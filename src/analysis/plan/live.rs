@@ -8,6 +8,7 @@ use super::diff::{Change, PathSegment};
 use super::json::{Lookup, scalar_to_string, to_u32};
 use crate::k8s::Quantity;
 use crate::k8s::documents::Identity;
+use crate::k8s::topology::ZONE_LABEL;
 
 const LAST_APPLIED_ANNOTATION: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
@@ -42,6 +43,13 @@ pub(super) struct Status {
     outdated: BTreeSet<Identity>,
     /// The node of each Pod, by Pod name.
     pub(super) node_by_pod: BTreeMap<String, String>,
+    /// The node of each Pod, by namespace and Pod name.
+    node_by_namespaced_pod: BTreeMap<(Option<String>, String), String>,
+    /// The zone of each node that has a zone label.
+    pub(super) zone_by_node: BTreeMap<String, String>,
+    /// For each zone, whether one of its nodes accepts new Pods.
+    is_zone_schedulable: BTreeMap<String, bool>,
+    has_node_without_zone: bool,
     pub(super) cordoned_nodes: BTreeSet<String>,
     /// How many nodes accept new Pods.
     pub(super) schedulable_nodes: u32,
@@ -54,6 +62,9 @@ pub(super) struct Status {
 impl Status {
     /// Records the live state of a Node, Pod, Service, StatefulSet or Deployment.
     pub(super) fn record_object(&mut self, identity: &Identity, object: &Value) {
+        if identity.kind == "Node" {
+            self.record_zone(&identity.name, object);
+        }
         match identity.kind.as_str() {
             "Node" if object.at("spec.unschedulable") == true => {
                 self.cordoned_nodes.insert(identity.name.clone());
@@ -70,8 +81,10 @@ impl Status {
                 }
             }
             "Pod" => {
-                self.node_by_pod
-                    .extend(object.text("spec.nodeName").map(|node| (identity.name.clone(), node.to_owned())));
+                let Some(node) = object.text("spec.nodeName") else { return };
+                self.node_by_pod.insert(identity.name.clone(), node.to_owned());
+                self.node_by_namespaced_pod
+                    .insert((identity.namespace.clone(), identity.name.clone()), node.to_owned());
             }
             "Service" => {
                 let ports = object.items("spec.ports").iter().filter_map(|port| to_u32(port.at("nodePort")));
@@ -88,6 +101,38 @@ impl Status {
             }
             _ => {}
         }
+    }
+
+    fn record_zone(&mut self, name: &str, node: &Value) {
+        let Some(zone) = node.at("metadata.labels").field(ZONE_LABEL).as_str() else {
+            self.has_node_without_zone = true;
+            return;
+        };
+        self.zone_by_node.insert(name.to_owned(), zone.to_owned());
+        *self.is_zone_schedulable.entry(zone.to_owned()).or_default() |= node.at("spec.unschedulable") != true;
+    }
+
+    pub(super) fn has_nodes(&self) -> bool {
+        self.has_node_without_zone || !self.zone_by_node.is_empty()
+    }
+
+    /// Returns true if the input has Nodes, and each of them has a zone label.
+    pub(super) fn are_all_nodes_in_zones(&self) -> bool {
+        self.has_nodes() && !self.has_node_without_zone
+    }
+
+    pub(super) fn zone_count(&self) -> usize {
+        self.is_zone_schedulable.len()
+    }
+
+    /// Returns true if all nodes of some zone are cordoned.
+    pub(super) fn has_cordoned_zone(&self) -> bool {
+        self.is_zone_schedulable.values().any(|is_schedulable| !is_schedulable)
+    }
+
+    pub(super) fn zone_of_pod(&self, namespace: Option<&str>, pod: &str) -> Option<&str> {
+        let node = self.node_by_namespaced_pod.get(&(namespace.map(str::to_owned), pod.to_owned()))?;
+        self.zone_by_node.get(node).map(String::as_str)
     }
 
     /// Returns how many of a workload's Pods are reported as not ready.

@@ -3,7 +3,7 @@
 //! 1. `side` reads the old and the new manifests (the two sides), and `comparison` pairs their objects.
 //! 2. `diff` lists the changed fields of each pair, as server-side apply would.
 //! 3. The rules in `objects`, `workload` and `config` give each change a verdict: harmful, harmless or not assessed.
-//! 4. `rollout` and `routing` assess the transition, and `outcome` reports what is worse afterwards.
+//! 4. `rollout` and `routing` assess the transition, and `outcome` and `retention` report what is worse afterwards.
 //!
 //! **Invariant:** a change is harmless only if a rule says so. A change that no rule matches is "not assessed".
 
@@ -22,6 +22,7 @@ mod objects;
 mod outcome;
 mod rejection;
 mod related;
+mod retention;
 mod rollout;
 mod routing;
 mod side;
@@ -37,6 +38,7 @@ use crate::macros::string_enum;
 
 use collector::EffectCollector;
 use comparison::Comparison;
+pub(crate) use retention::Traffic;
 pub use side::Side;
 
 string_enum! {
@@ -158,6 +160,7 @@ pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
     routing::assess(&comparison, &mut transition, &mut collector);
     objects::assess(&comparison, &mut transition, &mut collector);
     topics::assess(&comparison, &mut collector);
+    retention::assess(&comparison, &mut collector);
     // Skip the regression checks if nothing changed: live objects and their source manifests can lint differently.
     if collector.has_differences() {
         outcome::assess(&comparison, &transition, &mut collector);

@@ -11,6 +11,7 @@ use super::input::{comparable_json, for_each_object, remove_status};
 use super::json::Lookup;
 use super::live::{self, Status};
 use super::related::References;
+use super::retention::Traffic;
 use crate::analysis::discovery::{DetailLevel, DiscoveredComponent, Finder, Inventory, ObjectPath, Workload};
 use crate::cluster::Role;
 use crate::collect::CollectOrdered;
@@ -32,6 +33,8 @@ pub struct Side<'a> {
     /// The kinds in the input, including those of objects that are not compared.
     pub(super) kinds: BTreeSet<String>,
     pub(super) analysis: Analysis,
+    /// The `traffic` of each cluster that was rendered from values.
+    pub(super) traffic: Vec<Traffic>,
     files: Vec<SourceId>,
     /// The indexes of the objects, sorted by [`sort_key`].
     index: Vec<usize>,
@@ -92,6 +95,11 @@ impl<'a> Side<'a> {
         Ok([Self::read_filtered(old.0, &[old.1], None, before)?, Self::read_filtered(new.0, &[new.1], None, after)?])
     }
 
+    /// Adds the `traffic` of the values from which these manifests were rendered.
+    pub(crate) fn with_traffic(self, traffic: Vec<Traffic>) -> Self {
+        Self { traffic, ..self }
+    }
+
     /// Returns a copy of these live objects that contains only those that an apply of `desired` would update or prune.
     /// Returns `None` unless `self` holds live objects and `desired` holds plain manifests.
     pub(super) fn restricted_to(&self, desired: &Side<'_>) -> Option<Self> {
@@ -118,6 +126,7 @@ impl<'a> Side<'a> {
             status: Status::default(),
             kinds: BTreeSet::new(),
             analysis,
+            traffic: Vec::new(),
             files: files.to_vec(),
             index: Vec::new(),
             instances: BTreeSet::new(),

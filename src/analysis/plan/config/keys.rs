@@ -7,8 +7,9 @@ use std::ops::RangeInclusive;
 use super::{ChangedSetting, addresses, raft};
 use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, reported_elsewhere_if, unknown};
 use crate::analysis::plan::workload::{Context, StoreChange, is_tls_switched};
-use crate::analysis::plan::{Effect, Severity};
+use crate::analysis::plan::{Effect, Severity, retention};
 use crate::cluster::Role;
+use crate::cluster::retention::BATCH_KEY;
 use crate::diagnostic::{Message, msg};
 use crate::rocketmq::timer::TimerConfig;
 use crate::values::Mode;
@@ -57,6 +58,7 @@ impl ChangedSetting<'_> {
 pub(super) fn assess_key(context: &Context<'_>, role: Role, setting: &ChangedSetting<'_>) -> Verdict {
     let role_verdict = match role {
         Role::Broker => assess_store_key(context, setting)
+            .or_else(|| assess_retention_key(context, setting))
             .or_else(|| assess_timer_key(context, setting))
             .or_else(|| assess_replication_key(context, setting))
             .or_else(|| assess_client_key(context, setting)),
@@ -68,7 +70,7 @@ pub(super) fn assess_key(context: &Context<'_>, role: Role, setting: &ChangedSet
         .unwrap_or_else(|| assess_tuning_key(context, setting))
 }
 
-/// Assesses the keys that determine message retention and the format of the store; `None` for other keys.
+/// Assesses the keys that determine the location and the format of the store; `None` for other keys.
 fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Option<Verdict> {
     Some(match setting.key {
         "storePathRootDir" | "storePathCommitLog" if context.store == StoreChange::Same => {
@@ -96,18 +98,6 @@ fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
         "configManagerVersion" => {
             unknown(msg!("it changes the format in which topics and consumer offsets are stored"))
         }
-        // `DefaultMessageStore.CleanCommitLogService` deletes by age and disk usage, not by consumer offset.
-        "fileReservedTime" => setting.harmful_if_lowered(Severity::Loss, |old, new| {
-            msg!("Retention drops from {} to {} hours: older messages are deleted, even unconsumed ones", old, new)
-        }),
-        "diskSpaceCleanForciblyRatio" => match setting.old_and_new_numbers() {
-            Some([old, new]) if new < old => harmful(
-                Severity::Loss,
-                msg!("Unconsumed messages are deleted from {}% disk usage instead of {}%", new, old),
-            ),
-            _ => NOT_ASSESSED,
-        },
-        "deleteWhen" | "diskMaxUsedSpaceRatio" => Verdict::Harmless("it only affects when expired files are deleted"),
         // `ScheduleMessageService` delivers one queue per configured level.
         "messageDelayLevel" => match setting
             .values
@@ -123,6 +113,36 @@ fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
                 msg!("Delay levels map to different delays, which also affects consumer retries"),
             ),
         },
+        _ => return None,
+    })
+}
+
+/// Assesses the keys that determine when brokers delete messages; `None` for other keys.
+fn assess_retention_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Option<Verdict> {
+    Some(match setting.key {
+        // `DefaultMessageStore.CleanCommitLogService` deletes by age and disk usage, not by consumer offset.
+        "fileReservedTime" if setting.is_increased() => retention::assess_longer_retention(context.pair),
+        "fileReservedTime" => setting.harmful_if_lowered(Severity::Loss, |old, new| {
+            msg!("Retention drops from {} to {} hours: older messages are deleted, even unconsumed ones", old, new)
+        }),
+        "diskSpaceCleanForciblyRatio" => match setting.old_and_new_numbers() {
+            Some([old, new]) if new < old => harmful(
+                Severity::Loss,
+                msg!("Unconsumed messages are deleted from {}% disk usage instead of {}%", new, old),
+            ),
+            _ => NOT_ASSESSED,
+        },
+        BATCH_KEY if setting.is_increased() => retention::assess_larger_batch(context.pair),
+        BATCH_KEY => harmless_if(setting.old_and_new_numbers().is_some(), "one deletion removes fewer messages"),
+        "cleanFileForciblyEnable" if setting.is_enabled() => harmful(
+            Severity::Loss,
+            msg!("From now on, a broker whose volume fills up deletes its oldest messages, even unconsumed ones"),
+        ),
+        "cleanFileForciblyEnable" => harmful(
+            Severity::Behind,
+            msg!("From now on, a broker whose volume fills up rejects new messages until old ones expire"),
+        ),
+        "deleteWhen" | "diskMaxUsedSpaceRatio" => Verdict::Harmless("it only affects when expired files are deleted"),
         _ => return None,
     })
 }

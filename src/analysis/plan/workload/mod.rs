@@ -7,6 +7,7 @@ mod placement;
 mod pod;
 pub(super) mod scaling;
 mod storage;
+mod zones;
 
 use super::collector::{EffectCollector, Rank};
 use super::comparison::{Comparison, ObjectPair};
@@ -15,7 +16,7 @@ use super::objects::{assess_auxiliary_change, auxiliary_restart_effect, metadata
 use super::rollout::{Rollout, Strategy};
 use super::transition::Transition;
 use super::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if, unknown};
-use super::{Effect, Severity, config, rejection};
+use super::{Effect, Severity, config, rejection, retention};
 use crate::analysis::discovery::Workload;
 use crate::diagnostic::msg;
 pub(super) use jvm::is_tls_switched;
@@ -66,16 +67,20 @@ fn assess_workload<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'a>, c
     let mut verdicts: Verdicts = others.iter().map(|change| (change.text(), assess_field(&context, change))).collect();
     if !pair.new.is_auxiliary() {
         verdicts.extend(template_changes.iter().map(|change| (change.text(), pod::assess_change(&context, change))));
+        if !template_changes.is_empty() {
+            verdicts.extend(zones::assess_weaker_spread(&context).map(|verdict| (String::new(), verdict)));
+        }
     }
     if let storage::StoreChange::Moved(effect) = &context.store {
         verdicts.push((String::new(), effect.clone().into()));
     }
     let rejection = (!rejected.is_empty()).then(|| rejection::describe_rejection(pair, &rejected));
-    if let Some(effect) = rejection.or_else(|| rejection::find_schema_violation(Some(&pair.old), &pair.new)) {
+    if let Some(mut effect) = rejection.or_else(|| rejection::find_schema_violation(Some(&pair.old), &pair.new)) {
         transition.rejected_workloads.insert(new.place.document);
         // A ConfigMap that keeps its name is still applied, and the old Pods read it when they next start.
         if config::is_updated_in_place(pair) {
             record_verdicts(&label, mark_as_deferred(settings), collector);
+            effect.help.extend(retention::unexpanded_volume_warning(pair));
         } else {
             verdicts.extend(settings);
         }

@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use super::zones::{self, ANTI_AFFINITY_PATH, SPREAD_PATH, ZoneRule};
 use super::{Context, StoreChange};
 use crate::analysis::discovery::NodeConstraint;
 use crate::analysis::plan::Severity;
@@ -12,23 +13,43 @@ use crate::diagnostic::msg;
 use crate::values::PersistenceType;
 
 const PREFERRED_AFFINITY_FIELD: &str = "preferredDuringSchedulingIgnoredDuringExecution";
+const REQUIRED_AFFINITY_FIELD: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 pub(super) fn assess_change(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
-    let is_soft = |constraint: &Value| constraint.at("whenUnsatisfiable") == "ScheduleAnyway";
+    // List items are keyed by their index, unless they have an invalid `name` field.
+    let is_index = |key: &str| key.parse::<usize>().is_ok();
     match path {
         ["affinity", _, PREFERRED_AFFINITY_FIELD, ..] => {
             Verdict::Harmless("preferred affinity never blocks scheduling")
         }
-        ["affinity", "podAntiAffinity", _, _] if change.is_removal() => {
-            Verdict::Harmless("`rmq survives` assesses the relaxed anti-affinity")
+        ["affinity", "podAntiAffinity", REQUIRED_AFFINITY_FIELD, index, ..] if is_index(index) => {
+            match new_list_item(context, ANTI_AFFINITY_PATH, index) {
+                None => Verdict::Harmless("`rmq survives` assesses the relaxed anti-affinity"),
+                Some(term) => assess_new_rule(context, ZoneRule::from_anti_affinity(term).as_ref()),
+            }
         }
         ["tolerations", _] => harmless_if(change.is_addition(), "the Pods can run on more nodes"),
-        ["topologySpreadConstraints", _] if change.is_removal() || is_soft(change.new) => {
-            Verdict::Harmless("it never blocks scheduling")
-        }
+        [SPREAD_PATH, index, ..] if is_index(index) => match new_list_item(context, SPREAD_PATH, index) {
+            Some(constraint) if constraint.at("whenUnsatisfiable") != "ScheduleAnyway" => {
+                assess_new_rule(context, ZoneRule::from_spread(constraint).as_ref())
+            }
+            None if !change.is_removal() => Verdict::Harmless("the constraint only moves within the list"),
+            _ => Verdict::Harmless("it never blocks scheduling"),
+        },
         ["nodeSelector" | "nodeName", ..] | ["affinity", "nodeAffinity", ..] => assess_node_constraint(context, change),
         _ => unknown_scheduling_verdict(),
     }
+}
+
+/// Returns the item at `index` of a list in the new Pod spec. Returns `None` if there is no such item, or if the old
+/// list has the same item at any position. `rmq` appends its zone spread, so a user's constraint shifts that item.
+fn new_list_item<'a>(context: &Context<'a>, list: &str, index: &str) -> Option<&'a Value> {
+    let [old, new] = [&context.pair.old, &context.pair.new].map(|resource| resource.value.pod_spec().items(list));
+    new.get(index.parse::<usize>().ok()?).filter(|item| !old.contains(item))
+}
+
+fn assess_new_rule(context: &Context<'_>, zone_rule: Option<&ZoneRule<'_>>) -> Verdict {
+    zone_rule.map_or_else(unknown_scheduling_verdict, |rule| zones::assess_new_rule(context, rule))
 }
 
 fn unknown_scheduling_verdict() -> Verdict {

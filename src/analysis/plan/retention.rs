@@ -1,0 +1,235 @@
+//! Assesses how long brokers keep messages, and how much they delete when a volume fills up.
+//!
+//! The volume size and the config keys come from the manifests. Only values state the traffic.
+
+use super::collector::EffectCollector;
+use super::comparison::{Comparison, ObjectPair, ObjectVersion};
+use super::diff::format_change;
+use super::side::{Side, label};
+use super::verdict::{Verdict, harmful, unknown};
+use super::{Effect, Severity};
+use crate::analysis::discovery::{Image, config_entries};
+use crate::cluster::retention::{BATCH_KEY, DEFAULT_FILE_BYTES, Retention, approximate_duration};
+use crate::cluster::{Cluster, Role, naming};
+use crate::diagnostic::{Message, msg};
+use crate::k8s::documents::Identity;
+use crate::rocketmq::Version;
+
+/// The largest deletion batch that is harmless, in percent of the volume size. `rmq` derives at most 10%.
+const MAX_BATCH_PERCENT: u64 = 12;
+
+/// The `traffic` in the values of one cluster.
+#[derive(Clone, Debug)]
+pub(crate) struct Traffic {
+    release: String,
+    namespace: String,
+    per_second: u32,
+    message_bytes: u64,
+    /// The bytes per second that all broker groups store together.
+    bytes_per_second: u64,
+}
+
+impl Traffic {
+    /// Returns `None` if the values do not set `traffic.perSecond`.
+    pub(crate) fn new(cluster: &Cluster) -> Option<Self> {
+        let per_second = cluster.messages_per_second()?;
+        Some(Self {
+            release: cluster.release.name.to_string(),
+            namespace: cluster.release.namespace.to_string(),
+            per_second,
+            message_bytes: cluster.message_bytes(),
+            bytes_per_second: cluster
+                .broker_bytes_per_second(per_second)
+                .saturating_mul((*cluster.brokers.groups).into()),
+        })
+    }
+
+    /// Returns the traffic of the cluster that a broker StatefulSet belongs to.
+    fn find<'a>(side: &'a Side<'_>, brokers: &Identity) -> Option<&'a Self> {
+        let matching = side.traffic.iter().filter(|traffic| traffic.group_names(side).any(|name| name == brokers.name));
+        matching.max_by_key(|traffic| brokers.namespace.as_ref() == Some(&traffic.namespace))
+    }
+
+    /// Returns the names of this cluster's broker StatefulSets in `side`.
+    fn group_names(&self, side: &Side<'_>) -> impl Iterator<Item = String> {
+        let names = (0..).map(|index| naming::broker_group(&self.release, index));
+        names.take_while(|name| side.has_object("StatefulSet", name))
+    }
+
+    /// Returns the bytes per second that each broker in `side` stores.
+    fn broker_bytes_per_second(&self, side: &Side<'_>) -> u64 {
+        self.bytes_per_second.div_ceil(u64::try_from(self.group_names(side).count()).unwrap_or(1).max(1))
+    }
+
+    fn changes_from(&self, old: &Self) -> Vec<String> {
+        let fields = [
+            ("traffic.perSecond", [old.per_second, self.per_second].map(u64::from)),
+            ("traffic.size", [old.message_bytes, self.message_bytes]),
+        ];
+        let changed = fields.into_iter().filter(|(_, [old, new])| old != new);
+        let format = |(name, [old, new]): (&str, [u64; 2])| {
+            format_change(name, Some(Some(&old.to_string())), Some(Some(&new.to_string())))
+        };
+        changed.map(format).collect()
+    }
+}
+
+/// The retention settings in the manifests of a broker workload.
+#[derive(Clone, Copy)]
+struct Store {
+    retention: Retention,
+    /// `cleanFileForciblyEnable`. If false, a broker rejects messages instead of deleting unexpired ones.
+    deletes_early: bool,
+}
+
+impl Store {
+    /// Returns `None` if the config file is unknown. Unset keys have RocketMQ's defaults.
+    fn read(resource: &ObjectVersion<'_>) -> Option<Self> {
+        let (side, component) = (resource.side, resource.component(Role::Broker)?);
+        let config = config_entries(&side.inventory, side.sources, component).ok()?;
+        let number = |key| config.number(key).map(u64::from);
+        let volume = side.inventory.store_volume(component).ok().and_then(|(_, volume)| volume);
+        let volume_bytes = volume.and_then(|volume| volume.claim_size.as_ref()).map(|size| size.value);
+        let is_batch_configurable = component.image().and_then(Image::version).is_none_or(Version::is_v5)
+            && !config.is_on("enableDLegerCommitLog");
+        let configurable = |key| number(key).filter(|_| is_batch_configurable);
+        let retention = Retention {
+            volume_bytes: volume_bytes.unwrap_or(0),
+            is_volume_size_known: volume_bytes.is_some(),
+            hours: number("fileReservedTime").unwrap_or(72),
+            limit_percent: configurable("diskSpaceCleanForciblyRatio").unwrap_or(85).clamp(30, 85),
+            file_bytes: number("mappedFileSizeCommitLog").unwrap_or(DEFAULT_FILE_BYTES).max(1),
+            batch_files: configurable(BATCH_KEY).unwrap_or(10).max(1),
+            is_batch_configurable,
+        };
+        let deletes_early =
+            config.value("cleanFileForciblyEnable").is_none() || config.is_on("cleanFileForciblyEnable");
+        Some(Self { retention, deletes_early })
+    }
+}
+
+fn is_batch_small(retention: Retention) -> bool {
+    retention.batch_files == 1 || retention.batch_bytes() <= retention.volume_bytes / 100 * MAX_BATCH_PERCENT
+}
+
+fn unknown_volume_size() -> Verdict {
+    unknown(msg!("the effect on retention depends on the volume size, which the manifests do not state"))
+}
+
+/// Assesses a higher `deleteFileBatchMax`.
+pub(super) fn assess_larger_batch(pair: &ObjectPair<'_>) -> Verdict {
+    match Store::read(&pair.new) {
+        Some(store) if !store.retention.is_batch_configurable => Verdict::Harmless("these brokers ignore the key"),
+        Some(store) if !store.deletes_early => Verdict::Harmless("these brokers delete only expired files"),
+        Some(Store { retention, .. }) if retention.is_volume_size_known && is_batch_small(retention) => {
+            Verdict::Harmless("one deletion removes at most about a tenth of the volume")
+        }
+        Some(Store { retention, .. }) if retention.is_volume_size_known => {
+            let message = msg!(
+                "At {}% disk usage, a broker deletes {}% of its messages at once, even unconsumed ones",
+                retention.limit_percent,
+                retention.batch_percent()
+            );
+            harmful(Severity::Loss, message)
+        }
+        _ => unknown_volume_size(),
+    }
+}
+
+/// Returns a warning if a rejected StatefulSet leaves the brokers with a deletion batch for a larger volume.
+pub(super) fn unexpanded_volume_warning(pair: &ObjectPair<'_>) -> Option<Message> {
+    let (old, new) = (Store::read(&pair.old)?.retention, Store::read(&pair.new)?.retention);
+    let is_too_large = !is_batch_small(Retention { volume_bytes: old.volume_bytes, ..new });
+    (new.volume_bytes > old.volume_bytes && new.batch_files > old.batch_files && is_too_large).then(|| {
+        msg!("The ConfigMap is still applied, and its `deleteFileBatchMax` assumes the new size: expand the PVCs first")
+    })
+}
+
+/// Assesses a higher `fileReservedTime`.
+pub(super) fn assess_longer_retention(pair: &ObjectPair<'_>) -> Verdict {
+    let Some(traffic) = Traffic::find(pair.new.side, &pair.new.object.identity) else {
+        return Verdict::Harmless("messages are kept longer, provided that the volume holds them");
+    };
+    let Some(store) = Store::read(&pair.new).filter(|store| store.retention.is_volume_size_known) else {
+        return unknown_volume_size();
+    };
+    let (retention, bytes_per_second) = (store.retention, traffic.broker_bytes_per_second(pair.new.side));
+    let Some(seconds) = retention.shortened_seconds(bytes_per_second) else {
+        return Verdict::Harmless("the volume holds the longer retention at the stated traffic");
+    };
+    let message = msg!(
+        "A retention of {} hours is not reached: at this traffic, the volume holds messages for {}",
+        retention.hours,
+        approximate_duration(seconds)
+    );
+    volume_effect(Severity::Behind, message, retention, bytes_per_second).into()
+}
+
+/// Returns an effect that recommends a volume size.
+fn volume_effect(severity: Severity, message: Message, retention: Retention, bytes_per_second: u64) -> Effect {
+    let help = msg!(
+        "To keep messages for {} hours, expand each volume to {}Gi, or add broker groups",
+        retention.hours,
+        retention.recommended_gibibytes(bytes_per_second)
+    );
+    Effect::new(severity, message).help(help).with_guide("grow-volume.md")
+}
+
+/// Reports each cluster whose volumes hold its `traffic` for less time than before, even if no manifest changes.
+pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
+    for traffic in &comparison.new.traffic {
+        // All broker groups of a cluster have the same volume size and config.
+        let groups = comparison.new.objects_named("StatefulSet", &naming::broker_group(&traffic.release, 0));
+        let new = groups.max_by_key(|object| object.identity.namespace.as_ref() == Some(&traffic.namespace));
+        let Some((old, new)) = new.and_then(|new| comparison.old.find_matching_object(&new.identity)).zip(new) else {
+            continue;
+        };
+        // If the old input does not state the traffic, the traffic is assumed not to change.
+        let old_traffic = Traffic::find(comparison.old, &old.identity).unwrap_or(traffic);
+        let rates =
+            [old_traffic.broker_bytes_per_second(comparison.old), traffic.broker_bytes_per_second(comparison.new)];
+        let mut verdict = compare(&ObjectPair::new(comparison, old, new), rates);
+        if let Some(Verdict::Harmful(effect)) = &mut verdict {
+            effect.changes = traffic.changes_from(old_traffic);
+        }
+        for (name, verdict) in traffic.group_names(comparison.new).zip(verdict.iter().cycle()) {
+            collector.record(&label("StatefulSet", &name), String::new(), verdict.clone());
+        }
+    }
+}
+
+/// Compares the effective retention at the old and the new write rate of a broker, in bytes per second.
+fn compare(pair: &ObjectPair<'_>, [old_rate, new_rate]: [u64; 2]) -> Option<Verdict> {
+    let read = |resource| Store::read(resource).filter(|store| store.retention.is_volume_size_known);
+    let Some((old_store, new_store)) = read(&pair.old).zip(read(&pair.new)) else {
+        return (new_rate > old_rate).then(unknown_volume_size);
+    };
+    // Kubernetes rejects a smaller volume, so the brokers keep the old size.
+    let old = old_store.retention;
+    let new = Retention { volume_bytes: new_store.retention.volume_bytes.max(old.volume_bytes), ..new_store.retention };
+    let (old_seconds, new_seconds) = (old.shortened_seconds(old_rate), new.shortened_seconds(new_rate)?);
+    if !new_store.deletes_early {
+        let is_worse = old_store.deletes_early || old_seconds.is_none() || new_rate > old_rate;
+        let message = msg!("At this traffic, the volumes fill up before messages expire: brokers then reject messages");
+        return is_worse.then(|| volume_effect(Severity::Stop, message, new, new_rate).into());
+    }
+    // The derived batch grows in whole files, which can cost about 1% of the retention when a volume grows slightly.
+    let is_expansion = new.volume_bytes > old.volume_bytes && is_batch_small(new);
+    if is_expansion && old_seconds.is_some() && new_rate <= old_rate && new.limit_percent >= old.limit_percent {
+        return None;
+    }
+    let old_seconds = old_seconds.filter(|_| old_store.deletes_early).unwrap_or(old.seconds());
+    let [before, after] = distinct_durations([old_seconds, new_seconds]).filter(|_| new_seconds < old_seconds)?;
+    let message = msg!(
+        "The effective retention drops from {} to {}: the volumes fill up, and even unconsumed messages are deleted",
+        before,
+        after
+    );
+    Some(volume_effect(Severity::Loss, message, new, new_rate).into())
+}
+
+/// Formats two durations so that they differ. Returns `None` if they are equal to the minute.
+fn distinct_durations(seconds: [u64; 2]) -> Option<[Message; 2]> {
+    let in_minutes = seconds.map(|seconds| msg!("about {} minutes", seconds / 60));
+    [seconds.map(approximate_duration), in_minutes].into_iter().find(|[old, new]| old != new)
+}

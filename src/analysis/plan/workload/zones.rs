@@ -1,0 +1,236 @@
+//! Assesses changes to the required rules that spread Pods across zones: topology spread and Pod anti-affinity.
+//!
+//! Source: Kubernetes documentation, "Pod Topology Spread Constraints". A restarted Pod with a zonal volume must return
+//! to its zone. The scheduler admits it only if that zone then has at most `maxSkew` more Pods than the emptiest zone.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use super::Context;
+use crate::analysis::discovery::volume::VolumeSource;
+use crate::analysis::discovery::{NodeConstraint, Selector, Workload};
+use crate::analysis::plan::comparison::ObjectVersion;
+use crate::analysis::plan::json::{Lookup, parse_selector, to_u32};
+use crate::analysis::plan::rollout::Strategy;
+use crate::analysis::plan::verdict::{Verdict, unknown};
+use crate::analysis::plan::{Effect, Severity};
+use crate::diagnostic::{Message, msg};
+use crate::k8s::topology::ZONE_LABEL;
+
+pub(super) const SPREAD_PATH: &str = "topologySpreadConstraints";
+pub(super) const ANTI_AFFINITY_PATH: &str = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution";
+
+const GUIDE: &str = "zones.md";
+
+/// The `minDomains` that makes a spread constraint with `maxSkew: 1` equivalent to Pod anti-affinity.
+const ONE_POD_PER_ZONE: u32 = u32::MAX;
+
+/// A required topology spread constraint or Pod anti-affinity term whose topology key is the zone.
+pub(super) struct ZoneRule<'a> {
+    fields: &'a Value,
+    /// `None` if the rule selects no Pods.
+    selector: Option<Selector>,
+    max_skew: u32,
+    min_domains: u32,
+}
+
+impl<'a> ZoneRule<'a> {
+    /// Reads a topology spread constraint. Returns `None` unless it is required and about zones.
+    pub(super) fn from_spread(fields: &'a Value) -> Option<Self> {
+        let number = |field| to_u32(fields.at(field)).unwrap_or(1).max(1);
+        // The scheduler treats an empty selector like a missing one, unless `matchLabelKeys` adds to it.
+        let selector = Self::selector(fields).filter(|selector| {
+            selector.labels.len() + selector.expressions.len() + fields.items("matchLabelKeys").len() > 0
+        });
+        (fields.at("topologyKey") == ZONE_LABEL && fields.at("whenUnsatisfiable") == "DoNotSchedule").then(|| Self {
+            fields,
+            selector,
+            max_skew: number("maxSkew"),
+            min_domains: number("minDomains"),
+        })
+    }
+
+    /// Reads a required Pod anti-affinity term. Returns `None` unless it is about zones.
+    pub(super) fn from_anti_affinity(fields: &'a Value) -> Option<Self> {
+        (fields.at("topologyKey") == ZONE_LABEL).then(|| Self {
+            fields,
+            selector: Self::selector(fields),
+            max_skew: 1,
+            min_domains: ONE_POD_PER_ZONE,
+        })
+    }
+
+    fn selector(fields: &Value) -> Option<Selector> {
+        Some(fields.at("labelSelector")).filter(|selector| selector.is_object()).map(parse_selector)
+    }
+
+    fn all_of(resource: &'a ObjectVersion<'_>) -> impl Iterator<Item = Self> {
+        let pod = resource.value.pod_spec();
+        let terms = pod.items(ANTI_AFFINITY_PATH).iter().filter_map(Self::from_anti_affinity);
+        terms.chain(pod.items(SPREAD_PATH).iter().filter_map(Self::from_spread))
+    }
+
+    fn is_anti_affinity(&self) -> bool {
+        self.min_domains == ONE_POD_PER_ZONE
+    }
+
+    fn selects(&self, workload: &Workload) -> bool {
+        self.selector.as_ref().is_some_and(|selector| selector.matches(&workload.labels))
+    }
+
+    fn has_field(&self, field: &str) -> bool {
+        !self.fields.at(field).is_null()
+    }
+
+    /// Returns true if this rule differs from `old` only in a higher `maxSkew`.
+    fn relaxes(&self, old: &Self) -> bool {
+        let others = |rule: &Self| {
+            let mut fields = rule.fields.as_object().cloned().unwrap_or_default();
+            fields.remove("maxSkew");
+            fields
+        };
+        self.max_skew >= old.max_skew && others(self) == others(old)
+    }
+
+    /// Returns how many of `pods` Pods can share a zone if the nodes span `assumed_zones` zones. If the rule sets
+    /// `minDomains`, that number of zones is used instead.
+    fn max_pods_per_zone(&self, pods: u32, assumed_zones: u32) -> u64 {
+        let zones = u64::from(if self.min_domains > 1 { self.min_domains } else { assumed_zones });
+        ((u64::from(pods) + (zones - 1) * u64::from(self.max_skew)) / zones).min(pods.into())
+    }
+}
+
+/// Assesses a zone rule that the old Pod template does not have in this form.
+pub(super) fn assess_new_rule(context: &Context<'_>, rule: &ZoneRule<'_>) -> Verdict {
+    let (old, status) = (&context.pair.old, &context.pair.old.side.status);
+    // Even a spread constraint that selects no Pods excludes the nodes without a zone label.
+    let needs_labels = !rule.is_anti_affinity() && ZoneRule::all_of(old).all(|rule| rule.is_anti_affinity());
+    if needs_labels && status.has_nodes() && status.zone_by_node.is_empty() {
+        return stall(msg!("The rollout stalls with a Pending Pod: no node has the label `{}`", ZONE_LABEL)).into();
+    }
+    if rule.selector.is_none() {
+        return if needs_labels && !status.are_all_nodes_in_zones() {
+            unknown(msg!("it selects no Pods, but Pods stay Pending unless nodes have the label `{}`", ZONE_LABEL))
+        } else {
+            Verdict::Harmless("it selects no Pods")
+        };
+    }
+    if ZoneRule::all_of(old).any(|old| rule.relaxes(&old)) {
+        return Verdict::Harmless("it allows every placement that the old constraint allows");
+    }
+    if context.new.volumes.iter().any(|volume| matches!(volume.source, VolumeSource::Claim(_))) {
+        return assess_live_placement(context, rule).unwrap_or_else(|| {
+            unknown(msg!(
+                "existing zonal volumes stay in their zone: if two volumes of a group share a zone, a restarted Pod \
+                 can stay Pending, which stalls the rollout; see docs/guides/zones.md"
+            ))
+        });
+    }
+    assess_stateless_pods(context, rule)
+}
+
+fn stall(message: Message) -> Effect {
+    Effect::new(Severity::Stop, message).with_guide(GUIDE)
+}
+
+/// Returns true if the rule may ignore some nodes, so that the Node objects do not show which zones count.
+fn may_ignore_nodes(context: &Context<'_>, rule: &ZoneRule<'_>) -> bool {
+    context.new.nodes == NodeConstraint::Chosen || rule.fields.at("nodeTaintsPolicy") == "Honor"
+}
+
+/// Returns the RocketMQ workloads whose Pods the rule counts. Returns `None` if it does not count the workload's own
+/// Pods, or if it reaches into other namespaces.
+fn selected_workloads<'a>(context: &Context<'a>, rule: &ZoneRule<'_>) -> Option<Vec<&'a Workload>> {
+    let has_other_scope = ["namespaces", "namespaceSelector", "mismatchLabelKeys"].map(|field| rule.has_field(field));
+    let is_selected =
+        |other: &&Workload| other.identity.namespace == context.new.identity.namespace && rule.selects(other);
+    (rule.selects(context.new) && !has_other_scope.contains(&true))
+        .then(|| context.pair.new.side.inventory.workloads.iter().filter(is_selected).collect())
+}
+
+/// Checks whether each Pod can return to its current zone. Returns `None` if the live objects do not decide that.
+fn assess_live_placement(context: &Context<'_>, rule: &ZoneRule<'_>) -> Option<Verdict> {
+    let status = &context.pair.old.side.status;
+    if status.zone_by_node.is_empty() || rule.has_field("matchLabelKeys") {
+        return None;
+    }
+    let zone_of = |workload: &Workload, ordinal| {
+        status.zone_of_pod(context.old.identity.namespace.as_deref(), &workload.pod_name(ordinal))
+    };
+    let mut pods_by_zone: BTreeMap<&str, u32> = BTreeMap::new();
+    for workload in selected_workloads(context, rule)? {
+        for ordinal in 0..workload.pods() {
+            *pods_by_zone.entry(zone_of(workload, ordinal)?).or_default() += 1;
+        }
+    }
+    let own_zones = (0..context.new.pods()).filter_map(|ordinal| zone_of(context.new, ordinal));
+    let (pods, zone) = own_zones.filter_map(|zone| Some((*pods_by_zone.get(zone)?, zone))).max()?;
+    // With fewer zones than `minDomains`, the scheduler compares with an empty zone.
+    let has_enough_zones = u32::try_from(pods_by_zone.len()).is_ok_and(|zones| zones >= rule.min_domains);
+    let fewest = pods_by_zone.values().copied().min().filter(|_| has_enough_zones).unwrap_or(0);
+    let has_empty_zone = status.zone_count() > pods_by_zone.len();
+    let fits = |fewest: u32| pods.saturating_sub(fewest) <= rule.max_skew;
+    if fits(if has_empty_zone { 0 } else { fewest }) {
+        return Some(Verdict::Harmless("the live Pods are already spread across zones"));
+    }
+    if fits(fewest) && may_ignore_nodes(context, rule) {
+        return None;
+    }
+    let message = msg!(
+        "The rollout stalls with a Pending Pod: {} Pods run in zone `{}`, and existing zonal volumes stay in their \
+         zone",
+        pods,
+        zone
+    );
+    Some(stall(message).help(msg!("Move the volumes to different zones first, one replica at a time")).into())
+}
+
+/// Checks whether the nodes span enough zones for Pods that can move to any zone.
+fn assess_stateless_pods(context: &Context<'_>, rule: &ZoneRule<'_>) -> Verdict {
+    let status = &context.pair.old.side.status;
+    let Some(workloads) = selected_workloads(context, rule) else {
+        return unknown(msg!("the constraint depends on the zones of other Pods; see docs/guides/zones.md"));
+    };
+    // A surge Pod counts together with the old Pods, unless `matchLabelKeys` separates the revisions.
+    let strategy = Strategy::new(&context.pair.new.value, context.new.count());
+    let surges = matches!(strategy, Strategy::Rolling { unavailable: 0, .. }) && !rule.has_field("matchLabelKeys");
+    let pods = workloads.iter().map(|workload| workload.count()).fold(u32::from(surges), u32::saturating_add);
+    // With fewer zones than `minDomains`, each zone accepts only `maxSkew` Pods.
+    let needed = pods.div_ceil(rule.max_skew).min(rule.min_domains).max(1);
+    let has_enough_zones = u32::try_from(status.zone_count()).is_ok_and(|zones| zones >= needed);
+    if !has_enough_zones && status.are_all_nodes_in_zones() {
+        let message = msg!(
+            "The rollout stalls with a Pending Pod: these Pods need nodes in {} zones, but the nodes span only {}",
+            needed,
+            status.zone_count()
+        );
+        return stall(message).into();
+    }
+    if has_enough_zones && !status.has_cordoned_zone() && !may_ignore_nodes(context, rule) {
+        return Verdict::Harmless("the nodes span enough zones");
+    }
+    if needed == 1 {
+        return unknown(msg!("Pods stay Pending unless schedulable nodes have the label `{}`", ZONE_LABEL));
+    }
+    unknown(msg!("Pods stay Pending unless schedulable nodes span at least {} zones", needed))
+}
+
+/// Reports that more Pods of a workload can share a zone than before.
+pub(super) fn assess_weaker_spread(context: &Context<'_>) -> Option<Verdict> {
+    // A single Pod can be spread together with the Pods of other workloads.
+    let pods = context.new.count().max(2);
+    let limit = |resource, workload, assumed_zones| {
+        let rules = ZoneRule::all_of(resource).filter(|rule| rule.selects(workload));
+        rules.map(|rule| rule.max_pods_per_zone(pods, assumed_zones)).min().unwrap_or(pods.into())
+    };
+    // Without `minDomains`, the limit depends on the nodes. Check the worst case, and the usual three zones.
+    let is_weaker = |zones| limit(&context.pair.new, context.new, zones) > limit(&context.pair.old, context.old, zones);
+    [1, 3].into_iter().any(is_weaker).then(|| {
+        let message = msg!(
+            "Fault tolerance is reduced: more of these Pods can share a zone, so the cluster is no longer certain to \
+             survive a zone outage"
+        );
+        Effect::new(Severity::Restart, message).help(msg!("Run `rmq survives` for details")).with_guide(GUIDE).into()
+    })
+}
