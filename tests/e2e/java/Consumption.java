@@ -18,6 +18,9 @@ final class Consumption {
     /** A broker takes a group that has never finished a message for one that has read everything. */
     private static final long BEFORE_HANGING = 50;
 
+    /** Limits the prefetched messages of each queue. With the default of 100 MiB, large messages exhaust the heap. */
+    private static final int PREFETCH_MEBIBYTES = 2;
+
     private final DefaultMQPushConsumer consumer;
     private final String topic;
     private final String group;
@@ -37,6 +40,7 @@ final class Consumption {
 
     void start() throws Exception {
         consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
+        consumer.setPullThresholdSizeForQueue(PREFETCH_MEBIBYTES);
         consumer.subscribe(topic, "*");
         consumer.registerMessageListener((MessageListenerConcurrently) (messages, context) -> {
             if (hangs && total.get() >= BEFORE_HANGING) {

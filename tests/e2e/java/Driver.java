@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
  * <pre>
  * ID send TOPIC COUNT [PAUSE_MS]                  sends COUNT messages, one after the other
  * ID produce TOPIC start PAUSE_MS [POLL_MS]       sends in the background until stopped
+ * ID pace TOPIC PER_SECOND BYTES                  like produce, with incompressible messages at a fixed rate
  * ID produce TOPIC stop
  * ID acknowledged TOPIC SINCE_MS                  counts what was acknowledged at or after an instant
  * ID consume TOPIC GROUP start|hang|stop          reads as a push consumer, or hangs after the first messages
@@ -96,6 +97,8 @@ public final class Driver {
             case "produce 3":
             case "produce 4":
                 return words[3].equals("stop") ? stopProducing(words[2]) : produce(words);
+            case "pace 3":
+                return pace(words[2], Integer.parseInt(words[3]), Integer.parseInt(words[4]));
             case "acknowledged 2":
                 return journal(words[2]).since(Long.parseLong(words[3]));
             case "consume 3":
@@ -133,11 +136,22 @@ public final class Driver {
         }
         long pollMs = words.length > 5 ? Long.parseLong(words[5]) : clients.settings().pollMs();
         Sending sending = sending(words[2], pollMs, Long.parseLong(words[4]));
-        if (productions.putIfAbsent(words[2], sending) != null) {
-            throw new IllegalStateException("there is a producer for " + words[2] + " already");
-        }
+        register(words[2], sending);
         sending.start();
         return sending.report();
+    }
+
+    private Map<String, Object> pace(String topic, int perSecond, int bytes) throws Exception {
+        Sending sending = sending(topic, clients.settings().pollMs(), 0);
+        register(topic, sending);
+        sending.startAtRate(perSecond, bytes);
+        return sending.report();
+    }
+
+    private void register(String topic, Sending sending) {
+        if (productions.putIfAbsent(topic, sending) != null) {
+            throw new IllegalStateException("there is a producer for " + topic + " already");
+        }
     }
 
     private Map<String, Object> stopProducing(String topic) throws InterruptedException {

@@ -1,5 +1,6 @@
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.SplittableRandom;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 
@@ -14,13 +15,25 @@ final class Payload {
         return new Message(topic, "", id, body(id));
     }
 
+    /** Returns a message that keeps its size on disk, although the client compresses bodies from 4 KiB. */
+    static Message incompressibleMessage(String topic, String id, int bytes) {
+        return new Message(topic, "", id, randomBody(id, bytes));
+    }
+
     static String id(MessageExt message) {
         String id = message.getKeys();
         return id == null ? "" : id;
     }
 
     static boolean isSound(MessageExt message) {
-        return Arrays.equals(message.getBody(), body(id(message)));
+        byte[] body = message.getBody();
+        return Arrays.equals(body, body.length > BYTES ? randomBody(id(message), body.length) : body(id(message)));
+    }
+
+    private static byte[] randomBody(String id, int bytes) {
+        byte[] body = new byte[bytes];
+        new SplittableRandom(id.hashCode()).nextBytes(body);
+        return body;
     }
 
     private static byte[] body(String id) {

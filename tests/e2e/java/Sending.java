@@ -1,10 +1,12 @@
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
+import org.apache.rocketmq.common.message.Message;
 
 /** One run of sending, one message after the other, and what became of it. */
 final class Sending {
@@ -38,7 +40,23 @@ final class Sending {
 
     /** Sends in a thread of its own until it is stopped. */
     void start() {
-        thread = new Thread(() -> run(Long.MAX_VALUE), "produce-" + topic);
+        startThread(() -> run(Long.MAX_VALUE));
+    }
+
+    /** Like {@link #start}, with incompressible messages. After a slow send, it catches up by at most one second. */
+    void startAtRate(int perSecond, int bytes) {
+        startThread(() -> {
+            for (long dueNanos = System.nanoTime(); !isStopped; dueNanos += 1_000_000_000L / perSecond) {
+                dueNanos = Math.max(dueNanos, System.nanoTime() - 1_000_000_000L);
+                LockSupport.parkNanos(dueNanos - System.nanoTime());
+                sendOne(Payload.incompressibleMessage(topic, ids.get(), bytes));
+            }
+            markEnded();
+        });
+    }
+
+    private void startThread(Runnable loop) {
+        thread = new Thread(loop, "produce-" + topic);
         thread.setDaemon(true);
         thread.start();
     }
@@ -53,7 +71,7 @@ final class Sending {
 
     void run(long count) {
         for (long i = 0; i < count && !isStopped; i++) {
-            sendOne();
+            sendOne(Payload.message(topic, ids.get()));
             try {
                 Thread.sleep(pauseMs);
             } catch (InterruptedException interrupted) {
@@ -61,15 +79,17 @@ final class Sending {
                 break;
             }
         }
-        synchronized (this) {
-            endedMs = System.currentTimeMillis();
-        }
+        markEnded();
     }
 
-    private void sendOne() {
-        String id = ids.get();
+    private synchronized void markEnded() {
+        endedMs = System.currentTimeMillis();
+    }
+
+    private void sendOne(Message message) {
+        String id = message.getKeys();
         try {
-            SendResult result = producer.send(Payload.message(topic, id));
+            SendResult result = producer.send(message);
             long now = System.currentTimeMillis();
             if (result.getSendStatus() == SendStatus.SEND_OK) {
                 journal.append(id, result, now);

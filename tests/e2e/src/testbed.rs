@@ -27,6 +27,9 @@ pub const NODES: [(&str, &str); 3] =
 /// A spare machine, which a scenario can join to the cluster to replace a node.
 pub const SPARE_NODE: (&str, &str) = ("node4", "192.168.1.179");
 
+/// The label that holds a node's zone.
+pub const ZONE_LABEL: &str = "topology.kubernetes.io/zone";
+
 /// The label on the namespaces that scenarios create.
 const TEST_NAMESPACE_LABEL: &str = "rmq.dev/e2e";
 
@@ -231,6 +234,12 @@ impl Testbed {
         self.client().patch(&object, "", &json!({"spec": {"unschedulable": unschedulable}})).map(drop)
     }
 
+    /// Sets or removes a node's zone label.
+    pub fn set_zone(&self, node: &str, zone: Option<&str>) -> Result<()> {
+        let object = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": node}});
+        self.client().patch(&object, "", &json!({"metadata": {"labels": {ZONE_LABEL: zone}}})).map(drop)
+    }
+
     /// Disconnects a node and its Pods from the network. Their processes keep running.
     pub fn disconnect_node(&self, node: &str) -> Result<()> {
         self.network.remove_node_address(node)?;
@@ -265,10 +274,15 @@ impl Testbed {
         if is_node { Ok(()) } else { Node::from(node_entry).create(self.client()) }
     }
 
-    /// Resets the cluster to its three initial nodes, all powered on, connected and uncordoned.
+    /// Resets the cluster to its three initial nodes, all powered on, connected, uncordoned and without zones.
     pub fn restore_nodes(&self) -> Result<()> {
-        let spare = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": SPARE_NODE.0}});
-        self.client().delete(&spare, &json!({}))?;
+        for node in self.client().list("v1", "Node", None)? {
+            let name = &node["metadata"]["name"];
+            if NODES.iter().all(|(initial, _)| name != initial) {
+                let object = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}});
+                self.client().delete(&object, &json!({}))?;
+            }
+        }
         for (node, address) in NODES {
             self.join_node((node, address))?;
             self.kubelet.power_on(node);
@@ -276,6 +290,7 @@ impl Testbed {
                 self.reconnect_node(node)?;
             }
             self.cordon(node, false)?;
+            self.set_zone(node, None)?;
         }
         Ok(())
     }

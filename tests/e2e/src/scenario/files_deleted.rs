@@ -104,7 +104,8 @@ fn expire_oldest_files(release: &Release, pod: &PodHandle) -> Result<()> {
     Ok(())
 }
 
-fn data_files(dir: &Path) -> Result<Vec<PathBuf>> {
+/// Returns the files of a directory, sorted by name.
+pub fn data_files(dir: &Path) -> Result<Vec<PathBuf>> {
     let entries = std::fs::read_dir(dir).with_context(|| format!("no log in {}", dir.display()))?;
     let mut files = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
     files.sort();

@@ -60,6 +60,7 @@ mod plan;
 mod proxies;
 mod quorum_lost;
 mod replicated;
+mod retention;
 mod rolling_restart;
 mod services;
 mod shell;
@@ -74,6 +75,7 @@ mod traffic;
 mod two_groups;
 mod upgrade;
 mod version_changed;
+mod zones;
 
 use anyhow::{Result, bail};
 
@@ -167,6 +169,7 @@ pub const ALL: &[&Scenario] = &[
     &master_replaced::SCENARIO,
     // Each of the following scenarios installs its own cluster.
     &survives::SCENARIO,
+    &zones::SCENARIO,
     &standalone::SCENARIO,
     &replicated::SCENARIO,
     &master_suspected::SCENARIO,
@@ -200,6 +203,7 @@ pub const ALL: &[&Scenario] = &[
     &tls_switched::SCENARIO,
     &alerts::SERIES_SCENARIO,
     &alerts::SCENARIO,
+    &retention::SCENARIO,
     &address_unpinned::SCENARIO,
     &two_groups::SCENARIO,
     &topics::SCENARIO,

@@ -67,7 +67,7 @@ pub fn pending_reasons(release: &Release) -> Result<Vec<String>> {
 }
 
 /// Returns the message of the Pod's `PodScheduled` condition, which says why the Pod is Pending.
-fn scheduler_message(pod: &Value) -> Option<String> {
+pub fn scheduler_message(pod: &Value) -> Option<String> {
     let conditions = pod["status"]["conditions"].as_array()?;
     let scheduled = conditions.iter().find(|condition| condition["type"] == "PodScheduled")?;
     scheduled["message"].as_str().map(str::to_owned)

@@ -125,22 +125,31 @@ const CASES: &[FailureCase] = &[
     },
 ];
 
-/// The fields of `rmq survives -o json` that this scenario verifies.
+/// The fields of `rmq survives -o json` that the scenarios verify.
 #[derive(Debug, Deserialize)]
-struct SurvivesPrediction {
+pub struct SurvivesPrediction {
     /// Whether producers can still send: `goes-on` if they can.
-    sending: String,
+    pub sending: String,
     /// The longest pause in sending, in seconds.
-    pause: u64,
+    pub pause: u64,
     /// What happens to acknowledged messages: `lost` if some can be lost.
-    messages: String,
+    pub messages: String,
     /// Why messages can be lost, such as `unflushed`.
     #[serde(default, rename = "lossCauses")]
     loss_causes: Vec<String>,
+    #[serde(default)]
+    pub groups: Vec<GroupPrediction>,
+}
+
+/// The prediction for broker groups with the same outcome.
+#[derive(Debug, Deserialize)]
+pub struct GroupPrediction {
+    /// The number of brokers that remain in each group.
+    pub left: usize,
 }
 
 /// The time added to a predicted pause, because the two test cores are slower than the prediction assumes.
-const PAUSE_TOLERANCE: Duration = Duration::from_secs(10);
+pub const PAUSE_TOLERANCE: Duration = Duration::from_secs(10);
 /// How long the master may still acknowledge messages that were already replicated.
 const IN_FLIGHT_TIME: Duration = Duration::from_secs(5);
 /// How long the test checks that nothing is acknowledged, if `rmq survives` predicts that sending stops.
@@ -198,7 +207,8 @@ fn check_prediction(
 ) -> Result<String> {
     faults::await_healthy(release, BROKER_GROUP, case.broker_count)?;
     let outage = Outage::new(release, failure)?;
-    let prediction = run_rmq_survives(&release.testbed, input_arguments, &outage.target_names())?;
+    let targets = outage.target_names().join(",");
+    let prediction = run_rmq_survives(&release.testbed, input_arguments, &["--without", &targets])?;
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
     // Relax the general limit on pauses in sending, because the predicted pause is checked separately below.
     traffic.max_send_gap = Duration::from_mins(5);
@@ -283,9 +293,9 @@ impl Outage {
 }
 
 /// Runs `rmq survives`. It exits with 1 if it predicts an outage, so the exit code is ignored.
-fn run_rmq_survives(testbed: &Testbed, input_arguments: &[String], names: &[String]) -> Result<SurvivesPrediction> {
+pub fn run_rmq_survives(testbed: &Testbed, input_arguments: &[String], failure: &[&str]) -> Result<SurvivesPrediction> {
     let mut rmq = Command::new(&testbed.tools.rmq);
-    rmq.current_dir(&testbed.tools.project).args(["survives", "-q", "-o", "json", "--without", &names.join(",")]);
+    rmq.current_dir(&testbed.tools.project).args(["survives", "-q", "-o", "json"]).args(failure);
     let response = rmq.args(input_arguments).output().context("rmq does not start")?;
     serde_json::from_slice(&response.stdout).with_context(|| String::from_utf8_lossy(&response.stderr).into_owned())
 }

@@ -123,7 +123,12 @@ impl Driver {
         self.run_command(&format!("produce {topic} start {}{route_refresh}", send_interval.as_millis()), START_TIMEOUT)
     }
 
-    /// Stops the producer that [`Self::start_producing`] started.
+    /// Starts sending incompressible messages of `bytes` bytes at a fixed rate.
+    pub fn start_producing_at_rate(&self, topic: &str, per_second: u32, bytes: u32) -> Result<ProducerStats> {
+        self.run_command(&format!("pace {topic} {per_second} {bytes}"), START_TIMEOUT)
+    }
+
+    /// Stops the topic's continuous producer.
     pub fn stop_producing(&self, topic: &str) -> Result<ProducerStats> {
         self.run_command(&format!("produce {topic} stop"), STOP_TIMEOUT)
     }

@@ -58,7 +58,7 @@ const ALL_DOWN_ALERTS: &[ExpectedAlert] = &[("RocketMQNotScraped", "critical")];
 pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let mut release = Release::prepare(&harness.testbed, "alerts", &MONITORED_VALUES_ARGS, |_| Ok(()))?;
-    let disks = broker_volume_dirs(&release)?;
+    let disks = broker_volume_dirs(&release, 3)?;
     disks.iter().try_for_each(|(_, dir)| mount_tmpfs(dir, DISK_TMPFS_OPTIONS))?;
     Assertion::ApiServer.attribute_error(release.apply(&release.objects))?;
     release.applied = Instant::now();
@@ -109,8 +109,8 @@ fn kill_without_restart(pod: &PodHandle) {
     pod.kill();
 }
 
-/// Returns each broker's Pod name and volume directory.
-fn broker_volume_dirs(release: &Release) -> Result<Vec<(String, PathBuf)>> {
+/// Returns each broker's Pod name and volume directory. Fails unless there are `count` brokers.
+pub fn broker_volume_dirs(release: &Release, count: usize) -> Result<Vec<(String, PathBuf)>> {
     let prefix = format!("{}-{BROKER_GROUP}-", release.namespace);
     let volumes = release.objects.iter().filter(|object| object["kind"] == "PersistentVolume");
     let mut disks = Vec::new();
@@ -124,7 +124,7 @@ fn broker_volume_dirs(release: &Release) -> Result<Vec<(String, PathBuf)>> {
             disks.push((format!("{BROKER_GROUP}-{ordinal}"), dir));
         }
     }
-    ensure!(disks.len() == 3, "{} disks", disks.len());
+    ensure!(disks.len() == count, "{} disks", disks.len());
     Ok(disks)
 }
 
@@ -139,7 +139,7 @@ fn fill_disk(dir: &Path) -> Result<()> {
 }
 
 #[expect(clippy::cast_precision_loss, reason = "a ratio of blocks")]
-fn disk_usage_ratio(dir: &Path) -> Result<f64> {
+pub fn disk_usage_ratio(dir: &Path) -> Result<f64> {
     let disk = statvfs(dir)?;
     Ok(1.0 - disk.blocks_free() as f64 / disk.blocks() as f64)
 }

@@ -1,6 +1,6 @@
 //! Monitoring with a real Prometheus: every queried series exists, and each alert fires only for its own fault.
 
-mod faults;
+pub mod faults;
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -35,7 +35,7 @@ pub const SCENARIO: Scenario = Scenario {
     run: faults::run,
 };
 
-const MONITORED_VALUES_ARGS: [&str; 4] = ["-f", "examples/monitored.yaml", "-f", "tests/e2e/values/monitored.yaml"];
+pub const MONITORED_VALUES_ARGS: [&str; 4] = ["-f", "examples/monitored.yaml", "-f", "tests/e2e/values/monitored.yaml"];
 
 /// The `--set` values of the smallest cluster that exports every Prometheus series.
 const SMALL_CLUSTER_VALUES: &str =
