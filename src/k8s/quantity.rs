@@ -63,6 +63,7 @@ impl TryFrom<String> for Quantity {
 }
 
 /// Parses a quantity into milli-units, saturating on overflow.
+/// Returns `None` if the text is invalid, negative or longer than 64 bytes.
 fn parse_milli(text: &str) -> Option<u128> {
     let unsigned = text.strip_prefix('+').unwrap_or(text);
     let number_end = unsigned.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(unsigned.len());
@@ -72,10 +73,11 @@ fn parse_milli(text: &str) -> Option<u128> {
     if no_digit || fraction.contains('.') || text.len() > 64 {
         return None;
     }
-    let (binary, exponent) = suffix_scale(suffix)?;
+    let (binary_factor, exponent) = suffix_scale(suffix)?;
     let digits: u128 = format!("{integer}{fraction}").parse().ok()?;
     let decimals = i32::try_from(fraction.len()).ok()?;
-    Some(scale_by_ten_power(digits.saturating_mul(binary), exponent - decimals + 3))
+    // Adding 3 to the exponent converts units to milli-units.
+    Some(scale_by_ten_power(digits.saturating_mul(binary_factor), exponent - decimals + 3))
 }
 
 /// Returns the multiplier of a suffix as (binary factor, power of ten): `Ki` is `(1024, 0)` and `k` is `(1, 3)`.
@@ -92,6 +94,8 @@ fn suffix_scale(suffix: &str) -> Option<(u128, i32)> {
     }
 }
 
+/// Returns the power of ten of an SI suffix such as `k`, or of an exponent such as `e3`. Returns `None` for any other
+/// suffix, and for an exponent with a magnitude above 99.
 fn decimal_suffix_exponent(suffix: &str) -> Option<i32> {
     const SUFFIXES: [(&str, i32); 10] =
         [("n", -9), ("u", -6), ("m", -3), ("", 0), ("k", 3), ("M", 6), ("G", 9), ("T", 12), ("P", 15), ("E", 18)];

@@ -7,6 +7,7 @@ use super::translator::{Translate, Translator};
 use super::{escape, json, one_line};
 use crate::clients::addresses::{Address, ExternalPort};
 
+/// The text of a table cell that has no value.
 const EMPTY_CELL: &str = "-";
 /// The node name shown for a NodePort that clients can reach on every node.
 const ANY_NODE: &str = "any node";
@@ -94,6 +95,7 @@ pub(super) fn format_table<const N: usize>(titles: [String; N], rows: impl Itera
 
 /// Returns the width of a text in terminal columns. Chinese characters are two columns wide.
 fn display_width(text: &str) -> usize {
+    // The CJK blocks of Unicode start at U+2E80.
     text.chars().map(|ch| if ch < '\u{2e80}' { 1 } else { 2 }).sum()
 }
 

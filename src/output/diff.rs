@@ -15,11 +15,11 @@ pub fn unified(name: &str, before: &str, after: &str) -> String {
     let (old, new) = (format!("{name} (current)"), format!("{name} (merged)"));
     let unified = diff.unified_diff().context_radius(CONTEXT_LINES).header(&old, &new).to_string();
     let escape = |character| if matches!(character, '\t' | '\n') { character } else { replace_control(character) };
-    let line = |line: &str| {
+    let mask_line = |line: &str| {
         let (line, end) = line.strip_suffix('\r').map_or((line, "\n"), |line| (line, "\r\n"));
         hide(line, TextKind::Lines).chars().map(escape).collect::<String>() + end
     };
-    unified.split_terminator('\n').map(line).collect()
+    unified.split_terminator('\n').map(mask_line).collect()
 }
 
 #[cfg(test)]

@@ -33,9 +33,10 @@ pub(super) fn markdown(text: &str) -> String {
     if !has_spans {
         return escape_markdown_text(&text);
     }
-    let piece =
+    // Splitting at backticks puts the code spans at odd indexes.
+    let escape_piece =
         |(index, piece): (usize, &str)| if index % 2 == 0 { escape_markdown_text(piece) } else { piece.to_owned() };
-    text.split('`').enumerate().map(piece).collect::<Vec<_>>().join("`")
+    text.split('`').enumerate().map(escape_piece).collect::<Vec<_>>().join("`")
 }
 
 /// Escapes Markdown outside code spans.
@@ -89,12 +90,12 @@ pub(super) fn sarif_message(lines: &[&str]) -> String {
 #[cfg(feature = "cli")]
 pub(super) fn uri(path: &str) -> String {
     let encode = |path: &str| -> String {
-        let byte = |byte: u8| match byte {
+        let encode_byte = |byte: u8| match byte {
             b'\\' => "/".to_owned(),
             _ if byte.is_ascii_alphanumeric() || b"-._~/".contains(&byte) => char::from(byte).to_string(),
             _ => format!("%{byte:02X}"),
         };
-        path.bytes().map(byte).collect()
+        path.bytes().map(encode_byte).collect()
     };
     match (path.as_bytes(), path.split_at_checked(2)) {
         ([b'/', ..], _) => format!("file://{}", encode(path)),

@@ -90,15 +90,15 @@ fn masked_line(text: &str, start: usize, secrets: &[Span], find_masks: FindMasks
     let indent = line.len() - line.trim_start_matches(' ').len();
     let overlapping = secrets.iter().map(|secret| secret.range()).filter(|secret| secret.start < start + line.len());
     let overlapping = overlapping.filter(|secret| secret.end > start);
-    let first = overlapping.map(|secret| secret.start.checked_sub(start).unwrap_or(indent)).min();
-    let first = first.filter(|from| line.get(*from..).is_some_and(|secret| !secret.trim().is_empty()));
-    if first.unwrap_or(line.len()) > MAX_LINE_BYTES {
+    let secret_start = overlapping.map(|secret| secret.start.checked_sub(start).unwrap_or(indent)).min();
+    let secret_start = secret_start.filter(|from| line.get(*from..).is_some_and(|secret| !secret.trim().is_empty()));
+    if secret_start.unwrap_or(line.len()) > MAX_LINE_BYTES {
         return None;
     }
-    let mut ranges = find_masks(before, line.get(..first.unwrap_or(line.len()))?);
-    match (ranges.last_mut(), first) {
+    let mut ranges = find_masks(before, line.get(..secret_start.unwrap_or(line.len()))?);
+    match (ranges.last_mut(), secret_start) {
         (Some(last), Some(from)) if last.end == from => last.end = line.len(),
-        _ => ranges.extend(first.map(|from| from..line.len())),
+        _ => ranges.extend(secret_start.map(|from| from..line.len())),
     }
     let (mut masked, mut end) = (MaskedLine { text: String::new(), masks: Vec::new() }, 0);
     for range in ranges {
@@ -114,7 +114,7 @@ fn masked_line(text: &str, start: usize, secrets: &[Span], find_masks: FindMasks
 /// Maps a source span to its range in the masked line. `start` is the offset of that line in the source.
 /// A span that overlaps a mask covers the whole mask.
 fn masked_range(masked: &MaskedLine, start: usize, span: Span) -> Range<usize> {
-    let moved = |offset: u32, is_end: bool| {
+    let to_masked_offset = |offset: u32, is_end: bool| {
         let offset = (offset as usize).saturating_sub(start);
         let moved = match masked.masks.iter().rfind(|(range, _)| range.start + usize::from(is_end) <= offset) {
             Some((range, mask)) if is_end || offset >= range.end => {
@@ -125,8 +125,8 @@ fn masked_range(masked: &MaskedLine, start: usize, span: Span) -> Range<usize> {
         };
         masked.text.floor_char_boundary(moved)
     };
-    let from = moved(span.start, false);
-    from..moved(span.end, true).max(from)
+    let from = to_masked_offset(span.start, false);
+    from..to_masked_offset(span.end, true).max(from)
 }
 
 #[cfg(test)]

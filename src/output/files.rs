@@ -111,6 +111,7 @@ mod tests {
     fn names_cannot_escape_the_directory() {
         let actual = names(&[object("v1", "../..", "/etc/x:y"), object("v1", "Secret", &"a".repeat(400))]);
         assert_eq!(actual[0], ".._..-_etc_x_y.yaml");
+        // 230 allows for `MAX_NAME_LENGTH` plus suffixes, and is below the file system limit of 255 bytes.
         assert!(actual.iter().all(|name| name.len() < 230 && !name.contains('/')), "{actual:?}");
     }
 }

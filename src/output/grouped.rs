@@ -10,7 +10,7 @@ use crate::i18n::chinese;
 use crate::i18n::{Language, Localized};
 
 /// The maximum number of additional locations that are listed for one finding.
-const MAX_LISTED: usize = 10;
+const MAX_LISTED_LOCATIONS: usize = 10;
 
 const ALSO_AT: Localized = Localized("also at {}", "同样出现在 {}");
 const ALSO_AT_WITH_DETAILS: Localized = Localized("also at {} ({})", "同样出现在 {}（{}）");
@@ -28,13 +28,13 @@ pub(crate) struct Group<'a> {
 /// Groups findings that are already sorted, and orders the groups by severity, highest first.
 /// Within one severity, storage (`RMQ6xx`) and security (`RMQ7xx`) findings come first.
 pub(crate) fn group_findings(findings: &Diagnostics) -> Vec<Group<'_>> {
-    let (mut groups, mut index) = (Vec::<Group<'_>>::new(), BTreeMap::new());
+    let (mut groups, mut index_by_key) = (Vec::<Group<'_>>::new(), BTreeMap::new());
     for finding in findings.iter() {
         // Findings without a location are never grouped, because there is no location to list.
         let unique_key = finding.location.is_none().then_some(groups.len());
         let key = (finding.code.number, finding.severity, finding.message.as_str(), unique_key);
-        let number = *index.entry(key).or_insert(groups.len());
-        match groups.get_mut(number) {
+        let index = *index_by_key.entry(key).or_insert(groups.len());
+        match groups.get_mut(index) {
             Some(group) => group.others.push(finding),
             None => groups.push(Group { first: finding, others: Vec::new() }),
         }
@@ -45,7 +45,9 @@ pub(crate) fn group_findings(findings: &Diagnostics) -> Vec<Group<'_>> {
 
 /// Returns one translated finding per group, with a note for each additional location.
 pub(crate) fn merge_groups(sources: &Sources, groups: &[Group<'_>], language: Language) -> Diagnostics {
-    let listed = groups.iter().flat_map(|group| [&group.first].into_iter().chain(group.others.iter().take(MAX_LISTED)));
+    let listed = groups
+        .iter()
+        .flat_map(|group| [&group.first].into_iter().chain(group.others.iter().take(MAX_LISTED_LOCATIONS)));
     let listed: Diagnostics = listed.map(|finding| (*finding).clone()).collect();
     let listed = if language == Language::Chinese { chinese::translate_diagnostics(&listed) } else { listed };
     let (positions, mut listed) = (Positions::new(sources, &listed), listed.iter());
@@ -54,7 +56,7 @@ pub(crate) fn merge_groups(sources: &Sources, groups: &[Group<'_>], language: La
         // Omit the field path if the source excerpt already shows the field.
         let path = first.path.clone().filter(|_| first.secret || first.location.is_none());
         let mut combined = Diagnostic { path, ..first.clone() };
-        for other in listed.by_ref().take(group.others.len().min(MAX_LISTED)) {
+        for other in listed.by_ref().take(group.others.len().min(MAX_LISTED_LOCATIONS)) {
             let (name, at) = positions.get(other.location)?;
             let location = format!("{name}:{}:{}", at.line, at.column);
             let notes = other.notes.iter().filter(|note| !first.notes.contains(note));
@@ -65,7 +67,7 @@ pub(crate) fn merge_groups(sources: &Sources, groups: &[Group<'_>], language: La
                 .notes
                 .push(template.format(language, &[&location, &distinct.join(Localized("; ", "；").text(language))]));
         }
-        let rest = group.others.len().checked_sub(MAX_LISTED).filter(|rest| *rest > 0);
+        let rest = group.others.len().checked_sub(MAX_LISTED_LOCATIONS).filter(|rest| *rest > 0);
         combined.notes.extend(rest.map(|rest| MORE_LOCATIONS.format(language, &[&rest.to_string()])));
         Some(combined)
     };

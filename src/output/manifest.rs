@@ -66,6 +66,7 @@ fn template_failure(object: &Rendered, error: &Diagnostic) -> Diagnostic {
         .help("report this as a bug in `rmq`; use `-o yaml` to print the unparsed output")
 }
 
+/// A Kubernetes `v1` `List`, which wraps all objects in one JSON document.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct List {

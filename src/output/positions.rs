@@ -11,6 +11,8 @@ pub(super) struct Positions<'a> {
 }
 
 impl<'a> Positions<'a> {
+    /// Computes the position of every primary and label location. The locations are visited in source order, so each
+    /// position is counted from the previous one.
     pub(super) fn new(sources: &'a Sources, diagnostics: &Diagnostics) -> Self {
         let all: Vec<Location> = diagnostics
             .iter()
@@ -49,6 +51,7 @@ impl<'a> Positions<'a> {
     }
 }
 
+/// Orders locations by source, then by start offset. The zero pads the key to the length that `sorted_indexes` takes.
 fn sort_key(location: Location) -> [usize; 3] {
     [location.source.index(), location.span.range().start, 0]
 }

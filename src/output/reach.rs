@@ -72,6 +72,7 @@ fn format_requirements(reach: &Reach, language: Language) -> String {
     text + &format_section(GRPC_HEADING.text(language), reach.grpc.iter().map(format_connection))
 }
 
+/// Formats a sentence as an indented line that ends with a full stop.
 const SENTENCE_TEMPLATE: Localized = Localized("  {}.\n", "  {}。\n");
 const NAME_SERVERS_HEADING: Localized =
     Localized("Name server addresses for the client:", "提供给客户端的 NameServer 地址：");
@@ -96,13 +97,14 @@ fn verdict_label(verdict: Verdict) -> Localized {
     }
 }
 
+/// Returns a title followed by indented lines, or an empty string if there are no lines.
 fn format_section(title: &str, lines: impl Iterator<Item = String>) -> String {
     let lines: String = lines.flat_map(|line| ["  ".to_owned(), one_line(&line), "\n".to_owned()]).collect();
     if lines.is_empty() { lines } else { format!("\n{title}\n{lines}") }
 }
 
 fn dns_name_line(name: &Name, language: Language) -> String {
-    let by = match name.by {
+    let template = match name.by {
         Resolver::ClusterDns => {
             Localized("{} -> {}, via cluster DNS (no setup needed)", "{} -> {}，由集群 DNS 解析，无需配置")
         }
@@ -115,7 +117,7 @@ fn dns_name_line(name: &Name, language: Language) -> String {
         ),
         Resolver::NetworkDns => Localized("{} -> {}, via the network's DNS", "{} -> {}，由所在网络的 DNS 解析"),
     };
-    by.format(language, &[&name.name, &name.leads_to])
+    template.format(language, &[&name.name, &name.leads_to])
 }
 
 fn format_connection(connection: &Connection) -> String {

@@ -48,11 +48,13 @@ struct Entry {
     tags: Option<Tags>,
 }
 
+/// The `field` of a `results` entry: the field of the object that the entry is about.
 #[derive(Serialize)]
 struct Field {
     path: String,
 }
 
+/// The `tags` of a `results` entry: the diagnostic's code, such as `RMQ010`, and the name of that code.
 #[derive(Serialize)]
 struct Tags {
     code: String,

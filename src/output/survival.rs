@@ -13,7 +13,9 @@ use crate::i18n::{Language, Localized};
 const IF_ONE_NODE_FAILS: Localized = Localized("If any one node fails", "任意一个节点故障时");
 const IF_TWO_NODES_FAIL: Localized = Localized("If any two nodes fail", "任意两个节点同时故障时");
 const IF_ONE_ZONE_FAILS: Localized = Localized("If any one zone fails", "任意一个可用区故障时");
+/// The start of the verdict if the user named one node, Pod or zone.
 const IF_NAMED_FAILS: Localized = Localized("If {} fails", "{} 故障时");
+/// The start of the verdict if the user named several nodes, Pods or zones.
 const IF_SEVERAL_NAMED_FAIL: Localized = Localized("If {} fail", "{} 故障时");
 
 const PRODUCERS_CONTINUE: Localized = Localized("producers continue", "写入不中断");
@@ -30,14 +32,18 @@ const UNAVAILABLE_OR_LOST: Localized =
     Localized("some messages are unavailable or lost ({})", "部分消息无法读取或会丢失（{}）");
 const MESSAGES_LOST: Localized = Localized("acknowledged messages can be lost", "可能丢失已确认的消息");
 
+/// The verdict sentence. Its arguments are the failure, the effect on producers, and the effect on messages.
 const VERDICT_TEMPLATE: Localized = Localized("{}: {}, and {}.", "{}：{}，{}。");
 const DISCONNECT_CAVEAT: Localized = Localized(" Some clients may be disconnected.", "但部分客户端可能断开。");
 const CONDITION_TEMPLATE: Localized = Localized(" This holds only if {}.", "前提是：{}。");
 const ASSUMPTION_TEMPLATE: Localized = Localized(" This assumes that {}.", "此结论假定：{}。");
 
+/// The line for a broker group. Its arguments are the name, the remaining and total brokers, and the reason.
 const GROUP_OUTCOME_TEMPLATE: Localized =
     Localized("{}: {} of {} brokers remain. {}.", "{}：剩 {} / {} 个 Broker。{}。");
+/// Names broker groups with the same outcome. The English number excludes the named group; the Chinese one includes it.
 const OTHER_GROUPS: Localized = Localized("{} and {} other groups", "{} 等 {} 组");
+/// The form of `OTHER_GROUPS` for exactly two broker groups.
 const ONE_OTHER_GROUP: Localized = Localized("{} and {} other group", "{} 等 {} 组");
 const WORST_NODES: Localized = Localized("The worst case is the failure of {}.", "最坏的情况是 {} 故障。");
 const TWO_ZONES: Localized = Localized(
@@ -91,7 +97,7 @@ fn append_line(mut text: String, line: impl AsRef<str>) -> String {
 
 fn assessment_text(failure: &Failure, assessment: &Assessment, language: Language) -> String {
     let outcome = assessment.outcome();
-    let mut first = format_verdict(failure, outcome, Some(assessment), language);
+    let mut verdict = format_verdict(failure, outcome, Some(assessment), language);
     let conditions: Vec<String> = assessment
         .assumptions
         .iter()
@@ -99,12 +105,12 @@ fn assessment_text(failure: &Failure, assessment: &Assessment, language: Languag
         .collect();
     if !conditions.is_empty() {
         let template = if outcome.is_survived() { CONDITION_TEMPLATE } else { ASSUMPTION_TEMPLATE };
-        first += &template.format(language, &[&join_clauses(&conditions, language)]);
+        verdict += &template.format(language, &[&join_clauses(&conditions, language)]);
     }
     let with_names = |template: Localized, names: &[String]| {
         (!names.is_empty()).then(|| template.format(language, &[&join_names(names, language)]))
     };
-    let mut lines = vec![first];
+    let mut lines = vec![verdict];
     lines.extend(with_names(WORST_NODES, &assessment.worst_nodes));
     if let Some(zone) = &assessment.any_zone {
         lines.extend(with_names(WORST_NODES, zone.worst.as_slice()));
@@ -121,6 +127,7 @@ fn assessment_text(failure: &Failure, assessment: &Assessment, language: Languag
     lines.into_iter().fold(String::new(), append_line)
 }
 
+/// Joins clauses as `a, b and c` in English, and with full-width semicolons in Chinese.
 fn join_clauses(clauses: &[String], language: Language) -> String {
     match (language, clauses) {
         (Language::English, [rest @ .., last]) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
@@ -206,6 +213,7 @@ fn join_names(names: &[String], language: Language) -> String {
     text
 }
 
+/// Explains why a broker group does or does not keep accepting messages after the failure.
 fn describe_reason(reason: Reason) -> Localized {
     match reason {
         Reason::Untouched => Localized("The failure does not affect these brokers", "不受此故障影响"),
@@ -284,6 +292,7 @@ fn describe_disconnect(reason: CutOff) -> Localized {
     }
 }
 
+/// The JSON form of an `Outcome`: its fields, and whether the cluster survives the failure.
 #[derive(Serialize)]
 struct OutcomeEntry<'a> {
     survived: bool,

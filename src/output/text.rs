@@ -166,11 +166,12 @@ mod tests {
     use crate::diagnostic::code;
 
     /// Adds `text` as the source `name`, and returns the location of the last `needle` in it.
-    fn at(sources: &mut Sources, name: &str, text: &str, needle: &str) -> Location {
+    fn add_and_locate(sources: &mut Sources, name: &str, text: &str, needle: &str) -> Location {
         let start = text.rfind(needle).unwrap();
         Location { source: sources.add(name, text), span: Span::new(start, start + needle.len()) }
     }
 
+    /// Formats one diagnostic in English, without colours.
     fn plain(sources: &Sources, diagnostic: Diagnostic) -> String {
         blocks(Context { sources, secrets: &[], language: Language::English }, &diagnostic.into(), Colour::Off)
     }
@@ -178,7 +179,7 @@ mod tests {
     #[test]
     fn a_diagnostic_shows_its_line_and_help() {
         let mut sources = Sources::new();
-        let location = at(&mut sources, "values.yaml", "mode: dledger\n\nbrokr:\n  port: 1\n", "brokr");
+        let location = add_and_locate(&mut sources, "values.yaml", "mode: dledger\n\nbrokr:\n  port: 1\n", "brokr");
         let diagnostic = Diagnostic::error(code::UNKNOWN_KEY, "unknown key `brokr`").at(location);
         assert_snapshot!(plain(
             &sources,
@@ -191,7 +192,7 @@ mod tests {
         let mut sources = Sources::new();
         let text = format!("a: 1\nb: 2\n{}a: 3\n", "# x\n".repeat(40));
         let source = sources.add("values.yaml", text.clone());
-        let other = at(&mut sources, "--set[0]", "a=4", "a");
+        let other = add_and_locate(&mut sources, "--set[0]", "a=4", "a");
         let here = |start: usize| Location { source, span: Span::new(start, start + 1) };
         let diagnostic = Diagnostic::error(code::DUPLICATE_KEY, "the key `a` stands twice")
             .at(here(5))
@@ -210,8 +211,8 @@ mod tests {
     #[test]
     fn secrets_are_not_shown() {
         let mut sources = Sources::new();
-        let location = at(&mut sources, "values.yaml", "acl:\n  accessKey: hunter2 \n", "hunter2");
-        let flagged = at(&mut sources, "b.yaml", "x: hunter2\n", "hunter2");
+        let location = add_and_locate(&mut sources, "values.yaml", "acl:\n  accessKey: hunter2 \n", "hunter2");
+        let flagged = add_and_locate(&mut sources, "b.yaml", "x: hunter2\n", "hunter2");
         let diagnostic = Diagnostic::error(code::WRONG_TYPE, "expected a list").at(location).label(flagged, "and here");
         assert_snapshot!(plain(&sources, diagnostic.clone().at(flagged).label(location, "there").secret()));
         let unmarked = Diagnostic::error(code::WRONG_TYPE, "expected a list").at(location);
@@ -222,7 +223,7 @@ mod tests {
     fn a_long_line_and_control_characters_stay_harmless() {
         let mut sources = Sources::new();
         let text = format!("{}bad\u{1b}[31m{}", "a".repeat(4000), "b".repeat(4000));
-        let location = at(&mut sources, "v\u{1b}.yaml", &text, "bad");
+        let location = add_and_locate(&mut sources, "v\u{1b}.yaml", &text, "bad");
         let output =
             plain(&sources, Diagnostic::error(code::INVALID_YAML, "no \u{1b}[31m").at(location).help("a\u{7}b"));
         assert!(!output.contains(['\u{1b}', '\u{7}']), "{output:?}");

@@ -75,11 +75,12 @@ pub fn connectivity(sources: &Sources, inputs: &[Input], release: &RequestedRele
     // documents.
     let (mut inventory, trees) = loaded.into_discovered().unwrap_or_else(|| discover(sources, &files));
     let selection = select_cluster(&mut inventory, &trees, release);
-    let unknown = inventory
+    let brokers_without_ports = inventory
         .parts
         .iter()
         .filter(|component| component.role == Role::Broker && inventory.listen_ports(component, 0).is_none());
-    let omitted = unknown.filter_map(|component| unknown_address_warning(&inventory, component)).collect();
+    let omitted =
+        brokers_without_ports.filter_map(|component| unknown_address_warning(&inventory, component)).collect();
     let connectivity =
         connectivity::connectivity(&inventory, &trees, release.known_namespace()).ok_or_else(no_broker_error);
     Report::from(connectivity).prepend(omitted).prepend(selection).prepend(findings)
@@ -91,11 +92,11 @@ fn select_cluster(inventory: &mut Inventory, trees: &[Node], release: &Requested
     let clusters = connectivity::clusters(inventory, trees);
     let is_requested = |broker: &Workload| {
         let Identity { name, namespace, .. } = &broker.identity;
-        let is_named = |requested: &String| {
+        let has_name = |requested: &String| {
             name == requested || broker.labels.get("app.kubernetes.io/instance") == Some(requested)
         };
-        let is_in = |requested: &String| namespace.as_ref().is_none_or(|actual| actual == requested);
-        release.name.as_ref().is_none_or(is_named) && release.namespace.as_ref().is_none_or(is_in)
+        let is_in_namespace = |requested: &String| namespace.as_ref().is_none_or(|actual| actual == requested);
+        release.name.as_ref().is_none_or(has_name) && release.namespace.as_ref().is_none_or(is_in_namespace)
     };
     let requested: Vec<_> =
         clusters.iter().filter(|cluster| inventory.first_broker(cluster).is_some_and(is_requested)).collect();

@@ -96,10 +96,12 @@ fn append_if_missing(parent: &mut Node, key: &str, item: &Node) {
     }
 }
 
+/// Returns the `name` field of a container, volume, volume mount or ConfigMap reference.
 fn name(node: &Node) -> Option<&str> {
     node.get("name")?.as_str()
 }
 
+/// Returns the list `parent[key]`, or `None` if that field is missing or is not a list.
 fn items_mut<'a>(parent: &'a mut Node, key: &str) -> Option<&'a mut Vec<Node>> {
     match &mut parent.at_mut(&FieldPath::root().key(key))?.value {
         Value::Sequence(items) => Some(items),

@@ -50,6 +50,7 @@ fn templates_by_offset(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(S
 /// Returns `None` unless `file` holds the Helm template named `template`, and the match is unambiguous.
 fn find_source_values(sources: &Sources, file: SourceId, template: &str, location: Location) -> Option<String> {
     let (source, (_, relative_path)) = (sources.get(file)?, template.rsplit_once("/templates/")?);
+    // Continue only if the file's path ends in `templates/` and the template's relative path.
     source.name.replace('\\', "/").strip_suffix(relative_path)?.strip_suffix("templates/")?;
     let rendered = sources.text(location.source);
     let start = rendered.get(..location.span.range().start)?.rfind('\n').map_or(0, |end| end + 1);

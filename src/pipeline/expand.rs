@@ -59,6 +59,7 @@ pub(super) fn document_input(document: &Document<'_>) -> Input {
     Input::Document { source: document.source, span: document.location().span }
 }
 
+/// Returns the API group of the `RocketMQCluster` resource.
 fn api_group() -> &'static str {
     values::API_VERSION.split('/').next().unwrap_or_default()
 }
@@ -71,10 +72,10 @@ fn unknown_kind_error(object: &Object<'_>) -> Diagnostic {
         let error = Diagnostic::error(code::WRONG_KIND, message).at(location).path("kind");
         return error.help(msg!("add `kind: {}`, and check whether the document is truncated", values::KIND));
     }
-    let is_kind = [values::KIND, SENTINEL].contains(&kind.as_str());
-    let field = if is_kind { "apiVersion" } else { "kind" };
+    let is_known_kind = [values::KIND, SENTINEL].contains(&kind.as_str());
+    let field = if is_known_kind { "apiVersion" } else { "kind" };
     let help = match nearest(kind, [values::KIND]) {
-        Some(suggestion) if !is_kind => msg!("did you mean `{}`?", suggestion),
+        Some(suggestion) if !is_known_kind => msg!("did you mean `{}`?", suggestion),
         _ => msg!("use `apiVersion: {}` and `kind: {}`", values::API_VERSION, values::KIND),
     };
     let message =
@@ -100,14 +101,14 @@ pub(super) fn expand(
 ) -> Report<ExpandedCluster> {
     let Report { value, mut diagnostics } = super::cluster(sources, &[input], release);
     let Some(mut cluster) = value else { return Report { value: None, diagnostics } };
-    let mut unwrap_report = |report: Report<Vec<Rendered>>| {
+    let mut take_objects = |report: Report<Vec<Rendered>>| {
         diagnostics.extend(report.diagnostics);
         report.value
     };
-    let mut rendered = unwrap_report(super::render_selected(&cluster, &[]));
+    let mut rendered = take_objects(super::render_selected(&cluster, &[]));
     if add_test_hook {
         cluster.annotations.extend(TEST_HOOK_ANNOTATIONS.map(|(key, value)| (key.to_owned(), value.to_owned())));
-        let hook = unwrap_report(super::render_selected(&cluster, &["smoke-test".to_owned()]));
+        let hook = take_objects(super::render_selected(&cluster, &["smoke-test".to_owned()]));
         rendered = rendered.zip(hook).map(|(rendered, hook)| [rendered, hook].concat());
     }
     diagnostics.sort();

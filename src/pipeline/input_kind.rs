@@ -7,6 +7,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::documents::{self, Identity, is_manifest};
 use crate::values::{self, Input};
 
+/// The form in which the inputs describe a cluster.
 pub(super) enum InputKind {
     Values(Vec<Input>),
     /// The `RocketMQCluster` objects with the requested name and namespace, or all if none matches. Never empty.

@@ -67,12 +67,14 @@ pub fn lint(sources: &Sources, files: &[SourceId]) -> LintReport {
 #[cfg(feature = "cli")]
 pub(crate) fn lint_unless_duplicates(sources: &Sources, files: &[SourceId]) -> Option<LintReport> {
     let mut defined = BTreeSet::new();
-    let is_new = |file: &SourceId| {
+    let defines_only_new_workloads = |file: &SourceId| {
         let (inventory, _) = crate::analysis::load::discover(sources, &[*file]);
         let keys: BTreeSet<String> = inventory.workloads.iter().map(|workload| workload.identity.key()).collect_set();
         keys.into_iter().all(|key| defined.insert(key))
     };
-    (files.len() == 1 || files.iter().all(is_new)).then(|| lint(sources, files)).filter(|linted| !linted.has_twins)
+    (files.len() == 1 || files.iter().all(defines_only_new_workloads))
+        .then(|| lint(sources, files))
+        .filter(|linted| !linted.has_twins)
 }
 
 /// Lints files that are already loaded.
@@ -152,6 +154,7 @@ fn check_items(sources: &Sources, loaded: &LoadedInput<'_>) -> LintReport {
                     check_document(sources, document, tree, &mut result, &mut missing_versions);
                 }
             }
+            // A kustomize patch is only part of an object, so it cannot be checked alone.
             InputItem::Patch => {}
             InputItem::Invalid(errors) => result.findings.extend(errors.clone()),
             InputItem::Values(file, trees) => check_values(sources, *file, trees, &mut result),

@@ -6,7 +6,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::render::Rendered;
 use crate::yaml::{Node, Value};
 
-/// The default of etcd's `--max-request-bytes`.
+/// The default of etcd's `--max-request-bytes`: 1.5 MiB.
 const ETCD_LIMIT_BYTES: usize = 3 << 19;
 
 /// The API server's limit for the data of one ConfigMap.
@@ -20,6 +20,8 @@ pub(super) fn check(objects: &[Rendered]) -> Diagnostics {
     objects.iter().filter(|object| object.text.len() > CONFIG_MAP_LIMIT_BYTES).filter_map(check_object_size).collect()
 }
 
+/// Returns an error if the stored object would exceed its size limit, and a warning if only its YAML exceeds the etcd
+/// limit. Returns `None` if the object fits or cannot be parsed.
 fn check_object_size(object: &Rendered) -> Option<Diagnostic> {
     let (tree, name) = (patch::parse_without_locations(&object.text)?, format!("{}/{}", object.kind, object.name));
     let data = tree.get("data").and_then(Node::as_mapping).filter(|_| object.kind == "ConfigMap");

@@ -27,9 +27,10 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
         for (object, tree) in objects.iter().zip(&mut trees).filter(|(object, _)| matches_target(object, &patch.target))
         {
             was_used = true;
-            let first = || parse_without_locations(&object.text).map(|node| (node.clone(), node));
-            let Some((before, current)) = tree.take().or_else(first) else { continue };
+            let unpatched = || parse_without_locations(&object.text).map(|node| (node.clone(), node));
+            let Some((before, current)) = tree.take().or_else(unpatched) else { continue };
             let report = patch.apply(&current, &format!("{}/{}", object.kind, object.name));
+            // Unless a patch names the Java agent's ConfigMap, it may change only the metadata of that ConfigMap.
             if object.is_agent_config_map() && patch.target.name.is_none() {
                 *tree = Some((before, agent::with_metadata_of(current, report.value.as_ref())));
                 continue;
@@ -41,6 +42,8 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
             diagnostics.extend(check_target_exists(cluster, patch, objects));
         }
     }
+    // Extra volumes may still refer to ConfigMaps by the names from earlier `rmq` versions. Such workloads are stale,
+    // and are updated even if no patch targets them.
     let former_names: BTreeSet<String> =
         objects.iter().filter_map(Rendered::former_name).map(str::to_owned).collect_set();
     let stale =

@@ -55,6 +55,7 @@ pub fn assessments(
 ///
 /// The verdict is about a zone failure if `is_zone_requested` or if the values set `zones`. Otherwise it is about a
 /// node failure, and the zone failure follows if the input has zones.
+/// A zone failure is paired with `Failure::OneNode`, because `Failure` has no variant for it.
 #[cfg(feature = "cli")]
 pub(crate) fn default_assessments(
     sources: &Sources,
@@ -113,18 +114,18 @@ fn load_worst_affected_cluster(
         Ok(InputKind::Manifests(files)) => return lint::load_survival_setup(sources, &files),
         Err(error) => return Report::failed(error),
     };
-    // The cluster with the lowest rank is selected. From lowest to highest: its values are invalid, it does not
-    // survive, it survives, it has none of the named nodes or Pods, it cannot be assessed.
-    let assess = |setup: &Setup, failure| {
+    let assess_cluster = |setup: &Setup, failure| {
         if is_zone_failure(setup) {
             setup.assess_any_zone().map_err(unknown_outcome_error)
         } else {
             assess(setup, failure)
         }
     };
+    // The cluster with the lowest rank is selected. From lowest to highest: its values are invalid, it does not
+    // survive, it survives, it has none of the named nodes or Pods, it cannot be assessed.
     let rank = |report: &Report<Setup>| match (&report.value, failure) {
         (None, _) => 0,
-        (Some(setup), Some(failure)) if clusters.len() > 1 => match (assess(setup, failure), failure) {
+        (Some(setup), Some(failure)) if clusters.len() > 1 => match (assess_cluster(setup, failure), failure) {
             (Err(_), _) => 5,
             (Ok(assessment), Failure::Named(names)) if !names.iter().any(|name| setup.is_known_name(name)) => {
                 3 + u8::from(assessment.outcome().is_survived())
@@ -170,9 +171,9 @@ fn may_be_node_or_pod(setup: &Setup, name: &str) -> bool {
     let model = setup.model();
     let workload =
         name.rsplit_once('-').filter(|(_, number)| number.parse::<u32>().is_ok()).map(|(workload, _)| workload);
-    let is_workload =
+    let is_known_workload =
         |workload| model.names().any(|pod| pod.rsplit_once('-').is_some_and(|(other, _)| other == workload));
-    setup.is_known_name(name) || model.nodes.is_empty() && !name.is_empty() && !workload.is_some_and(is_workload)
+    setup.is_known_name(name) || model.nodes.is_empty() && !name.is_empty() && !workload.is_some_and(is_known_workload)
 }
 
 fn unknown_name_error(setup: &Setup, name: &str) -> Diagnostic {
@@ -211,6 +212,7 @@ mod tests {
         use Reason::{HeirGone, MasterLeft, NoElection, NoHeir, NoNameServer, TakenOver, TooFewLeft, Untouched};
         let named = |names: &[&str]| Failure::Named(names.iter().map(|name| (*name).to_owned()).collect());
         let pod = |name: &str| named(&[&format!("rocketmq-{name}")]);
+        // Columns: the values, what fails, the expected fate of stored messages, and the reason for the outcome.
         for (values, failure, messages, reason) in [
             ("", Failure::OneNode, Kept, TakenOver),
             ("", Failure::TwoNodes, Kept, TooFewLeft),
@@ -248,9 +250,10 @@ mod tests {
 
     #[test]
     fn producers_use_the_remaining_groups() {
-        let lost = Failure::Named(vec!["rocketmq-broker-0".to_owned()]);
-        let outcome = outcome("{mode: standalone, broker: {groups: 3}}", &lost);
+        let failure = Failure::Named(vec!["rocketmq-broker-0".to_owned()]);
+        let outcome = outcome("{mode: standalone, broker: {groups: 3}}", &failure);
         assert_eq!((outcome.sending, outcome.messages), (Sending::GoesOn, Messages::Wait));
+        // Groups with the same outcome share an entry: one group has failed, and two are unaffected.
         let counts: Vec<usize> = outcome.groups.iter().map(|group| group.count).collect();
         assert_eq!(counts, [1, 2]);
     }

@@ -11,6 +11,8 @@ pub(super) fn missing_separator_diagnostics(source: SourceId, text: &str) -> Dia
     split(source, text).unwrap_or_default().iter().filter_map(detect_concatenated_objects).collect()
 }
 
+/// Reports a document that repeats the top-level keys `kind`, `apiVersion`, and either `metadata` or `items`. Returns
+/// `None` for any other document.
 fn detect_concatenated_objects(document: &Document<'_>) -> Option<Diagnostic> {
     let content = document.content();
     let first_two_occurrences = |key: &str| {

@@ -4,6 +4,7 @@ use memchr::{memchr_iter, memchr3_iter, memmem};
 
 const CRD_KIND_LINE: &str = "kind: CustomResourceDefinition";
 const CRD_API_VERSION_PREFIX: &str = "apiVersion: apiextensions.k8s.io/";
+/// The lines that open the top-level mappings of a `CustomResourceDefinition`.
 const TOP_LEVEL_SECTION_LINES: [&str; 3] = ["metadata:", "spec:", "status:"];
 /// The fields of `spec` that can contain a Pod spec.
 const POD_SPEC_FIELDS: [&str; 3] = ["containers", "jobTemplate", "template"];
@@ -13,8 +14,8 @@ const POD_SPEC_FIELDS: [&str; 3] = ["containers", "jobTemplate", "template"];
 ///
 /// Only the conventional block layout is recognized. In that layout, every field of the first two levels starts a line.
 pub fn is_crd(document: &str) -> bool {
-    let Some(kind) = memmem::find(document.as_bytes(), CRD_KIND_LINE.as_bytes()) else { return false };
-    let starts_line = document.get(..kind).is_some_and(|before| before.is_empty() || before.ends_with('\n'));
+    let Some(kind_offset) = memmem::find(document.as_bytes(), CRD_KIND_LINE.as_bytes()) else { return false };
+    let starts_line = document.get(..kind_offset).is_some_and(|before| before.is_empty() || before.ends_with('\n'));
     let mut start = 0;
     let mut field_indent = None;
     let ends = memchr_iter(b'\n', document.as_bytes()).chain([document.len()]);

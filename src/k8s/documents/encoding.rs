@@ -157,7 +157,8 @@ fn find_embedded_utf16(text: &str) -> Option<usize> {
     memchr::memchr_iter(0, bytes).filter_map(|nul| nul.checked_sub(1)).find(is_start)
 }
 
-/// Converts input in any supported encoding to bytes that can be searched for ASCII strings.
+/// Converts input in any supported encoding to bytes that can be searched for ASCII strings. Each non-ASCII UTF-16 code
+/// unit becomes `0xff`, which matches no ASCII character.
 pub fn searchable(bytes: &[u8]) -> Cow<'_, [u8]> {
     let encoding = Encoding::detect(bytes);
     let (units, _) = bytes.get(encoding.bom().len()..).unwrap_or_default().as_chunks();
@@ -182,6 +183,7 @@ pub fn is_byte_placeholder(character: char) -> bool {
     placeholder_to_byte(character).is_some()
 }
 
+/// Returns the private-use character that represents an undecodable byte in decoded text.
 fn byte_to_placeholder(byte: u8) -> char {
     char::from_u32(BYTE_PLACEHOLDER_BASE + u32::from(byte)).unwrap_or_default()
 }
@@ -233,6 +235,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
+    /// Encodes decoded text back to bytes, with its byte order mark. Returns `None` if decoding failed.
     fn reencode(decoded: Result<(String, Encoding), Diagnostics>) -> Option<Vec<u8>> {
         let (text, encoding) = decoded.ok()?;
         // Output is encoded in chunks, so encode two halves separately.
@@ -250,14 +253,15 @@ mod tests {
             rest in prop::collection::vec(any::<u8>(), 0..12),
             is_text in any::<bool>(),
         ) {
+            // Setting bit `0x20` keeps a byte out of the control range `0x00..0x20`.
             let rest = rest.into_iter().map(|byte| if is_text { byte | 0x20 } else { byte });
             let bytes: Vec<u8> = start.iter().copied().chain(rest).collect();
             for decoded in [decode("", bytes.clone()), decode_any("", bytes.clone())] {
                 prop_assert!(reencode(decoded).is_none_or(|encoded| encoded == bytes), "{bytes:?}");
             }
-            // `decode_any` accepts any non-control bytes, unless the first two indicate UTF-16.
-            let is_utf16 = !start.is_empty() || bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff");
-            prop_assert!(!is_text || is_utf16 || decode_any("", bytes.clone()).is_ok(), "{bytes:?}");
+            // `decode_any` accepts any non-control bytes, unless their start may select another encoding.
+            let has_marker = !start.is_empty() || bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff");
+            prop_assert!(!is_text || has_marker || decode_any("", bytes.clone()).is_ok(), "{bytes:?}");
         }
     }
 }

@@ -50,6 +50,7 @@ enum PasteProblem {
 }
 
 impl CleanedText {
+    /// Cleans pasted text without changing its byte offsets, and records the problems that it finds.
     pub(crate) fn new(text: String) -> Self {
         let mut pasted = Self { text, problems: Vec::new() };
         pasted.convert_carriage_returns();
@@ -94,11 +95,12 @@ impl CleanedText {
             return;
         }
         let is_content = |line: &str| !line.trim().is_empty() && !line.starts_with('#') && !line.starts_with("---");
-        let second = self.text.match_indices("\r---").take(2).map(|(at, _)| at + 1).find(|at| {
+        // Find the `---` between the first two documents. An earlier `---` may only open the first document.
+        let separator_offset = self.text.match_indices("\r---").take(2).map(|(at, _)| at + 1).find(|at| {
             let (before, after) = self.text.split_at(*at);
             before.split('\r').any(is_content) && after.split('\r').any(is_content)
         });
-        if let Some(start) = second {
+        if let Some(start) = separator_offset {
             self.record_problem(start..start + 3, PasteProblem::CrLineEndings);
         }
         self.text = self.text.replace('\r', "\n");
@@ -110,21 +112,22 @@ impl CleanedText {
         if removed.is_empty() {
             return;
         }
+        // `is_json` stays `None` until the first character of real content shows the format.
         let (mut cleaned, mut is_json) = (String::with_capacity(self.text.len()), None);
-        for (range, line) in removed {
+        for (range, line_kind) in removed {
             let kept = self.text.get(cleaned.len()..range.start).unwrap_or_default();
             let starts_object =
                 || self.text.get(range.end..).is_some_and(|rest| rest.trim_start().starts_with("apiVersion:"));
             is_json = is_json.or(kept.trim_start().chars().next().map(|first| matches!(first, '{' | '[')));
             // JSON has no comments, so fill the line with spaces. In YAML, turn the line into a comment or a separator,
             // because a line of spaces could continue a block scalar.
-            let start = match is_json {
-                Some(false) if line == TerminalLineKind::Prompt && range.len() > 2 && starts_object() => "---",
+            let marker = match is_json {
+                Some(false) if line_kind == TerminalLineKind::Prompt && range.len() > 2 && starts_object() => "---",
                 Some(false) => "#",
                 _ => "",
             };
-            cleaned.extend([kept, start, &" ".repeat(range.len().saturating_sub(start.len()))]);
-            self.record_problem(range, PasteProblem::TerminalLine(line));
+            cleaned.extend([kept, marker, &" ".repeat(range.len().saturating_sub(marker.len()))]);
+            self.record_problem(range, PasteProblem::TerminalLine(line_kind));
         }
         cleaned.push_str(self.text.get(cleaned.len()..).unwrap_or_default());
         self.text = cleaned;

@@ -16,7 +16,9 @@ use crate::yaml;
 /// The keywords that identify RocketMQ manifests, in addition to `mq`. They are parts of environment variables and
 /// config keys. Matching is case-sensitive, as in RocketMQ.
 const ROCKETMQ_KEYWORDS: [&str; 4] = ["namesrv", "NAMESRV", "Leger", "brokerClusterName"];
+/// The length of the longest string that the scan searches for. Adjacent chunks overlap by this many bytes.
 const MAX_KEYWORD_LEN: usize = resource_list::API_GROUP.len();
+/// The number of input bytes that are scanned at a time: 16 KiB, which fits the L1 cache.
 const CHUNK_SIZE: usize = 16 << 10;
 
 /// The suffixes after `mq` in the names of RocketMQ's start scripts.
@@ -26,14 +28,14 @@ const START_SCRIPT_SUFFIXES: [&[u8]; 4] = [b"namesrv", b"broker", b"controller",
 /// scan.
 pub fn is_unrelated(stream: &[u8]) -> bool {
     let finders = ROCKETMQ_KEYWORDS.map(memmem::Finder::new);
-    let group = memmem::Finder::new(resource_list::API_GROUP);
+    let api_group = memmem::Finder::new(resource_list::API_GROUP);
     // A kustomize `ResourceList` may carry a function config that applies to unrelated objects.
-    let has_list = LazyCell::new(|| memmem::find(stream, resource_list::KIND.as_bytes()).is_some());
+    let has_resource_list = LazyCell::new(|| memmem::find(stream, resource_list::KIND.as_bytes()).is_some());
     let text = Haystack(stream);
     overlapping_chunks(stream.len()).all(|chunk| {
         let bytes = stream.get(chunk.clone()).unwrap_or_default();
         finders.iter().all(|keyword| keyword.find(bytes).is_none())
-            && (group.find(bytes).is_none() || !*has_list)
+            && (api_group.find(bytes).is_none() || !*has_resource_list)
             && !memchr2_iter(b'q', b'Q', bytes).any(|offset| text.may_be_keyword(chunk.start + offset))
             && !memchr3_iter(b'\\', b'!', b'$', bytes).any(|offset| text.may_hide_keyword(chunk.start + offset))
     })
@@ -148,8 +150,8 @@ impl<'a> Haystack<'a> {
     }
 }
 
-/// Returns the alphanumeric bytes at the end of `text`, at most eight. The `n` of an escape such as `\n` is not
-/// included.
+/// Returns the alphanumeric bytes at the end of `text`. At most eight are returned, which is enough to compare them
+/// with `rocket`. The `n` of an escape such as `\n` is not included.
 fn trailing_alphanumerics(text: &[u8]) -> &[u8] {
     let text = text.get(text.len().saturating_sub(8)..).unwrap_or_default();
     let start = text.iter().rposition(|byte| !byte.is_ascii_alphanumeric()).map_or(0, |boundary| boundary + 1);
@@ -184,8 +186,9 @@ fn may_join_into_keyword(before: &[u8], after: &[u8]) -> bool {
 fn escape_may_hide_keyword(text: &[u8], digit_count: usize) -> bool {
     let Some((code, next)) = text.split_at_checked(digit_count) else { return true };
     let code = std::str::from_utf8(code).ok().and_then(|code| u32::from_str_radix(code, 16).ok());
-    let is_letter = |code| char::from_u32(code).is_some_and(|ch| ch.is_ascii_alphanumeric() || ch == '.');
-    code.is_none_or(is_letter) || next.first().is_some_and(|next| b"mMrR".contains(next))
+    let is_keyword_char = |code| char::from_u32(code).is_some_and(|ch| ch.is_ascii_alphanumeric() || ch == '.');
+    // `m` and `r` are the first letters of `mq`, `rmq` and `rocketmq`.
+    code.is_none_or(is_keyword_char) || next.first().is_some_and(|next| b"mMrR".contains(next))
 }
 
 #[cfg(test)]

@@ -13,14 +13,15 @@ use crate::yaml::{FieldPath, Node, Value};
 
 /// The API group of `ResourceList`.
 pub(super) const API_GROUP: &str = "config.kubernetes.io";
+/// The Kubernetes `kind` of the document that a KRM function reads and writes.
 pub(super) const KIND: &str = "ResourceList";
 /// The annotations that mark an object as local config, as (name, required value). Local config is never applied:
 /// kustomize and kpt omit the object from their output, but keep its file.
 const LOCAL_CONFIG_ANNOTATIONS: [(&str, Option<&str>); 2] =
     [("config.kubernetes.io/local-config", Some("true")), ("config.kubernetes.io/function", None)];
-/// The annotations that hold an item's source file and its index in that file. Each list has the current name first,
-/// then the legacy name.
+/// The annotations that hold the path of an item's source file: the current name, then the legacy name.
 const PATH_ANNOTATIONS: [&str; 2] = ["internal.config.kubernetes.io/path", "config.kubernetes.io/path"];
+/// The annotations that hold an item's index in its source file: the current name, then the legacy name.
 const INDEX_ANNOTATIONS: [&str; 2] = ["internal.config.kubernetes.io/index", "config.kubernetes.io/index"];
 
 /// The prefixes of the annotations that kustomize and kpt use to track items.

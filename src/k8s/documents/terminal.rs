@@ -44,6 +44,7 @@ pub(super) fn detect_unusable_output(text: &str) -> Option<(Range<usize>, Unusab
     Some((start..start + line.len(), kind))
 }
 
+/// The starts of the warnings and status lines that kubectl, Helm, RocketMQ and the JVM print.
 const LOG_LINE_PREFIXES: [&str; 18] = [
     "Warning: ",
     "WARNING: ",
@@ -68,6 +69,7 @@ const LOG_LINE_PREFIXES: [&str; 18] = [
 const ERROR_LINE_PREFIXES: [&str; 5] =
     ["Error from server", "Error: ", "error: ", "Unable to connect to the server", "The connection to the server "];
 
+/// The programs whose name at the start of a line marks it as a pasted command, even without a prompt.
 const SHELL_COMMAND_NAMES: [&str; 7] = ["kubectl", "helm", "kustomize", "oc", "cat", "sudo", "rmq"];
 
 /// Finds the non-empty lines that a shell or a tool printed. Returns the byte range and kind of each line, in order.
@@ -75,32 +77,34 @@ const SHELL_COMMAND_NAMES: [&str; 7] = ["kubectl", "helm", "kustomize", "oc", "c
 pub(super) fn find_terminal_lines(text: &str) -> Vec<(Range<usize>, TerminalLineKind)> {
     let has_manifest_section = ["\nMANIFEST:\n", "\nMANIFEST:\r\n"].iter().any(|title| text.contains(title));
     let (mut matches, mut end) = (Vec::new(), 0);
-    let (mut is_in_section, mut is_continued) = (false, false);
+    let (mut in_helm_section, mut is_continued) = (false, false);
     for raw_line in text.split_inclusive('\n') {
         let (start, line) = (end, raw_line.trim_end());
         end += raw_line.len();
         // If a JSON file has no final line feed, the next prompt follows its closing brace on the same line.
-        let brace = usize::from(line.strip_prefix('}').is_some_and(is_prompt));
+        let brace_len = usize::from(line.strip_prefix('}').is_some_and(is_prompt));
         let kind = match line {
             "HOOKS:" | "MANIFEST:" if has_manifest_section => {
-                is_in_section = false;
+                in_helm_section = false;
                 Some(TerminalLineKind::HelmSection)
             }
-            _ if is_in_section || has_manifest_section && (line == "NOTES:" || line.starts_with("NAME: ")) => {
-                is_in_section = true;
+            _ if in_helm_section || has_manifest_section && (line == "NOTES:" || line.starts_with("NAME: ")) => {
+                in_helm_section = true;
                 Some(TerminalLineKind::HelmSection)
             }
             "USER-SUPPLIED VALUES:" | "COMPUTED VALUES:" => Some(TerminalLineKind::HelmSection),
+            // After a pasted command, `EOF` ends its here-document.
             "EOF" if !matches.is_empty() => Some(TerminalLineKind::Prompt),
-            _ if is_continued || brace > 0 => Some(TerminalLineKind::Prompt),
+            _ if is_continued || brace_len > 0 => Some(TerminalLineKind::Prompt),
             _ => classify_line(line),
         };
         is_continued = kind == Some(TerminalLineKind::Prompt) && line.ends_with(" \\");
-        matches.extend(kind.filter(|_| !line.is_empty()).map(|kind| (start + brace..start + line.len(), kind)));
+        matches.extend(kind.filter(|_| !line.is_empty()).map(|kind| (start + brace_len..start + line.len(), kind)));
     }
     matches
 }
 
+/// Returns the kind of terminal output that a line is, or `None` if the line may be file content.
 fn classify_line(line: &str) -> Option<TerminalLineKind> {
     if line.starts_with([' ', '\t', '#', '-', '{', '"', '\'']) {
         return None;
@@ -127,6 +131,8 @@ fn is_go_log(line: &str) -> bool {
         || position.is_some_and(is_number)
 }
 
+/// Returns true if the line starts with a Unix or Windows shell prompt, or with a command such as `kubectl get`. A line
+/// that looks like `key: value` or `key=value` is never a prompt.
 fn is_prompt(line: &str) -> bool {
     // Skip a leading virtual environment or Kubernetes context, as in `(base) user@host:~$`.
     let line = line.strip_prefix('(').and_then(|rest| rest.split_once(") ")).map_or(line, |(_, rest)| rest);

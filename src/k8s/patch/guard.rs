@@ -71,14 +71,14 @@ pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, o
         let field_path = parse_path(path);
         warn(&field_path, before.at(&field_path), after.at(&field_path), help);
     }
-    let list = FieldPath::from(POD_SPEC_PATH).key("containers");
-    let after = after.at(&list).and_then(Node::as_sequence).unwrap_or_default();
-    let before = before.at(&list).and_then(Node::as_sequence).unwrap_or_default();
-    for (index, container) in before.iter().enumerate() {
+    let containers_path = FieldPath::from(POD_SPEC_PATH).key("containers");
+    let new_containers = after.at(&containers_path).and_then(Node::as_sequence).unwrap_or_default();
+    let old_containers = before.at(&containers_path).and_then(Node::as_sequence).unwrap_or_default();
+    for (index, container) in old_containers.iter().enumerate() {
         let has_same_name = |other: &&Node| !differs(container.get("name"), other.get("name"));
-        let patched_container = after.iter().find(has_same_name);
+        let patched_container = new_containers.iter().find(has_same_name);
         for (field, help) in GUARDED_CONTAINER_FIELDS {
-            let field_path = list.clone().index(index).key(*field);
+            let field_path = containers_path.clone().index(index).key(*field);
             let new = patched_container.and_then(|patched_container| patched_container.get(field));
             warn(&field_path, container.get(field), new, help);
         }

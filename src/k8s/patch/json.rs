@@ -113,6 +113,7 @@ impl Operation {
         Ok(node)
     }
 
+    /// Inserts `value` at the operation's `path`. An empty path replaces the whole object, and `-` appends to a list.
     fn add(&self, object: &mut Node, value: Node) -> Result<(), PatchError> {
         let Some((last, parent)) = self.path.split_last() else {
             *object = value;

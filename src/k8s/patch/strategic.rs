@@ -13,6 +13,7 @@ use crate::yaml::{Mapping, Node, Value};
 const CONTAINER_LIST_FIELDS: [&str; 3] = ["containers", "initContainers", "ephemeralContainers"];
 
 /// The lists that are merged by key, as (parent field, list field, merge key).
+/// An empty parent field means the top level of the object.
 const MERGE_KEYS: &[(&str, &str, &str)] = &[
     ("", "imagePullSecrets", "name"),
     ("", "secrets", "name"),
@@ -61,6 +62,7 @@ struct Merger<'a> {
 
 impl Merger<'_> {
     /// Returns the new value of a field or item; `None` if the patch deletes it.
+    /// `field` is the key that holds the value, and `parent_field` is the key above it. Both are empty at the root.
     fn merge_value(
         &self,
         old: Option<&Node>,
@@ -126,7 +128,7 @@ impl Merger<'_> {
             };
             let position = existing
                 .iter()
-                .position(|existing| existing.get(key).is_some_and(|existing| existing.is_same(key_value)));
+                .position(|old_item| old_item.get(key).is_some_and(|old_key| old_key.is_same(key_value)));
             if parse_directive(item)? != Some(Directive::Delete) {
                 let old = position.and_then(|position| existing.get(position));
                 patched.extend(self.merge_value(old, item, field, field)?.map(|new| (position, new)));
@@ -137,6 +139,7 @@ impl Merger<'_> {
         Ok(Node { value: new.into(), location: old.map_or(patch.location, |old| old.location) })
     }
 
+    /// Returns the field that identifies the items of the list `field`, or `None` if a patch replaces the whole list.
     fn list_merge_key(&self, parent_field: &str, field: &str) -> Option<&'static str> {
         if !self.is_built_in {
             return None;
@@ -152,6 +155,7 @@ impl Merger<'_> {
 /// items keep their order from the patch. A new item is placed before the next untouched item.
 ///
 /// `patched` pairs each item with its index in `existing`, or with `None` if the item is new.
+/// `patched_indexes` holds the indexes in `existing` of all items that the patch changes or deletes.
 fn order_merged_items(
     existing: &[Node],
     patched: Vec<(Option<usize>, Node)>,

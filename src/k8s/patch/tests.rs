@@ -34,7 +34,8 @@ fn format_diagnostic(diagnostic: &Diagnostic) -> String {
     format!("{} {} {}", diagnostic.severity.as_str(), diagnostic.code, diagnostic.message)
 }
 
-/// Applies a patch. Returns the patched object and every diagnostic.
+/// Applies a patch. Returns the patched object, if any, and every diagnostic as a line of text. Panics if applying the
+/// patch yields a diagnostic without help or a field path.
 fn apply(object: &str, patch_yaml: &str) -> (Option<Node>, Vec<String>) {
     let Report { value, diagnostics } = parse_patch(patch_yaml);
     let mut lines: Vec<String> = diagnostics.iter().map(format_diagnostic).collect();
@@ -45,7 +46,8 @@ fn apply(object: &str, patch_yaml: &str) -> (Option<Node>, Vec<String>) {
     (value, lines)
 }
 
-/// Asserts that each patch has the effect of replacing the text `old` with `new` in the StatefulSet.
+/// Asserts that each patch has the effect of a text replacement in `STATEFUL_SET_YAML`, without diagnostics. A case is
+/// (patch, old text, new text).
 fn assert_applied<const N: usize>(cases: [(String, &str, &str); N]) {
     for (patch_yaml, old, new) in cases {
         let (value, lines) = apply(STATEFUL_SET_YAML, &patch_yaml);
@@ -67,6 +69,7 @@ fn assert_rejected(cases: &[(&str, &str)]) {
 
 #[test]
 fn strategic_and_merge_patches_are_applied() {
+    // Opens the mappings down to the Pod spec. Each case is (patch, old text, new text).
     let pod = "spec: {template: {spec: ";
     assert_applied([
         (format!("strategic: {{{pod} {{containers: [{{name: broker, args: [z]}}]}}}}}}}}"), "[x, y]", "[z]"),

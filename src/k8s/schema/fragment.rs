@@ -51,6 +51,7 @@ mod tests {
 
     #[test]
     fn every_fragment_is_in_the_type_table() {
+        // `StringMap` is a map of scalars, so it has no entry in the table.
         for fragment in Fragment::ALL.iter().filter(|fragment| **fragment != Fragment::StringMap) {
             assert!(types::fields(fragment.as_str().trim_start_matches("[]")).is_some(), "{fragment:?}");
         }

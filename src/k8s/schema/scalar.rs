@@ -36,8 +36,10 @@ fn as_integer(value: &Value) -> Option<i64> {
 fn is_rfc3339_time(text: &str) -> bool {
     let (Some((date, rest)), true) = (text.split_once('T'), text.is_ascii()) else { return false };
     let Some((clock, rest)) = rest.split_at_checked(8) else { return false };
-    let fraction = rest.strip_prefix(['.', ',']).map(|rest| rest.trim_start_matches(|ch: char| ch.is_ascii_digit()));
-    let zone = fraction.filter(|zone| zone.len() + 1 < rest.len()).unwrap_or(rest);
+    let after_fraction =
+        rest.strip_prefix(['.', ',']).map(|rest| rest.trim_start_matches(|ch: char| ch.is_ascii_digit()));
+    // A fraction needs at least one digit after its separator.
+    let zone = after_fraction.filter(|zone| zone.len() + 1 < rest.len()).unwrap_or(rest);
     let is_zone = zone == "Z"
         || zone
             .strip_prefix(['+', '-'])
@@ -46,6 +48,7 @@ fn is_rfc3339_time(text: &str) -> bool {
     is_date(date) && is_clock && is_zone
 }
 
+/// Returns true for a valid calendar date in the form `YYYY-MM-DD`.
 fn is_date(text: &str) -> bool {
     let Some((year, rest)) = text.split_at_checked(4) else { return false };
     let (Some(year), Some([month, day])) =

@@ -6,6 +6,7 @@ use crate::diagnostic::source::{Sources, Span};
 use crate::diagnostic::{Diagnostic, Diagnostics, code};
 use crate::yaml::{Duplicates, Node, parse};
 
+/// A nesting depth just below the YAML parser's limit of 1000 levels.
 const DEEP_NESTING_LEVELS: usize = 990;
 
 fn parse_yaml(text: &str) -> Node {
@@ -249,6 +250,8 @@ fn messages_never_include_values() {
 
 #[test]
 fn a_huge_list_is_partially_checked_with_a_warning() {
+    // Only the first 10,000 list items are checked (`walk::MAX_ITEMS`). Every second item has an unknown field, so
+    // 5,000 such findings precede the warning.
     let invalid = pod(&format!("containers: [{}], hostNetwork: 'no'", "{a: 1},~,".repeat(10_000)));
     let findings = check(&invalid);
     let codes: Vec<_> = findings.iter().skip(4_999).map(|finding| finding.code).collect();
@@ -257,17 +260,17 @@ fn a_huge_list_is_partially_checked_with_a_warning() {
 }
 
 #[test]
-fn deep_nesting_does_not_use_the_stack() {
+fn deep_nesting_does_not_overflow_a_2_mib_stack() {
     let lists = "[".repeat(DEEP_NESTING_LEVELS) + &"]".repeat(DEEP_NESTING_LEVELS);
     let run = move || {
-        for (rest, count) in [
+        for (fields, finding_count) in [
             (format!("stranger: {lists}"), 1),
             (format!("spec: {lists}"), 1),
             (format!("metadata: {{annotations: {{a: {lists}}}}}"), 1),
             (format!("metadata: {{managedFields: {lists}}}"), 1),
             (format!("metadata: {{managedFields: [{{fieldsV1: {lists}}}]}}"), 0),
         ] {
-            assert_eq!(check(&object("v1", "Namespace", &rest)).iter().count(), count, "{rest:.40}");
+            assert_eq!(check(&object("v1", "Namespace", &fields)).iter().count(), finding_count, "{fields:.40}");
         }
     };
     std::thread::Builder::new().stack_size(2 << 20).spawn(run).unwrap().join().unwrap();

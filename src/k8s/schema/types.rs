@@ -12,6 +12,7 @@ static TYPE_TABLE: LazyLock<Table> = LazyLock::new(|| parse_table(include_str!("
 /// The name of a field and the name of its type.
 pub(super) type Field = (&'static str, &'static str);
 
+/// The Kubernetes API schema, as parsed from `types.txt`.
 #[derive(Debug, Default)]
 struct Table {
     /// The type name for each `apiVersion` and `kind`.
@@ -30,19 +31,21 @@ pub(super) fn fields(name: &str) -> Option<&'static [Field]> {
     TYPE_TABLE.types.get(name).map(Vec::as_slice)
 }
 
+/// Parses `types.txt`. A line `=API_VERSION KIND TYPE` maps a kind to its type. Any other unindented line starts a
+/// type, and an indented line `FIELD TYPE` adds a field to it.
 fn parse_table(text: &'static str) -> Table {
     let mut table = Table::default();
-    let mut name = "";
+    let mut current_type = "";
     for line in text.lines().filter(|line| !line.starts_with('#')) {
         if let Some(field) = line.strip_prefix(' ') {
-            table.types.entry(name).or_default().extend(field.split_once(' '));
+            table.types.entry(current_type).or_default().extend(field.split_once(' '));
         } else if let Some(entry) = line.strip_prefix('=') {
             let identity =
                 entry.rsplit_once(' ').and_then(|(kind, type_name)| Some((kind.split_once(' ')?, type_name)));
             table.kinds.extend(identity);
         } else {
-            name = line;
-            table.types.entry(name).or_default();
+            current_type = line;
+            table.types.entry(current_type).or_default();
         }
     }
     table
@@ -57,9 +60,11 @@ mod tests {
     fn every_referenced_type_is_defined() {
         let fields = TYPE_TABLE.types.values().flatten().map(|(_, type_name)| *type_name);
         let type_names: Vec<_> = fields.chain(TYPE_TABLE.kinds.values().copied()).collect();
+        // Guards against a table that parsed as nearly empty.
         assert!(type_names.len() > 1_000);
         for type_name in type_names {
             let inner = type_name.trim_start_matches(['[', ']', '{', '}']);
+            // `type_accepts_value` returns `Some` for every scalar type, whatever the value is.
             let is_known = inner == "any"
                 || type_accepts_value(inner, &true.into()).is_some()
                 || TYPE_TABLE.types.contains_key(inner);

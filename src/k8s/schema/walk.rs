@@ -18,6 +18,7 @@ pub(super) fn check(node: &Node, type_name: &str, root_path: &str, object_name: 
     validator.diagnostics
 }
 
+/// The state of one schema check: the current field path, and the diagnostics so far.
 struct Validator<'a> {
     object_name: String,
     root_path: &'a str,
@@ -35,13 +36,15 @@ enum Step<'a> {
 }
 
 impl<'a> Validator<'a> {
+    /// Checks a node recursively. In `type_name`, the prefix `[]` means a list, and `{}` means a map. The type `any`
+    /// accepts every node.
     fn check_node(&mut self, node: &'a Node, type_name: &str) {
         if node.value == Value::Null {
             // Null is the zero value of every type.
-        } else if let Some(item) = type_name.strip_prefix("[]") {
-            self.check_items(node, item);
-        } else if let Some(value) = type_name.strip_prefix("{}") {
-            self.check_entries(node, |validator, entry| validator.check_node(&entry.value, value));
+        } else if let Some(item_type) = type_name.strip_prefix("[]") {
+            self.check_items(node, item_type);
+        } else if let Some(value_type) = type_name.strip_prefix("{}") {
+            self.check_entries(node, |validator, entry| validator.check_node(&entry.value, value_type));
         } else if let Some(is_accepted) = scalar::type_accepts_value(type_name, &node.value) {
             if !is_accepted {
                 self.report_type_mismatch(node, type_name);

@@ -60,6 +60,7 @@ impl<'a> EvidencePositions<'a> {
         Self(source_id.and_then(|source_id| Some((source_id, LineIndex::new(sources.get(source_id)?)))))
     }
 
+    /// Returns the line and column of a piece of evidence, or `None` if it has no location in the indexed source.
     fn get(&self, item: &Evidence) -> Option<Position> {
         let (location, (source_id, lines)) = (item.location?, self.0.as_ref()?);
         (location.source == *source_id).then(|| lines.position(location.span.start))
@@ -117,14 +118,14 @@ pub(super) fn json_entries<'a>(
         version: component.image().and_then(Image::version).map(|version| version.to_string()),
         because: evidence_entries(&positions, &component.evidence),
     };
-    let unclassified = |unclassified: &'a Unclassified| ComponentEntry {
+    let unclassified_entry = |unclassified: &'a Unclassified| ComponentEntry {
         role: None,
         object: ObjectEntry { identity: &unclassified.identity, template: unclassified.template.as_deref() },
         container: Some(&unclassified.container),
         version: None,
         because: evidence_entries(&positions, &unclassified.evidence),
     };
-    (components(inventory).map(classified).collect(), inventory.unsure.iter().map(unclassified).collect())
+    (components(inventory).map(classified).collect(), inventory.unsure.iter().map(unclassified_entry).collect())
 }
 
 fn evidence_entries<'a>(positions: &EvidencePositions<'_>, evidence: &'a [Evidence]) -> Vec<EvidenceEntry<'a>> {

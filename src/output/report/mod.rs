@@ -241,6 +241,7 @@ struct ObjectEntry<'a> {
     template: Option<&'a str>,
 }
 
+/// A `RocketMQCluster` that post-rendering replaced with its objects, in the JSON report.
 #[derive(Serialize)]
 struct ExpandedEntry<'a> {
     /// The `RocketMQCluster` that was expanded.
@@ -270,6 +271,7 @@ struct AddedEntry<'a> {
     effect: Effect,
 }
 
+/// An object that a post-render pass skipped, with the reason, in the JSON report.
 #[derive(Serialize)]
 struct SkippedEntry<'a> {
     object: ObjectEntry<'a>,

@@ -29,6 +29,7 @@ pub struct Section {
     is_rewritten: bool,
 }
 
+/// A RocketMQ component that discovery found in a workload.
 #[derive(Clone, Debug, Serialize)]
 struct RecognisedComponent {
     /// `None` if the container belongs to RocketMQ, but its role is unknown.
@@ -49,6 +50,7 @@ struct Change {
     effect: Effect,
 }
 
+/// An object that a post-render pass added, with its effect on running Pods.
 #[derive(Clone, Debug, Serialize)]
 struct AddedObject {
     object: String,

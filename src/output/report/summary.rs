@@ -17,13 +17,13 @@ pub(crate) fn hardening_summary(output: &PostRendered, report: Option<&str>) -> 
     unchanged.extend(
         recognised.chain(output.found.unsure.iter().map(|unclassified| &unclassified.identity)).map(Identity::key),
     );
-    let (mut changed, mut partly) = (0_usize, 0_usize);
+    let (mut changed, mut partly_changed) = (0_usize, 0_usize);
     for object in &output.objects {
         let mut passes =
             object.changes.iter().map(|change| change.pass).chain(object.added.iter().map(|added| added.pass));
         if passes.any(is_hardening) && unchanged.remove(&object.identity.key()) {
             changed += 1;
-            partly += usize::from(object.left.iter().any(|skipped| is_hardening(skipped.pass)));
+            partly_changed += usize::from(object.left.iter().any(|skipped| is_hardening(skipped.pass)));
         }
     }
     let details =
@@ -31,7 +31,7 @@ pub(crate) fn hardening_summary(output: &PostRendered, report: Option<&str>) -> 
     msg!(
         "--harden: RocketMQ workloads changed: {} ({} with skipped passes), skipped: {}; {}",
         changed,
-        partly,
+        partly_changed,
         unchanged.len(),
         details
     )

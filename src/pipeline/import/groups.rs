@@ -24,6 +24,7 @@ const UNSUPPORTED_SETTING_DEFAULTS: [(&str, &str); 8] = [
     ("whichBrokerWhenConsumeSlowly", "1"),
 ];
 
+/// The consumer groups that were read from all input files so far.
 #[derive(Default)]
 pub(super) struct Groups {
     /// Maps each group to its `consumeMessageOrderly` setting, as read from the first broker that has the group.
@@ -43,6 +44,7 @@ impl Groups {
                 self.add(&name, item, is_export, document.warnings);
             }
         }
+        // `forbiddenTable` maps a group to topics, each with a bit mask. A non-zero mask forbids access.
         for (name, topics) in document.take_mapping("forbiddenTable").into_iter().filter(|(_, item)| !item.is_empty()) {
             let topics = match &topics.content {
                 Content::Map(bans) => {
@@ -57,6 +59,8 @@ impl Groups {
         }
     }
 
+    /// Records one broker's config of a consumer group, and warns about each setting that the values cannot express.
+    /// `is_export` is true for `mqadmin exportMetadata` output, which sums `retryQueueNums` over all masters.
     fn add(&mut self, name: &str, item: Item, is_export: bool, warnings: &mut Warnings) {
         let Some(mut fields) = MappingReader::open(item, name, warnings) else { return };
         for (key, default) in UNSUPPORTED_SETTING_DEFAULTS.into_iter().chain([("groupName", name)]) {
@@ -89,6 +93,7 @@ impl Groups {
         }
     }
 
+    /// Returns the `groups` list of the values. Omits groups that are blocked or have an invalid name.
     pub(super) fn into_values(self, warnings: &mut Warnings) -> Vec<Value> {
         let mut items = Vec::new();
         for (name, is_ordered) in

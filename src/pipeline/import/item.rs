@@ -23,6 +23,7 @@ pub(super) struct Item {
     pub(super) content: Content,
 }
 
+/// The value of an `Item`: a scalar with its original text, or a collection.
 #[derive(Clone, Debug)]
 pub(super) enum Content {
     Null,

@@ -89,6 +89,7 @@ pub fn import(sources: &Sources, files: &[SourceId], release: &str) -> Report<Im
         .prepend(warnings.to_diagnostics())
 }
 
+/// Accumulates the topics, consumer groups and ACL accounts of all input files.
 #[derive(Default)]
 struct Importer<'a> {
     topics: Topics,
@@ -123,6 +124,7 @@ impl<'a> Importer<'a> {
     }
 }
 
+/// Returns true if the document is a mapping in which `key` has a non-null value.
 fn has_key(document: &Item, key: &str) -> bool {
     let Content::Map(entries) = &document.content else { return false };
     entries.iter().any(|(name, item)| name == key && !item.is_null())

@@ -1,5 +1,6 @@
 //! Every reason why an entry is not imported exactly (RMQ045), with its message and help.
 
+/// Defines the enum `Reason` from rows of the form `Variant: "message", "help";`.
 macro_rules! reasons {
     ($($name:ident: $message:literal, $help:literal;)+) => {
         /// Why an entry is not imported exactly.

@@ -9,7 +9,9 @@ use crate::collect::CollectOrdered;
 
 /// The default of `brokerClusterName`, and of `clusterName` in the values.
 pub(super) const DEFAULT_CLUSTER: &str = "DefaultCluster";
+/// Follows the cluster name in the name of the system topic for RocketMQ's request-reply messages.
 pub(super) const REPLY_TOPIC_SUFFIX: &str = "_REPLY_TOPIC";
+/// Precedes a consumer group's name in the name of its retry topic.
 pub(super) const RETRY_PREFIX: &str = "%RETRY%";
 /// The bit of a topic's `perm` that lets producers use the topic as a template for auto-created topics.
 const PERM_INHERIT: i64 = 1;
@@ -72,18 +74,19 @@ pub(super) fn find_system_topics(table: &BTreeMap<String, Item>) -> BTreeSet<Str
     let inherits = |name: &str, topic| {
         !system.contains(name) && int_field(topic, "perm").is_some_and(|perm| perm & PERM_INHERIT != 0)
     };
-    let names: Vec<&str> =
+    // The topics that are named after the cluster or the broker have the inherit bit.
+    let candidates: Vec<&str> =
         table.iter().filter(|(name, topic)| inherits(name, topic)).map(|(name, _)| &**name).collect();
-    let has = |prefix: &str, name: &str| table.contains_key(&format!("{prefix}{name}"));
+    let has_topic = |prefix: &str, name: &str| table.contains_key(&format!("{prefix}{name}"));
     let has_one_queue = |name: &str| table.get(name).and_then(|topic| int_field(topic, "writeQueueNums")) == Some(1);
     let clusters = select_certain_or_likely(
-        &names,
-        |name| name == DEFAULT_CLUSTER || has(REVIVE_TOPIC_PREFIX, name),
+        &candidates,
+        |name| name == DEFAULT_CLUSTER || has_topic(REVIVE_TOPIC_PREFIX, name),
         |name| is_unfiltered && has_one_queue(&format!("{name}{REPLY_TOPIC_SUFFIX}")),
     );
     let brokers = select_certain_or_likely(
-        &names,
-        |name| has(BROKER_MEMBER_TOPIC_PREFIX, name),
+        &candidates,
+        |name| has_topic(BROKER_MEMBER_TOPIC_PREFIX, name),
         |name| is_unfiltered && !clusters.is_empty() && has_one_queue(name),
     );
     system.extend(clusters.iter().map(|name| format!("{name}{REPLY_TOPIC_SUFFIX}")));

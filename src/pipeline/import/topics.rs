@@ -14,8 +14,11 @@ use crate::values::schema::format;
 use crate::values::{MessageType, TopicAccess};
 use crate::yaml::{Value, mapping};
 
+/// The highest value that an imported topic's `queues` can have.
 const MAX_QUEUES: i64 = 1024;
+/// The bit of a topic's `perm` that allows consuming.
 const PERM_READ: i64 = 4;
+/// The bit of a topic's `perm` that allows producing.
 const PERM_WRITE: i64 = 2;
 const PERM_READ_WRITE: i64 = PERM_READ | PERM_WRITE;
 
@@ -57,6 +60,8 @@ impl Topics {
         }
     }
 
+    /// Returns the `topics` list of the values. Omits retry topics, and topics whose name is invalid or is reserved in
+    /// the new cluster, which is named `release`.
     pub(super) fn into_values(self, release: &str, warnings: &mut Warnings) -> Vec<Value> {
         let reply = format!("{DEFAULT_CLUSTER}{REPLY_TOPIC_SUFFIX}");
         let reserved = [DEFAULT_CLUSTER, &reply, &naming::broker_group(release, 0)];
@@ -96,6 +101,7 @@ impl Topic {
     }
 }
 
+/// Removes the queue count `key` and returns it. Returns `None` if it is missing, or invalid, which is reported.
 fn take_queue_count(fields: &mut MappingReader<'_>, key: &str) -> Option<i64> {
     let item = fields.take(key)?;
     if item.as_non_negative_int().is_none() {
@@ -108,6 +114,7 @@ fn take_queue_count(fields: &mut MappingReader<'_>, key: &str) -> Option<i64> {
 fn take_permission_bits(fields: &mut MappingReader<'_>) -> i64 {
     let Some(item) = fields.take("perm") else { return PERM_READ_WRITE };
     let detail = format!("perm: {}", item.display_value());
+    // RocketMQ defines four `perm` bits: inherit, write, read and priority.
     let Some(bits) = item.as_non_negative_int().filter(|bits| *bits < 16) else {
         fields.report(Reason::TopicSetting, &detail);
         return 0;

@@ -6,8 +6,8 @@ use super::reasons::Reason;
 use crate::diagnostic::{Diagnostic, Diagnostics, Message, MessageArg, code, msg};
 
 /// A warning lists up to this many entries in full. A longer list goes into a comment after the values.
-const MAX_LISTED: usize = 50;
-/// The number of entries that a warning shows if it has more than `MAX_LISTED`.
+const MAX_LISTED_ENTRIES: usize = 50;
+/// The number of entries that a warning shows if it has more than `MAX_LISTED_ENTRIES`.
 const MAX_EXAMPLES: usize = 5;
 /// Names and details are cut after this many characters. No valid topic name is longer.
 const MAX_TEXT_CHARS: usize = 160;
@@ -36,7 +36,7 @@ impl Warnings {
     /// Returns YAML comments with the lists that are too long for a warning.
     pub(super) fn long_lists_as_comments(&self) -> String {
         let mut text = String::new();
-        for (reason, entries) in self.0.iter().filter(|(_, entries)| entries.len() > MAX_LISTED) {
+        for (reason, entries) in self.0.iter().filter(|(_, entries)| entries.len() > MAX_LISTED_ENTRIES) {
             text.extend(["# RMQ045: ", reason.message().trim_end_matches(" {}"), "\n"]);
             text.extend(entries.iter().flat_map(|entry| ["#   ", entry, "\n"]));
         }
@@ -46,11 +46,11 @@ impl Warnings {
 
 fn build_warning(reason: Reason, entries: &BTreeSet<String>) -> Diagnostic {
     let warning = |list| Diagnostic::warning(code::NOT_IMPORTED, Message::new(reason.message(), vec![list]));
-    let first = |count| entries.iter().take(count).map(String::as_str).collect::<Vec<_>>().join(", ");
-    if entries.len() <= MAX_LISTED {
-        return warning(MessageArg::Text(first(MAX_LISTED))).help(reason.help());
+    let join_first = |count| entries.iter().take(count).map(String::as_str).collect::<Vec<_>>().join(", ");
+    if entries.len() <= MAX_LISTED_ENTRIES {
+        return warning(MessageArg::Text(join_first(MAX_LISTED_ENTRIES))).help(reason.help());
     }
-    let list = msg!("{} and {} more", first(MAX_EXAMPLES), entries.len() - MAX_EXAMPLES);
+    let list = msg!("{} and {} more", join_first(MAX_EXAMPLES), entries.len() - MAX_EXAMPLES);
     warning(MessageArg::Sentence(list))
         .note(msg!("the full list is in a comment at the end of the generated values"))
         .help(reason.help())

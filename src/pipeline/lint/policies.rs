@@ -13,7 +13,7 @@ use crate::k8s::documents;
 use crate::yaml::Node;
 
 /// A finding lists at most this many ports and connections.
-const MAX_LISTED: usize = 10;
+const MAX_LISTED_PER_FINDING: usize = 10;
 
 /// What one policy blocks.
 #[derive(Default)]
@@ -26,7 +26,7 @@ struct BlockedTraffic {
 impl BlockedTraffic {
     fn add(&mut self, port: u16, note: Message) {
         self.ports.insert(port);
-        if self.notes.len() < MAX_LISTED && !self.notes.contains(&note) {
+        if self.notes.len() < MAX_LISTED_PER_FINDING && !self.notes.contains(&note) {
             self.notes.push(note);
         }
     }
@@ -76,7 +76,7 @@ fn describe_connection(connection: &BlockedConnection) -> Message {
 }
 
 fn blocked_ports_warning(BlockedTraffic { location, ports, notes }: BlockedTraffic) -> Diagnostic {
-    let ports: Vec<String> = ports.iter().take(MAX_LISTED).map(u16::to_string).collect();
+    let ports: Vec<String> = ports.iter().take(MAX_LISTED_PER_FINDING).map(u16::to_string).collect();
     let message = msg!("this NetworkPolicy blocks ports that RocketMQ needs: {}", ports.join(", "));
     let help = "add rules that allow these connections; if another policy allows them, lint both together";
     notes

@@ -26,7 +26,7 @@ pub(super) struct PortClaim {
     pub(super) workload: Option<usize>,
 }
 
-/// The nodes on which a port is claimed.
+/// The nodes on which a port is occupied.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Placement {
     /// Every node, because the port is the node port of a Service.
@@ -35,6 +35,7 @@ pub(super) enum Placement {
     AnyNode,
     /// The nodes that match this `nodeSelector` and node affinity, serialized as YAML.
     Matching(String),
+    /// The single node with this name.
     Node(String),
 }
 
@@ -50,6 +51,7 @@ pub(super) fn collect_port_claims(
         |object: &documents::Object<'_>| expand::classify(object) == Ok(Some(expand::RmqResource::Cluster));
     let clusters = documents.iter().zip(trees).filter(|(_, tree)| documents::objects(tree).iter().any(is_cluster));
     let clusters: Vec<_> = clusters.collect();
+    // Rendering is needed only if there is something that the ports of a cluster could conflict with.
     if clusters.len() > 1 || !claims.is_empty() {
         claims.extend(
             clusters
@@ -78,21 +80,23 @@ fn cluster_document_claims(sources: &Sources, document: &Document<'_>, tree: &No
     Some(manifest_claims(&inventory, &trees).into_iter().map(relocate).collect())
 }
 
+/// Returns `NAMESPACE/NAME`, which identifies the RocketMQ cluster of one release.
 fn release_key(namespace: Option<&str>, name: &str) -> String {
     format!("{}/{name}", namespace.unwrap_or("default"))
 }
 
+/// Returns the node ports of all Services, followed by the ports that RocketMQ Pods occupy on their nodes.
 fn manifest_claims(inventory: &Inventory, trees: &[Node]) -> Vec<PortClaim> {
-    let uses_node = |component: &DiscoveredComponent| {
+    let occupies_host_ports = |component: &DiscoveredComponent| {
         inventory.workload(component).is_some_and(|workload| workload.is_on_host_network)
             || component.container.as_ref().is_some_and(|container| !container.host_ports.is_empty())
     };
-    if inventory.node_ports.is_empty() && !inventory.parts.iter().any(uses_node) {
+    if inventory.node_ports.is_empty() && !inventory.parts.iter().any(occupies_host_ports) {
         return Vec::new();
     }
-    let (clusters, mut claims, mut selecting) = (cluster_keys(inventory, trees), Vec::new(), BTreeMap::new());
+    let (clusters, mut claims, mut cluster_by_service) = (cluster_keys(inventory, trees), Vec::new(), BTreeMap::new());
     for (workload, cluster) in inventory.workloads.iter().zip(&clusters) {
-        selecting.extend(inventory.services_of(workload).map(|service| (&service.place, cluster)));
+        cluster_by_service.extend(inventory.services_of(workload).map(|service| (&service.place, cluster)));
     }
     for service in &inventory.services {
         let ports = service.ports.iter().filter_map(|port| port.node_port.as_ref()).filter(|port| port.value > 0);
@@ -102,13 +106,14 @@ fn manifest_claims(inventory: &Inventory, trees: &[Node]) -> Vec<PortClaim> {
             object: service.identity.clone(),
             owner: service.identity.clone(),
             location: port.location,
-            cluster: selecting.get(&service.place).map(|cluster| (*cluster).clone()),
+            cluster: cluster_by_service.get(&service.place).map(|cluster| (*cluster).clone()),
             workload: None,
         }));
     }
-    for component in inventory.parts.iter().filter(|component| uses_node(component)) {
+    for component in inventory.parts.iter().filter(|component| occupies_host_ports(component)) {
         let Some(workload) = inventory.workload(component) else { continue };
         let unpinned = unpinned_placement(workload, component, trees);
+        // Only the Pods of a StatefulSet can differ from each other. For other workloads, one Pod stands for all.
         for ordinal in 0..if workload.is_stateful() { workload.pods() } else { workload.pods().min(1) } {
             let node = inventory.node_of(workload, ordinal);
             claims.extend(host_ports(inventory, workload, component, ordinal).into_iter().map(|port| PortClaim {
@@ -141,6 +146,7 @@ fn host_ports(inventory: &Inventory, workload: &Workload, component: &Discovered
 fn unpinned_placement(workload: &Workload, component: &DiscoveredComponent, trees: &[Node]) -> Placement {
     let constraints = || {
         let mut path = component.container.as_ref()?.path.clone();
+        // Go up from `containers[N]` to the Pod spec.
         path.pop().and(path.pop())?;
         let pod = trees.get(workload.place.document)?.at(&workload.place.path)?.at(&path)?;
         let fields = [pod.get("nodeSelector"), pod.at(&FieldPath::from(["affinity", "nodeAffinity"]))];

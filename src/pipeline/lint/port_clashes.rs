@@ -11,7 +11,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Severity, msg};
 const MAX_LISTED_PORTS: usize = 8;
 
 /// Each use of a port is compared with at most this many earlier uses on the same nodes, which keeps the check linear.
-const MAX_COMPARED_CLAIMS: usize = 8;
+const MAX_COMPARED_PORT_USES: usize = 8;
 
 /// Returns one finding for each pair of clusters whose ports conflict.
 /// Conflicts that `existing_findings` already reports are skipped.
@@ -30,6 +30,7 @@ pub(super) fn report_clashes(
     }
     // The claims seen so far, by port and placement. The key `(port, None)` lists the claims of all placements.
     let mut earlier: BTreeMap<(u16, Option<&Placement>), Vec<&PortClaim>> = BTreeMap::new();
+    // For each pair of clusters and kind of conflict: the first two conflicting uses, and all conflicting ports.
     let mut clashes: BTreeMap<String, (&PortClaim, &PortClaim, BTreeSet<u16>)> = BTreeMap::new();
     for claim in claims {
         let is_anywhere = matches!(claim.placement, Placement::Service | Placement::AnyNode);
@@ -44,7 +45,7 @@ pub(super) fn report_clashes(
         }
         for placement in [Some(&claim.placement), None] {
             let list = earlier.entry((claim.port, placement)).or_default();
-            if list.len() < MAX_COMPARED_CLAIMS && list.last().is_none_or(|last| last.object != claim.object) {
+            if list.len() < MAX_COMPARED_PORT_USES && list.last().is_none_or(|last| last.object != claim.object) {
                 list.push(claim);
             }
         }
@@ -75,7 +76,8 @@ fn are_both_node_ports(claim: &PortClaim, other: &PortClaim) -> bool {
     claim.placement == Placement::Service && other.placement == Placement::Service
 }
 
-/// Returns true if two claims conflict. The caller has checked that they use the same port on overlapping nodes.
+/// Returns true if two uses of a port conflict. The caller has checked that the port is the same, and that their nodes
+/// overlap.
 fn is_clash(inventory: &Inventory, claim: &PortClaim, other: &PortClaim) -> bool {
     let namespaces = claim.object.namespace.as_ref().zip(other.object.namespace.as_ref());
     let is_same_namespace = namespaces.is_none_or(|(ours, theirs)| ours == theirs);

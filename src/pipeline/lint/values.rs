@@ -28,23 +28,24 @@ pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) 
         // Drop a finding about the values if a user patch fixes the problem in the rendered manifests.
         findings.retain(|finding| !before.contains(&finding.code.number) || after.contains(&finding.code.number));
     }
-    let codes: BTreeSet<u16> = findings.iter().map(|finding| finding.code.number).collect_set();
+    let reported_codes: BTreeSet<u16> = findings.iter().map(|finding| finding.code.number).collect_set();
     let locations = findings.iter().map(|finding| (finding.code.number, finding.location)).collect_set();
-    let (values, mut added) = (OriginFinder { cluster: &cluster, tree }, BTreeSet::new());
+    let (origins, mut added) = (OriginFinder { cluster: &cluster, tree }, BTreeSet::new());
     for finding in patched.findings.iter() {
         let object = finding.location.and_then(|location| objects.get(patched.yaml.object_at(location)));
         let text = finding.location.and_then(|location| patched.yaml.sources.slice(location));
+        // Attribute the finding to a patch, a config key or another field. Skip it if the values already report it.
         let origin = if unpatched.as_ref().is_some_and(|before| !before.contains(&patched.key(finding))) {
-            values.locate_patch(object)
-        } else if let Some((origin, value)) = text.and_then(|line| values.locate_config_key(line)) {
+            origins.locate_patch(object)
+        } else if let Some((origin, value)) = text.and_then(|line| origins.locate_config_key(line)) {
             if [origin.location, value].iter().any(|location| locations.contains(&(finding.code.number, *location))) {
                 continue;
             }
             origin
-        } else if codes.contains(&finding.code.number) {
+        } else if reported_codes.contains(&finding.code.number) {
             continue;
         } else {
-            values.locate_field(object.and_then(|object| object.component.role()), text)
+            origins.locate_field(object.and_then(|object| object.component.role()), text)
         };
         // All broker groups are rendered from the same values, so each finding is reported only once.
         let template = finding.said.first().map(|message| message.template().to_owned());
@@ -97,6 +98,7 @@ fn move_to_origin(finding: &Diagnostic, Origin { location, path }: Origin, objec
     name.into_iter().fold(relocated, |relocated, name| relocated.note(msg!("found in the rendered {}", name)))
 }
 
+/// Finds the field of the values that causes a finding in a rendered manifest. `tree` is the parsed values.
 struct OriginFinder<'a> {
     cluster: &'a Cluster,
     tree: Option<&'a Node>,

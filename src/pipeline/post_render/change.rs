@@ -66,13 +66,13 @@ pub(super) fn apply_passes<'a>(
     let origin = Origin::from_document(document, node);
     let mut changes: Vec<Change> = Vec::new();
     let mut added = String::new();
-    let mut appended = BTreeMap::new();
+    let mut list_lengths = BTreeMap::new();
     for (object, plan) in objects.iter().zip(&plans) {
         changes.extend(plan.in_document(&object.path));
         if object.path.steps().is_empty() {
             added.extend(plan.new_objects().iter().map(|new| serialize_added_object(document, &origin, new)));
         } else {
-            changes.extend(append_to_list(node, object, plan.new_objects(), &mut appended));
+            changes.extend(append_to_list(node, object, plan.new_objects(), &mut list_lengths));
         }
     }
     let edited = write_changes(document, node, &changes)?;

@@ -83,6 +83,7 @@ fn duplicate_node_port_error(current: &ClusterDocument, other: &ClusterDocument,
     .help(msg!("change `{}` in one of the clusters so that their port ranges do not overlap", field))
 }
 
+/// Returns an error that points at both `RocketMQCluster` documents, and names their Helm templates.
 fn cluster_conflict_error(current: &ClusterDocument, other: &ClusterDocument, message: Message) -> Diagnostic {
     let error = Diagnostic::error(code::CONTRADICTION, message).at(current.location);
     let error = error.label(other.location, "the other cluster");

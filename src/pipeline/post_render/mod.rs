@@ -124,6 +124,7 @@ pub fn post_render_in_full(
     run(sources, input, config, release, WalkMode::Full)
 }
 
+/// Post-renders the input in the given mode. Rejects input without Kubernetes objects, unless the config allows it.
 fn run(
     sources: &Sources,
     input: SourceId,

@@ -29,9 +29,9 @@ use crate::yaml::{self, Entry, FieldPath, Mapping, Node, Value};
 pub fn post_render_config(sources: &Sources, input: SourceId, file: Option<SourceId>) -> Report<Config> {
     let mut diagnostics = Diagnostics::new();
     let from_file = file.map(|file| (file, config::load(sources, file).take(&mut diagnostics)));
-    let (location, listed) = read_function_config(sources, input);
-    let listed = listed.map(|listed| listed.take(&mut diagnostics));
-    if let (Some((file, Some(from_file))), Some(Some(from_list))) = (&from_file, &listed)
+    let (location, function_config) = read_function_config(sources, input);
+    let function_config = function_config.map(|report| report.take(&mut diagnostics));
+    if let (Some((file, Some(from_file))), Some(Some(from_list))) = (&from_file, &function_config)
         && from_file != from_list
     {
         let message = "the functionConfig conflicts with the `--config` file";
@@ -39,7 +39,7 @@ pub fn post_render_config(sources: &Sources, input: SourceId, file: Option<Sourc
         let error = Diagnostic::error(code::CONTRADICTION, message).at(location).label(at_file, "the file");
         diagnostics.push(error.help("use only one of them, or make them identical"));
     }
-    let config = listed.or(from_file.map(|(_, config)| config)).flatten().unwrap_or_default();
+    let config = function_config.or(from_file.map(|(_, config)| config)).flatten().unwrap_or_default();
     Report::ok(config).prepend(diagnostics).fail_on_errors()
 }
 
@@ -60,6 +60,7 @@ fn read_function_config(sources: &Sources, input: SourceId) -> (Option<Location>
     (node.location, report)
 }
 
+/// Returns true if a ConfigMap's `data` is missing, null or an empty mapping.
 fn is_empty(data: Option<&Node>) -> bool {
     data.is_none_or(|data| match &data.value {
         Value::Null => true,
@@ -228,6 +229,7 @@ impl PostRenderer<'_> {
             Some(end) if replaced.get(&end).is_none_or(Option::is_none) => {
                 changes.push(Change::Follow(ResourceList::item_path(end), appended));
             }
+            // The last item is itself changed or removed, so insert at the end of the list instead of after that item.
             Some(_) => {
                 changes.extend(
                     appended.into_iter().rev().map(|object| Change::Insert(ResourceList::item_path(count), object)),

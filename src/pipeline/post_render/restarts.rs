@@ -33,10 +33,10 @@ pub(super) fn check_restarts(inventory: &Inventory, objects: &mut [ChangedObject
         return warnings;
     }
     for object in objects {
-        let is_map = object.identity.is_kind("", "ConfigMap");
-        let is_read =
+        let is_config_map = object.identity.is_kind("", "ConfigMap");
+        let is_mounted_by_group =
             || inventory.mounting(&object.identity).any(|workload| group_workloads.contains(&workload.identity.key()));
-        if group_workloads.contains(&object.identity.key()) || (is_map && is_read()) {
+        if group_workloads.contains(&object.identity.key()) || (is_config_map && is_mounted_by_group()) {
             let changes = object.changes.iter_mut().filter(|change| change.effect == Effect::RollingRestart);
             changes.for_each(|change| change.effect = Effect::FullRestart);
         }
@@ -77,6 +77,7 @@ fn simultaneous_restart_warning(group: &SplitGroup<'_>) -> Diagnostic {
     Diagnostic::warning(code::RESTARTED_AT_ONCE, message).at(location).note(note).help(help)
 }
 
+/// Joins two or more names as `a, b and c`. After `MAX_LISTED_WORKLOADS` names, the rest are only counted.
 fn join_names(names: &[String]) -> Message {
     match names {
         [names @ .., last] if !names.is_empty() && names.len() < MAX_LISTED_WORKLOADS => {
@@ -94,6 +95,7 @@ fn join_names(names: &[String]) -> Message {
 fn pause_command(workload: &Identity) -> Option<(String, &'static str)> {
     let namespace = workload.namespace.as_ref().map(|name| format!(" -n {}", shell_quote(name))).unwrap_or_default();
     let name = shell_quote(&workload.name);
+    // A partition above the replica count keeps the StatefulSet from updating any Pod.
     let partition = r#"{"spec":{"updateStrategy":{"rollingUpdate":{"partition":1000}}}}"#;
     match workload.kind.as_str() {
         "StatefulSet" => {
@@ -106,7 +108,7 @@ fn pause_command(workload: &Identity) -> Option<(String, &'static str)> {
 
 /// Warns how many nodes the added anti-affinity needs. The warning names the group of Pods that needs the most nodes.
 fn node_count_warning(inventory: &Inventory, gains_anti_affinity: impl Fn(&Workload) -> bool) -> Option<Diagnostic> {
-    let count = |workload: &&Workload| {
+    let needed_nodes = |workload: &&Workload| {
         if let Some(large_group) = inventory.large_group(workload) {
             return large_group.pods;
         }
@@ -116,7 +118,7 @@ fn node_count_warning(inventory: &Inventory, gains_anti_affinity: impl Fn(&Workl
     let placed = inventory.workloads.iter().filter(|workload| gains_anti_affinity(workload));
     // If several workloads need the same number of nodes, the first one is reported.
     let (needed, workload) =
-        placed.rev().map(|workload| (count(&workload), workload)).max_by_key(|(needed, _)| *needed)?;
+        placed.rev().map(|workload| (needed_nodes(&workload), workload)).max_by_key(|(needed, _)| *needed)?;
     let group_workloads = inventory.replica_workloads(workload).unwrap_or_default();
     let names: Vec<String> = group_workloads.iter().map(|member| member.identity.to_string()).collect();
     let names = if let [name] = names.as_slice() { name.into() } else { join_names(&names) };

@@ -47,8 +47,8 @@ pub(super) fn walk(
 
 /// Returns true if a text search finds no RocketMQ content in the input that these passes could act on.
 pub(super) fn is_unrelated(input: &[u8], passes: &[&'static Pass]) -> bool {
-    let is_hardened = passes.iter().any(|pass| pass.extent.is_hardening());
-    documents::is_unrelated(input) && !(is_hardened && documents::may_contain_config_file(input))
+    let has_hardening_pass = passes.iter().any(|pass| pass.extent.is_hardening());
+    documents::is_unrelated(input) && !(has_hardening_pass && documents::may_contain_config_file(input))
 }
 
 /// The state for post-rendering one input.
@@ -99,8 +99,8 @@ impl<'a> PostRenderer<'a> {
         let is_unrelated = is_lazy && is_unrelated(sources.text(input).as_bytes(), &passes);
         let is_skippable = |document: &Document<'_>| {
             let text = document.content();
-            let is_definition = || documents::is_crd(text) && documents::is_unrelated(text.as_bytes());
-            is_unrelated || is_lazy && is_definition()
+            let is_unrelated_crd = || documents::is_crd(text) && documents::is_unrelated(text.as_bytes());
+            is_unrelated || is_lazy && is_unrelated_crd()
         };
         Self {
             sources,
@@ -184,13 +184,13 @@ impl PostRenderer<'_> {
         let text = document.content();
         let has_global_pass = self.passes.iter().any(|pass| !pass.extent.is_hardening());
         // YAML escapes can hide a keyword from the text search, so parse every document not proven unrelated.
-        let may_conceal = || has_global_pass && !self.is_unrelated && !documents::is_unrelated(text.as_bytes());
+        let may_hide_keyword = || has_global_pass && !self.is_unrelated && !documents::is_unrelated(text.as_bytes());
         match self.mode {
             WalkMode::Full => !self.passes.is_empty(),
             WalkMode::Lazy | WalkMode::OutputOnly => {
                 self.result.found.has_document(self.current_document)
                     || post_render::may_change(&self.passes, text)
-                    || may_conceal()
+                    || may_hide_keyword()
             }
         }
     }
@@ -235,6 +235,7 @@ impl PostRenderer<'_> {
         }
     }
 
+    /// Decides what to do with a parsed document, and reports invalid ones. `may_change` is true if a pass may edit it.
     fn choose_action(&mut self, document: &Document<'_>, node: Node, may_change: bool) -> DocumentAction {
         match &node.value {
             Value::Null => return DocumentAction::Keep,
@@ -259,6 +260,7 @@ impl PostRenderer<'_> {
         if may_change { DocumentAction::RunPasses(node) } else { DocumentAction::Keep }
     }
 
+    /// Renders a `RocketMQCluster` document, and appends its objects to the output in its place.
     fn expand(&mut self, document: &Document<'_>, origin: Origin) {
         // Only Helm 4 passes the file name, and only Helm 4 accepts hooks from a post-renderer.
         let add_test_hook =
@@ -336,7 +338,8 @@ impl PostRenderer<'_> {
         self.copy_input(Span::new(start, document.span().range().end));
     }
 
-    /// Runs the passes on a document, and records their changes for the report.
+    /// Runs the passes on a document, and records their changes for the report. On error, reports it and returns
+    /// `None`.
     fn run_passes<'d>(&mut self, document: &Document<'d>, node: &Node) -> Option<DocumentResult<'d>> {
         match change::apply_passes(&self.passes, &self.context(), document, node) {
             Ok(mut outcome) => {
@@ -365,6 +368,7 @@ impl PostRenderer<'_> {
         }
     }
 
+    /// Appends a span of the input to the output, extending the previous segment if the two are adjacent.
     pub(super) fn copy_input(&mut self, span: Span) {
         match self.result.segments.last_mut() {
             Some(OutputSegment::Unchanged(last)) if last.end == span.start => last.end = span.end,

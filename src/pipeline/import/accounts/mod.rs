@@ -21,6 +21,7 @@ use rules::RuleConverter;
 use secrets::Secrets;
 pub(super) use secrets::check_release_name;
 
+/// The ACL 1.0 accounts that were read from all input files so far.
 #[derive(Default)]
 pub(super) struct Accounts {
     /// True if the input has an ACL file. The new cluster then needs ACL, even if no account can be imported.
@@ -114,6 +115,8 @@ impl Accounts {
 }
 
 impl Account {
+    /// Reads one entry of `accounts`, and warns about what cannot be imported. Returns `None` if the entry is not a
+    /// mapping or has no `accessKey`.
     fn read(item: Item, warnings: &mut Warnings) -> Option<Self> {
         let location = item.location.clone();
         let mut fields = MappingReader::open(item, "accounts", warnings)?;

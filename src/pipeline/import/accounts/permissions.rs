@@ -12,8 +12,11 @@ use crate::pipeline::import::warnings::first_word;
 
 /// A bit set of the actions `PUB` and `SUB`.
 pub(super) type Actions = u8;
+/// The empty set of actions: the account may neither publish nor subscribe.
 pub(super) const DENY: Actions = 0;
+/// The permission to publish messages.
 pub(super) const PUB: Actions = 1;
+/// The permission to subscribe, that is, to consume messages.
 pub(super) const SUB: Actions = 2;
 pub(super) const PUB_SUB: Actions = PUB | SUB;
 
@@ -113,8 +116,10 @@ impl ResourcePermissions {
         self.by_name.values().fold(self.default, |actions, by_name| actions & by_name)
     }
 
+    /// Returns the permissions that every definition of an account grants.
     fn intersect<'a>(definitions: impl ExactSizeIterator<Item = &'a Self>) -> Self {
         let (total, mut default) = (definitions.len(), PUB_SUB);
+        // For each resource: the actions that all its rules allow, and the number of definitions with a rule for it.
         let mut by_name: BTreeMap<&str, (Actions, usize)> = BTreeMap::new();
         for resources in definitions {
             default &= resources.default;

@@ -48,12 +48,16 @@ impl<'a> RuleConverter<'a> {
         Self { kinds, bytes_left: MAX_ADDED_RULE_BYTES }
     }
 
-    /// Returns the rules of an account.
+    /// Returns the `rules` of an account for the values.
+    /// The values cannot express a named rule that allows less than the default permission. In that case, each other
+    /// imported resource gets its own rule, if those rules fit `bytes_left`. Otherwise the default is narrowed. Both
+    /// outcomes cause a warning.
     pub(super) fn convert(&mut self, account: &str, permissions: &Permissions, warnings: &mut Warnings) -> Vec<Value> {
-        let both = || self.kinds.iter().zip([&permissions.topics, &permissions.groups]);
-        let mut rules: Vec<Value> =
-            both().filter_map(|(kind, resources)| kind.build_rule("*", resources.allowed_everywhere())).collect();
-        for (kind, resources) in both() {
+        let kinds_with_permissions = || self.kinds.iter().zip([&permissions.topics, &permissions.groups]);
+        let mut rules: Vec<Value> = kinds_with_permissions()
+            .filter_map(|(kind, resources)| kind.build_rule("*", resources.allowed_everywhere()))
+            .collect();
+        for (kind, resources) in kinds_with_permissions() {
             rules.extend(kind.convert_named_rules(account, resources, warnings));
             let is_restriction =
                 |(_, actions): &(&String, &Actions)| kind.grants_more_than(resources.default, **actions);

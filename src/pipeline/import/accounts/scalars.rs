@@ -21,6 +21,7 @@ fn consists_of(text: &str, chars: &str) -> bool {
     !text.is_empty() && text.chars().all(|ch| chars.contains(ch))
 }
 
+/// Returns true if YAML 1.1 may read the text as a number: hexadecimal, binary, octal, decimal, base 60 or float.
 fn is_number(text: &str) -> bool {
     let text = text.strip_prefix(['-', '+']).unwrap_or(text);
     if let Some(digits) = text.strip_prefix("0x") {
@@ -35,6 +36,7 @@ fn is_number(text: &str) -> bool {
         && consists_of(exponent.strip_prefix(['-', '+']).unwrap_or(exponent), "0123456789")
 }
 
+/// Returns true if the text starts like a YAML 1.1 timestamp, such as `2024-1-31`.
 fn is_date(text: &str) -> bool {
     let date = text.split(['T', 't', ' ']).next().unwrap_or_default();
     let lengths: Vec<usize> = date.split('-').map(str::len).collect();

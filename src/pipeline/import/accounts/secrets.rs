@@ -11,6 +11,7 @@ const MAX_PASSWORD_BYTES: usize = 64;
 /// account name and a number.
 const MAX_RELEASE_NAME_BYTES: usize = 170;
 
+/// Builds the Secret manifests for imported accounts. Each Secret name is unique, and starts with the release name.
 pub(super) struct Secrets<'a> {
     release: &'a str,
     manifests: Vec<String>,

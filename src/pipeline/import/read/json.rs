@@ -18,6 +18,7 @@ pub(super) fn parse_objects(text: &str, location: FileLine) -> Option<Vec<(Item,
     parser.rest.is_empty().then_some(objects)
 }
 
+/// A parser for RocketMQ's JSON dialect. `rest` is the unparsed input, and `location` is the line where it starts.
 struct JsonParser<'a> {
     rest: &'a str,
     location: FileLine,
@@ -43,6 +44,7 @@ impl<'a> JsonParser<'a> {
         }
     }
 
+    /// Consumes the next character if it is `delimiter`. Returns `None` otherwise.
     fn consume_delimiter(&mut self, delimiter: char) -> Option<()> {
         self.peek().filter(|next| *next == delimiter)?;
         self.advance(1).map(drop)
@@ -86,6 +88,7 @@ impl<'a> JsonParser<'a> {
         self.advance(strings.byte_offset()).map(|_| text)
     }
 
+    /// Consumes an unquoted key or scalar, such as `0`, `true` or `null`. Returns `None` if there is none.
     fn parse_bare_token(&mut self) -> Option<&'a str> {
         let length = self.rest.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || b"_.+-".contains(byte));
         self.advance(length.count()).filter(|word| !word.is_empty())

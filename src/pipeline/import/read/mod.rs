@@ -12,21 +12,21 @@ use crate::k8s::documents;
 pub(super) fn parse_documents(sources: &Sources, file: SourceId) -> Result<Vec<(Item, &str)>, Diagnostics> {
     let text = sources.text(file);
     let name = sources.get(file).map_or("", |source| source.name.as_str());
-    let (mut location, mut counted) = (FileLine { file: name.into(), line: 1 }, 0);
-    let mut all = Vec::new();
+    let (mut location, mut counted_offset) = (FileLine { file: name.into(), line: 1 }, 0);
+    let mut parsed = Vec::new();
     for document in documents::split(file, text)? {
         let (start, content) = (document.location().span.range().start, document.content());
-        location.line += text.get(counted..start).unwrap_or_default().matches('\n').count();
-        counted = start;
+        location.line += text.get(counted_offset..start).unwrap_or_default().matches('\n').count();
+        counted_offset = start;
         if let Some(objects) = json::parse_objects(content, location.clone()) {
-            all.extend(objects);
+            parsed.extend(objects);
             continue;
         }
         // Run `rmq`'s regular YAML parser first: it explains syntax errors, and limits nesting and aliases.
         document.read().map_err(|errors| without_passwords(&errors, content))?;
-        all.extend(yaml::parse_documents(content, &location).into_iter().map(|item| (item, content)));
+        parsed.extend(yaml::parse_documents(content, &location).into_iter().map(|item| (item, content)));
     }
-    Ok(all)
+    Ok(parsed)
 }
 
 /// Removes the input text from syntax errors, because that text may contain a password.
@@ -34,6 +34,7 @@ fn without_passwords(errors: &Diagnostics, text: &str) -> Diagnostics {
     let is_truncated = text.trim_start().starts_with('{') && !text.trim_end().ends_with('}');
     let explained = |error: &Diagnostic| {
         let mut error = error.clone().secret();
+        // A message about a YAML tag, such as `!!int`, quotes the value.
         if error.message.contains("`!!") {
             error = error.with_message(msg!("this value does not match its YAML tag"));
         }

@@ -28,6 +28,7 @@ pub(super) fn parse_documents(text: &str, start: &FileLine) -> Vec<Item> {
     builder.root.into_iter().collect()
 }
 
+/// Builds an `Item` tree from the events of the YAML parser.
 #[derive(Default)]
 struct TreeBuilder {
     /// The unfinished collections: anchor, location and children. A mapping's children alternate key and value.
@@ -80,6 +81,7 @@ impl TreeBuilder {
     }
 }
 
+/// Classifies a scalar by its YAML tag, or by its quoting if it has no tag. An unknown tag makes it opaque.
 fn resolve_scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Content {
     let Some((handle, suffix)) = tag.map(Tag::parts) else {
         return if style == ScalarStyle::Plain { Content::unquoted(text) } else { Content::Quoted(text.to_owned()) };
@@ -107,13 +109,13 @@ fn build_mapping(children: Vec<Item>) -> Content {
             }
         }
     }
-    let mut taken = BTreeSet::new();
-    let mut recorded = 0;
+    let mut defined_keys = BTreeSet::new();
+    let mut recorded_count = 0;
     for content in merged {
         let Content::Map(inherited) = content else { return Content::Opaque };
-        taken.extend(entries.iter().skip(recorded).map(|(key, _)| key.clone()));
-        recorded = entries.len();
-        entries.extend(inherited.into_iter().filter(|(key, _)| !taken.contains(key)));
+        defined_keys.extend(entries.iter().skip(recorded_count).map(|(key, _)| key.clone()));
+        recorded_count = entries.len();
+        entries.extend(inherited.into_iter().filter(|(key, _)| !defined_keys.contains(key)));
     }
     Content::Map(entries)
 }
