@@ -4,6 +4,8 @@
 
 use std::collections::BTreeSet;
 
+/// An `Iterator` extension that builds a `BTreeSet` by insertion. `collect` would add a copy of the sort code to the
+/// WebAssembly modules.
 pub(crate) trait CollectOrdered: Iterator + Sized {
     fn collect_set(self) -> BTreeSet<Self::Item>
     where

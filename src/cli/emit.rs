@@ -70,6 +70,7 @@ impl Session {
         diagnostics
     }
 
+    /// Formats diagnostics in the selected message format. `is_terminal` says whether the destination is a terminal.
     fn format(&self, diagnostics: &Diagnostics, is_terminal: bool) -> String {
         let language = io::language();
         let text = match self.format {
@@ -85,6 +86,7 @@ impl Session {
             }
             MessageFormat::Github => github::workflow_commands(&self.sources, diagnostics),
         };
+        // Input bytes that are not valid text were decoded to placeholders. Show them as the replacement character.
         text.replace(documents::is_byte_placeholder, "\u{fffd}")
     }
 

@@ -25,7 +25,9 @@ pages! {
 /// The lint reference in English and Chinese. Rules that check only manifests have a section here instead of a page.
 const LINT_PAGES: [&str; 2] = [include_str!("../../docs/lint.md"), include_str!("../../docs/zh/lint.md")];
 
-/// Returns the documentation of a code or rule name, or `None` if `name` is neither.
+/// Returns the documentation of a diagnostic code or lint rule name, or `None` if `name` is neither.
+///
+/// Uses the rule's own page, else its section in the lint reference, else the description in `diagnostic::code`.
 pub(crate) fn documentation(name: &str, language: Language) -> Option<String> {
     let code = lint::find_code(name)?;
     let (heading, number) = (code.to_string(), code.number);
@@ -49,8 +51,8 @@ pub(crate) fn documentation(name: &str, language: Language) -> Option<String> {
 /// Returns `[summary, full page]` for a rule. SARIF viewers display both.
 pub(crate) fn summary_and_page(code: &str, language: Language) -> [String; 2] {
     let page = documentation(code, language).unwrap_or_default();
-    let is_text = |line: &&str| !["#", "Severity: ", "级别："].iter().any(|start| line.starts_with(start));
-    let summary = page.lines().skip(1).filter(is_text).find(|line| !line.is_empty());
+    let is_body_line = |line: &&str| !["#", "Severity: ", "级别："].iter().any(|start| line.starts_with(start));
+    let summary = page.lines().skip(1).filter(is_body_line).find(|line| !line.is_empty());
     let summary = summary.and_then(|line| line.split(language.pick("Fix: ", "解决办法：")).next());
     [summary.unwrap_or(code).trim_end().to_owned(), page]
 }

@@ -104,8 +104,8 @@ fn port_test_command(host: &str, port: u32) -> String {
 
 /// Returns the rows for one endpoint: its main port, followed by the ports that other RocketMQ servers use.
 fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
-    let inside = |traffic: SourceAndPurpose, port: u32| Address::in_cluster(endpoint, traffic, port);
-    let (outside, main) = (endpoint.outside.as_ref(), inside(main_port_traffic(endpoint), endpoint.port));
+    let in_cluster_row = |traffic: SourceAndPurpose, port: u32| Address::in_cluster(endpoint, traffic, port);
+    let (outside, main) = (endpoint.outside.as_ref(), in_cluster_row(main_port_traffic(endpoint), endpoint.port));
     let mut rows = vec![match outside {
         Some(outside) => {
             // Clients reach a name server by its address, but a broker by the host that the broker advertises.
@@ -117,17 +117,18 @@ fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
     // On the host network, brokers reach each other only through node addresses.
     let is_on_host_network = access.external.is_on_host_network();
     rows.extend(endpoint.inner.iter().filter(|_| endpoint.role != Role::Proxy).map(|(listener, port)| {
-        let (traffic, is_outside) = match listener {
+        let (traffic, uses_external_address) = match listener {
             Listener::Vip => (TOPIC_SYNC_TRAFFIC, access.external.brokers_use_external_addresses()),
             Listener::Controller => (CONTROLLER_TRAFFIC, false),
             Listener::Replication => (REPLICATION_TRAFFIC, is_on_host_network),
             _ => (RAFT_TRAFFIC, is_on_host_network),
         };
         match outside {
-            Some(outside) if is_outside => {
-                Address { outside: None, ..inside(traffic, *port).with_external("", outside, *port) }
+            Some(outside) if uses_external_address => {
+                // The firewall must allow this port, but clients never use it, so the row has no client address.
+                Address { outside: None, ..in_cluster_row(traffic, *port).with_external("", outside, *port) }
             }
-            _ => inside(traffic, *port),
+            _ => in_cluster_row(traffic, *port),
         }
     }));
     rows

@@ -6,6 +6,7 @@ use crate::cluster::reach::{Access, Position, Reach, Verdict};
 use crate::diagnostic::Diagnostics;
 use crate::i18n::Localized;
 
+/// Every network location that a client can connect from, nearest to the brokers first.
 pub(crate) const CLIENT_POSITIONS: [Position; 4] =
     [Position::SameNamespace, Position::OtherNamespace, Position::OtherCluster, Position::Outside];
 
@@ -123,12 +124,12 @@ impl Obstacle {
             ObstacleEffect::Blocks => 3,
         };
         let (mut worse, lesser) = if rank(&other.effect) > rank(&self.effect) { (other, self) } else { (self, other) };
-        let is_same = worse.reason == lesser.reason && rank(&worse.effect) == rank(&lesser.effect);
+        let has_same_cause = worse.reason == lesser.reason && rank(&worse.effect) == rank(&lesser.effect);
         // Two different source restrictions are not intersected, so their combined effect is unknown.
         if matches!(worse.effect, ObstacleEffect::OnlyFrom(_)) && worse.effect != lesser.effect {
             worse.effect = ObstacleEffect::Unknown;
         }
-        for object in lesser.objects.into_iter().filter(|_| is_same) {
+        for object in lesser.objects.into_iter().filter(|_| has_same_cause) {
             if worse.objects.len() < MAX_LISTED_OBJECTS && !worse.objects.contains(&object) {
                 worse.objects.push(object);
             }
@@ -159,10 +160,12 @@ impl Connectivity {
         answer
     }
 
+    /// Returns whether a remoting client at `position` can connect directly to the name servers and brokers.
     pub(crate) fn answer_via_brokers(&self, position: Position) -> Answer {
         Answer::new(self.access.reach_brokers(position), self.obstacles_at(position).brokers.as_ref())
     }
 
+    /// Returns whether a gRPC client at `position` can connect to the proxies.
     pub(crate) fn answer_via_grpc(&self, position: Position) -> Answer {
         Answer::new(self.access.reach_by_grpc(position), self.obstacles_at(position).grpc.as_ref())
     }
@@ -194,6 +197,7 @@ impl Answer {
             _ => reach.is_unsure = true,
         }
         (reach.reason, reach.reason_zh) = (reason.text.0, reason.text.1);
+        // The obstacle's remedy, if it has one, replaces the original remedy, which then becomes the extra note.
         answer.extra_note = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| Localized(english, chinese));
         if let Some(Localized(english, chinese)) = reason.remedy.or_else(|| answer.extra_note.take()) {
             (reach.remedy, reach.remedy_zh) = (Some(english), Some(chinese));

@@ -68,12 +68,12 @@ pub enum Form {
 ///
 /// RMQ029 if there is no name to resolve; RMQ030 if a node's address is a host name.
 pub fn lines(access: &Access, os: Os, form: Form) -> Result<String, Diagnostics> {
-    let mut head = vec![format!("{}, for {}", title_comment(&access.release), os.path())];
-    head.extend(os.flush_command().map(|command| format!("# flush the DNS cache: {command}")));
-    head.extend(records_with_addresses(access)?.iter().map(format_entry));
+    let mut content = vec![format!("{}, for {}", title_comment(&access.release), os.path())];
+    content.extend(os.flush_command().map(|command| format!("# flush the DNS cache: {command}")));
+    content.extend(records_with_addresses(access)?.iter().map(format_entry));
     Ok(match form {
-        Form::Lines => head.iter().flat_map(|line| [line, os.line_end()]).collect(),
-        Form::Block => Markers::new(&access.release).around(&head, "", os.line_end()),
+        Form::Lines => content.iter().flat_map(|line| [line, os.line_end()]).collect(),
+        Form::Block => Markers::new(&access.release).around(&content, "", os.line_end()),
     })
 }
 
@@ -158,6 +158,7 @@ fn find_conflict(records: &[(Ipv4Addr, Record)], line: &str, start: usize, file:
 }
 
 fn conflict_error(record: &Record, address: &str, expected: Ipv4Addr, location: Location) -> Diagnostic {
+    // The field may be arbitrary text. Quote at most 45 characters, the length of the longest IPv6 address.
     let excerpt: String = address.chars().take(45).collect();
     let message = msg!("this hosts entry maps `{}` to {} instead of {}", record.name, excerpt.escape_debug(), expected);
     Diagnostic::error(code::NAME_TAKEN, message)

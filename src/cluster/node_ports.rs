@@ -17,6 +17,7 @@ pub(crate) struct NodePort {
     pub(crate) formula: Message,
 }
 
+/// Returns the node ports of the name servers, brokers, proxies and RocketMQ Dashboard, in that order.
 pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
     let (release, brokers) = (&cluster.release.name, &cluster.brokers);
     let mut ports = Vec::new();

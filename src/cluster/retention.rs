@@ -46,6 +46,8 @@ pub(crate) struct Retention {
 }
 
 impl Retention {
+    /// Reads the settings from the user's broker.conf entries. Unset keys take RocketMQ's defaults: 72 hours and 85%
+    /// disk usage. RocketMQ clamps the latter to 30–85%. The batch size defaults to a tenth of the volume.
     pub(crate) fn new(cluster: &Cluster) -> Self {
         let (brokers, persistence) = (&cluster.brokers, &cluster.brokers.persistence);
         let number = |key| brokers.config_number(key).map(u64::from);
@@ -78,6 +80,7 @@ impl Retention {
         (self.volume_bytes / 100 * self.limit_percent).saturating_sub(STORE_OVERHEAD_BYTES)
     }
 
+    /// Returns the size of the commit log files that one deletion removes.
     pub(crate) fn batch_bytes(self) -> u64 {
         self.batch_files.saturating_mul(self.file_bytes)
     }
@@ -104,15 +107,18 @@ impl Retention {
     ///
     /// The messages of one retention period fill two thirds of that volume, which leaves room for growth.
     pub(crate) fn recommended_gibibytes(self, bytes_per_second: u64) -> u64 {
-        let messages = u128::from(bytes_per_second) * u128::from(self.seconds());
-        let minimum = messages + u128::from(self.file_bytes + STORE_OVERHEAD_BYTES);
-        let at_default_limit = (messages * 3 / 2).max(minimum * 5 / 4).max(u128::from(self.file_bytes) * 3);
+        let retained_bytes = u128::from(bytes_per_second) * u128::from(self.seconds());
+        let minimum_bytes = retained_bytes + u128::from(self.file_bytes + STORE_OVERHEAD_BYTES);
+        // Size for the default disk usage limit of 85%: 50% above the messages, 25% above the minimum, and at least
+        // three commit log files. Then scale the size to the configured limit.
+        let at_default_limit = (retained_bytes * 3 / 2).max(minimum_bytes * 5 / 4).max(u128::from(self.file_bytes) * 3);
         let gibibytes = (at_default_limit * 85 / u128::from(self.limit_percent)).div_ceil(1 << 30);
         let gibibytes = u64::try_from(gibibytes).unwrap_or(u64::MAX);
         let step = two_digit_step(gibibytes);
         gibibytes.div_ceil(step).saturating_mul(step)
     }
 
+    /// Returns the configured retention period, in seconds.
     pub(crate) fn seconds(self) -> u64 {
         self.hours * 3600
     }
@@ -124,7 +130,7 @@ fn two_digit_step(number: u64) -> u64 {
 }
 
 impl Cluster {
-    /// Returns `traffic.size`, in bytes.
+    /// Returns the size of one message body in bytes: `traffic.size`, which defaults to 1 KiB.
     pub(crate) fn message_bytes(&self) -> u64 {
         self.brokers.persistence.traffic.as_ref().map_or(1024, |traffic| traffic.size.units())
     }
@@ -168,6 +174,7 @@ mod tests {
 
     const GIB: u64 = 1 << 30;
 
+    /// Returns RocketMQ's default retention settings for a volume of this size and this deletion batch size.
     fn retention(volume_gibibytes: u64, batch_files: u64) -> Retention {
         Retention {
             volume_bytes: volume_gibibytes * GIB,
@@ -182,6 +189,8 @@ mod tests {
 
     #[test]
     fn a_larger_batch_shortens_the_retention() {
+        // 1000 messages of 1 KiB per second, plus overhead, fill a 20 GiB volume to its limit in about 240 minutes.
+        // Each deleted 1 GiB file removes about 14 minutes of messages.
         let minutes = |batch_files| retention(20, batch_files).shortened_seconds(1_255_000).map(|seconds| seconds / 60);
         assert_eq!([minutes(2), minutes(10), minutes(20)], [Some(213), Some(98), Some(0)]);
     }

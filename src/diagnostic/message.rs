@@ -62,6 +62,7 @@ impl Message {
         Self::new(SUGGESTION_TEMPLATE, vec![MessageArg::Text(name.to_owned())])
     }
 
+    /// Returns true for a "did you mean" message from [`Self::suggestion`].
     pub(crate) fn is_suggestion(&self) -> bool {
         self.template == Some(SUGGESTION_TEMPLATE)
     }
@@ -163,14 +164,14 @@ pub struct ArgWrapper<T>(pub T);
 /// Converts a `msg!` argument that is itself a `Message`.
 #[doc(hidden)]
 pub trait MessageToArg {
-    /// Returns the argument as a nested message.
+    /// Returns the argument that fills one `{}` placeholder (a "gap"), as a nested message.
     fn gap(&self) -> MessageArg;
 }
 
 /// Converts a `msg!` argument that implements `Display`.
 #[doc(hidden)]
 pub trait DisplayToArg {
-    /// Returns the argument as formatted text.
+    /// Returns the argument that fills one `{}` placeholder (a "gap"), as formatted text.
     fn gap(&self) -> MessageArg;
 }
 

@@ -4,6 +4,7 @@
 ///
 /// A case change counts as half an edit, and a transposition as one. At most a third of the word may differ.
 pub fn nearest<'a>(name: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+    // The limit is in half edits: a third of the characters, but at least one edit and at most four.
     let limit = (name.chars().count() * 2 / 3).clamp(2, 8);
     candidates
         .into_iter()
@@ -16,6 +17,7 @@ pub fn nearest<'a>(name: &str, candidates: impl IntoIterator<Item = &'a str>) ->
 /// Returns the edit distance (optimal string alignment) in half edits. A case change costs 1, and other edits cost 2.
 fn edit_distance(a: &str, b: &str) -> usize {
     let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
+    // `nearest` accepts at most four edits, so skip the calculation if the lengths differ by more.
     if a.len().abs_diff(b.len()) > 4 {
         return usize::MAX;
     }
@@ -40,6 +42,7 @@ fn edit_distance(a: &str, b: &str) -> usize {
     rows[a.len()][b.len()]
 }
 
+/// Returns the cost of replacing `a` with `b`, in half edits.
 fn substitution_cost(a: char, b: char) -> usize {
     match a == b {
         true => 0,

@@ -54,6 +54,7 @@ impl Subcommand {
         subcommands: &[],
     };
 
+    /// Returns the nested subcommand with this name.
     pub(crate) fn find(&self, name: &str) -> Option<&'static Self> {
         self.subcommands.iter().copied().find(|command| command.name == name)
     }

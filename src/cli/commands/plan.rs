@@ -36,7 +36,7 @@ fn define(command: Command) -> Command {
     let input_arg = |name: &'static str, value_name: &'static str, help: &'static str| {
         paths::mark_input_file(Arg::new(name).value_name(value_name).required(true).help(help))
     };
-    let fail = "Exit with code 1 if any effect has this severity or higher";
+    let fail_on_help = "Exit with code 1 if any effect has this severity or higher";
     let levels = Severity::ALL.iter().map(|level| PossibleValue::new(flag_value(*level)).alias(level.as_str()));
     command.args([
         input_arg("old", "OLD", "Current state of the cluster: values or manifests, or - for stdin"),
@@ -44,7 +44,7 @@ fn define(command: Command) -> Command {
         flags::option("name", "NAME", "Name of the cluster, if it is not set in the values"),
         flags::option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
         flags::output_format("FORMAT", &["text", "markdown", "json"], "Output format"),
-        flags::option("fail-on", "SEVERITY", fail).value_parser(PossibleValuesParser::new(levels)),
+        flags::option("fail-on", "SEVERITY", fail_on_help).value_parser(PossibleValuesParser::new(levels)),
         flags::switch("fail-on-unknown", "Exit with code 1 if any change could not be assessed"),
     ])
 }
@@ -61,14 +61,16 @@ fn flag_value(severity: Severity) -> &'static str {
     }
 }
 
+/// Parses a `--fail-on` value: either the name from `flag_value` or the name in the JSON output.
 fn parse_severity(name: &str) -> Option<Severity> {
     Severity::ALL.iter().copied().find(|level| flag_value(*level) == name).or_else(|| Severity::parse(name))
 }
 
+/// Returns a usage error if both inputs are `-`, because stdin can be read only once.
 fn validate(matches: &ArgMatches) -> Option<Message> {
     let files = ["old", "new"].map(|name| matches.get_one::<PathBuf>(name));
-    let are_both = files.iter().all(|path| path.is_some_and(|path| inputs::is_stdin(path)));
-    are_both.then(|| "only one of OLD and NEW can be read from stdin".into())
+    let are_both_stdin = files.iter().all(|path| path.is_some_and(|path| inputs::is_stdin(path)));
+    are_both_stdin.then(|| "only one of OLD and NEW can be read from stdin".into())
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
@@ -78,14 +80,14 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     };
     let (old, new) = (read("old")?, read("new")?);
     session.inputs = vec![old.clone(), new.clone()];
-    for side in session.inputs.chunks(1) {
-        inputs::warn_if_all_empty(session, side);
+    for one_input in session.inputs.chunks(1) {
+        inputs::warn_if_all_empty(session, one_input);
     }
     let release = inputs::requested_release(matches, session);
     let assessment = session.report_to_result(pipeline::assess(&session.sources, &old, &new, &release))?;
-    let (plan, limit) = (&assessment.plan, string_arg(matches, "fail-on").and_then(parse_severity));
-    session.has_failing_findings = limit
-        .is_some_and(|limit| plan.effects.iter().any(|effect| effect.severity >= limit))
+    let (plan, fail_on) = (&assessment.plan, string_arg(matches, "fail-on").and_then(parse_severity));
+    session.has_failing_findings = fail_on
+        .is_some_and(|threshold| plan.effects.iter().any(|effect| effect.severity >= threshold))
         || (matches.get_flag("fail-on-unknown") && !plan.unknown.is_empty());
     io::write_stdout(&match string_arg(matches, "output") {
         Some("json") => output::assessment::json(&assessment),

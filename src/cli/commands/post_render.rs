@@ -51,6 +51,7 @@ fn define(command: Command) -> Command {
     ])
 }
 
+/// Post-renders the input and prints the manifests. Input that needs no change is copied to stdout byte for byte.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let (name, bytes, config_file) = match read_input_and_config(matches, session) {
         Ok(read) => read,
@@ -67,8 +68,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
     // Input without Kubernetes objects is probably another tool's error message. Decode such input leniently, so that
     // it can be shown.
-    let is_message = documents::is_without_objects(&documents::searchable(&bytes));
-    let decode = if is_message { documents::decode_any } else { documents::decode };
+    let has_no_objects = documents::is_without_objects(&documents::searchable(&bytes));
+    let decode = if has_no_objects { documents::decode_any } else { documents::decode };
     let (text, encoding) = match decode(&name, bytes) {
         Ok(read) => read,
         Err(diagnostics) => return write_report_and_fail(matches, session, diagnostics),
@@ -80,10 +81,12 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     if !result.diagnostics.is_empty() {
         session.inputs = pipeline::cluster_documents(&session.sources, manifests);
     }
-    let list = results::resource_list(&session.sources, manifests, &result);
-    let result = match (session.report_to_result(result), list) {
-        (result, Some(list)) => {
-            io::write_stdout_encoded(encoding, [list.as_str()])?;
+    // If the input is a KRM function `ResourceList`, the output is one too. It is printed even on failure, because it
+    // carries the findings.
+    let resource_list = results::resource_list(&session.sources, manifests, &result);
+    let result = match (session.report_to_result(result), resource_list) {
+        (result, Some(resource_list)) => {
+            io::write_stdout_encoded(encoding, [resource_list.as_str()])?;
             result?
         }
         (result, None) => {
@@ -101,6 +104,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
 /// Prints how many workloads were hardened, unless the report itself goes to stderr.
 fn print_summary(matches: &ArgMatches, session: &Session, result: &PostRendered) {
     let path = report_path(matches);
+    // `is_stdin` tests for the path `-`, which means stderr for the report.
     if !path.as_deref().is_some_and(inputs::is_stdin) {
         session.print_summary(&report::summary::hardening_summary(
             result,
@@ -151,6 +155,7 @@ fn try_pass_through(
     Some((pipeline::try_pass_through(bytes, &config)?, config.harden))
 }
 
+/// Enables the settings that `--harden` and `--allow-empty` request, in addition to those of the config file.
 fn apply_flags(config: Config, matches: &ArgMatches) -> Config {
     Config {
         harden: config.harden || matches.get_flag("harden"),
@@ -186,6 +191,7 @@ fn write_report(matches: &ArgMatches, session: &Session, result: &PostRenderRepo
         Some("json") => report::json(&session.sources, result),
         _ => report::text_in(&session.sources, result, language::translator()),
     };
+    // `is_stdin` tests for the path `-`, which means stderr for the report.
     if inputs::is_stdin(&path) {
         io::write_stderr(&report);
         return Ok(());

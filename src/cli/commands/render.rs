@@ -48,14 +48,15 @@ fn define(command: Command) -> Command {
     ])
 }
 
+/// Returns a usage error if `--output-dir` or `--show-values` is combined with an incompatible output flag.
 fn validate(matches: &ArgMatches) -> Option<Message> {
     let format = string_arg(matches, "output").unwrap_or("yaml");
     if matches.contains_id("output-dir") && format != "yaml" {
         return Some(msg!("`--output-dir` writes YAML; it cannot be used with `-o {}`", format));
     }
-    let others = [("output-dir", "--output-dir"), ("only", "--only")];
-    let other = others.into_iter().find(|(name, _)| matches.contains_id(name)).map(|(_, flag)| flag);
-    let flag = other.or((format != "yaml").then_some("-o"))?;
+    let manifest_flags = [("output-dir", "--output-dir"), ("only", "--only")];
+    let given_flag = manifest_flags.into_iter().find(|(name, _)| matches.contains_id(name)).map(|(_, flag)| flag);
+    let flag = given_flag.or((format != "yaml").then_some("-o"))?;
     matches
         .get_flag("show-values")
         .then(|| msg!("`--show-values` prints no manifests; it cannot be used with `{}`", flag))

@@ -29,6 +29,7 @@ Exit codes: 0 producers can still send and no acknowledged message is lost; 1 pr
     ..Subcommand::EMPTY
 };
 
+/// Adds the input flags, and the flags that select the failure to assess.
 fn define(command: Command) -> Command {
     let without = "Comma-separated zones, nodes or Pods that are assumed to fail; default: any one node";
     let output = flags::output_format("FORMAT", &["text", "json"], "Output format");
@@ -41,6 +42,7 @@ fn define(command: Command) -> Command {
 fn load_inputs(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let mut remaining_args = matches.clone();
     let files: Vec<PathBuf> = remaining_args.remove_many("values").into_iter().flatten().collect();
+    // Stdin can be read only once. Let `load_values` handle a repeated `-f -`.
     if files.iter().filter(|path| inputs::is_stdin(path)).count() > 1 {
         return inputs::load_values(matches, session);
     }
@@ -62,6 +64,8 @@ fn split_names(lists: &[String]) -> Vec<String> {
     if names.is_empty() { lists.to_vec() } else { names }
 }
 
+/// Assesses the failure that `--without` names, or else the default failures. The first assessment determines the exit
+/// code and the JSON output.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     load_inputs(matches, session)?;
     let names = split_names(&string_args(matches, "without"));
@@ -73,13 +77,13 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         let report = pipeline::assessments(&session.sources, &session.inputs, &release, &failures);
         report.map(|assessments| failures.into_iter().zip(assessments).collect())
     };
-    let all = session.report_to_result(report)?;
-    let verdict = all.first().map(|(_, assessment)| assessment);
-    session.has_failing_findings = !verdict.is_some_and(|verdict| verdict.outcome().is_survived());
+    let assessed_failures = session.report_to_result(report)?;
+    let first_assessment = assessed_failures.first().map(|(_, assessment)| assessment);
+    session.has_failing_findings = !first_assessment.is_some_and(|assessment| assessment.outcome().is_survived());
     if string_arg(matches, "output") == Some("json") {
-        return io::write_stdout(&verdict.map(output::survival::report_json).unwrap_or_default());
+        return io::write_stdout(&first_assessment.map(output::survival::report_json).unwrap_or_default());
     }
-    let answers: Vec<_> = all.iter().map(|(failure, assessment)| (failure, assessment)).collect();
+    let answers: Vec<_> = assessed_failures.iter().map(|(failure, assessment)| (failure, assessment)).collect();
     io::write_stdout(&output::survival::report(&answers, io::language()))
 }
 

@@ -34,6 +34,7 @@ fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
     })
 }
 
+/// The output of `rmq version`: its own version, the supported RocketMQ versions, and `native` or `webassembly`.
 #[derive(Serialize)]
 struct VersionInfo {
     rmq: &'static str,

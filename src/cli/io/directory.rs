@@ -44,8 +44,8 @@ fn check_and_write_files(
     files.iter().try_for_each(check)?;
     temp_file::remove_stale(directory);
     let temp_files = files.iter().map(|file| {
-        let named = |error| file_write_error(&directory.join(&file.name), &error);
-        TempFile::write(directory, &file.text).map(|temp_file| (file, temp_file)).map_err(named)
+        let write_error = |error| file_write_error(&directory.join(&file.name), &error);
+        TempFile::write(directory, &file.text).map(|temp_file| (file, temp_file)).map_err(write_error)
     });
     persist_all(directory, temp_files.collect::<Result<_, _>>()?)
 }

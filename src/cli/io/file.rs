@@ -34,6 +34,7 @@ fn create_new(path: &Path, options: &mut OpenOptions) -> Result<File, Diagnostic
 /// Writes a file that must not exist yet. A failure leaves no file behind.
 pub(crate) fn write_new_file(path: &Path, text: &str) -> Result<(), Diagnostics> {
     let temp_file = write_temp(path, text).map_err(|error| file_write_error(path, &error))?;
+    // Reserve the name with an empty file, because the rename below would overwrite an existing file.
     create_new(path, &mut OpenOptions::new())?;
     replace_with(temp_file, path, text).map_err(|error| file_write_error(path, &error))
 }
@@ -58,12 +59,14 @@ pub(crate) fn overwrite_file(path: &Path, text: &str) -> Result<(), Diagnostics>
         _ => match write_temp(path, text) {
             Ok(temp_file) => replace_with(temp_file, path, text),
             Err(error) if is_out_of_space(&error) => Err(error),
+            // The directory may be read-only although the file is writable.
             Err(_) => write_in_place(path, text),
         },
     };
     written.map_err(|error| file_write_error(path, &error))
 }
 
+/// Writes `text` to a temporary file in the directory of `path`, after removing stale temporary files there.
 fn write_temp<'a>(path: &Path, text: &'a str) -> io::Result<TempFile<'a>> {
     let directory = atomic_write::parent_dir(path);
     temp_file::remove_stale(directory);

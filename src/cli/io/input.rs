@@ -98,15 +98,15 @@ fn read_path(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>), Dia
     read_limited(name, file, metadata.map_or(0, |metadata| metadata.len()), limits)
 }
 
-/// Reads `input` up to the size limit, and returns `name` with the bytes. `size` only sets the buffer's capacity.
+/// Reads `input` up to the size limit, and returns `name` with the bytes. `size_hint` only sets the buffer's capacity.
 fn read_limited(
     name: String,
     input: impl Read,
-    size: u64,
+    size_hint: u64,
     limits: &InputLimits,
 ) -> Result<(String, Vec<u8>), Diagnostics> {
     // Reserve one extra byte, so that `read_to_end` can detect EOF without growing the buffer.
-    let mut bytes = Vec::with_capacity(usize::try_from(size.min(limits.max_bytes) + 1).unwrap_or(0));
+    let mut bytes = Vec::with_capacity(usize::try_from(size_hint.min(limits.max_bytes) + 1).unwrap_or(0));
     input.take(limits.max_bytes + 1).read_to_end(&mut bytes).map_err(|error| file_read_error(&name, &error))?;
     if bytes.len() as u64 > limits.max_bytes {
         let message = msg!("`{}` is larger than {} MiB", name, limits.max_bytes >> 20);
@@ -115,6 +115,8 @@ fn read_limited(
     Ok((name, bytes))
 }
 
+/// Returns the error for a failed read. If the WebAssembly host has no file system, the error gives that reason
+/// instead.
 fn file_read_error(name: &str, error: &io::Error) -> Diagnostics {
     if let Some(messages) = no_file_access_for(name) {
         return io_error(msg!("cannot read `{}`: {}", name, messages.reason), messages.read);

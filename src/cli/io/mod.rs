@@ -125,6 +125,7 @@ pub(crate) fn write_stdout_bytes(bytes: &[u8]) -> Result<(), Diagnostics> {
     write_all([bytes.into()])
 }
 
+/// Writes the chunks to stdout and flushes it. A closed stdout is an error, but a broken pipe is not.
 fn write_all<'a>(chunks: impl IntoIterator<Item = Cow<'a, [u8]>>) -> Result<(), Diagnostics> {
     if is_closed(Stream::Stdout) {
         let help = "remove `>&-`; to discard the output, use `> /dev/null`";
@@ -168,6 +169,7 @@ fn io_error(message: impl Into<Message>, help: &str) -> Diagnostics {
 const ELOOP: i32 = match () {
     () if cfg!(target_os = "linux") => 40,
     () if cfg!(target_os = "wasi") => 32,
+    // macOS and the BSDs.
     () => 62,
 };
 
@@ -192,6 +194,7 @@ fn describe_io_error(error: &io::Error) -> String {
     }
 }
 
+/// Returns the help text for an I/O error on the file `name`.
 fn io_error_help(name: &str, error: &io::Error) -> String {
     #[cfg(target_os = "wasi")]
     if sandbox::is_outside_sandbox(error) {

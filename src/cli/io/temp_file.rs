@@ -22,6 +22,7 @@ pub(super) struct TempFile<'a> {
 }
 
 impl<'a> TempFile<'a> {
+    /// Creates a hidden file with a random name in `directory`, and writes `text` to it.
     pub(super) fn write(directory: &Path, text: &'a str) -> io::Result<Self> {
         // Use a random name. If names were predictable, two processes could use the same name, and one could rename the
         // other's file.
@@ -33,6 +34,8 @@ impl<'a> TempFile<'a> {
     }
 
     /// Moves the file to `target` with `rename`, which is `fs::rename` or an equivalent.
+    ///
+    /// If another process deleted the temporary file, writes it again and retries.
     pub(super) fn persist(mut self, target: &Path, rename: impl Fn(&Path, &Path) -> io::Result<()>) -> io::Result<()> {
         for _ in 1..MAX_RENAME_ATTEMPTS {
             match rename(&self.path, target) {

@@ -8,6 +8,7 @@ use crate::diagnostic::{Diagnostics, msg};
 
 use super::{describe_io_error, io_error};
 
+/// The extensions of the files that `rmq lint` checks when it searches a directory.
 const SEARCHED_EXTENSIONS: [&str; 5] = ["yaml", "yml", "json", "conf", "properties"];
 /// Directories that build tools and package managers generate.
 const GENERATED_DIRECTORIES: [&str; 3] = ["node_modules", "target", "vendor"];
@@ -123,6 +124,7 @@ impl DirectoryListing {
             Ok(target) if target.is_dir() && is_excluded => self.excluded_dirs.push(path),
             Ok(target) if target.is_dir() && file_type.is_symlink() => directory_links.push(path),
             Ok(target) if target.is_dir() => return Some(path),
+            // Report a broken link if its name suggests a file to lint or a directory to search.
             Err(error) if is_candidate || !is_excluded && path.extension().is_none() => {
                 self.failed_links.push((path, describe_io_error(&error)));
             }
@@ -136,6 +138,8 @@ impl DirectoryListing {
         None
     }
 
+    /// Adds the listing of a linked directory. Its `files` list is ignored, because all its files are in
+    /// `linked_files`.
     fn extend(&mut self, other: Self) {
         self.linked_files.extend(other.linked_files);
         self.other_extensions.extend(other.other_extensions);

@@ -117,7 +117,7 @@ enum FileSource {
     Template(&'static str, &'static str),
 }
 
-/// The default topic and consumer group of a program.
+/// The topic of a sample client, if the values declare no suitable topic.
 const DEFAULT_TOPIC: &str = "my-topic";
 const DEFAULT_CONSUMER_GROUP: &str = "my-group";
 
@@ -202,6 +202,7 @@ pub fn topic_command(access: &Access, topic: &str) -> Option<String> {
     Some(format!("kubectl -n {namespace} exec deploy/{toolbox} -- sh mqadmin updateTopic -c {cluster_name} -t {topic}"))
 }
 
+/// Returns the error for a client library that cannot connect, with the `--lang` values that can.
 fn unreachable_error(access: &Access, language: &Language, reach: &Reach) -> Diagnostics {
     let position = reach.position;
     let message = msg!("a `{}` client cannot connect from {}: {}", language.word, position.as_str(), reach.reason);
@@ -232,6 +233,7 @@ fn tls_unsupported_error(access: &Access, language: &Language) -> Diagnostics {
     access.external.advertise.error(code::OUT_OF_REACH, message).help(help).into()
 }
 
+/// Returns the lines of the comment at the top of a sample client: how to run it, and what to set up first.
 fn header_comment(access: &Access, language: &Language, reach: &Reach) -> Vec<String> {
     let release = &access.release;
     let location = match reach.position {

@@ -26,8 +26,10 @@ pub(super) struct Context {
     pub(super) advice: Vec<String>,
 }
 
+/// The instruction limit (minijinja "fuel") for rendering one template. It stops a runaway loop.
 const MAX_TEMPLATE_INSTRUCTIONS: u64 = 1_000_000;
 
+/// Renders the Jinja template `text`. `name` is its file name, for the error message.
 pub(super) fn render(name: &str, text: &str, context: &Context) -> Result<String, Diagnostics> {
     let mut environment = Environment::empty();
     environment.set_undefined_behavior(UndefinedBehavior::Strict);

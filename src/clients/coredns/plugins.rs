@@ -66,7 +66,7 @@ pub fn option(plugin: &str, name: &str) -> Option<Diagnostic> {
 /// `qualified_name` is the key to look up in `REMOVED_FEATURES`. `subject` names the plugin or option in the message.
 fn check_name(name: &str, qualified_name: &str, subject: &Message, known_names: &str) -> Option<Diagnostic> {
     let known_names = || known_names.split(' ');
-    if known_names().any(|known_names| known_names == name) {
+    if known_names().any(|known| known == name) {
         return None;
     }
     if let Some((_, since, help)) = REMOVED_FEATURES.iter().find(|(removed, ..)| *removed == qualified_name) {

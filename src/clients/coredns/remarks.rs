@@ -64,8 +64,8 @@ fn check_domain(access: &Access, strategy: Strategy) -> Option<Diagnostic> {
         let help = "use a more specific domain, or another strategy";
         return Some(domain.error(code::SERVICES_SHADOWED, message).help(help));
     }
-    let last = domain.rsplit('.').next().unwrap_or_default();
-    if last.eq_ignore_ascii_case("local") {
+    let top_level_domain = domain.rsplit('.').next().unwrap_or_default();
+    if top_level_domain.eq_ignore_ascii_case("local") {
         let message = msg!(
             "`{}` ends in `.local`, which many hosts resolve with multicast DNS (mDNS) instead of a DNS server",
             **domain
@@ -92,6 +92,7 @@ fn is_within_domain(domain: &str, parent: &str) -> bool {
     domain.strip_suffix(&parent).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
 }
 
+/// Returns the info finding for an empty `external.domain`: a Service can shadow an advertised name without a domain.
 fn no_domain_info(access: &Access) -> Diagnostic {
     let message = "single-label names resolve in the client's namespace first: a Service with the same name there \
          takes precedence";

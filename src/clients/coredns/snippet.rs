@@ -5,7 +5,7 @@ use crate::cluster::reach::Access;
 use crate::diagnostic::Diagnostics;
 use crate::i18n::{Language, Localized};
 
-// Instructions on where to paste the lines of each strategy.
+/// Where to paste the lines of the `hosts` strategy.
 const HOSTS_INSTRUCTIONS: Localized = Localized(
     "Add this to the default server block, `.:53 {`. A server block can have only one hosts block:\nif it already has \
      one, add the entries there (`rmq coredns merge` does this).",
@@ -73,9 +73,11 @@ pub fn snippet_with_comments(
         Strategy::Zone => ZONE_INSTRUCTIONS,
         Strategy::Rewrite => REWRITE_INSTRUCTIONS,
     };
-    let name_server = records(access)?.first().map(|record| record.service_port.to_string()).unwrap_or_default();
-    let comments =
-        format_as_comments(&[title_comment(&access.release, language), instructions.format(language, &[&name_server])]);
+    let name_server_port = records(access)?.first().map(|record| record.service_port.to_string()).unwrap_or_default();
+    let comments = format_as_comments(&[
+        title_comment(&access.release, language),
+        instructions.format(language, &[&name_server_port]),
+    ]);
     Ok(lines.iter().fold(comments, |text, line| text + line + "\n"))
 }
 
@@ -111,6 +113,7 @@ pub(super) fn zones(access: &Access) -> Result<Vec<String>, Diagnostics> {
     Ok(if domain.is_empty() { names.collect() } else { vec![domain.value.clone()] })
 }
 
+/// Returns the lines of `header { body }`, with the body indented. `header` may contain line breaks.
 fn braced_block(header: &str, body: impl IntoIterator<Item = String>) -> Vec<String> {
     let body = body.into_iter().map(|line| format!("    {line}"));
     format!("{header} {{").split('\n').map(str::to_owned).chain(body).chain(["}".to_owned()]).collect()

@@ -75,7 +75,7 @@ fn name_server_pods(cluster: &Cluster) -> PodGroup {
 fn model_proxies(cluster: &Cluster, proxies: &crate::cluster::Proxies) -> Proxies {
     let address = proxies.entrance.as_ref().filter(|entrance| entrance.is_node).map(|entrance| &entrance.address);
     let mut nodes = cluster.nodes.iter().filter(|node| Some(&node.address.value) == address);
-    let entrance = nodes.next().filter(|_| nodes.next().is_none());
+    let only_node = nodes.next().filter(|_| nodes.next().is_none());
     let name = naming::proxies(&cluster.release.name);
     let pods = pod_names(&name, *proxies.replicas);
     Proxies {
@@ -83,10 +83,11 @@ fn model_proxies(cluster: &Cluster, proxies: &crate::cluster::Proxies) -> Proxie
             PodGroup { name, pods, nodes: Vec::new(), is_apart: true, circle: None },
             &proxies.process,
         ),
-        entrance: entrance.map(|node| node.name.value.clone()),
+        entrance: only_node.map(|node| node.name.value.clone()),
     }
 }
 
+/// Returns true if `broker.antiAffinity` is `required`. The setting also applies to the controllers.
 fn requires_anti_affinity(cluster: &Cluster) -> bool {
     *cluster.brokers.anti_affinity == AntiAffinity::Required
 }
@@ -157,11 +158,11 @@ fn model_group(group: &BrokerGroup) -> Group {
         Replication::Dledger(peers) => (Some(peers.clone()), "n"),
         Replication::Controller | Replication::Replicated | Replication::Standalone => (None, ""),
     };
-    let member = |member: &crate::cluster::Member| Member {
+    let model_member = |member: &crate::cluster::Member| Member {
         id: format!("{id_prefix}{}", member.ordinal),
         address: Ok((member.fqdn.clone(), group.copy_port)),
     };
-    let members = group.members.iter().map(member).collect();
+    let members = group.members.iter().map(model_member).collect();
     Group { label, registry: String::new(), name: group.broker_name.clone(), members, peers, repeated: None }
 }
 
@@ -169,6 +170,7 @@ fn model_container(process: &Process) -> Container {
     Container { name: process.role.section().to_owned(), role: process.role, memory: process.memory.clone() }
 }
 
+/// Builds the model of RocketMQ Dashboard. `is_outside` has the source location of the Ingress or the Service type.
 fn model_console(console: &crate::cluster::Console) -> Console {
     Console {
         is_outside: match &console.ingress {

@@ -113,6 +113,7 @@ fn first_normal_topic(cluster: &Cluster) -> Option<String> {
     topics.filter(|topic| topic.r#type == MessageType::Normal).map(|topic| topic.name.clone()).next()
 }
 
+/// Returns the endpoint of one name server. With load balancers, all name servers share one external Service.
 fn name_server_endpoint(cluster: &Cluster, ordinal: u32) -> Endpoint {
     let stateful_set = naming::name_servers(&cluster.release.name);
     let pod = naming::pod(&stateful_set, ordinal);
@@ -152,6 +153,7 @@ fn node_address(node: &ClusterNode) -> ExternalAddress {
     ExternalAddress { at: node.name.value.clone(), address: node.address.value.clone(), is_node: true }
 }
 
+/// Returns one endpoint per controller Pod. Controllers that are embedded in the name servers have none.
 fn controller_endpoints(cluster: &Cluster) -> Vec<Endpoint> {
     let standalone = cluster.controllers.iter().filter(|controllers| controllers.process.is_some());
     let pods = standalone.flat_map(|controllers| {
@@ -230,6 +232,7 @@ fn metrics_endpoint(cluster: &Cluster) -> Option<Endpoint> {
     Some(service_endpoint(cluster, Role::Exporter, naming::metrics(&cluster.release.name), port))
 }
 
+/// Returns an in-cluster endpoint that any Pod of the Service `name` can serve. Its `pod` field is the Service name.
 fn service_endpoint(cluster: &Cluster, role: Role, name: String, port: u16) -> Endpoint {
     let fqdn = naming::service_fqdn(&name, &cluster.release.namespace, &cluster.cluster_domain);
     Endpoint { role, pod: name.clone(), service: name, fqdn, port: u32::from(port), inner: Vec::new(), outside: None }

@@ -205,9 +205,11 @@ impl Access {
                 (Fails, reasons::LOAD_BALANCERS_UNKNOWN, Some(reasons::SET_LOAD_BALANCER_ADDRESSES))
             };
         }
+        // `min` is true only if there are name servers and none of them is exposed.
         let is_unexposed =
             name_server_endpoints(&self.endpoints).map(|server| server.outside.is_none()).min().unwrap_or(false);
         let lacks_external_port = is_unexposed && !position.is_in_cluster();
+        // `has_chosen_ports` means that Kubernetes allocates the node ports, so the input cannot show them.
         if lacks_external_port && !self.has_chosen_ports {
             return (Fails, reasons::NAME_SERVERS_NOT_EXPOSED, Some(reasons::EXPOSE_NAME_SERVERS));
         }
@@ -263,8 +265,9 @@ impl Access {
         Some(Name { name: name.clone(), leads_to, by })
     }
 
+    /// Returns the TCP connection that a client at `position` opens to reach `endpoint`.
     fn required_connection(&self, endpoint: &Endpoint, position: Position) -> Connection {
-        let to = |pod: &str, host: &str, port| Connection {
+        let connection_to = |pod: &str, host: &str, port| Connection {
             role: endpoint.role,
             pod: pod.to_owned(),
             host: host.to_owned(),
@@ -272,9 +275,9 @@ impl Access {
         };
         match &endpoint.outside {
             Some(outside) if self.uses_external_address(endpoint, position) => {
-                to(&endpoint.service, &outside.address, outside.port)
+                connection_to(&endpoint.service, &outside.address, outside.port)
             }
-            _ => to(&endpoint.pod, &endpoint.fqdn, endpoint.port),
+            _ => connection_to(&endpoint.pod, &endpoint.fqdn, endpoint.port),
         }
     }
 
@@ -287,8 +290,8 @@ impl Access {
     /// Returns true if the client connects to `endpoint` through a node or load balancer. In-cluster clients reach name
     /// servers directly. The route to a broker depends on its advertised address.
     fn uses_external_address(&self, endpoint: &Endpoint, position: Position) -> bool {
-        let is_service = position == Position::SameNamespace && self.external.domain.is_empty();
-        let resolves_to_service = is_service || self.uses_dns_rewrite(position);
+        let is_local_service_name = position == Position::SameNamespace && self.external.domain.is_empty();
+        let resolves_to_service = is_local_service_name || self.uses_dns_rewrite(position);
         match *self.external.advertise {
             _ if endpoint.role == Role::NameServer => !position.is_in_cluster(),
             Advertised::Name => !resolves_to_service,

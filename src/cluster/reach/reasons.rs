@@ -12,6 +12,7 @@ pub(super) const POD_ADDRESSES_UNREACHABLE: Localized = Localized(
     "客户端得到的地址只有本 Kubernetes 集群中的 Pod 才能连接",
 );
 
+/// The remedy for manifests whose brokers advertise addresses that external clients cannot reach.
 pub(super) const RUN_LINT: Localized =
     Localized("run `rmq lint` to see what to change in these manifests", "`rmq lint` 会指出这些清单中需要修改的地方");
 

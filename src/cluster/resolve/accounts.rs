@@ -6,6 +6,7 @@ use super::ResolveInput;
 use crate::diagnostic::{Diagnostics, code, msg};
 use crate::values::{AccessRule, User};
 
+/// If ACL is enabled, reports a missing `acl.adminSecret`, duplicate users and invalid rules.
 pub(super) fn check_acl_users(input: &ResolveInput<'_>, namespace: &str, diagnostics: &mut Diagnostics) {
     let acl = &input.values.acl;
     if !acl.enabled {
@@ -30,8 +31,8 @@ pub(super) fn check_acl_users(input: &ResolveInput<'_>, namespace: &str, diagnos
 
 /// Reports each rule of `user` that does not set exactly one of `topic` and `group`.
 fn check_acl_rules(input: &ResolveInput<'_>, user_index: usize, user: &User, diagnostics: &mut Diagnostics) {
-    let is_ambiguous = |rule: &AccessRule| rule.topic.is_empty() == rule.group.is_empty();
-    for (rule_index, _) in user.rules.iter().enumerate().filter(|(_, rule)| is_ambiguous(rule)) {
+    let sets_both_or_neither = |rule: &AccessRule| rule.topic.is_empty() == rule.group.is_empty();
+    for (rule_index, _) in user.rules.iter().enumerate().filter(|(_, rule)| sets_both_or_neither(rule)) {
         let field = format!("acl.users[{user_index}].rules[{rule_index}]");
         let message = msg!("`{}` must set exactly one of `topic` and `group`", field);
         let help = "use separate rules for topics and consumer groups";

@@ -18,6 +18,7 @@ pub(super) const STORE_PATH: &str = "/home/rocketmq/store";
 /// It is in the low part of the default node port range, which Kubernetes reserves for static assignment.
 const FIRST_NODE_PORT: u16 = 30011;
 
+/// Resolves the settings that all broker groups share.
 pub(super) fn brokers(input: &ResolveInput<'_>, image: &Image, external: &External) -> Brokers {
     let broker = &input.values.broker;
     let jvm = input.jvm_settings(Role::Broker, &broker.jvm.heap, Some(&broker.jvm.direct), &broker.jvm.options);
@@ -48,6 +49,7 @@ pub(super) fn groups(input: &ResolveInput<'_>, release: &Release, external: &Ext
     (0..input.values.broker.groups).map(|index| builder.build_group(index)).collect()
 }
 
+/// Returns `broker.port`. The value 0 selects the default port for the `external.type`.
 fn first_broker_port(input: &ResolveInput<'_>, external: &External) -> Fact<u32> {
     let port = match input.values.broker.port {
         0 => match *external.exposure {
@@ -60,6 +62,7 @@ fn first_broker_port(input: &ResolveInput<'_>, external: &External) -> Fact<u32>
     input.field_fact("broker.port", u32::from(port))
 }
 
+/// Converts the broker.conf settings under `field` to entries that have the source location of each key and value.
 fn config_entries<'a>(
     input: &ResolveInput<'_>,
     field: &str,
@@ -127,13 +130,13 @@ impl GroupBuilder<'_> {
         let pod = naming::pod(stateful_set, ordinal);
         let headless = naming::headless(stateful_set);
         let fqdn = naming::pod_fqdn(&pod, &headless, &self.release.namespace, &self.input.values.dns.cluster_domain);
-        let nodes = self.input.values.nodes.len();
+        let node_count = self.input.values.nodes.len();
         let node = match self.input.values.mode {
             Mode::Controller | Mode::Replicated | Mode::Dledger => {
-                usize::try_from(ordinal).ok().filter(|index| *index < nodes)
+                usize::try_from(ordinal).ok().filter(|index| *index < node_count)
             }
             // Standalone brokers are assigned round-robin, so that a node failure affects as few as possible.
-            Mode::Standalone => usize::try_from(group).ok().and_then(|group| group.checked_rem(nodes)),
+            Mode::Standalone => usize::try_from(group).ok().and_then(|group| group.checked_rem(node_count)),
         };
         let entrance = self.external_address(&pod, node);
         Member {
@@ -151,6 +154,8 @@ impl GroupBuilder<'_> {
         }
     }
 
+    /// Returns the address of a broker's node or load balancer; `None` if it is not exposed or the address is unknown.
+    /// `node` is an index into `nodes` in the values.
     fn external_address(&self, pod: &str, node: Option<usize>) -> Option<ExternalAddress> {
         match *self.external.exposure {
             Exposure::Inside => None,
@@ -162,6 +167,8 @@ impl GroupBuilder<'_> {
         }
     }
 
+    /// Returns a broker's `listenPort`: the first port plus offsets for its group and its ordinal. Each offset applies
+    /// only if the `external.type` needs a distinct port per group or per replica.
     fn main_port(&self, group: u32, ordinal: u32) -> u32 {
         let (broker, exposure) = (&self.input.values.broker, &self.external.exposure);
         let group = if exposure.is_exposed() { group } else { 0 };

@@ -37,6 +37,7 @@ pub(super) fn name_servers(
     }
 }
 
+/// Resolves the proxies; `None` if they are disabled.
 pub(super) fn proxies(
     input: &ResolveInput<'_>,
     image: &Image,
@@ -81,6 +82,7 @@ pub(super) fn logs(input: &ResolveInput<'_>) -> Logs {
     Logs { stdout: logs.stdout, size_limit: input.field_fact("logs.sizeLimit", logs.size_limit.units()) }
 }
 
+/// Resolves RocketMQ Dashboard, which the values call `console`; `None` if it is disabled.
 pub(super) fn console(input: &ResolveInput<'_>, version: &Fact<Version>) -> Option<Console> {
     let console = &input.values.console;
     let dashboard = version.dashboard();
@@ -121,15 +123,17 @@ fn console_login(values: &Values) -> Login {
     }
 }
 
+/// Selects the source of metrics: the brokers if this version has built-in metrics, else the exporter if its image is
+/// set.
 pub(super) fn metrics(input: &ResolveInput<'_>, version: &Fact<Version>) -> Metrics {
     let metrics = &input.values.metrics;
-    let origin = &metrics.exporter.image;
+    let exporter_image = &metrics.exporter.image;
     match metrics.enabled {
         false => Metrics::None,
         true if version.has_builtin_metrics() => Metrics::Brokers(metrics.port),
-        true if origin.is_empty() => Metrics::None,
+        true if exporter_image.is_empty() => Metrics::None,
         true => {
-            let image = (mirrored_reference(input, origin), origin.clone());
+            let image = (mirrored_reference(input, exporter_image), exporter_image.clone());
             let process = resolve_process(input, Role::Exporter, image, &metrics.exporter.workload, None);
             Metrics::Exporter(Box::new(Exporter { process, port: metrics.port }))
         }

@@ -5,6 +5,7 @@ use crate::cluster::{Controllers, Image, Release, Role, naming};
 use crate::rocketmq::ports;
 use crate::values::{Mode, Placement};
 
+/// Resolves the controllers; `None` unless the cluster uses `mode: controller`.
 pub(super) fn controllers(input: &ResolveInput<'_>, image: &Image, release: &Release) -> Option<Controllers> {
     let values = &input.values.controller;
     let (stateful_set, replicas, process) = match values.placement {

@@ -24,6 +24,7 @@ pub(super) fn check_tag_version(input: &ResolveInput<'_>, version: &Fact<Version
     )))
 }
 
+/// Resolves the RocketMQ image. `image.tag` may be a tag or a digest, and defaults to the RocketMQ version.
 pub(super) fn image(input: &ResolveInput<'_>, version: &Fact<Version>) -> Image {
     let image = &input.values.image;
     let origin = match image.tag.as_str() {

@@ -60,11 +60,12 @@ impl<'a> ResolveInput<'a> {
         self.field_fact(field, ()).error(code::INVALID_VALUE, message)
     }
 
+    /// Returns a component's JVM settings, with the heap and direct memory sizes in bytes and their source locations.
     fn jvm_settings(&self, role: Role, heap: &Quantity, direct: Option<&Quantity>, options: &[String]) -> Jvm {
-        let amount =
+        let bytes =
             |name: &str, amount: &Quantity| self.field_fact(&format!("{}.jvm.{name}", role.section()), amount.units());
-        let direct = direct.map(|direct| amount("direct", direct));
-        Jvm { heap: amount("heap", heap), direct, options: options.to_vec() }
+        let direct = direct.map(|direct| bytes("direct", direct));
+        Jvm { heap: bytes("heap", heap), direct, options: options.to_vec() }
     }
 
     /// Returns the location of the key of `field`, or else of its nearest parent key in the input. Returns `None` if
@@ -73,6 +74,7 @@ impl<'a> ResolveInput<'a> {
         self.loaded.key_location(field).filter(|location| Some(*location) != self.loaded.tree.location)
     }
 
+    /// Returns the YAML node at a dot-separated path in the values, if there is one.
     fn yaml_node_at(&self, field: &str) -> Option<&'a Node> {
         field.split('.').try_fold(&self.loaded.tree, |node, key| node.get(key))
     }
@@ -256,13 +258,14 @@ fn resolve_process(
     Process { role, image, origin, memory: Memory { resources, jvm }, workload }
 }
 
+/// Adds the source location to each resource request and limit. `field` is their path, such as `broker.resources`.
 fn resolve_resources(input: &ResolveInput<'_>, field: &str, resources: &values::Resources) -> Resources {
-    let amounts = |kind: &str, amounts: &BTreeMap<String, Quantity>| {
-        let fact =
+    let locate_all = |kind: &str, amounts: &BTreeMap<String, Quantity>| {
+        let locate =
             |name: &String, amount: &Quantity| input.field_fact(&format!("{field}.{kind}.{name}"), amount.clone());
-        let mut facts = BTreeMap::new();
-        facts.extend(amounts.iter().map(|(name, amount)| (name.clone(), fact(name, amount))));
-        facts
+        let mut located = BTreeMap::new();
+        located.extend(amounts.iter().map(|(name, amount)| (name.clone(), locate(name, amount))));
+        located
     };
-    Resources { requests: amounts("requests", &resources.requests), limits: amounts("limits", &resources.limits) }
+    Resources { requests: locate_all("requests", &resources.requests), limits: locate_all("limits", &resources.limits) }
 }

@@ -70,6 +70,8 @@ impl<'a> RequestedName<'a> {
     }
 }
 
+/// Resolves and validates the release name and namespace. On failure, adds the errors to `diagnostics` and returns
+/// `None`.
 pub(super) fn release(
     input: &ResolveInput<'_>,
     requested: &RequestedRelease,
@@ -126,9 +128,10 @@ fn check_dns_label(
     must_start_with_letter: bool,
 ) -> Option<Diagnostic> {
     let allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
-    let starts = value.starts_with(|c: char| c.is_ascii_lowercase() || (!must_start_with_letter && c.is_ascii_digit()));
-    let ends = value.ends_with(|c: char| c.is_ascii_lowercase() || c.is_ascii_digit());
-    if value.chars().all(allowed) && starts && ends && value.len() <= naming::LABEL_LIMIT {
+    let has_valid_start =
+        value.starts_with(|c: char| c.is_ascii_lowercase() || (!must_start_with_letter && c.is_ascii_digit()));
+    let has_valid_end = value.ends_with(|c: char| c.is_ascii_lowercase() || c.is_ascii_digit());
+    if value.chars().all(allowed) && has_valid_start && has_valid_end && value.len() <= naming::LABEL_LIMIT {
         return None;
     }
     let first_char_help = if must_start_with_letter { "a letter" } else { "a letter or digit" };
@@ -137,8 +140,9 @@ fn check_dns_label(
         "name" => msg!("cluster name `{}` is not a valid DNS label", excerpt),
         _ => msg!("namespace `{}` is not a valid DNS label", excerpt),
     };
-    let is_file =
-        Path::new(value).extension().is_some_and(|end| ["json", "yaml", "yml"].iter().any(|known| end == *known));
+    let is_file = Path::new(value)
+        .extension()
+        .is_some_and(|extension| ["json", "yaml", "yml"].iter().any(|known| extension == *known));
     let help = if is_file {
         "pass a values file with `-f FILE`; the positional argument is the cluster name".into()
     } else {
@@ -153,6 +157,7 @@ fn check_dns_label(
 /// Reports a release name that makes a derived object name exceed its Kubernetes length limit.
 fn check_name_lengths(input: &ResolveInput<'_>, release: &Release) -> Option<Diagnostic> {
     let last_group = naming::broker_group(&release.name, input.values.broker.groups.saturating_sub(1));
+    // Each entry is (kind, longest generated name, length limit). `000000` stands for the content hash.
     let names = [
         ("StatefulSet", naming::name_servers(&release.name), naming::STATEFUL_SET_NAME_LIMIT),
         ("StatefulSet", last_group, naming::STATEFUL_SET_NAME_LIMIT),

@@ -19,6 +19,7 @@ struct ReservedNames {
     mount_paths: &'static [&'static str],
 }
 
+/// The container name, environment variables, volumes and mount paths that `rmq` uses in the Pods of each component.
 const RESERVED_NAMES: [ReservedNames; 9] = [
     ReservedNames {
         section: "namesrv",
@@ -133,24 +134,32 @@ fn security_reserved_names(cluster: &Cluster, section: &'static str) -> Reserved
 pub(super) fn check_reserved_names(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     for names in RESERVED_NAMES {
         let security = security_reserved_names(cluster, names.section);
-        let joined: &[&str] =
+        // With `namesrv.join`, the toolbox has an extra variable and brokers have an extra container.
+        let join_env: &[&str] =
             if names.section == "toolbox" && joins_other_cluster(cluster) { &["JOINED"] } else { &[] };
-        let join: &[&str] = if names.section == "broker" && joins_other_cluster(cluster) { &["join"] } else { &[] };
+        let join_container: &[&str] =
+            if names.section == "broker" && joins_other_cluster(cluster) { &["join"] } else { &[] };
         let mut check = |list_fields: &[&str], key: &str, reserved: &[&[&str]]| {
             check_names(input, names.section, list_fields, key, &reserved.concat(), diagnostics);
         };
-        check(&["extraEnv"], "name", &[names.env, security.env, joined]);
+        check(&["extraEnv"], "name", &[names.env, security.env, join_env]);
         check(&["extraVolumes"], "name", &[names.volumes, security.volumes, ACL_RESERVED_NAMES]);
         check(&["extraVolumeMounts"], "mountPath", &[&reserved_mount_paths(cluster, &names), security.mount_paths]);
-        check(&["initContainers", "sidecars"], "name", &[&[names.container, "own-name"], ACL_RESERVED_NAMES, join]);
+        check(
+            &["initContainers", "sidecars"],
+            "name",
+            &[&[names.container, "own-name"], ACL_RESERVED_NAMES, join_container],
+        );
     }
     check_store_paths(input, cluster, diagnostics);
 }
 
+/// Returns true if `namesrv.join` is set, so that brokers also register with another cluster's name servers.
 fn joins_other_cluster(cluster: &Cluster) -> bool {
     !cluster.name_servers.joined.is_empty()
 }
 
+/// Returns the component's fixed mount paths, plus those that depend on the values, such as the brokers' store paths.
 fn reserved_mount_paths<'a>(cluster: &'a Cluster, names: &ReservedNames) -> Vec<&'a str> {
     let groups = if names.section == "broker" { cluster.groups.as_slice() } else { &[] };
     let stores = groups.iter().map(|group| group.store_path.as_str());
@@ -181,12 +190,12 @@ fn check_names(
                 continue;
             }
             let path = format!("{section}.{list}[{index}].{item_key}");
-            let owner = if reserved.contains(&name) {
+            let conflict = if reserved.contains(&name) {
                 "which is reserved by `rmq`"
             } else {
                 "which duplicates an earlier item"
             };
-            let message = msg!("`{}` is `{}`, {}", path, name.escape_debug(), owner);
+            let message = msg!("`{}` is `{}`, {}", path, name.escape_debug(), conflict);
             let error = Diagnostic::error(code::INVALID_VALUE, message).at(node.location).path(path);
             let error = error.note("Kubernetes requires this value to be unique within a Pod");
             diagnostics.push(error.help("use a different value, or remove the item"));

@@ -5,9 +5,11 @@ use crate::cluster::{Fact, Release, naming};
 use crate::diagnostic::{Diagnostics, code, msg};
 use crate::values::Tls;
 
+/// Resolves the TLS settings, with the default Secret name filled in; `None` if TLS is disabled. Reports an error if
+/// neither a Secret nor an issuer is set.
 pub(super) fn tls(input: &ResolveInput<'_>, release: &Release, diagnostics: &mut Diagnostics) -> Option<Fact<Tls>> {
     let mut tls = input.values.tls.clone();
-    let fact = input.field_fact("tls.enabled", ());
+    let enabled_field = input.field_fact("tls.enabled", ());
     if !tls.enabled {
         return None;
     }
@@ -16,7 +18,8 @@ pub(super) fn tls(input: &ResolveInput<'_>, release: &Release, diagnostics: &mut
         if tls.issuer.is_empty() {
             let command = certificate_command(&release.namespace, &tls.secret);
             diagnostics.push(
-                fact.error(code::INVALID_VALUE, "TLS has no certificate: neither `tls.secret` nor `tls.issuer` is set")
+                enabled_field
+                    .error(code::INVALID_VALUE, "TLS has no certificate: neither `tls.secret` nor `tls.issuer` is set")
                     .note("RocketMQ would use a self-signed certificate, which clients cannot verify")
                     .help(msg!(
                         "set `tls.issuer` to a cert-manager issuer, or set `tls.secret` and create the Secret: {}",
@@ -25,7 +28,7 @@ pub(super) fn tls(input: &ResolveInput<'_>, release: &Release, diagnostics: &mut
             );
         }
     }
-    Some(fact.with(tls))
+    Some(enabled_field.with(tls))
 }
 
 /// Returns the command that creates a TLS Secret.

@@ -7,6 +7,7 @@ use crate::cluster::{Cluster, Image, Role, Topics};
 use crate::diagnostic::{Diagnostics, Message, code, msg, nearest};
 use crate::values::Topic;
 
+/// Resolves the Job that creates topics and consumer groups; `None` if the values declare neither.
 pub(super) fn topics(input: &ResolveInput<'_>, image: &Image) -> Option<Topics> {
     let (topics, groups) = (&input.values.topics, &input.values.groups);
     let is_needed = !topics.is_empty() || !groups.is_empty();
@@ -23,6 +24,7 @@ pub(super) fn topics(input: &ResolveInput<'_>, image: &Image) -> Option<Topics> 
     })
 }
 
+/// Reports duplicate topics and consumer groups, reserved topic names, and ACL rules for undeclared topics.
 pub(super) fn check_topics_and_groups(input: &ResolveInput<'_>, cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let Some(declared) = &cluster.topics else { return };
     let mut names = BTreeSet::new();
@@ -46,9 +48,11 @@ pub(super) fn check_topics_and_groups(input: &ResolveInput<'_>, cluster: &Cluste
 }
 
 /// Warns about ACL rules for undeclared topics. Otherwise a typo in a rule would only show up as a client error.
+///
+/// If the values declare no topics, topics are managed elsewhere and nothing is reported.
 fn check_acl_topics(input: &ResolveInput<'_>, cluster: &Cluster, topics: &[Topic], diagnostics: &mut Diagnostics) {
     let users = cluster.acl.iter().flat_map(|acl| acl.users.iter().enumerate());
-    let rules = users.flat_map(|(user, account)| account.rules.iter().enumerate().map(move |rule| (user, rule)));
+    let rules = users.flat_map(|(index, user)| user.rules.iter().enumerate().map(move |rule| (index, rule)));
     let is_known = |name: &str| ["", "*"].contains(&name) || topics.iter().any(|topic| topic.name == name);
     for (user, (rule_index, rule)) in rules.filter(|(_, (_, rule))| !topics.is_empty() && !is_known(&rule.topic)) {
         let suggestion = nearest(&rule.topic, topics.iter().map(|topic| topic.name.as_str()));

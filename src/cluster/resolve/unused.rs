@@ -17,6 +17,7 @@ pub(super) fn check_unused_keys(input: &ResolveInput<'_>, cluster: &Cluster, dia
     unused.check_storage();
 }
 
+/// Reports keys that the user set, but that other settings make ineffective.
 struct UnusedKeyChecker<'a> {
     input: &'a ResolveInput<'a>,
     values: &'a Values,
@@ -45,6 +46,7 @@ impl UnusedKeyChecker<'_> {
         }
     }
 
+    /// Reports the port, domain, load balancer and node keys that the chosen way of exposing the cluster does not use.
     fn check_external(&mut self) {
         let Values { external, console, proxy, broker, nodes, .. } = self.values;
         let has_service_type =
@@ -92,6 +94,7 @@ impl UnusedKeyChecker<'_> {
         }
     }
 
+    /// Reports the keys of disabled components and features, and the keys that RocketMQ 4 does not support.
     fn check_components(&mut self) {
         let Values { proxy, acl, toolbox, tls, topics, groups, .. } = self.values;
         if !proxy.enabled {
@@ -180,6 +183,7 @@ impl UnusedKeyChecker<'_> {
         }
     }
 
+    /// Reports the keys that the replication mode does not use.
     fn check_mode(&mut self) {
         let mode = self.values.mode;
         if mode == Mode::Standalone {
@@ -204,6 +208,7 @@ impl UnusedKeyChecker<'_> {
         }
     }
 
+    /// Reports the keys in `broker.groupOverrides` that have no effect.
     fn check_overrides(&mut self) {
         for index in self.values.broker.group_overrides.keys() {
             let group = format!("broker.groupOverrides.{index}");

@@ -6,6 +6,8 @@ use crate::diagnostic::{Report, code, msg};
 use crate::rocketmq::Version;
 use crate::rocketmq::keys::{self, TableMatch};
 
+/// Parses `version` and selects its table of config keys. Fails if the version is malformed or unsupported, and reports
+/// if the table is for another version.
 pub(super) fn version(input: &ResolveInput<'_>) -> Report<(Fact<Version>, KnownKeys)> {
     let requested = input.field_fact("version", input.values.version.as_str());
     let Some(version) = Version::parse(&requested) else {

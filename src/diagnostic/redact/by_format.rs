@@ -2,8 +2,9 @@
 
 use std::ops::Range;
 
-/// The start of a PEM block, in plain text and in base64.
+/// The start of a PEM block.
 const PEM_BEGIN: &str = "-----BEGIN";
+/// The start of a base64-encoded PEM block, as in the `data` of a Secret.
 const BASE64_PEM_BEGIN: &str = "LS0tLS1CRUdJTi";
 /// The base64 text after `BASE64_PEM_BEGIN` in a certificate and in a public key. These PEM blocks are not secret.
 const BASE64_PUBLIC_PEM_LABELS: [&str; 2] = ["BDRVJU", "BQVUJM"];
@@ -19,22 +20,25 @@ const MAX_PASSWORD_LENGTH: usize = 512;
 
 /// Returns the byte range of a secret that starts in `word` or directly follows it. `word` is a byte range in `text`.
 pub(super) fn find_secret(text: &str, word: &Range<usize>) -> Option<Range<usize>> {
-    let (name, rest) = (text.get(word.clone())?, text.get(word.end..)?);
-    if name.ends_with(PEM_BEGIN) {
+    let (word_text, rest) = (text.get(word.clone())?, text.get(word.end..)?);
+    if word_text.ends_with(PEM_BEGIN) {
         return private_key_length(rest).map(|length| word.end - PEM_BEGIN.len()..word.end + length);
     }
-    if name.len() >= MIN_ACCESS_TOKEN_LENGTH {
-        if let Some((before, after)) = name.split_once(BASE64_PEM_BEGIN) {
+    if word_text.len() >= MIN_ACCESS_TOKEN_LENGTH {
+        if let Some((before, after)) = word_text.split_once(BASE64_PEM_BEGIN) {
             let is_public = BASE64_PUBLIC_PEM_LABELS.iter().any(|next| after.starts_with(next));
             return (!is_public).then(|| word.start + before.len()..word.end + base64_length(rest));
         }
-        if ACCESS_TOKEN_PREFIXES.iter().any(|key| name.starts_with(key)) {
+        if ACCESS_TOKEN_PREFIXES.iter().any(|prefix| word_text.starts_with(prefix)) {
             return Some(word.start..word.end + end_of_word(rest));
         }
     }
-    let is = |scheme: &str| name.eq_ignore_ascii_case(scheme);
-    let secret =
-        if is("bearer") || is("basic") { find_auth_credentials(rest, is("basic")) } else { find_url_password(rest) };
+    let is_scheme = |scheme: &str| word_text.eq_ignore_ascii_case(scheme);
+    let secret = if is_scheme("bearer") || is_scheme("basic") {
+        find_auth_credentials(rest, is_scheme("basic"))
+    } else {
+        find_url_password(rest)
+    };
     secret.map(|secret| word.end + secret.start..word.end + secret.end)
 }
 
@@ -43,7 +47,7 @@ pub(super) fn find_secret(text: &str, word: &Range<usize>) -> Option<Range<usize
 fn private_key_length(rest: &str) -> Option<usize> {
     rest.split_once("-----").filter(|(label, _)| label.contains("PRIVATE"))?;
     let end = rest.find("-----END").map(|end| end + "-----END".len());
-    let end = end.and_then(|end| Some(end + rest.get(end..)?.find("-----")? + 5));
+    let end = end.and_then(|end| Some(end + rest.get(end..)?.find("-----")? + "-----".len()));
     Some(end.unwrap_or(rest.len()))
 }
 
@@ -71,6 +75,8 @@ fn find_auth_credentials(rest: &str, is_basic: bool) -> Option<Range<usize>> {
 }
 
 /// Finds the password in `user:password@host`, with or without a scheme.
+///
+/// `rest` is the text after the user name or scheme, and the returned range is relative to it.
 fn find_url_password(rest: &str) -> Option<Range<usize>> {
     if !rest.starts_with(':') {
         return None;
@@ -79,7 +85,10 @@ fn find_url_password(rest: &str) -> Option<Range<usize>> {
     let word = prefix.split(|ch: char| ch.is_whitespace() || "\"'`".contains(ch)).next()?;
     let (user, host) = word.rsplit_once('@')?;
     let start = match user.find("://") {
-        Some(scheme) => scheme + 3 + user.get(scheme + 3..)?.find(':')? + 1,
+        Some(scheme_end) => {
+            let name_start = scheme_end + "://".len();
+            name_start + user.get(name_start..)?.find(':')? + 1
+        }
         None => 1,
     };
     let password = user.get(start..)?;

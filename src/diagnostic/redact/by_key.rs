@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::{TextKind, is_secret_name, is_secret_reference_key};
 
+/// The characters that can surround a key or value. The backslash covers escaped quotes in embedded JSON.
 const QUOTES: [char; 3] = ['\\', '"', '\''];
 const WHITESPACE: [char; 2] = [' ', '\t'];
 
@@ -11,15 +12,17 @@ const WHITESPACE: [char; 2] = [' ', '\t'];
 pub(super) fn find_secret(text: &str, word: &Range<usize>, kind: TextKind) -> Option<Range<usize>> {
     let (name, rest) = (text.get(word.clone())?, text.get(word.end..)?);
     let value = value_after_key(name, rest, kind)?;
-    if !(is_secret_name(name) || kind == TextKind::Lines && name == "value")
-        || is_secret_reference_key(name) && is_collection(value)
-    {
+    // In a file, any `value:` field may hold a secret, as in the `env` of a container.
+    let may_be_secret = is_secret_name(name) || kind == TextKind::Lines && name == "value";
+    if !may_be_secret || is_secret_reference_key(name) && is_collection(value) {
         return None;
     }
     let start = text.len() - value.len();
-    let opening = value.len() - value.trim_start_matches('\\').len();
-    let secret = match value.get(opening..)?.chars().next().filter(|first| QUOTES.contains(first)) {
-        Some(quote) => start + opening + 1..find_closing_quote(text, start + opening + 1, opening, quote),
+    let escape_depth = value.len() - value.trim_start_matches('\\').len();
+    let secret = match value.get(escape_depth..)?.chars().next().filter(|first| QUOTES.contains(first)) {
+        Some(quote) => {
+            start + escape_depth + 1..find_closing_quote(text, start + escape_depth + 1, escape_depth, quote)
+        }
         None => start..unquoted_value_end(text, word.start, start),
     };
     let is_public = !is_secret_name(name) && text.get(secret.clone()).is_some_and(is_jvm_options);
@@ -47,6 +50,7 @@ fn value_after_key<'a>(name: &str, rest: &'a str, kind: TextKind) -> Option<&'a 
         return Some(value.trim_start_matches(WHITESPACE));
     }
     if !name.starts_with('-') {
+        // In a file, whitespace alone can separate a key from its value, as in a Corefile.
         return Some(next).filter(|next| kind == TextKind::Lines && name != "value" && next.len() < after.len());
     }
     // The argument of a command-line option may be a separate list item.
@@ -59,10 +63,10 @@ fn value_after_key<'a>(name: &str, rest: &'a str, kind: TextKind) -> Option<&'a 
 /// Returns true if a value is a mapping or a list of mappings.
 fn is_collection(value: &str) -> bool {
     let first = value.trim_start();
-    let is_below = value.starts_with(['\r', '\n']);
+    let starts_on_next_line = value.starts_with(['\r', '\n']);
     first.starts_with('{')
         || first.starts_with("[{")
-        || is_below && first.lines().next().is_some_and(|line| line.contains(':'))
+        || starts_on_next_line && first.lines().next().is_some_and(|line| line.contains(':'))
 }
 
 /// Returns the offset of the quote that closes the string at `value_start`.
@@ -72,11 +76,12 @@ fn find_closing_quote(text: &str, value_start: usize, escape_depth: usize, quote
     let rest = text.get(value_start..).unwrap_or_default();
     let is_closing = |at: &usize| {
         let (inside, after) = rest.split_at_checked(*at).unwrap_or_default();
-        let slashes = inside.len() - inside.trim_end_matches('\\').len();
+        let backslashes = inside.len() - inside.trim_end_matches('\\').len();
         let next = after.chars().nth(1);
-        let is_inside =
+        let continues_value =
             |next: char| next == quote || !next.is_ascii() || next.is_ascii_alphanumeric() || "_-./:=".contains(next);
-        !next.is_some_and(is_inside) && if escape_depth == 0 { slashes % 2 == 0 } else { slashes == escape_depth }
+        let matches_opening = if escape_depth == 0 { backslashes % 2 == 0 } else { backslashes == escape_depth };
+        !next.is_some_and(continues_value) && matches_opening
     };
     let end = rest.match_indices(quote).map(|(at, _)| at).find(is_closing);
     end.map_or(text.len(), |end| value_start + end - escape_depth)
@@ -86,21 +91,22 @@ fn find_closing_quote(text: &str, value_start: usize, escape_depth: usize, quote
 /// The key begins at `key_start`.
 fn unquoted_value_end(text: &str, key_start: usize, value_start: usize) -> usize {
     let before = text.get(..key_start).unwrap_or_default().trim_end_matches(QUOTES);
-    let column = before.len() - before.rfind('\n').map_or(0, |newline| newline + 1);
+    let key_column = before.len() - before.rfind('\n').map_or(0, |newline| newline + 1);
     let mut lines = text.get(value_start..).unwrap_or_default().split_inclusive('\n');
-    let mut at = value_start + lines.next().map_or(0, str::len);
-    let mut end = value_start + text.get(value_start..at).unwrap_or_default().trim_end_matches(['\r', '\n']).len();
-    for below in lines {
-        let content = below.trim_start_matches(' ');
-        let indent = below.len() - content.len();
-        at += below.len();
+    let mut line_end = value_start + lines.next().map_or(0, str::len);
+    let mut end =
+        value_start + text.get(value_start..line_end).unwrap_or_default().trim_end_matches(['\r', '\n']).len();
+    for line in lines {
+        let content = line.trim_start_matches(' ');
+        let indent = line.len() - content.len();
+        line_end += line.len();
         if content.trim_end().is_empty() {
             continue;
         }
-        if indent < column || indent == column && !content.starts_with('-') {
+        if indent < key_column || indent == key_column && !content.starts_with('-') {
             break;
         }
-        end = at - (below.len() - below.trim_end_matches(['\r', '\n']).len());
+        end = line_end - (line.len() - line.trim_end_matches(['\r', '\n']).len());
     }
     end
 }

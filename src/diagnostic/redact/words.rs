@@ -6,6 +6,7 @@ use std::ops::Range;
 
 use super::{MASK, is_non_secret_field};
 
+/// Space-separated words that are safe to show in free text: commands, RocketMQ component names and literals.
 const NON_SECRET_COMMAND_WORDS: &str = "bash cat cd cp echo exec export java mqadmin mqbroker mqcontroller mqnamesrv mqproxy mqshutdown \
                         nohup sed sh sleep tail broker controller namesrv proxy true false null";
 
@@ -52,7 +53,9 @@ impl FreeTextMasker<'_> {
             let visible_len;
             (visible_len, context) = self.classify_word(word, rest, context);
             match masked_ranges.last_mut() {
+                // The whole word is safe to show.
                 _ if visible_len == word.len() => {}
+                // Adjacent hidden words share one mask.
                 Some(last) if visible_len == 0 && last.end == end && separator.trim().is_empty() => {
                     last.end = range.end;
                 }
@@ -66,30 +69,32 @@ impl FreeTextMasker<'_> {
     /// Returns the number of leading bytes of `word` that may be shown, and the context for the next word. `rest` is
     /// the text after `word`.
     fn classify_word(&self, word: &str, rest: &str, context: WordContext) -> (usize, WordContext) {
-        let all = word.len();
+        let whole_word = word.len();
         if context == WordContext::ConfigValue {
-            return (all, if word.ends_with(';') { WordContext::Unknown } else { context });
+            return (whole_word, if word.ends_with(';') { WordContext::Unknown } else { context });
         }
         if let Some(key) = parse_yaml_key(word, rest) {
             let is_public = is_non_secret_field(key) || (self.is_public_config_key)(key);
-            return (all, if is_public { WordContext::PublicValue } else { WordContext::Unknown });
+            return (whole_word, if is_public { WordContext::PublicValue } else { WordContext::Unknown });
         }
         if !word.contains(char::is_alphanumeric) {
-            return (all, if word == ":" { context } else { WordContext::Unknown });
+            return (whole_word, if word == ":" { context } else { WordContext::Unknown });
         }
         let (name, value) = word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value)));
         if (self.is_public_config_key)(name.trim_start_matches("-D"))
             && (value.is_some() || rest.trim_start().starts_with('='))
         {
-            return (all, if word.ends_with(';') { WordContext::Unknown } else { WordContext::ConfigValue });
+            return (whole_word, if word.ends_with(';') { WordContext::Unknown } else { WordContext::ConfigValue });
         }
         let is_public = |word: &str| self.public_words.contains(&word);
         if context == WordContext::PublicValue || is_public(word) || is_non_secret_word(word) {
             return (
-                all,
+                whole_word,
                 if matches!(word, "-n" | "--namesrvAddr") { WordContext::PublicValue } else { WordContext::Unknown },
             );
         }
+        // For `NAME=VALUE` with a safe name, show the value only if it is safe too. Strings of up to three characters
+        // are too short to be variable names, and numbers that short are not treated as secrets.
         let is_variable = name.len() > 3 && name.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_');
         let visible_len = match value {
             Some(value) if is_public(name) || is_variable || name.starts_with("-D") || is_option(name) => {
@@ -98,7 +103,7 @@ impl FreeTextMasker<'_> {
                     || value.len() <= 3 && is_number(value)
                     || name.ends_with("namesrv.addr")
                 {
-                    all
+                    whole_word
                 } else {
                     name.len() + 1
                 }
@@ -157,6 +162,7 @@ fn is_number(word: &str) -> bool {
 fn is_option(word: &str) -> bool {
     match word.as_bytes() {
         [b'-', b'-', name @ ..] => name.iter().all(|byte| byte.is_ascii_lowercase() || *byte == b'-'),
+        // The multi-letter options with one dash are listed, because any other could be `-p` with a password.
         [b'-', _] | b"-pc" | b"-bc" | b"-pm" | b"-server" => true,
         _ => false,
     }
@@ -171,6 +177,7 @@ fn is_non_secret_word(word: &str) -> bool {
     let variable = word.strip_prefix('$').map(|name| name.trim_matches(['(', ')']));
     is_option(word)
         || word.len() <= 3 && is_number(word)
+        // `-XX:OnError` and similar flags contain a shell command.
         || ["-Xm", "-Xss", "-XX:"].iter().any(|prefix| word.starts_with(prefix)) && !word.starts_with("-XX:On")
         || variable.is_some_and(|name| name.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_'))
         || is_path && NON_SECRET_COMMAND_WORDS.split(' ').any(|command| command == file)

@@ -25,6 +25,7 @@ pub use matcher::translate_formatted;
 
 const CLAP_TRANSLATIONS: &str = include_str!("clap.txt");
 
+/// The catalogue files whose templates the matcher may try. Each alternates English and Chinese lines.
 const TRANSLATION_TABLES: [&str; 6] = [
     include_str!("diagnostics.txt"),
     include_str!("cli.txt"),
@@ -107,7 +108,7 @@ fn fill_placeholders(
     args: &[impl AsRef<str>],
     translate_arg: impl Fn(&str) -> Option<String>,
 ) -> String {
-    let (mut text, mut rest, mut next) = (CjkSpacingBuffer::default(), chinese, 0);
+    let (mut text, mut rest, mut next_index) = (CjkSpacingBuffer::default(), chinese, 0);
     while let Some((before, after)) = rest.split_once('{') {
         text.push(before);
         let number = after.split_once('}').filter(|(number, _)| number.chars().all(|ch| ch.is_ascii_digit()));
@@ -117,8 +118,8 @@ fn fill_placeholders(
             rest = after;
             continue;
         };
-        let index = number.parse().unwrap_or(next);
-        next += usize::from(number.is_empty());
+        let index = number.parse().unwrap_or(next_index);
+        next_index += usize::from(number.is_empty());
         let arg = args.get(index).map_or("", AsRef::as_ref);
         // Text between backticks is user input.
         let translated = if text.is_inside_backticks() { None } else { translate_arg(arg) };
@@ -149,6 +150,7 @@ impl CjkSpacingBuffer {
     }
 }
 
+/// Returns true for a Chinese character in the Unicode block CJK Unified Ideographs.
 fn is_ideograph(ch: char) -> bool {
     ('\u{4e00}'..='\u{9fff}').contains(&ch)
 }

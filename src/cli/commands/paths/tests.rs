@@ -8,6 +8,7 @@ use crate::cli::{args, io};
 /// The generated file that tells the WebAssembly launcher which command-line arguments are paths.
 const ARG_LIST_PATH: &str = "edges/launcher/src/args/list.txt";
 
+/// The comment lines at the top of the generated file `ARG_LIST_PATH`.
 const ARG_LIST_HEADER: &str = "\
 # What follows a word of the command line, for the launcher: value, or a file or folder and what happens to it.
 # A test of the program writes it from the grammar: RMQ_BLESS=1 cargo test --lib
@@ -38,7 +39,8 @@ fn append_subcommand_args(list: &mut String, name: &str, command: &Command) {
 /// Appends one line to `list` for each spelling of each argument that takes a value. Skips nested subcommands.
 fn append_command_args(list: &mut String, name: &str, command: &Command) {
     let mut position = 0;
-    let positions = command.get_positionals().count();
+    let positional_count = command.get_positionals().count();
+    // A command with `--report` also accepts the report path in an environment variable.
     if command.get_arguments().any(|arg| arg.get_id() == "report") {
         writeln!(list, "{name} ${} written", io::REPORT_ENV_VAR).expect("a line");
     }
@@ -49,7 +51,7 @@ fn append_command_args(list: &mut String, name: &str, command: &Command) {
             position += 1;
         }
         // The index of the final positional argument varies, because earlier ones are optional. List it as `last`.
-        if arg.is_positional() && position > 1 && position == positions {
+        if arg.is_positional() && position > 1 && position == positional_count {
             writeln!(list, "{name} last {}", path_usage(arg)).expect("a line");
             continue;
         }
@@ -89,6 +91,7 @@ fn path_usage(arg: &Arg) -> &'static str {
     kind
 }
 
+/// With `RMQ_BLESS` set, this test first regenerates the committed file.
 #[test]
 #[expect(clippy::disallowed_methods, reason = "the test reads and writes a file")]
 fn launcher_arg_list_is_up_to_date() {

@@ -30,8 +30,8 @@ pub enum ImportPlace {
 /// Fails if the glob pattern is invalid. CoreDNS rejects such a pattern regardless of which files exist.
 pub(super) fn validate_pattern(pattern: &Token) -> Result<(), ParseError> {
     let count = |wildcard: char| pattern.text.matches(wildcard).count();
-    let has_class = pattern.text.contains('[') && pattern.text.contains(']');
-    if count('*') > 1 || count('?') > 1 || has_class {
+    let has_character_class = pattern.text.contains('[') && pattern.text.contains(']');
+    if count('*') > 1 || count('?') > 1 || has_character_class {
         let message = msg!("`import {}` has more than one wildcard", pattern.text);
         return Err(ParseError::new(pattern.span, message, "use at most one `*` or `?`"));
     }

@@ -38,7 +38,7 @@ const TRANSPORT_DEFAULT_PORTS: [(&str, &str); 7] = [
     ("unix", ""),
 ];
 
-/// The length limits of DNS, in bytes.
+/// The maximum length of a DNS name.
 const MAX_NAME_BYTES: usize = 255;
 const MAX_LABEL_BYTES: usize = 63;
 
@@ -61,6 +61,7 @@ impl Key {
             Zone::Reverse(host.to_owned())
         } else {
             let domain = with_trailing_dot(host);
+            // Validate again, because the added dot can make the name too long.
             split_host_port(&domain).map_err(|reason| self.invalid_zone_error(reason))?;
             Zone::Domain(domain.chars().flat_map(char::to_lowercase).collect())
         };
@@ -121,8 +122,8 @@ fn is_cidr(text: &str) -> bool {
 /// Appends a dot to `name`, unless the name already ends with an unescaped dot.
 pub(crate) fn with_trailing_dot(name: &str) -> String {
     let is_qualified = name.strip_suffix('.').is_some_and(|rest| {
-        let slashes = rest.len() - rest.trim_end_matches('\\').len();
-        slashes.is_multiple_of(2)
+        let backslashes = rest.len() - rest.trim_end_matches('\\').len();
+        backslashes.is_multiple_of(2)
     });
     if is_qualified { name.to_owned() } else { format!("{name}.") }
 }
@@ -134,32 +135,34 @@ fn is_domain(name: &str) -> bool {
     }
     let name = with_trailing_dot(name);
     let bytes = name.as_bytes();
-    let (mut index, mut begin, mut length) = (0, 0, 0);
+    let (mut index, mut label_start, mut name_length) = (0, 0, 0);
     let (mut was_dot, mut is_escaped) = (false, false);
     while let Some(byte) = bytes.get(index) {
         match byte {
             b'\\' => {
                 is_escaped = !is_escaped;
-                if length > MAX_NAME_BYTES {
+                if name_length > MAX_NAME_BYTES {
                     return false;
                 }
-                let is_code = bytes.get(index + 1..index + 4).is_some_and(|code| code.iter().all(u8::is_ascii_digit));
-                let skipped = if is_code { 3 } else { 1 };
+                // An escape is `\DDD` or `\X`. Either counts as one byte of the label.
+                let is_decimal_escape =
+                    bytes.get(index + 1..index + 4).is_some_and(|digits| digits.iter().all(u8::is_ascii_digit));
+                let skipped = if is_decimal_escape { 3 } else { 1 };
                 index += skipped;
-                begin += skipped;
+                label_start += skipped;
                 was_dot = false;
             }
             b'.' => {
                 is_escaped = false;
-                let label = index - begin;
-                if was_dot || (index == 0 && bytes.len() > 1) || label > MAX_LABEL_BYTES {
+                let label_length = index - label_start;
+                if was_dot || (index == 0 && bytes.len() > 1) || label_length > MAX_LABEL_BYTES {
                     return false;
                 }
-                length += 1 + label;
-                if length > MAX_NAME_BYTES + 1 {
+                name_length += 1 + label_length;
+                if name_length > MAX_NAME_BYTES + 1 {
                     return false;
                 }
-                (was_dot, begin) = (true, index + 1);
+                (was_dot, label_start) = (true, index + 1);
             }
             _ => (was_dot, is_escaped) = (false, false),
         }

@@ -110,13 +110,13 @@ impl Directive {
 
     /// Returns the first token of each line directly inside the directive's braces.
     pub fn options(&self) -> impl Iterator<Item = &Token> {
-        let (mut depth, mut line) = (0_usize, 0);
+        let (mut depth, mut previous_line) = (0_usize, 0);
         self.tokens.iter().filter(move |token| {
-            let is_first = std::mem::replace(&mut line, token.last_line()) != token.line;
+            let is_first_on_line = std::mem::replace(&mut previous_line, token.last_line()) != token.line;
             match token.text.as_str() {
-                "{" => (depth, line) = (depth + 1, 0),
+                "{" => (depth, previous_line) = (depth + 1, 0),
                 "}" => depth = depth.saturating_sub(1),
-                _ => return depth == 1 && is_first,
+                _ => return depth == 1 && is_first_on_line,
             }
             false
         })

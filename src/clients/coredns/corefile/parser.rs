@@ -12,9 +12,9 @@ use super::{Corefile, Directive, Key, ParseError, ServerBlock, variables};
 use crate::diagnostic::source::Span;
 
 /// CoreDNS stops after this many snippet imports, to break cycles.
-const MAX_IMPORTS: usize = 10_000;
+const MAX_SNIPPET_IMPORTS: usize = 10_000;
 /// Limits the tokens that imports may add. No Corefile that fits into a ConfigMap has this many tokens.
-const MAX_TOKENS: usize = 500_000;
+const MAX_IMPORTED_TOKENS: usize = 500_000;
 
 /// Parses the server blocks of a Corefile.
 pub(super) fn parse(text: &str) -> Result<Corefile, ParseError> {
@@ -28,6 +28,7 @@ pub(super) fn parse(text: &str) -> Result<Corefile, ParseError> {
     Ok(parser.corefile)
 }
 
+/// The state of the Corefile parser: its position in the tokens, and the results so far.
 #[derive(Default)]
 struct Parser {
     /// The remaining tokens, in reverse order.
@@ -41,6 +42,7 @@ struct Parser {
     /// The number of tokens that imports have added.
     imported_token_count: usize,
     corefile: Corefile,
+    /// The server block that is being parsed.
     block: ServerBlock,
 }
 
@@ -52,10 +54,10 @@ impl Parser {
         true
     }
 
-    /// Advances to the next token if it is on the same line.
+    /// Advances to the next token if it is on the same line. Returns true if it advanced.
     fn advance_on_line(&mut self) -> bool {
-        let here = self.current.as_ref().map(Token::last_line);
-        here == self.remaining_tokens.last().map(|next| next.line) && self.advance()
+        let current_line = self.current.as_ref().map(Token::last_line);
+        current_line == self.remaining_tokens.last().map(|next| next.line) && self.advance()
     }
 
     /// Undoes the last advance.
@@ -76,6 +78,7 @@ impl Parser {
         self.current.as_ref().is_some_and(|token| token.text == text)
     }
 
+    /// Returns the span of the current token, or an empty span at the end of the text if there is none.
     fn span(&self) -> Span {
         self.current.as_ref().map_or(Span::new(self.text_len, self.text_len), |token| token.span)
     }
@@ -89,6 +92,7 @@ impl Parser {
         self.corefile.blocks.len()
     }
 
+    /// Parses one top-level block, and adds it to `corefile.blocks` or, if it defines a snippet, to `snippets`.
     fn parse_server_block(&mut self) -> Result<(), ParseError> {
         self.block = ServerBlock::default();
         if self.parse_keys()? {
@@ -162,6 +166,7 @@ impl Parser {
         key.token.text.ends_with(')').then(|| name.strip_suffix(')').unwrap_or(name).to_owned())
     }
 
+    /// Stores the tokens between the braces of the snippet `(name)`, for later `import` directives.
     fn parse_snippet(&mut self, name: String) -> Result<(), ParseError> {
         if self.snippets.contains_key(&name) {
             return self.error(msg!("snippet `({})` is defined twice", name), "rename one of the snippets");
@@ -228,15 +233,15 @@ impl Parser {
     fn parse_directive(&mut self) -> Result<(), ParseError> {
         let Some(first) = self.current.clone() else { return Ok(()) };
         let mut directive = Directive { name: variables::strip_variables(&first.text), tokens: vec![first] };
-        let mut open: Vec<Span> = Vec::new();
+        let mut open_braces: Vec<Span> = Vec::new();
         while self.advance() {
             if self.current_is("{") {
-                open.push(self.span());
-            } else if self.is_new_line() && open.is_empty() {
+                open_braces.push(self.span());
+            } else if self.is_new_line() && open_braces.is_empty() {
                 self.step_back();
                 break;
             } else if self.current_is("}") {
-                if open.pop().is_none() {
+                if open_braces.pop().is_none() {
                     return self.error(
                         "unmatched `}`",
                         "if it closes the server block, move it to its own line; otherwise remove it",
@@ -251,7 +256,7 @@ impl Parser {
                 directive.tokens.push(token.clone());
             }
         }
-        if let Some(open_brace) = open.pop() {
+        if let Some(open_brace) = open_braces.pop() {
             return Err(unclosed_error(open_brace, format!("`{}`", directive.name)));
         }
         self.block.directives.push(directive);
@@ -279,7 +284,7 @@ impl Parser {
         if let Some(body) = self.snippets.get(&pattern.text) {
             self.import_count += 1;
             self.imported_token_count += body.len();
-            if self.import_count > MAX_IMPORTS || self.imported_token_count > MAX_TOKENS {
+            if self.import_count > MAX_SNIPPET_IMPORTS || self.imported_token_count > MAX_IMPORTED_TOKENS {
                 let help = "remove the `import` that causes the cycle";
                 return self.error("too many snippet imports, probably an import cycle", help);
             }
@@ -300,15 +305,15 @@ fn unclosed_error(open_brace: Span, subject: impl Into<Message>) -> ParseError {
 
 /// Rejects a snippet that imports itself.
 fn reject_self_import(name: &str, body: &[Token]) -> Result<(), ParseError> {
-    let mut before: Option<&Token> = None;
+    let mut previous: Option<&Token> = None;
     for pair in body.windows(2) {
         let [import, argument] = pair else { continue };
-        let is_first = before.is_none_or(|before| before.line != import.line);
-        if import.text == "import" && is_first && variables::strip_variables(&argument.text) == name {
+        let is_first_on_line = previous.is_none_or(|previous| previous.line != import.line);
+        if import.text == "import" && is_first_on_line && variables::strip_variables(&argument.text) == name {
             let message = msg!("snippet `({})` imports itself", name);
             return Err(ParseError::new(import.span, message, "remove this `import` from the snippet"));
         }
-        before = Some(import);
+        previous = Some(import);
     }
     Ok(())
 }

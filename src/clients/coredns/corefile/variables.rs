@@ -15,12 +15,12 @@ pub(super) fn strip_from_token(token: &mut Token) {
 }
 
 /// The maximum number of references to remove from one token. Each needs a pass over the text.
-const MAX_REFERENCES: usize = 100;
+const MAX_VARIABLE_REFERENCES: usize = 100;
 
 /// Removes the references that are delimited by `open` and `close`. As in CoreDNS, an empty name ends the search.
 fn strip_references(text: &str, open: &str, close: &str) -> String {
     let mut text = text.to_owned();
-    for _ in 0..MAX_REFERENCES {
+    for _ in 0..MAX_VARIABLE_REFERENCES {
         let Some(rest) = text.find(open).and_then(|start| text.get(start..)) else { break };
         match rest.find(close).and_then(|end| rest.get(..end + close.len())) {
             Some(reference) if reference.len() > open.len() + close.len() => text = text.replace(reference, ""),

@@ -39,8 +39,10 @@ const PLACEHOLDER_NOTE: Localized = Localized(
     "把 COREDNS 替换为 `kubectl -n kube-system get service coredns -o jsonpath='{.spec.clusterIP}'` 的输出。",
 );
 
+/// Returns the `dns:` section of the `KubeKey` cluster file, preceded by instructions.
 fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let Snippet { lines, entries, .. } = context.snippet()?;
+    // The heading names only the distribution, because the output is not specific to CoreDNS.
     let mut comments = vec![context.heading(Localized("{}", "{}")), context.localized_comment(USAGE_NOTE, &[])];
     let mut fields = Vec::new();
     if context.strategy == Strategy::Hosts {

@@ -32,6 +32,7 @@ const FORWARDING_NOTE: Localized = Localized(
     "nodelocaldns_external_zones 让 NodeLocal DNSCache 向 CoreDNS 查询这些名称。",
 );
 
+/// Returns the Ansible variables for kubespray's `group_vars`, preceded by instructions.
 fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let Snippet { lines, entries, .. } = context.snippet()?;
     let mut comments = vec![context.heading(Localized("{}", "{}")), context.localized_comment(USAGE_NOTE, &[])];

@@ -153,6 +153,8 @@ impl Context<'_> {
     }
 
     /// Returns the first comment, which says what the output is for.
+    ///
+    /// `target` names what is configured, such as "CoreDNS on {}". Its placeholder is the distribution name.
     fn heading(&self, target: Localized) -> String {
         let title = title_comment(&self.access.release, self.language);
         self.localized_comment(
@@ -166,7 +168,7 @@ impl Context<'_> {
         self.localized_comment(Localized("Apply: {}", "部署：{}"), &[APPLY_COMMAND])
     }
 
-    /// Returns a ConfigMap key that is unique to the cluster.
+    /// Returns a ConfigMap key that is unique to the RocketMQ cluster.
     fn config_map_key(&self, extension: &str) -> String {
         format!("rmq-{}.{}.{extension}", self.access.release.namespace, self.access.release.name)
     }

@@ -36,6 +36,7 @@ const FORWARDING_NOTE: Localized = Localized(
      （v1.33.13、v1.35.7、v1.36.3）；更早的版本会忽略它，也无法让 NodeLocal DNSCache 解析这些名称。",
 );
 
+/// Returns the `HelmChartConfig` and, for the `zone` strategy, the ConfigMap with the server block that it imports.
 fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let mut comments = vec![
         context.heading(COREDNS_HEADING),
@@ -107,8 +108,8 @@ fn server_block(context: &Context<'_>) -> Result<Value, Diagnostics> {
     ];
     let Snippet { lines, .. } = context.snippet()?;
     if context.strategy == Strategy::Hosts {
-        let inside: Vec<&str> = lines.iter().filter_map(|line| line.strip_prefix("    ")).collect();
-        plugins.push(plugin("hosts", "", &inside.join("\n")));
+        let hosts_body: Vec<&str> = lines.iter().filter_map(|line| line.strip_prefix("    ")).collect();
+        plugins.push(plugin("hosts", "", &hosts_body.join("\n")));
     } else {
         plugins.extend(lines.iter().filter_map(|line| line.split_once(' ')).map(|(name, rest)| plugin(name, rest, "")));
     }

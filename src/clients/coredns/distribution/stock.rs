@@ -118,7 +118,7 @@ const EKS_COREFILE: &str = "\
 }
 ";
 
-/// The placeholder for the cluster domain in the Corefiles above.
+/// The placeholder for the cluster domain in the default Corefiles, such as `KUBEADM_COREFILE`.
 const DOMAIN_PLACEHOLDER: &str = "CLUSTER_DOMAIN";
 
 /// Returns a default Corefile with the cluster's advertised DNS names added, as `rmq coredns merge` would add them.
@@ -155,6 +155,7 @@ fn generate(context: &Context<'_>, default_corefile: &str) -> Result<DnsConfig, 
 ///
 /// A non-empty `extra_flag` is passed to `rmq coredns merge` instead of `--strategy`. It must start with a space.
 pub(super) fn edit_commands(context: &Context<'_>, config_map: &str, extra_flag: &str) -> [String; 2] {
+    // `--strategy hosts` is the default, so it is omitted.
     let strategy = match (extra_flag, context.strategy) {
         ("", Strategy::Zone | Strategy::Rewrite) => format!(" --strategy {}", context.strategy.as_str()),
         _ => extra_flag.to_owned(),

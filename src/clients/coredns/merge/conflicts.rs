@@ -14,6 +14,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 pub(super) fn check_name_conflicts(block: &ServerBlock, source_map: &SourceMap, records: &[Record]) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for directive in block.directives_of("hosts") {
+        // The entries of a malformed `hosts` block cannot be determined, so they are not checked.
         let Ok(hosts) = Hosts::parse(directive) else { continue };
         for (name, address, span) in hosts.names() {
             for record in records.iter().filter(|record| super::lowercase_fqdn(&record.name) == name) {
@@ -69,6 +70,7 @@ fn parse_exact_rewrite(directive: &Directive) -> Option<(String, String, Span)> 
     match from.text.as_str() {
         "exact" => from = tokens.next()?,
         "prefix" | "suffix" | "substring" | "regex" => return None,
+        // Without a match type, the rule is exact and `from` is already the name.
         _ => {}
     }
     Some((super::lowercase_fqdn(&from.text), super::lowercase_fqdn(&tokens.next()?.text), from.span))

@@ -42,25 +42,25 @@ const TOKEN_AFTER_BLOCK: LayoutError =
 const HOSTS_PLUGIN_OPTIONS: [&str; 5] = ["ttl", "no_reverse", "reload", "fallthrough", "fallthrough_unsupported"];
 
 impl<'a> Hosts<'a> {
-    /// Parses a directive.
+    /// Parses `hosts [FILE [ZONE…]] [{ ENTRY… }]`.
     ///
     /// # Errors
     ///
     /// The span and description of a misleading layout.
     pub(super) fn parse(directive: &'a Directive) -> Result<Self, (Span, LayoutError)> {
         let mut tokens = directive.tokens.iter();
-        let Some(mut last) = tokens.next() else { return Ok(Self::default()) };
+        let Some(mut last_header_token) = tokens.next() else { return Ok(Self::default()) };
         let mut hosts = Self::default();
         let mut tokens = tokens.peekable();
-        while let Some(token) = tokens.next_if(|token| token.text != "{" && token.line == last.line) {
+        while let Some(token) = tokens.next_if(|token| token.text != "{" && token.line == last_header_token.line) {
             match hosts.file {
                 None => hosts.file = Some(token),
                 Some(_) => hosts.zones.push(token),
             }
-            last = token;
+            last_header_token = token;
         }
         let Some(open) = tokens.next() else { return Ok(hosts) };
-        if open.text != "{" || open.line != last.line {
+        if open.text != "{" || open.line != last_header_token.line {
             return Err((open.span, MISPLACED_BRACE));
         }
         let mut close = open;
@@ -74,9 +74,9 @@ impl<'a> Hosts<'a> {
             }
         }
         hosts.braces = Some((open, close));
-        let options = hosts.entries.iter().skip_while(|entry| entry.first.text != "fallthrough");
-        let late = options.filter(|entry| !entry.is_option()).map(|entry| entry.first.span).next();
-        late.map_or(Ok(hosts), |late| Err((late, ENTRY_AFTER_FALLTHROUGH)))
+        let from_fallthrough = hosts.entries.iter().skip_while(|entry| entry.first.text != "fallthrough");
+        let late_entry = from_fallthrough.filter(|entry| !entry.is_option()).map(|entry| entry.first.span).next();
+        late_entry.map_or(Ok(hosts), |span| Err((span, ENTRY_AFTER_FALLTHROUGH)))
     }
 
     /// Returns the line number of the last token in `entries`.
@@ -84,6 +84,7 @@ impl<'a> Hosts<'a> {
         self.entries.last().map(|entry| entry.arguments.last().map_or(entry.first.line, |token| token.line))
     }
 
+    /// Appends a token to the last entry if both are on the same line, and otherwise starts a new entry.
     fn push_token(&mut self, token: &'a Token) {
         match self.entries.last_mut() {
             Some(entry) if entry.first.line == token.line => entry.arguments.push(token),
@@ -119,6 +120,7 @@ impl Entry<'_> {
         tokens.flat_map(|token| token.text.split_whitespace().map(|field| (field, token.span)))
     }
 
+    /// Parses the first field as an IP address, ignoring an IPv6 zone such as `%eth0`.
     fn address(&self) -> Option<IpAddr> {
         self.fields().next().and_then(|(field, _)| field.split('%').next()?.parse().ok())
     }

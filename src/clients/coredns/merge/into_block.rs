@@ -15,12 +15,14 @@ pub(super) fn plan_rewrite_rules<'a>(context: &MergeContext<'a>) -> Result<Inser
         return Err(context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help));
     }
     let lines = snippet(context.access, Strategy::Rewrite, context.port())?.lines;
-    let first = context.target.block.directives_of("rewrite").filter_map(|directive| directive.tokens.first());
-    let local = first.filter(|token| !token.is_imported).map(|token| token.span.range().start).next();
-    let (offset, indent) = match local.and_then(|start| Some((start, splice::indent_before(context.text, start)?))) {
-        Some((start, indent)) => (splice::line_start(context.text, start), indent.to_owned()),
-        None => append_position(context)?,
-    };
+    let rewrite_tokens = context.target.block.directives_of("rewrite").filter_map(|directive| directive.tokens.first());
+    let first_rule_start =
+        rewrite_tokens.filter(|token| !token.is_imported).map(|token| token.span.range().start).next();
+    let (offset, indent) =
+        match first_rule_start.and_then(|start| Some((start, splice::indent_before(context.text, start)?))) {
+            Some((start, indent)) => (splice::line_start(context.text, start), indent.to_owned()),
+            None => append_position(context)?,
+        };
     let expected = ExpectedChange::Directives(context.target.index, lines.len());
     Ok(Insertion { lines: context.markers.around(&lines, &indent, context.line_end), offset, expected })
 }
@@ -48,6 +50,7 @@ pub(super) fn plan_forwarding_block<'a>(
     let serves_cluster_domain =
         |block: &&ServerBlock| block.keys.iter().any(|key| matches!(&key.zone, Zone::Domain(zone) if *zone == domain));
     let block = context.corefile.blocks.iter().find(serves_cluster_domain);
+    // The first argument of `forward` is the zone. The others are the upstream servers.
     let servers: Vec<String> =
         block.iter().flat_map(|block| block.directives_of("forward")).flat_map(directive_arguments).skip(1).collect();
     if servers.is_empty() {
@@ -73,8 +76,8 @@ fn plan_server_block<'a>(
         let help = "add `{` after the zone and `}` at the end of the block";
         return Err(context.source_map.error(context.target.span(), code::STRATEGY_UNFIT, message, help));
     }
-    let keys = Corefile::parse(&lines.join("\n")).map(|parsed| parsed.blocks).unwrap_or_default();
-    let keys: Vec<&Key> = keys.iter().flat_map(|block| &block.keys).collect();
+    let new_blocks = Corefile::parse(&lines.join("\n")).map(|parsed| parsed.blocks).unwrap_or_default();
+    let keys: Vec<&Key> = new_blocks.iter().flat_map(|block| &block.keys).collect();
     reject_duplicate_zone(context, &keys)?;
     for import in context.corefile.imports.iter().filter(|import| import.place == ImportPlace::Top) {
         let message = msg!(
@@ -114,10 +117,11 @@ fn directive_arguments(directive: &Directive) -> Vec<String> {
 /// Returns the offset and indentation for appending a directive to the target server block.
 pub(super) fn append_position(context: &MergeContext<'_>) -> Result<(usize, String), Diagnostics> {
     let block = context.target.block;
-    let firsts = block.directives.iter().filter_map(|directive| directive.tokens.first());
-    let mut local = firsts.filter(|token| !token.is_imported);
-    let indent =
-        local.find_map(|token| splice::indent_before(context.text, token.span.range().start)).unwrap_or("    ");
+    let name_tokens = block.directives.iter().filter_map(|directive| directive.tokens.first());
+    let mut unimported_names = name_tokens.filter(|token| !token.is_imported);
+    let indent = unimported_names
+        .find_map(|token| splice::indent_before(context.text, token.span.range().start))
+        .unwrap_or("    ");
     let Some(open) = &block.open else { return Ok((context.text.len(), indent.to_owned())) };
     let Some(close) = block.close.as_ref().filter(|close| !close.is_imported) else {
         let message = "this server block is not closed: CoreDNS treats a directive's `}` as the end of the block";

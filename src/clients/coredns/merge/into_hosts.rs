@@ -13,6 +13,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 const DEFAULT_HOSTS_FILE: &str = "/etc/hosts";
 const OTHER_STRATEGIES_HELP: &str = "use `--strategy zone` or `--strategy rewrite`";
 
+/// Plans the insertion of the cluster's entries into the target server block's `hosts` block, or into a new one.
 pub(super) fn plan_insertion<'a>(
     context: &MergeContext<'a>,
     diagnostics: &mut Diagnostics,
@@ -20,8 +21,8 @@ pub(super) fn plan_insertion<'a>(
     let lines = snippet(context.access, Strategy::Hosts, context.port())?.entries;
     diagnostics.extend(shadow::shadowing_warnings(context.target.block, context.source_map, context.records));
     let expected = ExpectedChange::Hosts(context.target.index, context.records);
-    let mut all = context.target.block.directives_of("hosts");
-    match (all.next(), all.next()) {
+    let mut hosts_directives = context.target.block.directives_of("hosts");
+    match (hosts_directives.next(), hosts_directives.next()) {
         (Some(first), Some(second)) => Err(duplicate_hosts_error(context, first, second)),
         (Some(hosts), None) => {
             let (offset, indent) = insert_position(context, hosts, diagnostics)?;
@@ -84,16 +85,17 @@ fn insert_position(
         ));
     };
     diagnostics.extend(hosts_block_warnings(context, &hosts, directive_span));
-    let next = hosts.entries.iter().find(|entry| entry.is_option()).map_or(close, |entry| entry.first);
-    let (Some(lead), true) = (splice::indent_before(context.text, next.span.range().start), next.line > open.line)
-    else {
-        return Err(layout_error(context, next.span, hosts::MISPLACED_BRACE));
+    // New entries go before the first option, or else before the closing brace. That token must start its own line.
+    let anchor = hosts.entries.iter().find(|entry| entry.is_option()).map_or(close, |entry| entry.first);
+    let anchor_start = anchor.span.range().start;
+    let Some(indent) = splice::indent_before(context.text, anchor_start).filter(|_| anchor.line > open.line) else {
+        return Err(layout_error(context, anchor.span, hosts::MISPLACED_BRACE));
     };
-    let inner = match hosts.entries.first() {
-        Some(entry) => splice::indent_before(context.text, entry.first.span.range().start).unwrap_or(lead).to_owned(),
-        None => format!("{lead}{}", if lead.is_empty() { "    " } else { lead }),
+    let entry_indent = match hosts.entries.first() {
+        Some(entry) => splice::indent_before(context.text, entry.first.span.range().start).unwrap_or(indent).to_owned(),
+        None => format!("{indent}{}", if indent.is_empty() { "    " } else { indent }),
     };
-    Ok((splice::line_start(context.text, next.span.range().start), inner))
+    Ok((splice::line_start(context.text, anchor_start), entry_indent))
 }
 
 fn hosts_block_warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, directive_span: Span) -> Diagnostics {
@@ -152,8 +154,8 @@ fn reject_block_imports(context: &MergeContext<'_>) -> Result<(), Diagnostics> {
 /// Fails if the `hosts` directive at `directive_span` imports files, because `rmq` cannot check their entries.
 fn reject_nested_import(context: &MergeContext<'_>, directive_span: Span) -> Result<(), Diagnostics> {
     let level = ImportPlace::Directive(context.target.index);
-    let next = context.target.block.directives.iter().map(|directive| directive.span().start);
-    let end = next.filter(|next| *next > directive_span.start).min().unwrap_or(u32::MAX);
+    let starts = context.target.block.directives.iter().map(|directive| directive.span().start);
+    let end = starts.filter(|start| *start > directive_span.start).min().unwrap_or(u32::MAX);
     let is_inside = |span: Span| span.start > directive_span.start && span.start < end;
     let inside = context.corefile.imports.iter().find(|import| import.place == level && is_inside(import.span));
     let Some(import) = inside else { return Ok(()) };

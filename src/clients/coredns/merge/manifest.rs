@@ -77,8 +77,10 @@ pub fn find_corefile(source: SourceId, input: &str) -> Result<CorefileInput<'_>,
     }
 }
 
-/// Returns true if a document parses as a Kubernetes object, or a line starts with `apiVersion:` or `kind:`.
+/// Returns true if the input is Kubernetes manifests rather than a plain Corefile: a document parses as a Kubernetes
+/// object, or a line starts with `apiVersion:` or `kind:`.
 fn is_manifest(source: SourceId, input: &str) -> bool {
+    // Skip the YAML parser if no line looks like part of a manifest.
     let keys = ["apiVersion:", "kind:", "\"apiVersion\"", "\"kind\"", "items:"];
     if !input.lines().any(|line| keys.iter().any(|key| line.trim_start().starts_with(key)) || line.starts_with('{')) {
         return false;
@@ -136,6 +138,7 @@ impl CorefileInput<'_> {
             changes.push(Change::Set(path.clone().key("data").key(COREFILE_KEY), value));
         }
         let edited = documents::rewrite(document, tree, &changes).map_err(|reason| edit_error(document, &reason))?;
+        // `anew` is set if the document had to be reserialized instead of edited in place.
         if let Some(reason) = edited.anew {
             return Err(edit_error(document, &reason));
         }

@@ -48,7 +48,7 @@ const PARSE_ERROR_CODES: [Code; 2] = [code::COREFILE_SYNTAX, code::SERVER_BLOCK_
 /// The maximum number of unknown plugins and options to report.
 const MAX_PLUGIN_FINDINGS: usize = 20;
 
-/// The size limit of a ConfigMap.
+/// The largest Corefile that is accepted: 1 MiB, the size limit of a ConfigMap.
 const MAX_COREFILE_BYTES: usize = 1 << 20;
 
 /// Returns the Corefile with a cluster's managed block added, updated or removed.
@@ -69,8 +69,8 @@ pub fn merge(
     let merged = try_merge(access, text, source_map, action, port, &mut diagnostics);
     let merged = merged
         .and_then(|text| if text.len() > MAX_COREFILE_BYTES { Err(too_large_error(source_map)) } else { Ok(text) });
-    let brace = (text.len() <= MAX_COREFILE_BYTES).then(|| find_unspaced_brace(text)).flatten();
-    if let Some(ParseError { span, message, help, .. }) = brace.clone().filter(|_| merged.is_ok()) {
+    let unspaced_brace = (text.len() <= MAX_COREFILE_BYTES).then(|| find_unspaced_brace(text)).flatten();
+    if let Some(ParseError { span, message, help, .. }) = unspaced_brace.clone().filter(|_| merged.is_ok()) {
         diagnostics
             .push(source_map.locate_diagnostic(span, Diagnostic::warning(code::COREFILE_SYNTAX, message).help(help)));
     }
@@ -79,11 +79,13 @@ pub fn merge(
         let wrong_input =
             errors.iter().all(is_parse_error).then(|| not_found::not_a_corefile_error(text, source_map)).flatten();
         // A `{` without a preceding space opens no block and causes misleading errors, so report only that brace.
-        wrong_input.map(Into::into).or_else(|| Some(syntax_error(source_map, brace?))).unwrap_or(errors)
+        wrong_input.map(Into::into).or_else(|| Some(syntax_error(source_map, unspaced_brace?))).unwrap_or(errors)
     });
     Report::from(merged).prepend(diagnostics).fail_on_errors()
 }
 
+/// Removes the cluster's old managed block and, unless `action` is `Remove`, inserts the new one. Findings that do not
+/// stop the merge are added to `diagnostics`.
 fn try_merge(
     access: &Access,
     text: &str,
@@ -97,11 +99,11 @@ fn try_merge(
     }
     parse(text, source_map)?;
     let markers = Markers::new(&access.release);
-    let old = splice::find_managed_block(text, &markers).map_err(|span| broken_marker_error(source_map, span))?;
-    let base_text = managed_block::remove_range(text, old.clone());
-    let source_map = &source_map.with_removed_range(old.clone());
+    let old_block = splice::find_managed_block(text, &markers).map_err(|span| broken_marker_error(source_map, span))?;
+    let base_text = managed_block::remove_range(text, old_block.clone());
+    let source_map = &source_map.with_removed_range(old_block.clone());
     if action == MergeAction::Remove {
-        if old.is_none() {
+        if old_block.is_none() {
             diagnostics.push(markers.nothing_to_remove());
         }
         return Ok(base_text);
@@ -122,17 +124,17 @@ fn try_merge(
     diagnostics.extend(check_plugins(&corefile, source_map));
     diagnostics.extend(conflicts::check_name_conflicts(context.target.block, source_map, &records));
     diagnostics.extend(k3s_overwrite_warning(&context).into_iter().collect());
-    let plan = match action {
+    let insertion = match action {
         MergeAction::Put(Strategy::Hosts) => into_hosts::plan_insertion(&context, diagnostics)?,
         MergeAction::Put(Strategy::Zone) => into_block::plan_zone_block(&context, diagnostics)?,
         MergeAction::Put(Strategy::Rewrite) => into_block::plan_rewrite_rules(&context)?,
         MergeAction::AskCoreDns | MergeAction::Remove => into_block::plan_forwarding_block(&context, diagnostics)?,
     };
-    let previous_offset = old.map(|old| old.start);
-    if let Some(owner) = splice::enclosing_block_marker(&base_text, plan.offset) {
+    let previous_offset = old_block.map(|block| block.start);
+    if let Some(owner) = splice::enclosing_block_marker(&base_text, insertion.offset) {
         return Err(other_cluster_error(&context, owner));
     }
-    plan.apply(&context, previous_offset).ok_or_else(|| verification_error(&context))
+    insertion.apply(&context, previous_offset).ok_or_else(|| verification_error(&context))
 }
 
 /// The inputs of a merge. `corefile` and `text` exclude the cluster's managed block.
@@ -211,10 +213,11 @@ fn parse(text: &str, source_map: &SourceMap) -> Result<Corefile, Diagnostics> {
 fn check_plugins(corefile: &Corefile, source_map: &SourceMap) -> Diagnostics {
     let directives = corefile.blocks.iter().flat_map(|block| &block.directives);
     let findings = directives.flat_map(|directive| {
-        let first = directive.tokens.first().filter(|first| first.text == directive.name);
-        let first = first.and_then(|first| Some((first, plugins::plugin(&first.text)?)));
+        // The token differs from the name if it contains an environment variable, whose value is unknown.
+        let name_token = directive.tokens.first().filter(|token| token.text == directive.name);
+        let plugin_finding = name_token.and_then(|token| Some((token, plugins::plugin(&token.text)?)));
         let options = directive.options().filter(|option| !option.has_variable);
-        first
+        plugin_finding
             .into_iter()
             .chain(options.filter_map(|option| Some((option, plugins::option(&directive.name, &option.text)?))))
     });

@@ -33,12 +33,13 @@ pub(super) fn no_corefile_in_manifests_error(source: SourceId, input: &str) -> R
     for document in documents::split(source, input)? {
         let tree = document.read()?;
         for object in documents::objects(&tree) {
-            let other = HELP_BY_OBJECT_NAME.iter().find(|(name, _)| *name == object.identity.name);
+            let known_object = HELP_BY_OBJECT_NAME.iter().find(|(name, _)| *name == object.identity.name);
             let name = object.node.get("metadata").and_then(|metadata| metadata.get("name"));
-            if descriptions.is_empty() || other.is_some() {
+            // Point at an object that has its own help text, or else at the first object.
+            if descriptions.is_empty() || known_object.is_some() {
                 location = name.unwrap_or(object.node).location;
             }
-            help = other.map_or(help, |(_, help)| help);
+            help = known_object.map_or(help, |(_, help)| help);
             descriptions.push(describe_object(&object.identity, object.node));
         }
     }
@@ -67,7 +68,7 @@ pub(super) fn not_a_corefile_error(text: &str, source_map: &SourceMap) -> Option
     Some(source_map.locate_diagnostic(Span::new(start, start + line.len()), error))
 }
 
-/// Describes an object by its identity and, for a ConfigMap, its keys.
+/// Describes an object by its identity and, for a ConfigMap, its first five keys.
 fn describe_object(identity: &Identity, node: &Node) -> Message {
     let data = if identity.kind == "ConfigMap" { node.get("data").and_then(Node::as_mapping) } else { None };
     let keys: Vec<&str> =

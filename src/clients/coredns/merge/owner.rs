@@ -41,9 +41,11 @@ const MANAGING_TOOLS: [(&str, &str, &str, &str); 7] = [
 /// Warns if another tool would revert changes to the object.
 pub(super) fn managed_by_warning(object: &Node) -> Option<Diagnostic> {
     let metadata = object.get("metadata")?;
-    let value = |key: &str| ["labels", "annotations"].iter().find_map(|field| metadata.get(field)?.get(key));
-    MANAGING_TOOLS.iter().find_map(|(key, start, owner, help)| {
-        let value = value(key).filter(|value| value.as_str().is_some_and(|text| text.starts_with(start)))?;
+    let label_or_annotation =
+        |key: &str| ["labels", "annotations"].iter().find_map(|field| metadata.get(field)?.get(key));
+    MANAGING_TOOLS.iter().find_map(|(key, prefix, owner, help)| {
+        let value =
+            label_or_annotation(key).filter(|value| value.as_str().is_some_and(|text| text.starts_with(prefix)))?;
         let message = msg!("{} reverts this ConfigMap, which removes the added DNS names", owner);
         Some(Diagnostic::warning(code::COREFILE_BEHAVIOUR, message).at(value.location).help(*help))
     })

@@ -83,15 +83,16 @@ impl SourceMap {
         Span::new(start, moved(end.saturating_sub(1)).saturating_add(1).max(start))
     }
 
+    /// Converts a span in the Corefile to a location in the input. In a quoted YAML string, that is the whole string.
     fn location(&self, span: Span) -> Location {
         let Range { start, end } = span.range();
         let span = match &self.layout {
             Layout::Plain => span,
             Layout::QuotedScalar(scalar_span, _) => *scalar_span,
             Layout::BlockScalar(lines) => {
-                let line = lines.partition_point(|(line, _)| *line <= start).checked_sub(1);
-                let (line, input_offset) = line.and_then(|line| lines.get(line)).copied().unwrap_or_default();
-                let input_offset = input_offset + (start - line);
+                let index = lines.partition_point(|(line_start, _)| *line_start <= start).checked_sub(1);
+                let (line_start, input_offset) = index.and_then(|index| lines.get(index)).copied().unwrap_or_default();
+                let input_offset = input_offset + (start - line_start);
                 Span::new(input_offset, input_offset + (end - start))
             }
         };
@@ -100,15 +101,17 @@ impl SourceMap {
 }
 
 /// Returns the start offsets of the lines of a `|` block scalar, in the Corefile and in the input.
+///
+/// Returns `None` if the scalar has another style.
 fn block_line_starts(input: &str, scalar_span: Span, corefile: &str) -> Option<Vec<(usize, usize)>> {
     let text = input.get(scalar_span.range())?;
     let (header, body) = text.strip_prefix('|')?.split_once('\n')?;
     let mut input_offset = scalar_span.range().start + '|'.len_utf8() + header.len() + '\n'.len_utf8();
     let mut start = 0;
     let mut lines = Vec::new();
-    let mut raw = body.split_inclusive('\n');
+    let mut raw_lines = body.split_inclusive('\n');
     for line in corefile.split_inclusive('\n') {
-        let (raw, bare) = (raw.next().unwrap_or_default(), line.trim_end_matches(['\r', '\n']));
+        let (raw, bare) = (raw_lines.next().unwrap_or_default(), line.trim_end_matches(['\r', '\n']));
         let indent = raw.trim_end_matches(['\r', '\n']).len().saturating_sub(bare.len());
         lines.push((start, input_offset + indent));
         (start, input_offset) = (start + line.len(), input_offset + raw.len());

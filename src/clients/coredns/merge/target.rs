@@ -98,13 +98,13 @@ fn queried_port(corefile: &Corefile, source_map: &SourceMap, names: &[String]) -
         ports.into_iter().collect::<Vec<&str>>()
     };
     let has_kubernetes_plugin = |block: &ServerBlock| block.directives_of("kubernetes").next().is_some();
-    let all = ports(&|_| true);
-    match (all.as_slice(), ports(&has_kubernetes_plugin).as_slice()) {
+    let all_ports = ports(&|_| true);
+    match (all_ports.as_slice(), ports(&has_kubernetes_plugin).as_slice()) {
         ([port], _) | (_, [port]) => Ok((*port).to_owned()),
         ([], _) => Err(no_block_error(corefile, source_map, names.first().map_or(".", String::as_str), "53")),
         _ => {
             let serving: Vec<&Key> = server_block_keys(corefile).filter(serves_names).collect();
-            let message = msg!("server blocks on several ports match the RocketMQ names: {}", all.join(", "));
+            let message = msg!("server blocks on several ports match the RocketMQ names: {}", all_ports.join(", "));
             let help = "set `--port` to the port that Pods query: the targetPort of the cluster DNS Service";
             Err(error_with_labels(source_map, &serving, message).help(help).into())
         }
@@ -144,7 +144,7 @@ fn multiple_blocks_error(source_map: &SourceMap, first: &Key, other: &Key) -> Di
     source_map.add_label(other.token.span, "and here", error).into()
 }
 
-/// Returns an error that points at each candidate.
+/// Returns an error that points at the first candidate, with labels on at most eight more.
 fn error_with_labels(source_map: &SourceMap, candidates: &[&Key], message: Message) -> Diagnostic {
     let mut spans = candidates.iter().map(|key| key.token.span);
     let first = spans.next().unwrap_or(Span::new(0, 0));

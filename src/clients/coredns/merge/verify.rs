@@ -34,15 +34,15 @@ pub(super) fn verify_insertion(
     match expected {
         ExpectedChange::Hosts(index, records) => {
             let Some(block) = after.blocks.get(*index) else { return false };
-            let mut all = block.directives_of("hosts").map(Hosts::parse);
-            match (all.next(), all.next()) {
+            let mut hosts_blocks = block.directives_of("hosts").map(Hosts::parse);
+            match (hosts_blocks.next(), hosts_blocks.next()) {
                 (Some(Ok(hosts)), None) => records.iter().all(|record| resolves_record(&hosts, record)),
                 _ => false,
             }
         }
         ExpectedChange::Directives(index, count) => after.blocks.get(*index).is_some_and(|block| {
-            let firsts = block.directives.iter().filter_map(|directive| directive.tokens.first());
-            firsts.filter(|first| is_inserted(first)).count() == *count
+            let name_tokens = block.directives.iter().filter_map(|directive| directive.tokens.first());
+            name_tokens.filter(|token| is_inserted(token)).count() == *count
         }),
         ExpectedChange::Block => after.blocks.len() == before.blocks.len() + 1,
     }
