@@ -74,8 +74,9 @@ impl<'a> LoadedInput<'a> {
     /// Returns `None` if the input has items other than manifests and invalid YAML, because [`discover`] would then
     /// give a different result.
     pub(crate) fn into_discovered(self) -> Option<(Inventory, Vec<Node>)> {
-        let is_same = self.items.iter().all(|item| matches!(item, InputItem::Manifest(_) | InputItem::Invalid(_)));
-        is_same.then_some((self.inventory, self.trees))
+        let equals_discover_result =
+            self.items.iter().all(|item| matches!(item, InputItem::Manifest(_) | InputItem::Invalid(_)));
+        equals_discover_result.then_some((self.inventory, self.trees))
     }
 
     /// Removes each workload that a later document of the same file redefines. Returns them in reverse input order.

@@ -64,7 +64,7 @@ pub(crate) fn build_root_command(program: &str) -> Command {
     build_clap_command(&ROOT_COMMAND, program, program)
 }
 
-/// Builds the clap definition of a command. For `rmq coredns merge`, `parent_name` is `rmq coredns`.
+/// Builds the clap definition of a command. For the `full_name` `rmq coredns merge`, `parent_name` is `rmq coredns`.
 fn build_clap_command(command: &Subcommand, parent_name: &str, full_name: &str) -> Command {
     let is_group = !command.subcommands.is_empty();
     (command.define)(Command::new(command.name))
@@ -97,15 +97,15 @@ fn expand_examples(examples: &str, program: &str) -> String {
 
 /// Selects the subcommand that `args` names, and parses its arguments. The first argument is the program name.
 fn parse(program: &str, mut args: &[OsString]) -> ParsedCommand {
-    let (mut command, mut program, mut invocation) = (&ROOT_COMMAND, program.to_owned(), program.to_owned());
+    let (mut command, mut parent_name, mut invocation) = (&ROOT_COMMAND, program.to_owned(), program.to_owned());
     while let [_, arg, ..] = args
         && let Some(child) = arg.to_str().and_then(|arg| command.find(arg))
     {
-        program.clone_from(&invocation);
+        parent_name.clone_from(&invocation);
         invocation = format!("{invocation} {}", child.name);
         (command, args) = (child, &args[1..]);
     }
-    let mut definition = build_clap_command(command, &program, &invocation);
+    let mut definition = build_clap_command(command, &parent_name, &invocation);
     if command.name != ROOT_COMMAND.name {
         definition = definition.args(global_args());
     }

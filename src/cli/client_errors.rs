@@ -20,6 +20,7 @@ pub(crate) fn section(error: &str, language: Language) -> Option<String> {
     Some(format!("{}\n", section.trim_end()))
 }
 
+/// Returns the `##` sections of the client errors page, each starting with the text of its heading.
 fn sections(language: Language) -> impl Iterator<Item = &'static str> {
     let [english, chinese] = PAGES;
     language.pick(english, chinese).split("\n## ").skip(1)

@@ -81,9 +81,9 @@ pub fn check_manifests(
 ) -> LintResult {
     let context = LintContext::new(inventory, sources, documents, files);
     let unmounted = context.unmounted.iter().map(|map| map.files.len()).sum();
-    let unknown =
+    let unchecked_brokers =
         context.servers_with_role(Role::Broker).filter(|server| server.config.completeness == Completeness::Unknown);
-    let unseen = unknown.filter_map(|server| match &server.component.config {
+    let unseen = unchecked_brokers.filter_map(|server| match &server.component.config {
         Config::Unknown(reason) => Some(msg!("{}: {}", server.workload.identity, reason)),
         _ => None,
     });

@@ -29,33 +29,35 @@ pub fn is_relevant(text: &str) -> bool {
     matches!(classify_relevance("", text), Relevance::RocketMq | Relevance::Context)
 }
 
+/// Decides from its name and text how a file relates to RocketMQ. `file_name` may be a path, or empty.
 pub(crate) fn classify_relevance(file_name: &str, text: &str) -> Relevance {
     if text.trim().is_empty() {
         return Relevance::Empty;
     }
-    let has_settings = || documents::may_contain_config_file(text.as_bytes());
-    let is_named =
+    let may_have_config_keys = || documents::may_contain_config_file(text.as_bytes());
+    let has_config_file_name =
         file_name.rsplit(['/', '\\']).next().is_some_and(|file| file.contains("proxy") || file.contains("broker"));
-    let is_config = || (is_named || has_settings()) && is_config(file_name, text);
-    if !documents::is_unrelated(text.as_bytes()) || is_acl_file(text) || is_config() {
+    let is_config_file = || (has_config_file_name || may_have_config_keys()) && is_config(file_name, text);
+    if !documents::is_unrelated(text.as_bytes()) || is_acl_file(text) || is_config_file() {
         return Relevance::RocketMq;
     }
-    let has_objects = ["apiVersion", "kind"].iter().any(|key| text.contains(key));
-    if !has_objects && text.len() > crate::values::MAX_INPUT_BYTES {
+    let may_have_objects = ["apiVersion", "kind"].iter().any(|key| text.contains(key));
+    if !may_have_objects && text.len() > crate::values::MAX_INPUT_BYTES {
         return Relevance::Unrelated;
     }
     let documents = documents::split(Sources::new().add("", ""), text).ok();
     let nodes: Option<Vec<Node>> = documents.and_then(|all| all.iter().map(|document| document.skim().ok()).collect());
     let is_values =
         |node: &Node| node.as_mapping().is_some_and(|fields| !fields.is_empty() && !is_third_party_values(fields));
+    // `nodes` is `None` if the text is not valid YAML.
     match nodes {
         Some(nodes) if nodes.iter().all(|node| node.value == Value::Null) => Relevance::Empty,
         Some(nodes) if nodes.iter().any(documents::is_manifest) => Relevance::Context,
-        Some(_) if has_settings() && has_config_map_without_kind(text) => Relevance::RocketMq,
+        Some(_) if may_have_config_keys() && has_config_map_without_kind(text) => Relevance::RocketMq,
         Some(nodes) if nodes.iter().any(is_values) => Relevance::RocketMq,
         None if SkippedFile::classify(text, None).is_some() => Relevance::Context,
         None if has_values_keys(text) => Relevance::RocketMq,
-        None if has_objects => Relevance::Invalid,
+        None if may_have_objects => Relevance::Invalid,
         _ => Relevance::Unrelated,
     }
 }
@@ -69,8 +71,8 @@ fn has_config_map_without_kind(text: &str) -> bool {
 fn has_values_keys(text: &str) -> bool {
     let indent = |line: &str| line.len() - line.trim_start().len();
     let lines = text.lines().filter(|line| !line.trim_start().starts_with('#') && line.contains([':', '：']));
-    let top = lines.clone().next().map_or(0, indent);
-    let keys = lines.filter(|line| indent(line) == top).filter_map(|line| line.split([':', '：']).next());
+    let top_level_indent = lines.clone().next().map_or(0, indent);
+    let keys = lines.filter(|line| indent(line) == top_level_indent).filter_map(|line| line.split([':', '：']).next());
     let keys: Vec<&str> = keys.map(|key| key.trim_matches(|ch: char| !ch.is_alphanumeric())).collect();
     keys.iter().filter(|key| is_values_key(key)).count() * 2 > keys.len()
 }

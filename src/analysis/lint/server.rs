@@ -39,6 +39,7 @@ impl<'a> Server<'a> {
     ) -> Option<Self> {
         let (workload, container) = (inventory.workload(component)?, component.container.as_ref()?);
         let mut path = container.path.clone();
+        // Drop the container's index and the `containers` key to get the path of the Pod spec.
         path.pop().and(path.pop())?;
         let pod = PodSpec::new(object.at(&path)?);
         let container_spec = view::Container::new(object.at(&container.path)?);
@@ -99,6 +100,7 @@ impl<'a> Server<'a> {
         self.image()?.version()
     }
 
+    /// Returns the RocketMQ program that the container starts, such as `mqbroker`, if it is known.
     pub(super) fn program(&self) -> Option<&'a Program> {
         self.component.program()
     }

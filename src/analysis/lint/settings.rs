@@ -69,21 +69,22 @@ impl ServerConfig {
             component.image().and_then(Image::likely_version),
             config_entries(inventory, sources, component).map(|all| all.0),
         );
-        let has_table = version.is_some_and(|version| keys::for_version(version).table().is_some());
+        let has_key_table = version.is_some_and(|version| keys::for_version(version).table().is_some());
         let mut is_checked_by_model = component.role == Role::Broker
-            && has_table
+            && has_key_table
             && component.container.as_ref().is_some_and(Container::is_official_or_mirror);
         let (mut entries, completeness) = match (&component.config, file_config) {
             (Config::Files(files), Ok(entries)) if files.len() > 1 => (entries, Completeness::PerPod),
             (Config::Files(_) | Config::None, Ok(entries)) => (entries, Completeness::Complete),
+            // The server does not read a known file directly, so derive what is certain from its scripts.
             (_, file_config) => {
                 let written = if component.role == Role::Broker { scripts.written(sources) } else { Vec::new() };
-                let role = role_from_variables(component, scripts);
+                let role_entries = role_from_variables(component, scripts);
                 is_checked_by_model &= written.is_empty();
                 match file_config {
                     Err(_) if written.is_empty() => (Vec::new(), Completeness::Unknown),
                     file_config => (
-                        [apply_script_edits(file_config.unwrap_or_default(), written, scripts), role].concat(),
+                        [apply_script_edits(file_config.unwrap_or_default(), written, scripts), role_entries].concat(),
                         Completeness::Scripted(key_source_text(inventory, component, scripts)),
                     ),
                 }
@@ -117,6 +118,7 @@ impl ServerConfig {
         if self.lacks_key(key) { Some(default) } else { self.value(key) }
     }
 
+    /// Returns true if the entries are everything that the server reads, and are the same for all its Pods.
     pub(super) fn is_complete(&self) -> bool {
         self.completeness == Completeness::Complete
     }
@@ -163,6 +165,7 @@ fn apply_script_edits(
     let edits: Vec<&str> = scripts.lines().filter(|line| line.contains("sed ")).collect();
     let is_edited = |entry: &ConfigEntry| {
         let value = entry.value.trim();
+        // A value of one or two characters could occur in a `sed` command by coincidence.
         edits.iter().any(|edit| edit.contains(entry.key.as_str()) || (value.len() > 2 && edit.contains(value)))
     };
     entries.retain(|line| !is_edited(line) && !scripts.mention(&[&line.key]));
@@ -200,6 +203,7 @@ fn key_source_text(inventory: &Inventory, component: &DiscoveredComponent, scrip
     }
     let maps = workload.volumes.iter().flat_map(Volume::config_maps);
     let maps: Vec<_> = maps.map(|source| inventory.config_map(workload, &source.name)).collect::<Option<_>>()?;
+    // Return `None` if the content of a mounted volume is not in the input.
     inventory.files_in(component)?;
     let files = maps.iter().flat_map(|map| &map.entries).flat_map(|file| file.text.lines());
     let names = container.environment.variables.iter().map(|variable| variable.name.as_str());

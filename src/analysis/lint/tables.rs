@@ -28,6 +28,7 @@ const TABLE_LENGTHS: TableLengths = table_lengths();
 /// A placeholder that initializes the rule tables. Every element is overwritten afterwards.
 const PLACEHOLDER_CODE: Code = Code { number: 0, name: "" };
 
+/// The number of entries in each table that is derived from `rules::ALL`.
 struct TableLengths {
     model_rules: usize,
     manifest_checks: usize,
@@ -77,9 +78,10 @@ const fn manifest_only_codes() -> [Code; rules::ALL.len() - TABLE_LENGTHS.model_
     table
 }
 
+/// Builds the table of all manifest checks: first those in `RUN_ORDER`, then the remaining checks of each rule.
 const fn manifest_checks() -> [Check; TABLE_LENGTHS.manifest_checks] {
     let (mut table, mut length) = ([Check::Global(|_, _| ()); _], 0);
-    // For each rule number, how many of its checks are already in the table.
+    // For each three-digit rule number, how many of its checks are already in the table.
     let mut added = [0; 1000];
     const_for!(number in RUN_ORDER => {
         const_for!(rule in rules::ALL => {

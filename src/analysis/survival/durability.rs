@@ -83,9 +83,9 @@ fn runs_version(brokers: &Brokers, is_affected: fn(Version) -> bool) -> bool {
 /// Returns the settings and RocketMQ bugs that make these brokers lose messages. A lint rule reports each of them.
 pub(super) fn message_loss_defects(brokers: &Brokers) -> impl Iterator<Item = LossCause> + use<> {
     let has_replicas = brokers.has_mode(Mode::Controller) || brokers.has_mode(Mode::Replicated);
-    let has_long_name = brokers.advertised.as_deref() == Ok(&Advertised::Service);
+    let advertises_dns_name = brokers.advertised.as_deref() == Ok(&Advertised::Service);
     let never_replicates = brokers.has_mode(Mode::Controller)
-        && has_long_name
+        && advertises_dns_name
         && runs_version(brokers, |version| version.is_v5() && !version.replicates_with_long_addresses());
     let all = [
         (LossCause::EphemeralStore, brokers.store.as_deref() == Ok(&PersistenceType::EmptyDir)),

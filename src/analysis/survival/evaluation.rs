@@ -29,50 +29,54 @@ pub(super) fn evaluate_worst_case(
     failure: &Failure,
     colocated_role: Option<Role>,
 ) -> Known<Evaluation> {
-    let fail = |names: &[String], nodes| evaluate(model, &Scenario::new(model, status, (names, nodes), colocated_role));
-    let nodes = match failure {
+    let simulate =
+        |names: &[String], nodes| evaluate(model, &Scenario::new(model, status, (names, nodes), colocated_role));
+    let node_count = match failure {
         Failure::OneNode => 1,
         Failure::TwoNodes => 2,
         Failure::Named(names) => {
-            let mut nodes = BTreeSet::new();
-            nodes.extend(names.iter().map(String::as_str));
+            // Each name that is not a Pod counts as one failed node.
+            let mut node_names = BTreeSet::new();
+            node_names.extend(names.iter().map(String::as_str));
             for pod in model.pod_groups().flat_map(|pod_group| &pod_group.pods) {
-                nodes.remove(pod.as_str());
+                node_names.remove(pod.as_str());
             }
-            return fail(names, saturating_u32(nodes.len()));
+            return simulate(names, saturating_u32(node_names.len()));
         }
     };
     let mut worst: Option<Evaluation> = None;
-    for names in candidate_node_sets(model, status, nodes) {
-        let next = Evaluation { nodes: names.clone(), ..fail(&names, nodes)? };
+    for names in candidate_node_sets(model, status, node_count) {
+        let next = Evaluation { nodes: names.clone(), ..simulate(&names, node_count)? };
         worst = Some(match worst {
             Some(worst) => worst.merge_worst(next),
             None => next,
         });
     }
-    worst.map_or_else(|| fail(&[], nodes), Ok)
+    worst.map_or_else(|| simulate(&[], node_count), Ok)
 }
 
 /// Returns the sets of one or two nodes whose failure is simulated. Only nodes that are known to run a Pod are used.
 /// The failure of another node cannot be worse, because a Pod with unknown placement is assumed to be on a failed node.
 fn candidate_node_sets(model: &Model, status: &Status, size: u32) -> Vec<Vec<String>> {
-    let mut known = BTreeSet::new();
-    known.extend(
+    let mut known_nodes = BTreeSet::new();
+    known_nodes.extend(
         model.pod_groups().flat_map(|pod_group| pod_placements(pod_group, status)).filter_map(|(_, node)| node),
     );
-    if !known.is_empty() {
-        known.extend(model.proxies.iter().filter_map(|proxies| proxies.entrance.as_deref()));
+    if !known_nodes.is_empty() {
+        known_nodes.extend(model.proxies.iter().filter_map(|proxies| proxies.entrance.as_deref()));
     }
     let pods: usize = model.pod_groups().map(|pod_group| pod_group.pods.len()).sum();
-    if known.len().saturating_pow(size).saturating_mul(pods) > MAX_SEARCH_STEPS {
+    if known_nodes.len().saturating_pow(size).saturating_mul(pods) > MAX_SEARCH_STEPS {
         return Vec::new();
     }
     let mut sets = Vec::new();
-    for (index, first) in known.iter().enumerate() {
-        if size == 1 || known.len() == 1 {
+    for (index, first) in known_nodes.iter().enumerate() {
+        if size == 1 || known_nodes.len() == 1 {
             sets.push(vec![(*first).to_owned()]);
         } else {
-            sets.extend(known.iter().skip(index + 1).map(|second| vec![(*first).to_owned(), (*second).to_owned()]));
+            sets.extend(
+                known_nodes.iter().skip(index + 1).map(|second| vec![(*first).to_owned(), (*second).to_owned()]),
+            );
         }
     }
     sets
@@ -106,6 +110,7 @@ type GroupResult<'a> = (Group<'a>, (GroupOutcome, Option<LossCause>));
 /// Returns the outcome of one scenario for the whole cluster.
 fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
     let has_controller_quorum = has_controller_quorum(model, scenario);
+    // `registries` holds the Pod groups of the name servers.
     let has_name_server = !are_all_down(model.registries.iter(), Role::NameServer, scenario);
     let mut results: Vec<GroupResult<'_>> = Vec::new();
     for brokers in &model.brokers {
@@ -156,6 +161,7 @@ fn limit_affected_groups(results: &mut [GroupResult<'_>], scenario: &Scenario<'_
         // A group that is already down has no Pod on a failed node.
         let is_up =
             scenario.impact_without_node_failure(group.workload).down < saturating_u32(group.workload.pods.len());
+        // Groups with the same `circle` have Pod anti-affinity to each other.
         if let Some(key) = group.workload.circle.as_ref().filter(|_| is_up) {
             exclusive_sets.entry(key).or_default().push(index);
         }

@@ -21,6 +21,7 @@ pub(super) struct Group<'a> {
 impl Group<'_> {
     /// Returns the outcome for the group, and the cause of any message loss.
     pub(super) fn outcome(&self, impact: Impact) -> Known<(GroupOutcome, Option<LossCause>)> {
+        // `acknowledged` is the write quorum.
         let (mode, quorum) = (self.brokers.mode.clone()?, self.brokers.acknowledged.clone()?);
         let brokers = saturating_u32(self.workload.pods.len());
         let left = brokers - impact.unavailable_pod_count();
@@ -76,21 +77,22 @@ impl Group<'_> {
         min_replicas: u32,
         reason: Reason,
     ) -> Known<(Messages, Option<LossCause>)> {
-        let is_elected = matches!(mode, Mode::Controller | Mode::Dledger);
+        let has_failover = matches!(mode, Mode::Controller | Mode::Dledger);
         // Without failover, the master has every message, so the failure of a replica loses none.
-        if reason == Reason::Untouched || (!is_elected && !impact.includes_first_pod) {
+        if reason == Reason::Untouched || (!has_failover && !impact.includes_first_pod) {
             return Ok((Messages::Kept, None));
         }
         let defect = durability::message_loss_defects(self.brokers).next().filter(|_| impact.failed > 0);
         // A replication defect loses messages only on failover. Without failover, the messages are only unavailable
         // until the master returns.
-        if defect.is_some_and(|defect| is_elected || defect == LossCause::EphemeralStore) {
+        if defect.is_some_and(|defect| has_failover || defect == LossCause::EphemeralStore) {
             return Ok((Messages::Lost, defect));
         }
         let min_replicas = if defect.is_some() { 1 } else { min_replicas };
         if impact.unavailable_pod_count() < min_replicas {
             return Ok((Messages::Kept, None));
         }
+        // The remaining cases depend on the store, so fail if its type is unknown.
         self.brokers.store.as_ref().map_err(Clone::clone)?;
         // When the old master returns, it truncates the messages that the new master lacks.
         if matches!(reason, Reason::TakenOver | Reason::NoNameServer) && impact.failed >= min_replicas {

@@ -74,7 +74,8 @@ impl<'a> Scenario<'a> {
         self.nodes > 0 && (self.names.is_empty() || self.names.contains(node))
     }
 
-    /// Returns true if at least one Pod of the group may be on a failed node.
+    /// Returns true if nodes fail and any of the group's Pods could be on them. That is the case if the failed nodes
+    /// are not named, or if no Pod of the group has a known node.
     pub(super) fn may_affect_any_pod(&self, pod_group: &PodGroup) -> bool {
         self.nodes > 0
             && (self.names.is_empty() || pod_placements(pod_group, self.status).all(|(_, node)| node.is_none()))
@@ -96,8 +97,9 @@ impl<'a> Scenario<'a> {
 
     /// Returns the worst-case impact on a Pod group.
     pub(super) fn impact(&self, pod_group: &PodGroup, role: Role) -> Impact {
-        let is_ignored = self.colocated_role == Some(role) && pod_group.circle.is_none();
-        self.worst_case_impact(self.nodes, pod_group, pod_group.is_apart && !is_ignored)
+        // `is_apart` means that the group has anti-affinity. Without `circle`, it is only preferred.
+        let is_preference_ignored = self.colocated_role == Some(role) && pod_group.circle.is_none();
+        self.worst_case_impact(self.nodes, pod_group, pod_group.is_apart && !is_preference_ignored)
     }
 
     /// Returns the impact on a Pod group, assuming that none of its Pods runs on a failed node.
@@ -108,7 +110,7 @@ impl<'a> Scenario<'a> {
     /// Returns the worst impact on a Pod group if `nodes` nodes fail.
     /// With `has_anti_affinity`, each failed node takes down at most one of the Pods whose node is unknown.
     fn worst_case_impact(&self, nodes: u32, pod_group: &PodGroup, has_anti_affinity: bool) -> Impact {
-        let (mut impact, mut unplaced, mut per_node) = (Impact::default(), 0, BTreeMap::new());
+        let (mut impact, mut unplaced_pods, mut pods_per_node) = (Impact::default(), 0, BTreeMap::new());
         for (index, (pod, node)) in pod_placements(pod_group, self.status).enumerate() {
             let is_on_failed_node = node.is_some_and(|node| self.is_listed_as_failed(node));
             if self.down.contains(pod) {
@@ -117,21 +119,23 @@ impl<'a> Scenario<'a> {
                 impact.failed += 1;
                 impact.is_node_failure |= is_on_failed_node;
             } else {
+                // This Pod is not known to fail. Count it as a candidate if it may be on a failed node.
                 match node {
                     _ if nodes == 0 => continue,
-                    None => unplaced += 1,
-                    Some(node) if self.names.is_empty() => *per_node.entry(node).or_insert(0u32) += 1,
+                    None => unplaced_pods += 1,
+                    Some(node) if self.names.is_empty() => *pods_per_node.entry(node).or_insert(0u32) += 1,
                     Some(_) => continue,
                 }
                 impact.is_node_failure = true;
             }
             impact.includes_first_pod |= index == 0;
         }
+        // In the worst case, the nodes with the most Pods fail.
         for _ in 0..nodes {
-            let fullest = per_node.values_mut().max();
+            let fullest = pods_per_node.values_mut().max();
             impact.failed += fullest.map_or(0, std::mem::take);
         }
-        impact.failed += if has_anti_affinity { nodes.min(unplaced) } else { unplaced };
+        impact.failed += if has_anti_affinity { nodes.min(unplaced_pods) } else { unplaced_pods };
         impact
     }
 }
@@ -147,6 +151,8 @@ pub(super) fn pod_placements<'a>(
 
 /// Returns the Pod groups that never run two Pods on one node.
 pub(super) fn groups_with_required_anti_affinity(model: &Model) -> impl Iterator<Item = &PodGroup> {
+    // `is_apart` is a required anti-affinity for brokers and controllers. For name servers (`registries`) and proxies,
+    // it is required only if `circle` is set.
     let brokers = model.brokers.iter().flat_map(|brokers| &brokers.teams);
     let quorum_groups = brokers.chain(model.controllers.iter().map(|controllers| &controllers.team));
     let others = model.registries.iter().chain(model.proxies.iter().map(|proxies| &proxies.team));
@@ -161,8 +167,9 @@ pub(super) fn unschedulable_pods<'a>(model: &'a Model, status: &Status) -> BTree
         .filter(|pod_group| pod_group.pods.iter().all(|pod| !status.placement.contains_key(pod)))
     {
         let mut occupied = BTreeSet::new();
-        let later = pod_group.pods.iter().zip(&pod_group.nodes).filter(|(_, node)| !occupied.insert(node.as_str()));
-        pending.extend(later.map(|(pod, _)| pod.as_str()));
+        let on_occupied_node =
+            pod_group.pods.iter().zip(&pod_group.nodes).filter(|(_, node)| !occupied.insert(node.as_str()));
+        pending.extend(on_occupied_node.map(|(pod, _)| pod.as_str()));
     }
     pending
 }

@@ -184,19 +184,19 @@ impl Setup {
     pub fn assess(&self, failure: &Failure) -> Known<Assessment> {
         let zones = self.named_zones(failure);
         let (failure, assumptions) = self.resolve_names(failure);
-        self.assess_worst_cluster(|single| {
+        self.assess_worst_cluster(|cluster| {
             let Failure::Named(names) = &failure else {
-                return single.evaluate(&single.status, &failure, assumptions.clone());
+                return cluster.evaluate(&cluster.status, &failure, assumptions.clone());
             };
             // A Pod of another cluster must not be counted as an unknown node.
             let is_relevant = |name: &&String| {
-                single.classify_name(name) == AssumptionKind::Pod || self.classify_name(name) != AssumptionKind::Pod
+                cluster.classify_name(name) == AssumptionKind::Pod || self.classify_name(name) != AssumptionKind::Pod
             };
             let names = names.iter().filter(is_relevant).cloned().collect();
             if zones.is_empty() {
-                single.evaluate(&single.status, &Failure::Named(names), assumptions.clone())
+                cluster.evaluate(&cluster.status, &Failure::Named(names), assumptions.clone())
             } else {
-                single.evaluate_zones(&zones, names, assumptions.clone())
+                cluster.evaluate_zones(&zones, names, assumptions.clone())
             }
         })
     }
@@ -231,11 +231,12 @@ impl Setup {
     ) -> Known<Assessment> {
         let evaluation = evaluate_worst_case(&self.model, status, failure, None)?;
         let outcome = evaluation.outcome;
-        let are_only_pods =
+        let names_only_pods =
             !assumptions.is_empty() && assumptions.iter().all(|assumption| assumption.premise == AssumptionKind::Pod);
         assumptions.extend(self.anti_affinity_assumptions(status, failure, &outcome)?);
         assumptions.extend(self.missing_input_assumptions(&outcome));
-        let applies = |assumption: &&Assumption| !(are_only_pods && assumption.premise == AssumptionKind::ProxyAddress);
+        let applies =
+            |assumption: &&Assumption| !(names_only_pods && assumption.premise == AssumptionKind::ProxyAddress);
         assumptions.extend(self.assumptions.iter().filter(applies).cloned());
         assumptions.extend(self.initial_state_assumptions());
         let is_degraded = assumptions.iter().any(|assumption| {

@@ -14,14 +14,15 @@ use crate::collect::CollectOrdered;
 use crate::diagnostic::msg;
 use crate::values::Mode;
 
-/// Placeholders for the nodes inside and outside the failed zone. No real node can have these names.
+/// A placeholder for a node in the failed zone. No real node can have this name.
 const FAILED_NODE: &str = "(failed zone)";
+/// A placeholder for a node outside the failed zone. No real node can have this name.
 const HEALTHY_NODE: &str = "(other zone)";
 
 /// The number of zones that is assumed if neither Nodes nor scheduling rules state it.
 const ASSUMED_ZONE_COUNT: u32 = 3;
 
-/// Each zone is evaluated separately, so the number of zones is limited.
+/// The maximum number of zones in the input. It limits the run time, because each zone is evaluated separately.
 const MAX_ZONES: usize = 64;
 
 impl ZoneSpread {
@@ -42,8 +43,8 @@ impl Setup {
     ///
     /// Returns the reason if the input does not contain enough information to determine the outcome.
     pub fn assess_any_zone(&self) -> Known<Assessment> {
-        let labelled = self.node_zones();
-        let mut zones = labelled.clone();
+        let node_zones = self.node_zones();
+        let mut zones = node_zones.clone();
         zones.extend(self.status.zone_rules.values().flat_map(|rule| &rule.allowed).map(String::as_str));
         if zones.len() > MAX_ZONES {
             return Err(msg!("the input has more than {} zones", MAX_ZONES));
@@ -51,16 +52,16 @@ impl Setup {
         let spreads = self.status.zone_rules.values().filter_map(|rule| rule.spread);
         let required_zones = spreads.map(|spread| spread.min_domains).max();
         let has_two_zones = if zones.is_empty() { required_zones == Some(2) } else { zones.len() == 2 };
-        let from_nodes = Assumption::with_subjects(AssumptionKind::ZonesFromNodes, labelled.iter().copied());
+        let from_nodes = Assumption::with_subjects(AssumptionKind::ZonesFromNodes, node_zones.iter().copied());
         // Without Nodes, the Pods may also run in a zone that the input does not name.
-        let candidates: Vec<&str> = zones.into_iter().chain(labelled.is_empty().then_some(FAILED_NODE)).collect();
-        self.assess_worst_cluster(|single| {
-            let is_elected = |mode| single.model.brokers.iter().any(|brokers| brokers.has_mode(mode));
-            let needs_quorum = is_elected(Mode::Controller) || is_elected(Mode::Dledger);
+        let candidates: Vec<&str> = zones.into_iter().chain(node_zones.is_empty().then_some(FAILED_NODE)).collect();
+        self.assess_worst_cluster(|cluster| {
+            let uses_mode = |mode| cluster.model.brokers.iter().any(|brokers| brokers.has_mode(mode));
+            let needs_quorum = uses_mode(Mode::Controller) || uses_mode(Mode::Dledger);
             let mut all = Vec::new();
             for zone in candidates.iter().copied() {
-                let nodes = single.nodes_in_zone(zone).map(|node| node.name.clone()).collect();
-                let mut assessment = single.evaluate_zones(&[zone], nodes, from_nodes.iter().cloned().collect())?;
+                let nodes = cluster.nodes_in_zone(zone).map(|node| node.name.clone()).collect();
+                let mut assessment = cluster.evaluate_zones(&[zone], nodes, from_nodes.iter().cloned().collect())?;
                 let outcome = &assessment.outcome;
                 assessment.any_zone = Some(AnyZone {
                     worst: (zone != FAILED_NODE && !outcome.is_survived()).then(|| zone.to_owned()),
@@ -79,7 +80,7 @@ impl Setup {
         !self.status.zone_rules.is_empty() || !self.node_zones().is_empty()
     }
 
-    /// Adds the rules that `zones` in the values renders.
+    /// Adds the topology spread constraints that `rmq` renders for the values field `zones`, one for each Pod group.
     pub(super) fn spread_across_zones(&mut self, zones: u32) {
         for (id, pod_group) in self.model.pod_groups().enumerate() {
             let spread = ZoneSpread { id, pods: saturating_u32(pod_group.pods.len()), max_skew: 1, min_domains: zones };
@@ -149,6 +150,7 @@ impl Setup {
 
 /// Places as many Pods in the failed zones as their scheduling rules allow, and the other Pods outside them.
 struct ZonePlacer<'a> {
+    /// The status before the failure.
     input: &'a Status,
     failed_zones: &'a [&'a str],
     zone_of_node: BTreeMap<&'a str, &'a str>,
@@ -163,6 +165,7 @@ struct ZonePlacer<'a> {
     pending: BTreeSet<&'a str>,
     /// The highest number of zones that the placement relies on without evidence.
     assumed_zones: Option<u32>,
+    /// True if a spread rule kept at least one Pod out of the failed zones.
     relies_on_spread: bool,
 }
 
@@ -196,11 +199,13 @@ impl<'a> ZonePlacer<'a> {
         }
     }
 
-    /// Places the Pods of groups that replace each other. The first Pods fail, because the first is the master in
+    /// Assigns each Pod to a node inside or outside the failed zones. `pod_groups` are redundant with each other, such
+    /// as all name servers. Earlier Pods are placed in the failed zones first, because the first Pod is the master in
     /// modes without failover.
     fn place(&mut self, pod_groups: &[&'a PodGroup]) {
         let mut usage: BTreeMap<usize, SpreadUsage> = BTreeMap::new();
         let mut undecided = Vec::new();
+        // First count the Pods whose node or allowed zones decide whether they fail.
         for pod_group in pod_groups {
             for (pod, node) in pod_placements(pod_group, self.input) {
                 let rule = self.input.zone_rules.get(pod);
@@ -220,6 +225,7 @@ impl<'a> ZonePlacer<'a> {
                 }
             }
         }
+        // Then let as many of the other Pods fail as their spread rules allow.
         for (pod_group, pod, node, rule) in undecided {
             if self.status.unready.contains(pod) {
                 continue;
@@ -237,7 +243,8 @@ impl<'a> ZonePlacer<'a> {
         }
     }
 
-    /// Returns whether a Pod is in a failed zone, if its allowed zones decide that.
+    /// Returns `Some(true)` if the rule allows only failed zones, `Some(false)` if it allows only healthy zones, and
+    /// `None` if it allows both.
     fn is_confined(&self, rule: &ZoneRule) -> Option<bool> {
         let failed = rule.allowed.iter().filter(|zone| self.failed_zones.contains(&zone.as_str())).count();
         (!rule.allowed.is_empty() && (failed == 0 || failed == rule.allowed.len())).then_some(failed > 0)
@@ -274,6 +281,7 @@ impl<'a> ZonePlacer<'a> {
         fits
     }
 
+    /// Records that `pod` runs on a node in a failed zone if `is_failed`, and on a healthy node otherwise.
     fn assign(&mut self, pod: &str, is_failed: bool) {
         let node = if is_failed { self.known_node.unwrap_or(FAILED_NODE) } else { HEALTHY_NODE };
         self.status.placement.insert(pod.to_owned(), node.to_owned());

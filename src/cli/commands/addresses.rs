@@ -35,6 +35,7 @@ fn define(command: Command) -> Command {
     inputs::define(command).args([output.hide_default_value(true), from])
 }
 
+/// Returns a usage error if `--from` is combined with an output format that does not support it.
 fn validate(matches: &ArgMatches) -> Option<Message> {
     let format = string_arg(matches, "output").filter(|format| ["csv", "firewalld", "svg"].contains(format))?;
     matches.contains_id("from").then(|| msg!("`--from` supports only table and json output, not {}", format))
@@ -69,7 +70,9 @@ fn print_diagram(matches: &ArgMatches, session: &mut Session) -> Result<(), Diag
     let connectivity = pipeline::connectivity(&session.sources, &session.inputs, &release).value;
     let diagnostics = report.diagnostics.clone();
     let cluster = session.report_to_result(report)?;
+    // `is_alone` selects a standalone SVG file, which embeds its CSS.
     let options = SvgOptions { width: Width::Wide, language: io::language(), is_alone: true };
-    let model = connectivity.iter().fold(Diagram::from_cluster(&cluster, &diagnostics), Diagram::with_connectivity);
-    io::write_stdout(&diagram::svg(&model, options))
+    let cluster_diagram =
+        connectivity.iter().fold(Diagram::from_cluster(&cluster, &diagnostics), Diagram::with_connectivity);
+    io::write_stdout(&diagram::svg(&cluster_diagram, options))
 }

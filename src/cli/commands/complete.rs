@@ -11,8 +11,11 @@ use crate::render::Component;
 
 pub(crate) const COMMAND_NAME: &str = "__complete";
 
+/// cobra's `ShellCompDirectiveDefault`: the shell completes file names.
 const DIRECTIVE_FILES: &str = ":0\n";
+/// cobra's `ShellCompDirectiveNoFileComp`: the shell offers only the listed candidates.
 const DIRECTIVE_NO_FILES: &str = ":4\n";
+/// cobra's `ShellCompDirectiveFilterDirs`: the shell completes directory names.
 const DIRECTIVE_DIRECTORIES: &str = ":16\n";
 
 /// Returns the completions for the last argument.
@@ -74,6 +77,7 @@ fn complete_values(arg: &Arg, prefix: &str) -> String {
     }
     let known = arg.get_possible_values().into_iter().map(|value| value.get_name().to_owned());
     let mut names: Vec<String> = known.collect();
+    // The clap definition of `--only` does not list its values, so add the component names.
     if arg.get_id() == "only" {
         names.extend(Component::names().map(str::to_owned));
     }

@@ -43,13 +43,17 @@ fn define(command: Command) -> Command {
     ])
 }
 
+/// Explains the arguments as a code or rule name, or else as a config key. If both fail, looks them up as a client
+/// error.
 fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
     let (arguments, language) = (string_args(matches, "word"), io::language());
     let text = match arguments.as_slice() {
+        // A first word such as `java.lang.Exception:` starts a client error, and is not a file name.
         [file, key] if file.contains('.') && !file.ends_with(':') => parse_config_file_name(file)
             .and_then(|file| explain_key(&[file], key, parse_version_flag(matches)?, language)),
         [name] => match pages::documentation(name, language) {
             Some(page) => Ok(page),
+            // Text with spaces, or such as `CODE: 14`, cannot be a config key.
             None if key_name(name).contains(' ') || key_name(name).eq_ignore_ascii_case("code") => {
                 Err(unknown_client_error())
             }
@@ -95,7 +99,8 @@ fn parse_config_file_name(name: &str) -> Result<(&'static str, ConfigFile), Diag
     })
 }
 
-/// Describes the config key `name`, once for each config file in `files` that supports it.
+/// Describes the config key `name`, once for each config file in `files` that supports it. Stops after `broker.conf` if
+/// that file has the key.
 fn explain_key(
     files: &[(&str, ConfigFile)],
     name: &str,
@@ -127,6 +132,8 @@ fn explain_key(
     Err(error.help(suggestion.map_or_else(usage_help, Message::suggestion)).into())
 }
 
+/// Formats a key's description, type, default and supported versions. `table` is the key list of the selected RocketMQ
+/// version. It is `None` if that version lacks the key, and the default is then omitted.
 fn describe_key(
     file_name: &str,
     config_file: ConfigFile,
@@ -150,11 +157,11 @@ fn describe_key(
         DefaultValue::Value(text) => text,
         DefaultValue::Computed => Localized("depends on the host", "取决于主机").text(language),
     };
-    let end = |version: Option<Version>| version.map(|version| version.to_string()).unwrap_or_default();
+    let format_bound = |version: Option<Version>| version.map(|version| version.to_string()).unwrap_or_default();
     let versions =
         keys::versions_with(config_file, key.name).into_iter().map(|range| match (range.first, range.last) {
             (None, None) => Localized("all supported versions", "所有支持的版本").text(language).to_owned(),
-            (first, last) => format!("{} – {}", end(first), end(last)),
+            (first, last) => format!("{} – {}", format_bound(first), format_bound(last)),
         });
     let versions: Vec<String> = versions.collect();
     lines.push(Localized("type: {}", "类型: {}").format(language, &[&value_type]));

@@ -39,6 +39,7 @@ fn define(command: Command) -> Command {
     ])
 }
 
+/// Returns a usage error if both the hosts file and the values come from stdin.
 fn validate(matches: &ArgMatches) -> Option<Message> {
     let is_stdin = |name| matches.get_many::<PathBuf>(name).into_iter().flatten().any(|path| inputs::is_stdin(path));
     (is_stdin("apply") && is_stdin("values"))

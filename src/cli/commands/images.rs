@@ -40,15 +40,15 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         &session.inputs,
         &inputs::requested_release(matches, session),
     );
-    let uses = session.report_to_result(cluster.and_then(|cluster| pipeline::images(&cluster)))?;
+    let used_images = session.report_to_result(cluster.and_then(|cluster| pipeline::images(&cluster)))?;
     let Some(tool) = string_arg(matches, "script").and_then(CopyTool::parse) else {
-        io::write_stdout(&images::table(&uses, language::translator().text))?;
-        images::pin_hint(&uses).inspect(|hint| session.print_hint(&language::translate_lines(hint)));
+        io::write_stdout(&images::table(&used_images, language::translator().text))?;
+        images::pin_hint(&used_images).inspect(|hint| session.print_hint(&language::translate_lines(hint)));
         return Ok(());
     };
-    let to = string_arg(matches, "to").map(answer::parse_registry).transpose()?;
-    let script = images::script(&uses, tool, to.as_deref());
-    if script.is_empty() && !uses.is_empty() {
+    let target_registry = string_arg(matches, "to").map(answer::parse_registry).transpose()?;
+    let script = images::script(&used_images, tool, target_registry.as_deref());
+    if script.is_empty() && !used_images.is_empty() {
         return Err(no_registry_error());
     }
     io::write_stdout(&script)

@@ -42,8 +42,8 @@ fn define(command: Command) -> Command {
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let target = matches.get_one::<PathBuf>("secrets");
-    if let Some(path) = target {
+    let secrets_path = matches.get_one::<PathBuf>("secrets");
+    if let Some(path) = secrets_path {
         if path.as_os_str() == "-" {
             let error =
                 Diagnostic::error(code::INVALID_VALUE, msg!("`--secrets` cannot be `-`: passwords are never printed"));
@@ -57,7 +57,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
     let report = import(&session.sources, &files, string_arg(matches, "name").unwrap_or_default());
     let Imported { values, secrets } = session.report_to_result(report)?;
-    match target {
+    match secrets_path {
         Some(path) if !secrets.is_empty() => io::write_secret_file(path, &secrets)?,
         None if !secrets.is_empty() => {
             // Use a plain string: `Message` would mask the word `FILE` as a secret, because it follows `--secrets`.

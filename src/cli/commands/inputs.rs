@@ -24,6 +24,7 @@ pub(super) use crate::cli::io::is_stdin;
 /// The `--set` family of flags, in the order in which their values are loaded.
 const SET_FLAGS: [&str; 4] = ["set-json", "set", "set-string", "set-file"];
 
+/// Adds the arguments that specify a cluster: NAME, `-f`, the `--set` flags and `-n`.
 pub(super) fn define(command: Command) -> Command {
     let name = "Name of the cluster, used as the prefix of all object names. Default: metadata.name in the values, or \
          rocketmq";
@@ -95,7 +96,7 @@ pub(super) fn load_values_or_manifests(matches: &ArgMatches, session: &mut Sessi
 
 /// Warns if all inputs are empty files, because the command then describes the default cluster.
 pub(super) fn warn_if_all_empty(session: &Session, inputs: &[Input]) {
-    let empty = |input: &Input| {
+    let warning_if_empty = |input: &Input| {
         let Input::File(file) = input else { return None };
         let source = session.sources.get(*file)?;
         let is_empty = documents::is_empty(source.text.as_bytes()) || matches!(source.text.trim(), "null" | "~");
@@ -106,14 +107,16 @@ pub(super) fn warn_if_all_empty(session: &Session, inputs: &[Input]) {
         );
         is_empty.then(|| Diagnostic::warning(code::EMPTY_STREAM, message).help(help))
     };
-    if let Some(warnings) = inputs.iter().map(empty).collect::<Option<Diagnostics>>().filter(|all| !all.is_empty()) {
+    if let Some(warnings) =
+        inputs.iter().map(warning_if_empty).collect::<Option<Diagnostics>>().filter(|all| !all.is_empty())
+    {
         session.emit(warnings);
     }
 }
 
 /// Reads the `-f` and `--set` inputs into the session. `limits` applies to the `-f` files.
 fn load_with_limits(matches: &ArgMatches, session: &mut Session, limits: &io::InputLimits) -> Result<(), Diagnostics> {
-    let (mut read, mut diagnostics) = (Vec::new(), Diagnostics::new());
+    let (mut results, mut diagnostics) = (Vec::new(), Diagnostics::new());
     let paths: Vec<&PathBuf> = matches.get_many("values").into_iter().flatten().collect();
     if paths.iter().filter(|path| is_stdin(path)).count() > 1 {
         let error = Diagnostic::error(
@@ -122,14 +125,14 @@ fn load_with_limits(matches: &ArgMatches, session: &mut Session, limits: &io::In
         );
         diagnostics.push(error.help("remove one of them"));
     } else {
-        read.extend(paths.iter().map(|path| {
+        results.extend(paths.iter().map(|path| {
             read_text(session, path, limits).and_then(|read| emit_notices(session, read)).map(Input::File)
         }));
     }
     for flag in SET_FLAGS {
         for (index, expression) in string_args(matches, flag).iter().enumerate() {
             let source = session.sources.add(format!("--{flag}[{index}]"), expression);
-            read.push(match flag {
+            results.push(match flag {
                 "set-json" => Ok(Input::SetJson(source)),
                 "set" => Ok(Input::Set(source)),
                 "set-string" => Ok(Input::SetString(source)),
@@ -137,7 +140,7 @@ fn load_with_limits(matches: &ArgMatches, session: &mut Session, limits: &io::In
             });
         }
     }
-    for input in read {
+    for input in results {
         match input {
             Ok(input) => session.inputs.push(input),
             Err(errors) => diagnostics.extend(errors),

@@ -59,7 +59,7 @@ pub(crate) fn ignored_key_severity(
     entry: &ConfigEntry,
     config: &[ConfigEntry],
 ) -> Severity {
-    let is_lost = |intended_key_name: &str| {
+    let changes_effective_config = |intended_key_name: &str| {
         let is_default = newest_key_definition(file_kind, intended_key_name).is_some_and(|key| {
             matches!(key.default, DefaultValue::Value(default) if default.eq_ignore_ascii_case(entry.value.trim()))
         });
@@ -69,7 +69,7 @@ pub(crate) fn ignored_key_severity(
     };
     let essential =
         intended_key_name.filter(|intended_key_name| ESSENTIAL_KEYS.split(' ').any(|key| key == *intended_key_name));
-    if essential.is_some_and(is_lost) { Severity::Error } else { Severity::Warning }
+    if essential.is_some_and(changes_effective_config) { Severity::Error } else { Severity::Warning }
 }
 
 #[cfg(test)]

@@ -36,6 +36,7 @@ impl HarmfulSetting {
     }
 }
 
+/// The first release of RocketMQ 5.
 pub(crate) const V5: Version = Version::new(5, 0, 0);
 
 /// Returns true if the RocketMQ version is at least `minimum`, or unknown. A config that sets a key presumably targets

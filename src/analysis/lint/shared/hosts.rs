@@ -13,6 +13,8 @@ pub(crate) fn is_ip_address(host: &str) -> bool {
     host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok()
 }
 
+/// Returns true for `localhost`, a loopback address, or an unspecified address such as `0.0.0.0`. A client that
+/// connects to any of them reaches its own host.
 pub(crate) fn is_loopback(host: &str) -> bool {
     let host = host.trim_matches(['[', ']']);
     host.eq_ignore_ascii_case("localhost")
@@ -23,13 +25,13 @@ pub(crate) fn is_loopback(host: &str) -> bool {
 /// The placeholder can also be in braces, as in `{公网IP}`.
 pub(crate) fn is_placeholder(host: &str) -> bool {
     let lower = host.to_ascii_lowercase();
-    let is_name = host.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-_:[]".contains(&byte));
+    let has_host_syntax = host.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-_:[]".contains(&byte));
     let is_constant_name = host.contains('_') && host == host.to_ascii_uppercase();
     let segments: Vec<&str> = lower.split('.').collect();
     let is_masked = |segment: &&str| !segment.is_empty() && segment.bytes().all(|byte| byte == b'x');
     let is_address =
         segments.len() == 4 && segments.iter().all(|segment| is_masked(segment) || segment.parse::<u8>().is_ok());
-    !is_name
+    !has_host_syntax
         || is_constant_name
         || (is_address && segments.iter().any(is_masked))
         || ["your-", "your_", "changeme"].iter().any(|prefix| lower.starts_with(prefix))
@@ -62,6 +64,7 @@ impl<'a> DnsName<'a> {
             [pod, service] if (is_service(service) || is_pod(pod, None, service)) && !is_service(pod) => {
                 (Some(pod), service, client_namespace)
             }
+            // A name such as `mq.com` is external, even if a Service is named `mq`.
             [service, namespace]
                 if is_service(service)
                     && !["com", "net", "org", "cn", "io", "local", "internal"].contains(&namespace) =>

@@ -17,11 +17,12 @@ fn listening_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Vec
     if server.role == Role::Console {
         // Third-party images with similar names may use other ports.
         let is_image = |name: &str| server.image().is_some_and(|image| image.reference.contains(name));
-        let is_old = is_image("styletang/rocketmq-console-ng") || is_image("apacherocketmq/rocketmq-console");
-        if !is_old && !is_image("apacherocketmq/rocketmq-dashboard") {
+        let is_legacy_image = is_image("styletang/rocketmq-console-ng") || is_image("apacherocketmq/rocketmq-console");
+        if !is_legacy_image && !is_image("apacherocketmq/rocketmq-dashboard") {
             return None;
         }
-        let port = if is_old || server.version()? < Version::new(2, 1, 0) { 8080 } else { 8082 };
+        // The RocketMQ Dashboard changed its default port in 2.1.0.
+        let port = if is_legacy_image || server.version()? < Version::new(2, 1, 0) { 8080 } else { 8082 };
         let has_custom_port =
             server.environment.variables.iter().any(|variable| variable.name.to_ascii_uppercase().ends_with("PORT"));
         return (!has_custom_port && server.container.mounts.is_empty()).then(|| vec![port]);

@@ -43,6 +43,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let node_local = matches.get_flag("nodelocaldns");
     let config = access.and_then(|access| distribution.custom(&access, strategy, node_local, io::language()));
     let config = session.report_to_result(config)?;
+    // `beside` holds the instructions for JSON output, which cannot contain them as comments.
     session.print_hint(&config.beside);
     io::write_stdout(&config.text)?;
     session.print_hint_if_terminal(&language::translate_lines(POST_CHANGE_NOTES));

@@ -48,13 +48,14 @@ fn define(command: Command) -> Command {
     ])
 }
 
+/// Returns a usage error if the Corefile argument is missing, or if both the Corefile and the values come from stdin.
 fn validate(matches: &ArgMatches) -> Option<Message> {
     let Some((_, file)) = name_and_file_args(matches) else {
         return Some(msg!("missing FILE argument: specify a Corefile, or - for stdin"));
     };
     let mut values = matches.get_many::<PathBuf>("values").into_iter().flatten();
-    let both = inputs::is_stdin(&file) && values.any(|path| inputs::is_stdin(path));
-    both.then(|| msg!("stdin can be read only once: pass either the values or the Corefile as a file"))
+    let both_use_stdin = inputs::is_stdin(&file) && values.any(|path| inputs::is_stdin(path));
+    both_use_stdin.then(|| msg!("stdin can be read only once: pass either the values or the Corefile as a file"))
 }
 
 /// Returns the positional arguments NAME and FILE. A single argument is the file.

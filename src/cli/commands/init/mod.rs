@@ -60,6 +60,7 @@ fn define(command: Command) -> Command {
     ])
 }
 
+/// Returns a usage error if the storage flags contradict each other.
 fn validate(matches: &ArgMatches) -> Option<Message> {
     match (string_arg(matches, "storage"), string_arg(matches, "storage-class"), string_arg(matches, "path")) {
         (_, Some(_), Some(_)) => {

@@ -36,17 +36,22 @@ fn run_with_answers(flags: &[&str], answers: &[&'static str]) -> (Result<Starter
 #[test]
 fn an_invalid_answer_repeats_the_prompt() {
     let answers = [
+        // Is message loss acceptable?
         "perhaps",
         "yes",
+        // The nodes; an empty line ends the list.
         "node1",
         "node1=192.168.1.300",
         "node1=192.168.1.176",
         "node1=10.0.0.1",
         "",
+        // The registry.
         "https://r",
         "r:5000/",
+        // The storage type.
         "disk",
         "local",
+        // The data directory.
         "data",
         "/data/",
     ];
@@ -81,6 +86,7 @@ fn flags_skip_their_prompts() {
 
 #[test]
 fn early_end_of_input_is_an_error() {
+    // The empty line answers the registry prompt. No answer is left for the storage prompt.
     let (starter, _) = run_with_answers(&["--mode", "standalone", "--node", "a=b.example"], &[""]);
     assert!(starter.expect_err("an error").iter().any(|error| error.message.contains("no file was written")));
 }

@@ -107,8 +107,9 @@ impl DirectoryReader<'_> {
             Err(error) => return self.report_unreadable(path, &error),
         };
         // For a file that is not UTF-8, use its ASCII characters to decide whether it concerns RocketMQ.
-        let ascii = std::str::from_utf8(&bytes).is_err() || bytes.contains(&0);
-        let ascii = ascii.then(|| String::from_utf8_lossy(&documents::searchable(&bytes)).replace('\u{fffd}', "?"));
+        let is_other_encoding = std::str::from_utf8(&bytes).is_err() || bytes.contains(&0);
+        let ascii =
+            is_other_encoding.then(|| String::from_utf8_lossy(&documents::searchable(&bytes)).replace('\u{fffd}', "?"));
         let cleaned = match lint::decode_file(&name, bytes) {
             Ok(text) => CleanedText::new(text),
             Err(error) if lint::classify_relevance(&name, &ascii.unwrap_or_default()) == Relevance::RocketMq => {
@@ -117,6 +118,7 @@ impl DirectoryReader<'_> {
             }
             Err(_) => return self.skipped.add(SkipReason::NotText, name),
         };
+        // A file that holds the error output of a tool, instead of manifests, must be reported and not skipped.
         let is_failed_export = cleaned.has_tool_error() && self.path_suggests_rocketmq(path);
         match if is_failed_export { Relevance::RocketMq } else { lint::classify_relevance(&name, &cleaned.text) } {
             Relevance::Empty => self.skipped.add(SkipReason::Empty, name),

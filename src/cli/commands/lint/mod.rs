@@ -68,12 +68,14 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         } else {
             let (file, notices) = inputs::read_manifests(session, path)?;
             explicit_files.push(file);
+            // Drop the notices of a file that will be skipped, such as a Helm template.
             if SkippedFile::classify(session.sources.text(file), None).is_none() {
                 report.findings.extend(notices);
             }
         }
     }
     results.extend(lint_together(&session.sources, &explicit_files));
+    // `seen` counts the checked items, `unseen_said` lists unchecked configs, and `left` lists the skipped files.
     for result in results {
         report.findings.extend(result.findings);
         report.seen += result.seen;
@@ -93,8 +95,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         session.inputs.push(Input::File(file));
         session.inputs.extend(pipeline::cluster_documents(&session.sources, file));
     }
-    let denied = string_arg(matches, "deny").and_then(Severity::parse);
-    session.has_failing_findings = findings.iter().any(|finding| Some(finding.severity) >= denied);
+    let deny_severity = string_arg(matches, "deny").and_then(Severity::parse);
+    session.has_failing_findings = findings.iter().any(|finding| Some(finding.severity) >= deny_severity);
     io::write_stdout(&session.format_lint_report(&findings))?;
     let counts =
         LintCounts { checked: files.len() - report.left.len(), skipped: skipped.count(), ignored, findings: &findings };
@@ -150,9 +152,9 @@ fn filter_findings(
             None => kept.push(lint::unknown_code_warning(name)),
         }
     }
-    let count =
+    let count_without_ignore_warnings =
         |findings: &Diagnostics| findings.iter().filter(|finding| finding.code != code::IGNORE_WITHOUT_EFFECT).count();
-    let ignored = count(&reported) - count(&kept);
+    let ignored = count_without_ignore_warnings(&reported) - count_without_ignore_warnings(&kept);
     let templates: Vec<SourceId> =
         report.left.iter().filter(|(_, skip)| *skip == SkippedFile::Template).map(|(file, _)| *file).collect();
     let mut kept = pipeline::add_chart_origins(sources, &kept, &templates);
@@ -163,9 +165,9 @@ fn filter_findings(
     // If a file contains pasted terminal output, report only that cause, and drop the resulting syntax errors.
     let is_cause = |finding: &&Diagnostic| finding.code == code::PASTED_TEXT && finding.severity == Severity::Error;
     let source = |finding: &Diagnostic| finding.location.map(|at| at.source);
-    let explained = kept.iter().filter(is_cause).map(source).collect_set();
+    let files_with_pasted_text = kept.iter().filter(is_cause).map(source).collect_set();
     let symptoms = [code::INVALID_YAML, code::NOT_A_MAPPING, code::OTHER_FORMAT];
-    kept.retain(|finding| !symptoms.contains(&finding.code) || !explained.contains(&source(finding)));
+    kept.retain(|finding| !symptoms.contains(&finding.code) || !files_with_pasted_text.contains(&source(finding)));
     kept.sort();
     (kept, ignored)
 }

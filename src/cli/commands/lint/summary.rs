@@ -119,12 +119,14 @@ pub(super) struct LintCounts<'a> {
 impl LintCounts<'_> {
     /// Returns a line such as `Checked 3 files, skipped 1: 1 error, 2 warnings, at 7 locations.`
     pub(super) fn summary_line(&self, language: Language) -> String {
-        let count = |number: usize, singular: Localized, plural: &'static str| {
+        // `plural` is only the English text. Chinese has no plural, so it reuses the Chinese text of `singular`.
+        let format_count = |number: usize, singular: Localized, plural: &'static str| {
             if number == 1 { singular } else { Localized(plural, singular.1) }.format(language, &[&number.to_string()])
         };
-        let mut files = vec![count(self.checked, Localized("Checked {} file", "已检查 {} 个文件"), "Checked {} files")];
+        let mut files =
+            vec![format_count(self.checked, Localized("Checked {} file", "已检查 {} 个文件"), "Checked {} files")];
         files.extend(
-            (self.skipped > 0).then(|| count(self.skipped, Localized("skipped {}", "跳过 {} 个"), "skipped {}")),
+            (self.skipped > 0).then(|| format_count(self.skipped, Localized("skipped {}", "跳过 {} 个"), "skipped {}")),
         );
         let groups = grouped::group_findings(self.findings);
         let mut parts = Vec::new();
@@ -134,7 +136,7 @@ impl LintCounts<'_> {
             (Severity::Info, Localized("{} info", "{} 条提示"), "{} info"),
         ] {
             let number = groups.iter().filter(|group| group.first.severity == severity).count();
-            parts.extend((number > 0).then(|| count(number, singular, plural)));
+            parts.extend((number > 0).then(|| format_count(number, singular, plural)));
         }
         let locations = self.findings.iter().count();
         if locations == 0 {
@@ -143,7 +145,8 @@ impl LintCounts<'_> {
             parts.push(Localized("at {} locations", "共 {} 处").format(language, &[&locations.to_string()]));
         }
         parts.extend(
-            (self.ignored > 0).then(|| count(self.ignored, Localized("{} ignored", "已忽略 {} 处"), "{} ignored")),
+            (self.ignored > 0)
+                .then(|| format_count(self.ignored, Localized("{} ignored", "已忽略 {} 处"), "{} ignored")),
         );
         let comma = Localized(", ", "，").text(language);
         Localized("{}: {}.", "{}：{}。").format(language, &[&files.join(comma), &parts.join(comma)])

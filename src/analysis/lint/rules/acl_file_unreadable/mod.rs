@@ -89,7 +89,8 @@ fn check_credential_length(user: &str, password: &str) -> Option<Diagnostic> {
     })
 }
 
-/// Reports a YAML error at its line. Does not show the line, because the line can hold a password.
+/// Reports a YAML error at its line. Does not show the line, because the line can hold a password. For the same reason,
+/// it repeats the parser's message only if that message quotes nothing from the file.
 fn syntax_error(locator: &ConfigLocator, error: &Diagnostic) -> Diagnostic {
     let message = match error.said.first().filter(|cause| cause.args().is_empty() && !cause.contains(['`', '\'', '"']))
     {

@@ -22,14 +22,15 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     model.brokers.iter().for_each(|brokers| check_brokers(model.road, brokers, diagnostics));
 }
 
+/// Reports brokers whose kind of advertised address does not work with the way they are exposed.
 fn check_brokers(source: ModelSource, brokers: &Brokers, diagnostics: &mut Diagnostics) {
     let Ok(advertise) = &brokers.advertised else { return };
     let (is_exposed, name) = (brokers.exposure.is_exposed(), advertise.as_str());
     // Until its load balancer has an address, a broker must advertise its Service name. The `load-balancer-unknown`
     // rule reports that case.
-    let is_waiting = brokers.exposure == Exposure::LoadBalancer && advertise.field != "external.advertise";
+    let awaits_load_balancer = brokers.exposure == Exposure::LoadBalancer && advertise.field != "external.advertise";
     let (message, note, help) = match **advertise {
-        Advertised::Service if is_exposed && !is_waiting => (
+        Advertised::Service if is_exposed && !awaits_load_balancer => (
             source.select_message(
                 "`advertise: service` advertises addresses that external clients cannot reach",
                 "`brokerIP1` advertises an address that external clients cannot reach",

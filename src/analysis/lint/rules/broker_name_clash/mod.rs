@@ -38,13 +38,16 @@ pub(super) const RULE: Rule = Rule {
     ],
 };
 
+/// Reports brokers that register the same name and ID with the same name servers, within a group or across groups.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     model.groups.iter().filter_map(check_shared_config).for_each(|finding| diagnostics.push(finding));
-    let mut owners: BTreeMap<String, &Group> = BTreeMap::new();
+    let mut group_by_registration: BTreeMap<String, &Group> = BTreeMap::new();
     for group in &model.groups {
-        let key = |id: &str| format!("{} {} {id}", group.registry, group.name.value);
-        let other = group.members.iter().find_map(|member| owners.get(&key(&member.id)).copied());
-        owners.extend(group.members.iter().map(|member| (key(&member.id), group)));
+        // `registry` identifies the name servers that the group registers with.
+        let registration_key = |id: &str| format!("{} {} {id}", group.registry, group.name.value);
+        let other =
+            group.members.iter().find_map(|member| group_by_registration.get(&registration_key(&member.id)).copied());
+        group_by_registration.extend(group.members.iter().map(|member| (registration_key(&member.id), group)));
         let Some(other) = other else { continue };
         let (primary, secondary) = if group.name.location.is_some() { (group, other) } else { (other, group) };
         let message = msg!("{} and {} have the same broker name `{}`", other.label, group.label, group.name.value);
@@ -101,6 +104,7 @@ fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
 /// Reports a duplicate broker name and ID in configs that come from the image or from a script. `check_model` covers
 /// brokers that read a mounted file directly.
 fn check_image_or_script_configs<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
+    // The broker name, the broker ID and the name server list; `None` for a broker that this check skips.
     let identity = |server: &Server<'a>| {
         let (config, uses_image_config) = (&server.config, server.component.files().contains(&FileId::SHIPPED));
         let is_scripted =

@@ -22,13 +22,14 @@ fn check_hidden_conf_directory(context: &LintContext<'_>, server: &Server<'_>, m
     if mount.sub_path.is_some() {
         return None;
     }
-    let directory = mount.path.strip_suffix(&format!("/rocketmq-{version}/conf"))?;
-    let has_option = server.program().is_none_or(|program| program.config_path().is_some());
+    let install_parent = mount.path.strip_suffix(&format!("/rocketmq-{version}/conf"))?;
+    let may_pass_config_path = server.program().is_none_or(|program| program.config_path().is_some());
     let required_file = match server.role {
-        _ if directory != "/home/rocketmq" && directory != "/opt" => return None,
+        // Skip a mount outside the directories in which images install RocketMQ.
+        _ if install_parent != "/home/rocketmq" && install_parent != "/opt" => return None,
         Role::Broker if !version.is_v5() => "logback_broker.xml",
         Role::NameServer if !version.is_v5() => "logback_namesrv.xml",
-        Role::Proxy if !has_option => "rmq-proxy.json",
+        Role::Proxy if !may_pass_config_path => "rmq-proxy.json",
         _ => return None,
     };
     let volume = server.volume(mount)?;
@@ -37,9 +38,9 @@ fn check_hidden_conf_directory(context: &LintContext<'_>, server: &Server<'_>, m
         .iter()
         .map(|source| context.inventory.config_map(server.workload, &source.name))
         .collect::<Option<_>>()?;
-    let is_empty = volume.source == VolumeSource::EmptyDir && !server.has_init_containers();
+    let is_empty_volume = volume.source == VolumeSource::EmptyDir && !server.has_init_containers();
     let mut files = maps.iter().flat_map(|map| &map.entries).map(|file| file.key.as_str());
-    if (maps.is_empty() && !is_empty)
+    if (maps.is_empty() && !is_empty_volume)
         || files.any(|name| name == required_file)
         || server.container.mounts.iter().any(|other| other.path.ends_with(required_file))
     {

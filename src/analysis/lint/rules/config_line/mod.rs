@@ -40,15 +40,16 @@ const QUOTES: [char; 14] = ['"', '\'', '“', '”', '„', '‘', '’', '‚',
 /// Reports trailing whitespace in a value if the RocketMQ version is unknown. For a known version, the
 /// `broker-value-type` rule decides whether the whitespace is trimmed.
 fn check_trailing_space(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
-    let is_name = ["brokerName", "brokerClusterName", "brokerIP1"].contains(&entry.key.as_str())
+    let is_name_or_path = ["brokerName", "brokerClusterName", "brokerIP1"].contains(&entry.key.as_str())
         || entry.key.starts_with("storePath");
-    (config.version.is_none() && is_name && entry.value.ends_with([' ', '\t']) && !entry.value.trim().is_empty()).then(
-        || {
-            let message =
-                msg!("before RocketMQ 5.2.0, trailing whitespace is part of the value of `{}`", entry.key.value);
-            entry.value.info(CODE, message).help("remove the whitespace")
-        },
-    )
+    (config.version.is_none()
+        && is_name_or_path
+        && entry.value.ends_with([' ', '\t'])
+        && !entry.value.trim().is_empty())
+    .then(|| {
+        let message = msg!("before RocketMQ 5.2.0, trailing whitespace is part of the value of `{}`", entry.key.value);
+        entry.value.info(CODE, message).help("remove the whitespace")
+    })
 }
 
 /// Reports stray text in a config value, such as a comment, quotes or a second key. The finding never quotes the value,
@@ -69,13 +70,13 @@ fn check_value_text(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagno
     let mut other_keys = value.split(' ').skip(1).filter_map(|token| Some(token.split_once('=')?.0)).filter(is_key);
     let has_comment = [" #", "\t#", " //"].iter().any(|marker| value.contains(marker));
     let is_quoted = value.trim_end().strip_prefix(QUOTES).is_some_and(|rest| rest.ends_with(QUOTES));
-    let is_advertised = key == "brokerIP1";
+    let is_broker_ip = key == "brokerIP1";
     // A value that is invalid for its type is reported by `broker-value-type`.
-    let is_accepted = || {
+    let is_valid_for_type = || {
         newest_key_definition(config.file_kind(), key)
             .is_none_or(|key| broker_value_type::check_config_value(&key, &entry.value, config.version).is_none())
     };
-    let stray_text = if is_advertised { Severity::Error } else { Severity::Warning };
+    let stray_text_severity = if is_broker_ip { Severity::Error } else { Severity::Warning };
     let (severity, message, help) = match other_keys.next() {
         // The YAML block style `>` folds the whole file into one line.
         Some(_) if config.entries.len() == 1 && other_keys.next().is_some() => (
@@ -93,20 +94,20 @@ fn check_value_text(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagno
             msg!("the value of `{}` contains a variable or a command, which RocketMQ does not expand", key),
             "use a literal value, or generate the file with a script at Pod startup",
         ),
-        _ if is_advertised && value.contains(['\n', '\r']) => {
+        _ if is_broker_ip && value.contains(['\n', '\r']) => {
             (Severity::Error, msg!("the value of `{}` contains a line break", key), "keep only the address")
         }
         _ if has_comment => (
-            stray_text,
+            stray_text_severity,
             msg!("the comment is part of the value of `{}`: RocketMQ has no inline comments", key),
             "move the comment to its own line, starting with `#`",
         ),
         // Quotes in the name server list are reported by `name-server-address`.
-        _ if is_quoted && key != "namesrvAddr" && (value.starts_with('"') || is_accepted()) => {
-            (stray_text, msg!("the quotes are part of the value of `{}`", key), "remove the quotes")
+        _ if is_quoted && key != "namesrvAddr" && (value.starts_with('"') || is_valid_for_type()) => {
+            (stray_text_severity, msg!("the quotes are part of the value of `{}`", key), "remove the quotes")
         }
-        _ if value.contains(typo::is_invisible) && is_accepted() => (
-            stray_text,
+        _ if value.contains(typo::is_invisible) && is_valid_for_type() => (
+            stray_text_severity,
             msg!("the value of `{}` contains an invisible character, such as a no-break space", key),
             "delete the value and type it again",
         ),

@@ -152,7 +152,7 @@ fn check_unmounted_broker_config(context: &LintContext<'_>, findings: &mut Vec<D
             server.component.config != Config::None && !server.component.files().contains(&FileId::SHIPPED);
         !reads_custom_config && server.component.mounted.is_empty() && server.program().is_some()
     };
-    let declared = context.servers_with_role(Role::Broker).filter(lacks_config).flat_map(|server| {
+    let in_unused_volumes = context.servers_with_role(Role::Broker).filter(lacks_config).flat_map(|server| {
         let is_unused = |volume: &&volume::Volume| {
             let mut mounts = server.pod.all_containers().flat_map(Container::volume_mounts);
             !mounts.any(|mount| mount.get("name").and_then(Node::as_str) == Some(&volume.name))
@@ -160,11 +160,11 @@ fn check_unmounted_broker_config(context: &LintContext<'_>, findings: &mut Vec<D
         let maps = server.workload.volumes.iter().filter(is_unused).flat_map(volume::Volume::config_maps);
         maps.filter_map(|source| context.inventory.config_map(server.workload, &source.name))
     });
-    let unreferenced = context.unmounted.iter().map(|unmounted| &unmounted.map).filter(|map| {
+    let in_no_volume = context.unmounted.iter().map(|unmounted| &unmounted.map).filter(|map| {
         let brokers = context.servers_in_namespace(map.identity.namespace.as_deref(), Role::Broker);
         !brokers.is_empty() && brokers.iter().all(lacks_config)
     });
-    for map in declared.chain(unreferenced) {
+    for map in in_unused_volumes.chain(in_no_volume) {
         let Some(file) = map.entries.iter().find(|file| matches!(file.identifying_keys(), Some((Role::Broker, _))))
         else {
             continue;

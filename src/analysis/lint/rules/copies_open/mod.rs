@@ -12,6 +12,7 @@ pub(crate) const CODE: Code = Code { number: 705, name: "copies-open" };
 pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: None, manifest_checks: &[Check::Port(check_exposed_port)], suppresses: &[] };
 
+/// Reports a port of an externally exposed Service that targets a replication, Raft or controller port.
 fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port: &ServicePort) -> Option<Diagnostic> {
     service.external_exposure()?;
     let message = context.backends(service).find_map(|server| {

@@ -20,22 +20,26 @@ pub(super) const RULE: Rule = Rule {
 /// The users in the `plain_acl.yml` that RocketMQ ships.
 const EXAMPLE_USERS: [&str; 2] = ["RocketMQ", "rocketmq2"];
 
+/// The password of the users in the `plain_acl.yml` that RocketMQ ships.
 const EXAMPLE_PASSWORD: &str = "12345678";
 
 /// Reports an exposed RocketMQ Dashboard that has no `users.properties`, and therefore uses the default credentials.
 fn check_missing_users_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let has_users = server
+    // Any mount other than the logs and the time zone may hold the file.
+    let may_mount_users_file = server
         .container
         .mounts
         .iter()
         .any(|mount| !mount.path.ends_with("logs") && !mount.path.starts_with("/etc/localtime"));
-    let has_custom_login = server.environment.mentions(&["oauth"]) || server.pod.containers().len() > 1;
+    // A sidecar may be an authenticating proxy.
+    let may_have_custom_login = server.environment.mentions(&["oauth"]) || server.pod.containers().len() > 1;
     let message = "`users.properties` is not mounted: the RocketMQ Dashboard uses the default credentials";
-    (server.container.asks_for_login && is_exposed(context, server) && !has_users && !has_custom_login).then(|| {
-        Diagnostic::warning(CODE, message)
-            .at(server.command_location())
-            .help("mount a `users.properties` with your own users from a Secret")
-    })
+    (server.container.asks_for_login && is_exposed(context, server) && !may_mount_users_file && !may_have_custom_login)
+        .then(|| {
+            Diagnostic::warning(CODE, message)
+                .at(server.command_location())
+                .help("mount a `users.properties` with your own users from a Secret")
+        })
 }
 
 /// Reports a `users.properties` that gives the user `admin` the password `admin`.

@@ -34,9 +34,12 @@ pub(super) const RULE: Rule = Rule {
 /// A command-line option: its short name, its long name, and whether it takes a value.
 type CliOption = (&'static str, &'static str, bool);
 
-/// The options that every server accepts, in addition to its `role_options`.
+/// The options that every server accepts, in addition to its `role_options`. Each has a short name, a long name, and
+/// whether it takes a value.
 const COMMON_OPTIONS: [CliOption; 2] = [("-h", "--help", false), ("-n", "--namesrvAddr", true)];
 
+/// The options that make a server print its help or its config and exit. Each has a short name, a long name, and
+/// `false` because it takes no value.
 const PRINT_AND_EXIT_OPTIONS: [CliOption; 3] =
     [("-h", "--help", false), ("-p", "--printConfigItem", false), ("-m", "--printImportantConfig", false)];
 
@@ -103,6 +106,7 @@ fn check_program_path(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
 /// Reports a container that starts no server. Official images start one only if an argument or `NODE_ROLE` names it.
 fn check_missing_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (environment, image) = (server.environment, server.image()?);
+    // With `has_more`, an `envFrom` source that is not in the input may set `NODE_ROLE`.
     let has_role = environment.get("NODE_ROLE").is_some() || environment.has_more;
     let needs_command = image.reference.contains("rocketmqinc/rocketmq") && image.name == "rocketmq"
         || (image.is_official() && !has_role);
@@ -153,12 +157,14 @@ fn check_unsplit_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
 /// Returns the options that only some roles accept, as the `-h` output of the server with this role lists them.
 fn role_options(role: Role) -> &'static [CliOption] {
     const CONFIG: CliOption = ("-c", "--configFile", true);
+    const PRINT_CONFIG: CliOption = PRINT_AND_EXIT_OPTIONS[1];
+    const PRINT_IMPORTANT_CONFIG: CliOption = PRINT_AND_EXIT_OPTIONS[2];
     match role {
-        Role::Broker => &[CONFIG, PRINT_AND_EXIT_OPTIONS[1], PRINT_AND_EXIT_OPTIONS[2]],
+        Role::Broker => &[CONFIG, PRINT_CONFIG, PRINT_IMPORTANT_CONFIG],
         Role::Proxy => {
             &[("-bc", "--brokerConfigPath", true), ("-pc", "--proxyConfigPath", true), ("-pm", "--proxyMode", true)]
         }
-        _ => &[CONFIG, PRINT_AND_EXIT_OPTIONS[1]],
+        _ => &[CONFIG, PRINT_CONFIG],
     }
 }
 
@@ -170,7 +176,8 @@ fn check_cli_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnos
     let arg = first_exiting_option(program)?;
     let is_printing = PRINT_AND_EXIT_OPTIONS.iter().any(|option| matches_option(option, arg))
         && role_options(program.role).iter().any(|option| matches_option(option, arg));
-    let message = if is_printing || matches_option(&COMMON_OPTIONS[0], arg) {
+    let is_help = matches_option(&COMMON_OPTIONS[0], arg);
+    let message = if is_printing || is_help {
         msg!("option `{}` makes `{}` only print information: the container exits at startup", arg, program.word)
     } else {
         // Print only the option's name, because its value may be a password.
@@ -191,8 +198,10 @@ fn first_exiting_option(program: &Program) -> Option<&str> {
     while let Some(arg) = args.next() {
         let name = arg.split_once('=').map_or(arg, |(name, _)| name);
         match options().find(|option| matches_option(option, name)) {
+            // A positional argument is harmless.
             _ if !arg.starts_with('-') || arg == "-" => {}
             Some(option) if PRINT_AND_EXIT_OPTIONS.contains(option) => return Some(arg),
+            // Without `=`, the next argument is the option's value, so skip it.
             Some((.., has_value)) if *has_value && name == arg => drop(args.next()),
             Some(_) => {}
             // The server accepts an abbreviated long option, and a value that directly follows a short option.

@@ -15,6 +15,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Checks the image tag in a custom resource of the RocketMQ Operator.
 fn check_operator_image(_: &LintContext<'_>, workload: &Workload, _: &Node) -> Option<Diagnostic> {
     check_tag(workload.operated.as_ref()?.image.as_ref()?)
 }

@@ -24,9 +24,10 @@ const HOST_PORTS_PER_GROUP: u32 = 4;
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let brokers = &cluster.brokers;
     let (stride, step) = (&brokers.group_port_stride, u32::from((*brokers.port_step).max(MIN_PORT_STEP)));
-    let is_numbered = cluster.external.exposure.has_port_per_replica();
-    let needed = if is_numbered { step.saturating_mul(*brokers.replicas) } else { HOST_PORTS_PER_GROUP };
-    if cluster.external.exposure.is_exposed() && u32::from(**stride) < needed {
+    let has_port_per_replica = cluster.external.exposure.has_port_per_replica();
+    let ports_per_group =
+        if has_port_per_replica { step.saturating_mul(*brokers.replicas) } else { HOST_PORTS_PER_GROUP };
+    if cluster.external.exposure.is_exposed() && u32::from(**stride) < ports_per_group {
         diagnostics.push(
             stride
                 .error(
@@ -34,14 +35,14 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                     msg!(
                         "a broker group of size {} needs {} ports, but groups are only {} ports apart",
                         *brokers.replicas,
-                        needed,
+                        ports_per_group,
                         **stride
                     ),
                 )
                 .note(
                     "ports stay fixed when you add groups or replicas, so each range is reserved at the first install",
                 )
-                .help(msg!("set `broker.groupPortStride: {}` or more before the first install", needed)),
+                .help(msg!("set `broker.groupPortStride: {}` or more before the first install", ports_per_group)),
         );
     }
 }

@@ -30,17 +30,20 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         let Some(limit) = memory_limit(&memory.resources).filter(|limit| limit.value < expected_usage(jvm)) else {
             continue;
         };
-        let sum = if jvm.direct.is_some() { "heap, direct memory and" } else { "heap and" };
+        let counted_areas = if jvm.direct.is_some() { "heap, direct memory and" } else { "heap and" };
         // The message names the container only if the input is a values file. In manifests, the location identifies the
         // container, and omitting the name lets the report group identical messages.
         let (severity, message) = if *limit < minimum_usage(jvm) {
-            let named = msg!("the `{}` JVM needs more memory than its container's limit", name);
-            (Severity::Error, model.road.select_message(named, "the JVM needs more memory than its container's limit"))
+            let message_with_name = msg!("the `{}` JVM needs more memory than its container's limit", name);
+            (
+                Severity::Error,
+                model.road.select_message(message_with_name, "the JVM needs more memory than its container's limit"),
+            )
         } else {
-            let named = msg!("the `{}` JVM may need more memory than its container's limit", name);
+            let message_with_name = msg!("the `{}` JVM may need more memory than its container's limit", name);
             (
                 Severity::Warning,
-                model.road.select_message(named, "the JVM may need more memory than its container's limit"),
+                model.road.select_message(message_with_name, "the JVM may need more memory than its container's limit"),
             )
         };
         diagnostics.push(
@@ -49,7 +52,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
                 .label(limit.location, msg!("the limit is {}", format_mebibytes(*limit)))
                 .note(msg!(
                     "{} JVM overhead total {}, but the limit is {}; a container that reaches its limit is OOMKilled",
-                    sum,
+                    counted_areas,
                     format_mebibytes(expected_usage(jvm)),
                     format_mebibytes(*limit)
                 ))
@@ -74,33 +77,34 @@ fn check_topics_job(Container { name, memory, .. }: &Container) -> Option<Diagno
 /// Reports a transient store pool that exceeds the JVM's direct memory. The pool holds `transientStorePoolSize`
 /// buffers, each the size of a commit log file.
 fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let direct = server.container.memory.jvm.as_ref()?.direct.as_ref()?.value;
-    let finding = |file: &ServerConfig| {
-        let pool = file.enabled_entry("transientStorePoolEnable").filter(|_| allocates_transient_pool(file))?;
+    let direct_bytes = server.container.memory.jvm.as_ref()?.direct.as_ref()?.value;
+    let check_config = |file: &ServerConfig| {
+        let enabling_entry =
+            file.enabled_entry("transientStorePoolEnable").filter(|_| allocates_transient_pool(file))?;
         let number = |key, default| file.value_or(key, default)?.parse::<u64>().ok();
-        let size =
+        let pool_bytes =
             number("transientStorePoolSize", "5")?.saturating_mul(number("mappedFileSizeCommitLog", "1073741824")?);
-        if direct >= size {
+        if direct_bytes >= pool_bytes {
             return None;
         }
-        let mebibytes = size.div_ceil(1 << 20);
+        let mebibytes = pool_bytes.div_ceil(1 << 20);
         let message = msg!(
             "the broker exits at startup: `transientStorePoolEnable` needs {} MiB of direct memory, but the JVM \
              allows {} MiB",
             mebibytes,
-            direct >> 20
+            direct_bytes >> 20
         );
         let help = msg!(
             "remove `transientStorePoolEnable`, or raise `-XX:MaxDirectMemorySize` above {} MiB, and the memory limit \
              to match",
             mebibytes
         );
-        Some(pool.value.error(CODE, message).help(help))
+        Some(enabling_entry.value.error(CODE, message).help(help))
     };
     if server.config.completeness == Completeness::PerPod {
-        per_pod_configs(context, server).find_map(|file| finding(&file))
+        per_pod_configs(context, server).find_map(|file| check_config(&file))
     } else {
-        finding(&server.config)
+        check_config(&server.config)
     }
 }
 

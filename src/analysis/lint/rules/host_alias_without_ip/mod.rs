@@ -23,9 +23,9 @@ pub(super) const RULE: Rule = Rule {
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let external = &cluster.external;
-    let aliases =
+    let renders_host_aliases =
         external.exposure.is_exposed() && *external.advertise == Advertised::Name && !external.domain.is_empty();
-    if !aliases {
+    if !renders_host_aliases {
         return;
     }
     for node in cluster.nodes.iter() {

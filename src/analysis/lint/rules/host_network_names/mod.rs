@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// Reports a host-network Pod that needs the cluster DNS but lacks `dnsPolicy: ClusterFirstWithHostNet`.
 fn check_dns_policy(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let host = server.pod.host_network()?;
+    let host_network = server.pod.host_network()?;
     let is_cluster_name = |address: &str| {
         let host = address.rsplit_once(':').map_or(address, |(host, _)| host);
         !host.is_empty()
@@ -30,6 +30,7 @@ fn check_dns_policy(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
     let needs_cluster_dns = name_server_list(server)?.list.split([';', ',']).map(str::trim).any(is_cluster_name);
     let uses_cluster_dns = server.pod.get("dnsPolicy").and_then(Node::as_str) == Some("ClusterFirstWithHostNet");
     let message = "this Pod cannot resolve Service names: with `hostNetwork`, it uses the node's DNS";
-    (needs_cluster_dns && !uses_cluster_dns)
-        .then(|| Diagnostic::warning(CODE, message).at(host.location).help("set `dnsPolicy: ClusterFirstWithHostNet`"))
+    (needs_cluster_dns && !uses_cluster_dns).then(|| {
+        Diagnostic::warning(CODE, message).at(host_network.location).help("set `dnsPolicy: ClusterFirstWithHostNet`")
+    })
 }

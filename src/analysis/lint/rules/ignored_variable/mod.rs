@@ -20,25 +20,27 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// Substrings that suggest that a variable is meant to configure the JVM, or RocketMQ.
+/// Substrings of a variable name that suggest that the variable is meant to configure the JVM.
 const JVM_KEYWORDS: [&str; 6] = ["HEAP", "JAVA_OPT", "JAVA_MEM", "JVM", "XMX", "XMS"];
 
+/// Substrings of a variable name that suggest that the variable is meant to configure RocketMQ.
 const ROCKETMQ_KEYWORDS: [&str; 6] = ["BROKER", "NAMESRV", "NAME_SERVER", "NAMESERVER", "ROCKETMQ", "DLEDGER"];
 
 /// The environment variables that the JVM or the start scripts of official images read.
 const KNOWN_VARIABLES: &str = "NAMESRV_ADDR JAVA_OPT JAVA_OPT_EXT ROCKETMQ_HOME ROCKETMQ_VERSION JDK_JAVA_OPTIONS \
      JAVA_TOOL_OPTIONS _JAVA_OPTIONS";
 
+/// Reports a variable that looks like a JVM or RocketMQ setting, but that neither the image nor any script reads.
 fn check_server_variable(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> {
     let (name, upper) = (variable.name.as_str(), variable.name.to_ascii_uppercase());
     let is_read = KNOWN_VARIABLES.split(' ').any(|known| known == name)
         || (name == "HEAP_OPTS" && server.version().is_none_or(Version::has_fixed_heap));
     // A ConfigMap that several containers use in `envFrom` can also hold files and variables for other containers.
-    let is_shared =
+    let is_file_in_env_from =
         variable.value.as_ref().is_some_and(|value| value.location == variable.location) && name.contains('.');
     let are_scripts_known = server.uses_official_start_scripts()
         || (server.image().is_some_and(Image::is_official) && server.scripts.started.is_some());
-    if is_read || is_shared || !are_scripts_known {
+    if is_read || is_file_in_env_from || !are_scripts_known {
         return None;
     }
     let help = if JVM_KEYWORDS.iter().any(|keyword| upper.contains(keyword))
@@ -74,6 +76,7 @@ fn check_dashboard_variable(server: &Server<'_>, variable: &Variable) -> Option<
 /// Returns true if a variable is named after a config key, such as `DELETE_WHEN` or `deleteWhen`.
 fn is_config_key(variable_name: &str) -> bool {
     let key = variable_name.replace('_', "");
+    // A short name or a single upper-case word may match a key by coincidence.
     let is_generic = variable_name.len() < 8 || variable_name.bytes().all(|byte| byte.is_ascii_uppercase());
     !is_generic
         && Table::all()

@@ -28,6 +28,7 @@ fn check_shell_arguments(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     if server.container.start.is_idle || script.is_empty() {
         return None;
     }
+    // The first argument after the options is the script. Report only if another argument follows.
     args.nth(1)?;
     let message = "`sh -c` runs only its first argument: the other arguments are ignored";
     Some(

@@ -14,11 +14,13 @@ pub(crate) const CODE: Code = Code { number: 313, name: "implausible-amount" };
 pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
+/// A larger CPU request or limit was probably meant as millicores.
 const MAX_PLAUSIBLE_CPUS: u64 = 256;
 
 /// No node has more CPUs than this, so a Pod with a larger request can never be scheduled.
 const MAX_SCHEDULABLE_CPUS: u64 = 10_000;
 
+/// A smaller memory request or limit probably lacks a suffix such as `Mi`.
 const MIN_PLAUSIBLE_MEMORY_BYTES: u64 = 1 << 20;
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {

@@ -52,9 +52,9 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 /// their DNS search path.
 fn is_own_name_server(cluster: &Cluster, address: &str) -> bool {
     let Some((host, port)) = address.rsplit_once(':') else { return false };
-    let is_suffix = |rest: &str| rest.is_empty() || rest.starts_with('.');
+    let starts_at_label_boundary = |rest: &str| rest.is_empty() || rest.starts_with('.');
     let is_internal = |endpoint: &Endpoint| {
-        endpoint.port.to_string() == port && endpoint.fqdn.strip_prefix(host).is_some_and(is_suffix)
+        endpoint.port.to_string() == port && endpoint.fqdn.strip_prefix(host).is_some_and(starts_at_label_boundary)
     };
     let is_external = |external: &ExternalEndpoint| external.port.to_string() == port && external.host() == host;
     let endpoints = Access::from(cluster).endpoints;

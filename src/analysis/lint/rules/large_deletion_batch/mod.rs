@@ -11,7 +11,10 @@ pub(crate) const CODE: Code = Code { number: 609, name: "large-deletion-batch" }
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
-    model_check: Some(ModelCheck::Values(check_values, "the rule checks the batch size that `rmq` derives from values")),
+    model_check: Some(ModelCheck::Values(
+        check_values,
+        "the rule checks the batch size that `rmq` derives from values",
+    )),
     manifest_checks: &[],
     suppresses: &[],
 };
@@ -38,9 +41,10 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         let size = cluster.brokers.claim_size.as_ref().map(|size| size.with(()));
         let cause = size.into_iter().chain([cluster.version.with(())]).find(|setting| setting.location.is_some());
         let cause = cause.unwrap_or_else(|| cluster.mode.with(()));
-        let gibibytes = retention.batch_bytes().saturating_mul(10).div_ceil(1 << 30);
+        // Recommend a volume that is ten times the size of one batch.
+        let recommended_gib = retention.batch_bytes().saturating_mul(10).div_ceil(1 << 30);
         cause.warning(CODE, message).note("RocketMQ 4.9 and DLedger always delete ten commit log files at once").help(
-            msg!("use a volume of {}Gi, or for a new cluster only, lower `mappedFileSizeCommitLog`", gibibytes),
+            msg!("use a volume of {}Gi, or for a new cluster only, lower `mappedFileSizeCommitLog`", recommended_gib),
         )
     });
 }

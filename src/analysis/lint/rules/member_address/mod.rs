@@ -17,6 +17,8 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports a broker in controller mode without `controllerAddr`. Skips a config that also enables DLedger, which the
+/// `modes-exclude` rule reports.
 fn check_missing_controllers(config: &ServerConfig) -> Option<Diagnostic> {
     if config.is_on("enableDLegerCommitLog") {
         return None;

@@ -16,20 +16,23 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports a Prometheus exporter that binds to an external `brokerIP1`, because `metricsPromExporterHost` is unset.
 fn check_bind_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let file = &server.config;
-    let kind = file.get("metricsExporterType").filter(|kind| matches!(kind.value.trim(), "PROM" | "2"))?;
+    // `2` is the numeric form of `PROM`.
+    let exporter_type =
+        file.get("metricsExporterType").filter(|exporter_type| matches!(exporter_type.value.trim(), "PROM" | "2"))?;
     let address = file.value("brokerIP1")?;
-    let is_pod_name = address.starts_with(&server.workload.pod_name(0)) || address.contains(['$', '{']);
+    let may_be_pod_name = address.starts_with(&server.workload.pod_name(0)) || address.contains(['$', '{']);
     let is_external = if is_ip_address(address) {
         !is_loopback(address)
     } else {
-        address.contains('.') && !address.contains(".svc") && !is_pod_name
+        address.contains('.') && !address.contains(".svc") && !may_be_pod_name
     };
     let message = "the metrics exporter binds to `brokerIP1`, which the Pod does not have: the broker exits at startup";
     (is_external
         && version_may_be_at_least(file, Version::new(5, 1, 0))
         && file.lacks_key("metricsPromExporterHost")
         && !server.workload.is_on_host_network)
-        .then(|| kind.value.error(CODE, message).help("add `metricsPromExporterHost=0.0.0.0`"))
+        .then(|| exporter_type.value.error(CODE, message).help("add `metricsPromExporterHost=0.0.0.0`"))
 }

@@ -28,14 +28,15 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports a broker or dashboard that gets no name server address from its command, its config or its environment.
 fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let names = server.environment.variables.iter().map(|variable| variable.name.as_str());
     let mut texts = server.environment.texts().map(|text| text.as_str()).chain(names);
-    let is_named = texts.any(|text| text.to_ascii_lowercase().contains("namesrv"));
+    let mentions_name_servers = texts.any(|text| text.to_ascii_lowercase().contains("namesrv"));
     // A folded YAML scalar (`>`) joins all config lines, so `namesrvAddr` ends up inside another key's value. The
     // `config-line` rule reports that.
     let is_folded = server.config.entries.iter().any(|entry| entry.value.contains("namesrvAddr="));
-    if is_named
+    if mentions_name_servers
         || is_folded
         || server.environment.has_more
         || server.has_custom_scripts()
@@ -67,6 +68,7 @@ fn check_missing_list(context: &LintContext<'_>, server: &Server<'_>) -> Option<
     Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
 }
 
+/// Reports the first problem of a server's name server list: its syntax, an unreachable address, or a missing address.
 fn check_address_list<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let NameServerList { list, location } = name_server_list(server)?;
     let address_problems = || {
@@ -111,6 +113,8 @@ fn split_addresses(list: &str) -> impl Iterator<Item = &str> {
     list.split(';').map(str::trim).filter(|address| !address.is_empty())
 }
 
+/// Returns the first syntax error or duplicate in the name server list of a server with this role. Skips a list with a
+/// `$` variable, because its final text is unknown.
 fn syntax_problem(role: Role, address_list: &str) -> Option<AddressProblem> {
     let (address_list, help) = (address_list.trim(), "list each name server as `HOST:9876`, separated by `;`");
     if address_list.contains('$') {
@@ -246,7 +250,8 @@ fn service_problem(
     partial_registration_problem(1, count)
 }
 
-/// Returns true for a name server of another cluster that `namesrv.join` lists.
+/// Returns true for a name server of another cluster that `namesrv.join` lists. In the manifests that `rmq` renders, an
+/// init container has these addresses in its variable `JOINED`.
 fn is_joined_name_server(server: &Server<'_>, host: &str) -> bool {
     let variables = server.pod.init_containers().flat_map(Container::env);
     let lists = variables.filter(|variable| variable.get("name").is_some_and(|name| name.as_str() == Some("JOINED")));
@@ -265,7 +270,7 @@ fn missing_service_problem<'a>(
     if is_joined_name_server(server, host) {
         return None;
     }
-    let (name_servers, named) = (
+    let (name_servers, addressed_service) = (
         context.servers_in_namespace(server.namespace(), Role::NameServer),
         context.service(name.namespace, name.service),
     );
@@ -273,10 +278,10 @@ fn missing_service_problem<'a>(
     let same_name_service = context
         .service(None, name.service)
         .filter(|candidate| context.backends(candidate).any(|name_server| name_server.role == Role::NameServer));
-    let local = name_servers.iter().find(|name_server| {
+    let local_name_server = name_servers.iter().find(|name_server| {
         name_server.namespace().is_none_or(|namespace| name.namespace.is_none_or(|requested| requested == namespace))
     });
-    if let (Some(service), Some(_)) = (named, local) {
+    if let (Some(service), Some(_)) = (addressed_service, local_name_server) {
         // A Service without a selector has manually managed endpoints.
         if service.selector.is_empty() {
             return None;
@@ -286,11 +291,12 @@ fn missing_service_problem<'a>(
             return Some(address_error(message, "set the Service's selector to the labels of the name server Pods"));
         }
     }
-    let correct = same_name_service.or_else(|| context.inventory.services_of(local?.workload).next());
-    match (correct, local) {
-        (Some(correct), _) => Some(address_error(
+    let suggested_service =
+        same_name_service.or_else(|| context.inventory.services_of(local_name_server?.workload).next());
+    match (suggested_service, local_name_server) {
+        (Some(suggested_service), _) => Some(address_error(
             msg!("`{}` does not resolve to any name server in these manifests", host),
-            msg!("use the name server Service `{}`", correct.identity),
+            msg!("use the name server Service `{}`", suggested_service.identity),
         )),
         // Even if the input has no Services, the `serviceName` of a StatefulSet identifies its headless Service.
         (None, Some(name_server))
@@ -301,10 +307,12 @@ fn missing_service_problem<'a>(
         {
             partial_registration_problem(1, name_server.workload.count())
         }
-        (None, Some(_)) if !context.inventory.services.is_empty() && named.is_none() => Some(address_error(
-            msg!("name server `{}` does not resolve: no such Service", host),
-            "add a Service with this name that selects the name servers",
-        )),
+        (None, Some(_)) if !context.inventory.services.is_empty() && addressed_service.is_none() => {
+            Some(address_error(
+                msg!("name server `{}` does not resolve: no such Service", host),
+                "add a Service with this name that selects the name servers",
+            ))
+        }
         _ => None,
     }
 }

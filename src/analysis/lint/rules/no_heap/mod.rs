@@ -16,6 +16,8 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports a server that RocketMQ's start scripts launch with their default heap size, if that size can exceed the
+/// container's memory limit.
 fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let environment = server.environment;
     let is_custom_path = |text: &str| text.contains("/bin/mq") && !text.contains("/home/rocketmq/");
@@ -28,18 +30,23 @@ fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
         }
         name => ["HEAP_OPTS", "MAX_HEAP_SIZE", "MAX_POSSIBLE_HEAP"].contains(&name),
     };
-    let is_called = !server.container.start.entrypoint_words.is_empty()
+    let calls_start_script = !server.container.start.entrypoint_words.is_empty()
         || server.scripts.mention(&["mqnamesrv", "mqbroker", "mqproxy"]);
-    let is_started = server.is_started_by_script()
-        || (is_called
+    let uses_start_script = server.is_started_by_script()
+        || (calls_start_script
             && !server.scripts.mention(&["java", "JAVA", "runbroker", "runserver"])
             && (!server.has_custom_scripts() || server.scripts.started.is_some()));
-    let is_unset = server.container.memory.jvm.is_none()
+    let is_heap_unset = server.container.memory.jvm.is_none()
         && !environment.has_more
         && !environment.variables.iter().any(may_set_heap);
     // A container can run several servers. Report only the first.
     let first = context.servers_in_pod(server).find(|other| other.runs_in(server.container_spec))?;
-    if !is_official || !is_started || !is_unset || !std::ptr::eq(first, server) || server.scripts.mention(&["Xmx"]) {
+    if !is_official
+        || !uses_start_script
+        || !is_heap_unset
+        || !std::ptr::eq(first, server)
+        || server.scripts.mention(&["Xmx"])
+    {
         return None;
     }
     let message = if server.config.version.is_none_or(Version::has_fixed_heap) {

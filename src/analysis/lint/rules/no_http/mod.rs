@@ -18,6 +18,7 @@ pub(super) const RULE: Rule = Rule {
 fn check_ingress(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let is_only_container =
         context.servers_in_pod(server).all(|other| other.role == server.role) && server.pod.containers().len() == 1;
+    // A container that declares port 8080 may also run a proxy or a dashboard.
     let may_serve_http = server.program().is_some_and(Program::is_broker_with_proxy)
         || server.container.ports.iter().any(|(_, port)| port.value == 8080);
     if !is_only_container || may_serve_http {

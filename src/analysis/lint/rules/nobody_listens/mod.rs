@@ -32,6 +32,7 @@ pub(super) fn check_probe(
     let port = ["tcpSocket", "httpGet"].iter().find_map(|kind| probe.get(kind)?.get("port"))?;
     let port_text = port.scalar_to_string()?;
     let (message, help) = match server.container.named_port(&port_text).or_else(|| port_text.parse().ok()) {
+        // Skip a port name that another container of the Pod declares.
         None if has_named_port(server, &port_text) => return None,
         None => (
             msg!("{}: the container has no port named `{}`", probe_failure_effect(probe_name), port_text),
@@ -100,6 +101,7 @@ fn check_service_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
         }
         _ => return None,
     };
+    // The field of the Service port that the finding points at.
     let field = if port.target == TargetPort::Number(port.port) && port.node_port.is_some() {
         "nodePort"
     } else {

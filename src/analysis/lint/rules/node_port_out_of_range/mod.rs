@@ -23,12 +23,13 @@ pub(super) const RULE: Rule = Rule {
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let range = &cluster.external.node_port_range;
     let is_out_of_range = |port: u32| u16::try_from(port).map_or(true, |port| !range.contains(port));
-    let mut reported: Vec<String> = Vec::new();
+    // One values field can determine many ports. Report only the first port of each field.
+    let mut reported_fields: Vec<String> = Vec::new();
     for port in node_ports(cluster).into_iter().filter(|port| is_out_of_range(port.port.value)) {
-        if reported.contains(&port.port.field) {
+        if reported_fields.contains(&port.port.field) {
             continue;
         }
-        reported.push(port.port.field.clone());
+        reported_fields.push(port.port.field.clone());
         diagnostics.push(
             port.port
                 .error(

@@ -153,7 +153,7 @@ fn check_mount_has_volume(_: &LintContext<'_>, server: &Server<'_>, mount: &Moun
 }
 
 fn check_port_names(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let is_name = |name: &str| {
+    let is_valid_port_name = |name: &str| {
         name.len() <= 15 && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-')
     };
     let name = server
@@ -161,7 +161,7 @@ fn check_port_names(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
         .ports()
         .iter()
         .filter_map(|port| port.get("name"))
-        .find(|name| name.as_str().is_some_and(|name| !is_name(name)))?;
+        .find(|name| name.as_str().is_some_and(|name| !is_valid_port_name(name)))?;
     let message = "Kubernetes rejects this Pod: a port name must be at most 15 lower-case letters, digits and `-`";
     Some(Diagnostic::error(CODE, message).at(name.location).help("choose a different value"))
 }
@@ -169,12 +169,12 @@ fn check_port_names(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
 /// Reports a Service with missing or duplicate port names, or with a field that its `type` does not allow.
 fn check_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
     let mut names = BTreeSet::new();
-    let unnamed = service
+    let badly_named_port = service
         .ports
         .iter()
         .find(|port| service.ports.len() > 1 && port.name.as_ref().is_none_or(|name| !names.insert(name)));
     let node_port = service.ports.iter().find_map(|port| port.node_port.as_ref()).filter(|port| port.value > 0);
-    let (message, location, help) = match (unnamed, node_port) {
+    let (message, location, help) = match (badly_named_port, node_port) {
         (Some(port), _) => (
             "Kubernetes rejects this Service: multiple ports must have unique names",
             context.port_location(service, port, "name"),

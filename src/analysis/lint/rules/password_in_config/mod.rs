@@ -65,8 +65,8 @@ fn check_entry(source: ModelSource, entry: &ConfigEntry) -> Option<Diagnostic> {
 /// Returns true if `rmq` would redact this value in its output.
 fn is_secret(key: &str, value: &str) -> bool {
     let node = Node::generated(value);
-    let is_switch = ["true", "false", ""].iter().any(|literal| value.trim().eq_ignore_ascii_case(literal));
-    !is_switch && without_secrets(key, &node).value != node.value
+    let is_boolean_or_empty = ["true", "false", ""].iter().any(|literal| value.trim().eq_ignore_ascii_case(literal));
+    !is_boolean_or_empty && without_secrets(key, &node).value != node.value
 }
 
 /// Reports plain-text passwords in ConfigMap entries, such as ACL files and the dashboard's `users.properties`.
@@ -88,9 +88,12 @@ fn check_config_maps(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) 
         .flat_map(|config_map| &config_map.map.entries)
         .filter(|file| file.key == SECRET_KEY_VARIABLE || is_acl_file(&file.text));
     for file in mounted.chain(unmounted) {
-        let is_login =
+        let has_dashboard_password =
             file.key == "users.properties" && file.settings().iter().any(|user| !has_placeholder(&user.value));
-        if is_login || has_secret_key(&file.text) || (file.key == SECRET_KEY_VARIABLE && !file.text.trim().is_empty()) {
+        if has_dashboard_password
+            || has_secret_key(&file.text)
+            || (file.key == SECRET_KEY_VARIABLE && !file.text.trim().is_empty())
+        {
             let message = msg!("`{}` contains a plain-text password", file.key);
             findings.push(file.text.warning(CODE, message).help("move the password to a Secret"));
         }

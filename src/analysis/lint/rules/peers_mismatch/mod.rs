@@ -42,6 +42,7 @@ fn lists_additional_peers(peers: &str, members: &[Member]) -> bool {
     ids.len() > members.len() && members.iter().all(|member| ids.contains(&member.id.as_str()))
 }
 
+/// Returns the first mismatch between the replicas in `members` and `peers`, a list of `ID-HOST:PORT` entries.
 fn peer_list_problem(peers: &str, members: &[Member]) -> Option<(Severity, Message)> {
     let peers: Vec<&str> = peers.split(';').map(str::trim).collect();
     if peers.len() != members.len() {

@@ -30,6 +30,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     check_metrics_port(cluster, diagnostics);
 }
 
+/// Reports the first node port that the values assign twice.
 fn check_node_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let mut owners: BTreeMap<u32, NodePort> = BTreeMap::new();
     for port in node_ports(cluster) {
@@ -145,13 +146,16 @@ fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<
 /// Reports node ports that are in use or out of range. Each Service gets at most one finding, which points at the first
 /// such port and labels the others.
 fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    let selecting: BTreeSet<&ObjectPath> = context.services().map(|service| &service.place).collect_set();
+    let rocketmq_services: BTreeSet<&ObjectPath> = context.services().map(|service| &service.place).collect_set();
     let is_relevant = |service: &&Service| {
-        let has_port = service.ports.iter().any(|port| matches!(port.port, ports::NAME_SERVER | ports::BROKER));
+        let has_rocketmq_port =
+            service.ports.iter().any(|port| matches!(port.port, ports::NAME_SERVER | ports::BROKER));
         // Skip Services that `rmq` rendered: the values may configure another node port range, and are validated
         // separately.
         let is_rendered = context.object(&service.place).is_some_and(is_rendered_by_rmq);
-        !is_rendered && (selecting.contains(&service.place) || (has_port && !context.inventory.parts.is_empty()))
+        !is_rendered
+            && (rocketmq_services.contains(&service.place)
+                || (has_rocketmq_port && !context.inventory.parts.is_empty()))
     };
     for service in context.inventory.services.iter().filter(is_relevant) {
         let mut seen_node_ports = BTreeSet::new();

@@ -23,18 +23,20 @@ const MIN_STARTUP_SECONDS: u64 = 60;
 /// The startup time that a probe should allow a broker with a large store (see `LARGE_STORE_BYTES`).
 const LARGE_STORE_STARTUP_SECONDS: u64 = 300;
 
+/// The PVC size from which a store counts as large, and gets more time for crash recovery.
 const LARGE_STORE_BYTES: u64 = 500 << 30;
 
 /// Commands that use or inspect the network. An `exec` probe with such a command succeeds only once a port is open.
 const NETWORK_TOOLS: [&str; 8] = ["mqadmin", "nc", "ncat", "netstat", "ss", "curl", "wget", "telnet"];
 
+/// Reports a startup or liveness probe that restarts a broker before a crash recovery can finish.
 fn check_probe_deadline(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     if !server.is_broker() && !server.program().is_some_and(Program::is_broker_with_proxy) {
         return None;
     }
-    let probe = |name| Some((name, server.container_spec.get(name).filter(|probe| needs_open_port(probe))?));
+    let network_probe = |name| Some((name, server.container_spec.get(name).filter(|probe| needs_open_port(probe))?));
     // Liveness checks begin only after the startup probe has succeeded.
-    let (name, probe) = probe("startupProbe").or_else(|| probe("livenessProbe"))?;
+    let (name, probe) = network_probe("startupProbe").or_else(|| network_probe("livenessProbe"))?;
     // Skip a probe that can never succeed: the rules `nobody-listens` and `hook-fails` report it.
     if nobody_listens::check_probe(context, server, name, probe).is_some() {
         return None;
@@ -45,7 +47,8 @@ fn check_probe_deadline(context: &LintContext<'_>, server: &Server<'_>) -> Optio
     let volume = context.inventory.store_volume(server.component).ok().and_then(|(_, volume)| volume);
     let is_large = volume.and_then(|volume| volume.claim_size.as_ref()).is_some_and(|size| **size >= LARGE_STORE_BYTES);
     let seconds = probe_deadline_seconds(probe)?;
-    if seconds > if is_large { LARGE_STORE_STARTUP_SECONDS } else { MIN_STARTUP_SECONDS } {
+    let needed_seconds = if is_large { LARGE_STORE_STARTUP_SECONDS } else { MIN_STARTUP_SECONDS };
+    if seconds > needed_seconds {
         return None;
     }
     let message = msg!(
@@ -59,6 +62,7 @@ fn check_probe_deadline(context: &LintContext<'_>, server: &Server<'_>) -> Optio
     Some(Diagnostic::warning(CODE, message).at(key.or(probe.location)).help(help))
 }
 
+/// Returns true if the probe succeeds only once the server listens on a port.
 fn needs_open_port(probe: &Node) -> bool {
     let connects = |text: &str| {
         let mut words = text.split(|ch: char| !ch.is_ascii_alphanumeric());

@@ -23,37 +23,39 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
         !has_custom_config
             && server.program().is_some_and(|program| program.role == Role::Proxy || program.is_broker_with_proxy())
     };
-    let is_known = |server: &&Server<'_>| {
+    let has_known_proxy_config = |server: &&Server<'_>| {
         uses_image_config(server) || (server.role == Role::Proxy && server.config.completeness != Completeness::Unknown)
     };
-    let server = context.backends(service).find(is_known)?;
+    let server = context.backends(service).find(has_known_proxy_config)?;
     let (file, target) = (&server.config, server.target_port(port)?);
-    let is_target = |key, default: u16| file.number(key).unwrap_or(default.into()) == u32::from(target);
-    let is_same_port = if is_node_port {
+    let targets_configured_port = |key, default: u16| file.number(key).unwrap_or(default.into()) == u32::from(target);
+    let exposes_target_port = if is_node_port {
         port.node_port.as_ref().is_some_and(|port| port.value == target)
     } else {
         port.port == target
     };
     let ignores_request_port =
         uses_image_config(server) || file.value_or("useEndpointPortFromRequest", "false") == Some("false");
-    let (message, help) = if is_target("grpcServerPort", ports::PROXY_GRPC) && !is_same_port && ignores_request_port {
-        (
-            msg!(
-                "the proxy advertises port {}, which external gRPC clients cannot reach: they fail after the route \
+    let (message, help) =
+        if targets_configured_port("grpcServerPort", ports::PROXY_GRPC) && !exposes_target_port && ignores_request_port
+        {
+            (
+                msg!(
+                    "the proxy advertises port {}, which external gRPC clients cannot reach: they fail after the route \
                  query",
-                target
-            ),
-            "set `\"useEndpointPortFromRequest\": true` in the proxy config",
-        )
-    } else if is_target("remotingListenPort", ports::PROXY_REMOTING)
-        && (!is_same_port || uses_image_config(server) || file.lacks_key("remotingAccessAddr"))
-    {
-        (
-            msg!("the proxy advertises Pod port {}, which external remoting clients cannot reach", target),
-            "set `remotingAccessAddr` to the external address, and `remotingListenPort` to the external port",
-        )
-    } else {
-        return None;
-    };
+                    target
+                ),
+                "set `\"useEndpointPortFromRequest\": true` in the proxy config",
+            )
+        } else if targets_configured_port("remotingListenPort", ports::PROXY_REMOTING)
+            && (!exposes_target_port || uses_image_config(server) || file.lacks_key("remotingAccessAddr"))
+        {
+            (
+                msg!("the proxy advertises Pod port {}, which external remoting clients cannot reach", target),
+                "set `remotingAccessAddr` to the external address, and `remotingListenPort` to the external port",
+            )
+        } else {
+            return None;
+        };
     Some(Diagnostic::error(CODE, message).at(context.port_location(service, port, "nodePort")).help(help))
 }

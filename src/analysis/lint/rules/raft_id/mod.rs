@@ -47,11 +47,11 @@ fn check_duplicate_address(config: &ServerConfig) -> Option<Diagnostic> {
 }
 
 fn check_missing_id(config: &ServerConfig) -> Option<Diagnostic> {
-    let group = config.enabled_entry("enableDLegerCommitLog")?;
+    let dledger_entry = config.enabled_entry("enableDLegerCommitLog")?;
     let message = "the broker exits at startup: `dLegerSelfId` is missing";
     config
         .lacks_key("dLegerSelfId")
-        .then(|| group.value.error(CODE, message).help("add this peer's ID, such as `dLegerSelfId=n0`"))
+        .then(|| dledger_entry.value.error(CODE, message).help("add this peer's ID, such as `dLegerSelfId=n0`"))
 }
 
 /// Reports a peer list that has fewer entries than the workload has replicas. Checks only configs that a script edits.
@@ -70,6 +70,7 @@ fn check_peer_count(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
 fn check_shared_id(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (file, count) = (&server.config, server.workload.count());
     let id_key = peer_list(file).map_or("jRaftServerId", |(id_key, _)| id_key);
+    // An ID with `_`, such as `SELF_ID`, is probably a placeholder that a script replaces.
     let id = file.get(id_key).filter(|id| count > 1 && !has_placeholder(&id.value) && !id.value.contains('_'))?;
     let message = msg!("all {} replicas have the Raft ID `{}`, so they never form a quorum", count, id.value.trim());
     let help = "use a separate config file for each Pod, such as `-c /etc/rocketmq/$(POD_NAME).conf`";

@@ -25,6 +25,8 @@ const REMOVED_API_VERSIONS: [(&str, &str, &str); 9] = [
     ("autoscaling/v2beta2", "1.26", "autoscaling/v2"),
 ];
 
+/// Reports objects with a removed beta `apiVersion` in the namespaces of the RocketMQ workloads. Skips a
+/// `PodSecurityPolicy`, which has no replacement version.
 fn check_api_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let namespaces: BTreeSet<Option<&str>> =
         context.inventory.workloads.iter().map(|workload| workload.identity.namespace.as_deref()).collect_set();
@@ -39,6 +41,7 @@ fn check_api_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>)
         else {
             continue;
         };
+        // Both beta versions of Ingress were removed in 1.22, later than the other kinds of `extensions/v1beta1`.
         let (removed_in, help) = if identity.kind == "Ingress" {
             (
                 "1.22",

@@ -29,35 +29,52 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 }
 
 fn check_message_size(cluster: &Cluster, traffic: &Fact<Traffic>) -> Option<Diagnostic> {
-    let limit = cluster.brokers.config_number("maxMessageSize").unwrap_or(4 << 20);
+    const DEFAULT_MAX_MESSAGE_BYTES: u32 = 4 << 20;
+    let limit = cluster.brokers.config_number("maxMessageSize").unwrap_or(DEFAULT_MAX_MESSAGE_BYTES);
     (cluster.message_bytes() > u64::from(limit)).then(|| {
         traffic
-            .warning(CODE, msg!("`traffic.size` is {}, but brokers reject messages above {} bytes", traffic.size, limit))
+            .warning(
+                CODE,
+                msg!("`traffic.size` is {}, but brokers reject messages above {} bytes", traffic.size, limit),
+            )
             .help("use the size of one message, or raise `broker.config.maxMessageSize`")
     })
 }
 
+/// Reports a broker volume that fills up before the retention ends, at `rate` messages per second.
 fn check_volume(cluster: &Cluster, traffic: &Fact<Traffic>, rate: u32) -> Option<Diagnostic> {
     let (retention, bytes_per_second) = (Retention::new(cluster), cluster.broker_bytes_per_second(rate));
-    let needed = retention.recommended_gibibytes(bytes_per_second);
+    let needed_gib = retention.recommended_gibibytes(bytes_per_second);
     if !retention.is_volume_size_known {
         let message = msg!("the retention is unknown: `hostPath` and `emptyDir` volumes have no fixed size");
-        return Some(traffic.info(CODE, message).help(msg!("provide {}Gi of disk space for each broker", needed)));
+        return Some(traffic.info(CODE, message).help(msg!("provide {}Gi of disk space for each broker", needed_gib)));
     }
     let Some(seconds) = retention.shortened_seconds(bytes_per_second) else {
         return check_deletion_rate(cluster, traffic, bytes_per_second);
     };
     let (size, kept) = (&cluster.brokers.persistence.size, approximate_duration(seconds));
-    let deletes_early = cluster.brokers.config_entry("cleanFileForciblyEnable");
-    let message = if deletes_early.is_none_or(|entry| entry.value.eq_ignore_ascii_case("true")) {
-        msg!("a {} volume keeps messages for {}, not {} hours: even unconsumed ones are then deleted", size, kept, retention.hours)
+    let forced_cleanup_entry = cluster.brokers.config_entry("cleanFileForciblyEnable");
+    let message = if forced_cleanup_entry.is_none_or(|entry| entry.value.eq_ignore_ascii_case("true")) {
+        msg!(
+            "a {} volume keeps messages for {}, not {} hours: even unconsumed ones are then deleted",
+            size,
+            kept,
+            retention.hours
+        )
     } else {
-        msg!("a {} volume fills up within the retention of {} hours: the broker then rejects messages", size, retention.hours)
+        msg!(
+            "a {} volume fills up within the retention of {} hours: the broker then rejects messages",
+            size,
+            retention.hours
+        )
     };
-    let help = if needed > MAX_VOLUME_GIBIBYTES {
-        msg!("check `traffic`, add broker groups, or lower `fileReservedTime`: each broker would need {}Ti", needed >> 10)
+    let help = if needed_gib > MAX_VOLUME_GIBIBYTES {
+        msg!(
+            "check `traffic`, add broker groups, or lower `fileReservedTime`: each broker would need {}Ti",
+            needed_gib >> 10
+        )
     } else {
-        msg!("set `broker.persistence.size: {}Gi`, add broker groups, or lower `fileReservedTime`", needed)
+        msg!("set `broker.persistence.size: {}Gi`, add broker groups, or lower `fileReservedTime`", needed_gib)
     };
     Some(traffic.warning(CODE, message).help(help))
 }

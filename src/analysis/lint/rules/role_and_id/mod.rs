@@ -13,6 +13,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[Suppression::InFile(broker_name_clash::CODE)],
 };
 
+/// Reports a slave with the master's `brokerId` 0, and a master with a slave's ID. An unset key has RocketMQ's default.
 fn check_role_and_id(config: &ServerConfig) -> Option<Diagnostic> {
     if config.role != Role::Broker || !config.is_complete() || config.has_master_election() {
         return None;

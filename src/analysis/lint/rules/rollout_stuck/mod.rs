@@ -17,6 +17,7 @@ pub(super) const RULE: Rule = Rule {
 /// together on the only allowed node.
 fn check_rollout(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let workload = server.workload;
+    // A literal IP address in `brokerIP1` suggests that the broker must stay on one node.
     let is_pinned = workload.node.is_some()
         || server.config.value("brokerIP1").is_some_and(|address| address.parse::<std::net::IpAddr>().is_ok());
     let message = if is_pinned && (workload.is_on_host_network || server.host_port().is_some()) {

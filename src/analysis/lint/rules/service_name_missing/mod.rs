@@ -21,19 +21,21 @@ fn check_service_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Opt
     let servers = [Role::NameServer, Role::Broker, Role::Controller]
         .map(|role| context.servers_in_namespace(server.namespace(), role))
         .concat();
+    // Stop here unless a Service in the input selects one of these servers.
     servers.iter().find(|other| context.inventory.services_of(other.workload).next().is_some())?;
-    let pod = format!("{}.{}", server.workload.pod_name(0), name.value);
-    let is_used = servers.iter().any(|other| {
-        other.config.entries.iter().any(|entry| entry.value.contains(&pod))
+    let pod_dns_name = format!("{}.{}", server.workload.pod_name(0), name.value);
+    let are_pod_names_used = servers.iter().any(|other| {
+        other.config.entries.iter().any(|entry| entry.value.contains(&pod_dns_name))
             || other.scripts.mention(&[&format!(".{}", name.value)])
     });
-    let is_name_server_address =
-        servers.iter().any(|other| name_server_list(other).is_some_and(|configured| configured.list.contains(&pod)));
+    let is_name_server_address = servers
+        .iter()
+        .any(|other| name_server_list(other).is_some_and(|configured| configured.list.contains(&pod_dns_name)));
     let headless = context.inventory.services_of(server.workload).find(|service| service.is_headless);
     let severity = match () {
         // The `name-server-address` rule reports a name server address that uses the missing Service.
         () if is_name_server_address && headless.is_none() => return None,
-        () if is_used || headless.is_some() => Severity::Warning,
+        () if are_pod_names_used || headless.is_some() => Severity::Warning,
         () => Severity::Info,
     };
     let help = match headless {

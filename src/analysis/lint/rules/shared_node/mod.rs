@@ -67,6 +67,8 @@ fn check_operator_brokers(_: &LintContext<'_>, workload: &Workload, object: &Nod
     (!is_spread).then(|| Some(finding.at(spec.get("replicaPerGroup")?.location).help(help)))?
 }
 
+/// Reports three or more controllers that no scheduling rule spreads across nodes. `raft-group-size` reports smaller
+/// counts.
 fn check_controllers(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let workload = server.workload;
     let is_spread = workload.has_any_anti_affinity(workload)

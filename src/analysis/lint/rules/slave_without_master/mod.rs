@@ -38,6 +38,8 @@ fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diag
     }
 }
 
+/// Reports a slave whose `brokerName` is unset, or matches no master in `configs`. If `configs` has no master at all, a
+/// name is not reported, because the master may be defined elsewhere.
 fn check_slave_has_master(slave: &ServerConfig, configs: &[&ServerConfig]) -> Option<Diagnostic> {
     let Some(name) = slave.get("brokerName") else {
         let message = "this slave has no master: `brokerName` is unset and defaults to the Pod name";

@@ -17,6 +17,7 @@ pub(crate) const CODE: Code = Code { number: 340, name: "spread-without-selector
 
 pub(super) const RULE: Rule = Rule {
     code: CODE,
+    // `Both` with an empty model check, because `Values` would state that the rule cannot apply to manifests.
     model_check: Some(ModelCheck::Both(|_, _| (), check_values)),
     manifest_checks: &[Check::Workload(check_workload)],
     suppresses: &[],
@@ -46,9 +47,11 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 }
 
 fn check_workload(context: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
+    // Skip a workload that runs no RocketMQ component.
     context.inventory.components_of(workload).next()?;
     let template = object.get("spec")?.get("template")?;
-    let constraint = template.get("spec")?.items("topologySpreadConstraints").iter().find(|node| counts_no_pods(node))?;
+    let constraint =
+        template.get("spec")?.items("topologySpreadConstraints").iter().find(|node| counts_no_pods(node))?;
     let no_labels = Node::generated(Mapping::new());
     let selector = object.get("spec")?.get("selector").unwrap_or(&no_labels);
     Some(finding(constraint, &format!("labelSelector: {}", write::flow(selector))))

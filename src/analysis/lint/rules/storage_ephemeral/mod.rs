@@ -41,9 +41,10 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         };
         if let Some((volume, directory)) = &brokers.misplaced {
             let help = msg!("mount volume `{}` at `{}`, where the broker writes its data", volume.value, directory);
-            let has_root = brokers.config.iter().flatten().any(|entry| entry.key.value == "storePathRootDir");
-            let is_old = has_root && brokers.version.as_ref().is_ok_and(|version| !version.keeps_messages_below_root());
-            let help = if is_old {
+            let sets_root_dir = brokers.config.iter().flatten().any(|entry| entry.key.value == "storePathRootDir");
+            let ignores_root_dir =
+                sets_root_dir && brokers.version.as_ref().is_ok_and(|version| !version.keeps_messages_below_root());
+            let help = if ignores_root_dir {
                 msg!(
                     "{}; before 4.9.4, `storePathRootDir` does not affect the commit log path, so use \
                      `storePathCommitLog`",
@@ -91,9 +92,9 @@ fn check_controllers(model: &Model, diagnostics: &mut Diagnostics) {
 fn check_scripted_store_path(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let is_scripted = matches!(server.config.completeness, Completeness::Scripted(Some(_)))
         && context.inventory.store_volume(server.component).is_err();
-    let is_moved = server.scripts.mention(&["storePath", "user.home", "su ", "gosu", "ln -s"]);
+    let script_may_move_store = server.scripts.mention(&["storePath", "user.home", "su ", "gosu", "ln -s"]);
     let is_known = |key| server.config.lacks_key(key) || server.config.value(key).is_some();
-    if !is_scripted || is_moved {
+    if !is_scripted || script_may_move_store {
         return None;
     }
     let (mount, directory) = context.inventory.misplaced_volume(server.component)?;

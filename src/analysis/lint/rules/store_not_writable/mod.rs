@@ -49,9 +49,11 @@ fn check_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     findings.extend(servers.filter_map(|server| check_store(context, &storage, server)));
 }
 
+/// Reports a non-root server in an official image whose store volume is, or probably is, owned by root.
 fn check_store(context: &LintContext<'_>, storage: &StorageIndex<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let users = [server.container_spec.security_context("runAsUser"), server.pod.security_context("runAsUser")];
     let user = users.into_iter().flatten().find_map(Node::scalar_to_string);
+    // The official images run as UID 3000. Skip root, which can write to any volume.
     let user = user.map_or(Some(3000), |user| user.parse::<u32>().ok()).filter(|user| *user != 0)?;
     if !server.image().is_some_and(Image::is_official) {
         return None;
@@ -71,9 +73,10 @@ fn check_store(context: &LintContext<'_>, storage: &StorageIndex<'_>, server: &S
         }
         "set `securityContext: {fsGroup: 3000}` on the Pod".into()
     };
-    let is_template = volume.source == VolumeSource::Claim(None);
+    let is_claim_template = volume.source == VolumeSource::Claim(None);
     let is_certain = !server.has_init_containers()
-        && (cause == RootOwnershipCause::HostPath || (cause == RootOwnershipCause::BlockStorageClass && is_template));
+        && (cause == RootOwnershipCause::HostPath
+            || (cause == RootOwnershipCause::BlockStorageClass && is_claim_template));
     let (severity, message) = if is_certain {
         (Severity::Error, msg!("{} exits at startup: its volume is owned by root", server.role.noun_phrase()))
     } else {
@@ -111,12 +114,14 @@ impl<'a> StorageIndex<'a> {
         }
     }
 
+    /// Returns why `volume` belongs to root when it is new, or `None` if nothing in the input suggests that it does.
     fn root_ownership_cause(&self, server: &Server<'_>, volume: &Volume) -> Option<RootOwnershipCause> {
         let claim = match &volume.source {
             VolumeSource::HostPath(_) => {
                 return (server.host_path_type(&volume.name) == Some("DirectoryOrCreate"))
                     .then_some(RootOwnershipCause::HostPath);
             }
+            // A PVC without a name comes from `volumeClaimTemplates`.
             VolumeSource::Claim(None) => {
                 let mut templates = server.object.get("spec")?.items("volumeClaimTemplates").iter();
                 templates.find(|template| {
@@ -129,13 +134,15 @@ impl<'a> StorageIndex<'a> {
         let spec = claim.get("spec")?;
         let annotation = FieldPath::from(["metadata", "annotations", "volume.beta.kubernetes.io/storage-class"]);
         let class = [claim.at(&annotation), spec.get("storageClassName")].into_iter().flatten().find_map(Node::as_str);
-        let declared = self.is_block_by_class.get(class.unwrap_or_default()).copied();
-        if class.is_some_and(|class| !class.is_empty() && (declared == Some(true) || is_block_storage_class(class))) {
+        let is_declared_block = self.is_block_by_class.get(class.unwrap_or_default()).copied();
+        if class.is_some_and(|class| {
+            !class.is_empty() && (is_declared_block == Some(true) || is_block_storage_class(class))
+        }) {
             return Some(RootOwnershipCause::BlockStorageClass);
         }
         // A shared file system or an existing PersistentVolume has whatever owner its administrator chose.
         let is_shared = spec.items("accessModes").iter().any(|mode| mode.as_str() == Some("ReadWriteMany"));
-        if is_shared || spec.get("volumeName").or(spec.get("selector")).is_some() || declared == Some(false) {
+        if is_shared || spec.get("volumeName").or(spec.get("selector")).is_some() || is_declared_block == Some(false) {
             return None;
         }
         let suggests_disk =

@@ -77,6 +77,7 @@ fn shared_store<'a>(context: &'a LintContext<'_>, server: &Server<'a>) -> Option
         .clone()
         .any(|mount| mount.sub_path.as_ref().is_some_and(|sub_path| sub_path.contains([POD_NAME_PLACEHOLDER, '$'])));
     let is_shared = volume.source.is_persistent() && volume.source != VolumeSource::Claim(None) && !is_per_pod;
+    // If the volume is mounted several times, prefer a mount that is not for logs.
     let mount = mounts.clone().find(|mount| !mount.path.contains("log")).or_else(|| mounts.next())?;
     // A script can give each Pod its own directory.
     (is_shared && !server.scripts.mention(&["storePath", "user.home"])).then_some((volume, mount))

@@ -36,6 +36,7 @@ const SYNC_MASTER_ON_V5: HarmfulSetting = HarmfulSetting {
     help: "add `inSyncReplicas=2`",
 };
 
+/// Reports a `SYNC_MASTER` that has no slave with the same `brokerName`.
 fn check_missing_slave<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let (config, configs) = (&server.config, broker_configs_in_namespace(context, server, "SYNC_MASTER")?);
     let has_slave = configs.iter().any(|file| {
@@ -51,6 +52,7 @@ fn check_missing_slave<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Op
             "every send fails: this master waits for a slave, but has none"
         }
         None => "messages are not replicated despite `SYNC_MASTER`: this master has no slave",
+        // On RocketMQ 5 without `inSyncReplicas`, `SYNC_MASTER_ON_V5` reports the broker.
         Some(true) => return None,
     };
     let help = "add a slave with the same `brokerName`, or set `brokerRole=ASYNC_MASTER`";

@@ -15,8 +15,10 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Kubernetes' default for `terminationGracePeriodSeconds`.
 const DEFAULT_GRACE_SECONDS: i64 = 30;
 
+/// Reports a grace period that is below Kubernetes' default, or that a `sleep` in the `preStop` hook uses up.
 fn check_grace_period(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let field = server.pod.get("terminationGracePeriodSeconds");
     let grace_period = match field.map(|node| &node.value) {
@@ -45,6 +47,7 @@ fn check_grace_period(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
         _ => return None,
     };
     let location = field.or_else(|| server.container_spec.get("lifecycle"))?.location;
+    // Recommend a minute more than the hook sleeps, and at least two minutes.
     let recommended = sleep.unwrap_or_default().saturating_add(2 * DEFAULT_GRACE_SECONDS).max(120);
     Some(
         Diagnostic::warning(CODE, message)

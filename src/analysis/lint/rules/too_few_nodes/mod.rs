@@ -20,27 +20,29 @@ pub(super) const RULE: Rule = Rule {
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let is_local = cluster.brokers.persistence.r#type == PersistenceType::Local;
+    // With local volumes, each controller needs a listed node too.
     let controllers = cluster.controllers.iter().filter(|_| is_local).map(|controllers| *controllers.replicas).max();
     let (replicas, nodes) = (*cluster.brokers.replicas, cluster.nodes.len());
-    let (replicas, ratio) = match controllers {
+    let (needed_nodes, explanation) = match controllers {
         Some(controllers) if controllers > replicas => (controllers as usize, msg!("one per controller")),
         _ => (replicas as usize, msg!("one per replica of a broker group")),
     };
-    if nodes >= replicas {
+    if nodes >= needed_nodes {
         return;
     }
     match pinning_reason(cluster) {
         Some((reason, location)) => diagnostics.push(
             cluster
                 .nodes
-                .error(CODE, msg!("expected {} nodes ({}), found {}", replicas, ratio, nodes))
+                .error(CODE, msg!("expected {} nodes ({}), found {}", needed_nodes, explanation, nodes))
                 .at(cluster.nodes.location.or(location))
                 .note(reason)
-                .help(msg!("list {} entries under `nodes`, each with a name and an address", replicas)),
+                .help(msg!("list {} entries under `nodes`, each with a name and an address", needed_nodes)),
         ),
         None if nodes > 0 && *cluster.brokers.anti_affinity == AntiAffinity::Required => {
             report_pending_pods(cluster, nodes, diagnostics);
         }
+        // Nothing ties the replicas to the listed nodes.
         None => {}
     }
 }

@@ -81,6 +81,7 @@ fn finding_for_values(keys: KnownKeys, version: Version, entry: &ConfigEntry) ->
     })
 }
 
+/// Returns the finding for an unknown key in a mounted config file. `config` holds all entries of that file.
 fn finding_for_manifests(keys: KnownKeys, version: Version, entry: &ConfigEntry, config: &[ConfigEntry]) -> Diagnostic {
     let (absence, intended) = (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key));
     let severity = ignored_key_severity(ConfigFile::Broker, intended.or(Some(&entry.key)), entry, config);
@@ -108,7 +109,7 @@ fn has_legacy_maped_spelling(key: &str) -> bool {
     key.starts_with("mapedFileSize")
 }
 
-/// Returns a phrase such as "is gone since 5.0.0" that explains why a RocketMQ version does not read a key.
+/// Returns a phrase such as "was removed in 5.0.0" that explains why a RocketMQ version does not read a key.
 pub(crate) fn describe_key_absence(absence: Absence) -> Message {
     match absence {
         Absence::Until(version) => msg!("was added in {}", version),
@@ -130,11 +131,13 @@ fn check_line(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> 
         return check_maped_file_size_rename(config.version, entry);
     }
     // A name server with an embedded controller has one file for both.
-    let is_embedded = config.get("enableControllerInNamesrv").is_some();
-    let embedded = || {
+    let has_embedded_controller = config.get("enableControllerInNamesrv").is_some();
+    let embedded_key_definition = || {
         [ConfigFile::NameServer, ConfigFile::Controller].into_iter().find_map(|file| newest_key_definition(file, name))
     };
-    let Some(key) = newest_key_definition(file, name).or_else(|| is_embedded.then(embedded)?) else {
+    let Some(key) =
+        newest_key_definition(file, name).or_else(|| has_embedded_controller.then(embedded_key_definition)?)
+    else {
         return if proxy_accepts_key_spelling(config, name) { None } else { Some(unknown_key_finding(config, entry)) };
     };
     check_renamed(config, entry)
@@ -177,9 +180,10 @@ fn check_maped_file_size_rename(version: Option<Version>, entry: &ConfigEntry) -
 
 /// Returns true if a proxy accepts `key` as a variant spelling. Up to 5.3.3, proxies ignore case, `_` and `-` in keys.
 fn proxy_accepts_key_spelling(config: &ServerConfig, key: &str) -> bool {
-    let is_early = config.role == Role::Proxy && config.version.is_none_or(|version| version < Version::new(5, 4, 0));
+    let is_lenient_proxy =
+        config.role == Role::Proxy && config.version.is_none_or(|version| version < Version::new(5, 4, 0));
     let table = config.version.and_then(|version| keys::for_version(version).table()).or_else(|| Table::all().last());
-    is_early
+    is_lenient_proxy
         && !key.contains('.')
         && table.is_some_and(|table| table.keys(ConfigFile::Proxy).any(|known| is_same_key(known.name, key)))
 }

@@ -25,10 +25,10 @@ const UNPINNED_ADDRESS_MESSAGE: &str =
     "brokers can be rescheduled to other nodes, but keep advertising the old node's address";
 
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let pinned = cluster.brokers.persistence.r#type == PersistenceType::Local;
-    let at_nodes =
+    let is_pinned = cluster.brokers.persistence.r#type == PersistenceType::Local;
+    let advertises_nodes =
         cluster.external.exposure.uses_node_addresses() && *cluster.external.advertise != Advertised::Service;
-    if at_nodes && !pinned && *cluster.external.exposure == Exposure::HostNetwork {
+    if advertises_nodes && !is_pinned && *cluster.external.exposure == Exposure::HostNetwork {
         diagnostics.push(
             cluster
                 .external
@@ -40,7 +40,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                 )
                 .help("set `broker.persistence.type: local` to pin each broker to its node"),
         );
-    } else if at_nodes && !pinned && !has_floating_address(cluster) {
+    } else if advertises_nodes && !is_pinned && !has_floating_address(cluster) {
         diagnostics.push(
             cluster
                 .external

@@ -14,9 +14,12 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports a server that its image's RocketMQ version does not include, or whose version is incompatible with the
+/// brokers in its namespace.
 fn check_versions<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let (image, version) = (server.container.image.as_ref()?, server.version()?);
     let brokers = context.servers_in_namespace(server.namespace(), Role::Broker);
+    // Finds the version of a RocketMQ 5 broker if `is_v5` is true, and of an older broker otherwise.
     let broker_version =
         |is_v5: bool| brokers.iter().filter_map(|broker| broker.config.version).find(|broker| broker.is_v5() == is_v5);
     let has_proxy = server.role == Role::Proxy || server.program().is_some_and(Program::is_broker_with_proxy);

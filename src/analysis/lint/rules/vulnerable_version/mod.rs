@@ -32,6 +32,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 
 /// Returns a finding if a known CVE affects servers of this role and version.
 fn check_version(role: Role, version: &Fact<Version>) -> Option<Diagnostic> {
+    // The versions that fix CVE-2023-33246 and CVE-2023-37582, in that order.
     let (first_fix, second_fix) = match version.major {
         4 => (Version::new(4, 9, 6), Version::new(4, 9, 7)),
         5 => (Version::new(5, 1, 1), Version::new(5, 1, 2)),

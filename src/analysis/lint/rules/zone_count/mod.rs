@@ -35,6 +35,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     }
 }
 
+/// Reports more zones than a broker group has replicas, or two zones if the outage of one loses a quorum.
 fn check_count(cluster: &Cluster, zones: &Fact<u32>) -> Option<Diagnostic> {
     let replicas = *cluster.brokers.replicas;
     if zones.value > replicas {
@@ -46,10 +47,12 @@ fn check_count(cluster: &Cluster, zones: &Fact<u32>) -> Option<Diagnostic> {
         };
         return Some(zones.warning(CODE, message).note("a broker group uses at most one zone per replica").help(help));
     }
-    let remaining = |pods: u32| pods - pods.div_ceil(zones.value);
-    let loses_controller_quorum =
-        cluster.controllers.iter().any(|controllers| remaining(*controllers.replicas) <= *controllers.replicas / 2);
-    let loses_write_quorum = remaining(replicas) < WriteQuorum::from(cluster).needs;
+    let pods_after_zone_outage = |pods: u32| pods - pods.div_ceil(zones.value);
+    let loses_controller_quorum = cluster
+        .controllers
+        .iter()
+        .any(|controllers| pods_after_zone_outage(*controllers.replicas) <= *controllers.replicas / 2);
+    let loses_write_quorum = pods_after_zone_outage(replicas) < WriteQuorum::from(cluster).needs;
     (zones.value == 2 && (loses_controller_quorum || loses_write_quorum)).then(|| {
         zones
             .warning(CODE, "two zones cannot both hold a quorum: the outage of one of them stops producers")
