@@ -22,8 +22,11 @@ pub const FILE_NAME: &str = "rmq.cwasm";
 /// The version of `rmq` that this launcher runs.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
+/// The first bytes of the footer, which identify the file as a precompiled `rmq` module.
 const MAGIC: &[u8; 8] = b"rmqcwasm";
+/// The size in bytes of the footer's NUL-padded version field.
 const VERSION_LENGTH: usize = 32;
+/// The size in bytes of the footer's NUL-padded platform field.
 const PLATFORM_LENGTH: usize = 32;
 /// The footer holds the magic number, version, platform, file length, and a checksum of all preceding bytes.
 const FOOTER_LENGTH: usize = MAGIC.len() + VERSION_LENGTH + PLATFORM_LENGTH + 8 + 8;
@@ -97,6 +100,7 @@ fn verify_file(file: &mut File) -> Result<(), String> {
     file.read_exact(&mut footer).map_err(unreadable)?;
     let expected = check_footer(&footer, length)?;
     file.seek(SeekFrom::Start(0)).map_err(unreadable)?;
+    // The checksum covers everything except its own 8 bytes at the end of the file.
     if checksum(file.take(length - 8)).map_err(unreadable)? == expected {
         Ok(())
     } else {
@@ -122,7 +126,8 @@ fn check_footer(footer: &[u8; FOOTER_LENGTH], length: u64) -> Result<u64, String
     if stated_length != length.to_le_bytes() {
         return Err("is corrupt (length mismatch)".to_owned());
     }
-    Ok(stored_checksum.iter().rev().fold(0, |stored_checksum, byte| stored_checksum << 8 | u64::from(*byte)))
+    // Decode the little-endian `u64`.
+    Ok(stored_checksum.iter().rev().fold(0, |decoded, byte| decoded << 8 | u64::from(*byte)))
 }
 
 fn checksum(mut bytes: impl Read) -> std::io::Result<u64> {

@@ -78,6 +78,7 @@ impl FilesystemView {
 
 impl Preopen {
     /// Resolves a guest path that is relative to this preopen.
+    /// Returns `ENOTCAPABLE` if the permissions of the preopen do not cover the path.
     pub(crate) fn resolve(&self, relative_path: &[u8]) -> Result<ResolvedPath<'_>, Errno> {
         match std::str::from_utf8(relative_path) {
             Ok("" | ".") => Ok(ResolvedPath::Root(Path::new(&self.name))),
@@ -145,6 +146,7 @@ fn ambiguous_paths_error(first: &OsString, second: &OsString) -> LaunchError {
 mod tests {
     use super::*;
 
+    /// Builds the file system view that the guest gets for these path arguments.
     fn view(paths: &[(&str, Permission)]) -> Result<FilesystemView, LaunchError> {
         FilesystemView::new(
             paths.iter().map(|(path, permission)| PathArg { path: path.into(), permission: *permission }).collect(),
@@ -203,6 +205,7 @@ mod tests {
     #[test]
     fn parent_of_output_file_exposes_only_temp_files() {
         let view = view(&[("conf/a.yaml", Permission::Write)]).unwrap();
+        // Preopen 0 is the output file, and preopen 1 is its parent directory.
         let directory = view.get(1).unwrap();
         assert_eq!(directory.name, "conf");
         assert_eq!(directory.resolve(b".1.rmq-part"), Ok(ResolvedPath::Child(PathBuf::from("conf/.1.rmq-part"))));

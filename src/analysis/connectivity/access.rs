@@ -42,11 +42,11 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
         "cluster.local".to_owned()
     });
     let builder = EndpointBuilder { topology, namespace, cluster_domain: &cluster_domain };
-    let (endpoints, services) = (builder.core_endpoints(), builder.auxiliary_endpoints());
+    let (endpoints, auxiliary_endpoints) = (builder.core_endpoints(), builder.auxiliary_endpoints());
     let instance = workload.labels.get("app.kubernetes.io/instance");
     let instance = instance.filter(|_| topology.object(&workload.place).is_some_and(is_rendered_by_rmq));
-    let name = instance.unwrap_or(&workload.identity.name).clone();
-    let rendered: Vec<Object<'_>> = topology
+    let release_name = instance.unwrap_or(&workload.identity.name).clone();
+    let rendered_objects: Vec<Object<'_>> = topology
         .documents
         .iter()
         .flat_map(documents::objects)
@@ -63,22 +63,24 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
         nodes: fact_without_location("nodes", Vec::new()),
         external: infer_external_access(topology, &endpoints),
         has_chosen_ports: topology.servers_with_role(Role::NameServer).any(has_assigned_port),
-        has_toolbox: rendered.iter().any(|object| object.identity.name == naming::toolbox(&name)),
+        has_toolbox: rendered_objects.iter().any(|object| object.identity.name == naming::toolbox(&release_name)),
         has_accounts: requires_credentials(topology, &mut assumptions.security),
         tls: infer_tls_mode(topology, &mut assumptions.security),
-        topic: rendered.iter().find_map(first_topic),
-        release: Release { name, namespace: namespace.to_owned() },
+        topic: rendered_objects.iter().find_map(first_topic),
+        release: Release { name: release_name, namespace: namespace.to_owned() },
         cluster_domain,
         endpoints,
-        services,
+        services: auxiliary_endpoints,
     };
     Some((access, assumptions))
 }
 
+/// Creates the warning for a setting that the manifests do not show, and whose value is therefore assumed.
 fn assumption_warning(message: Message) -> Diagnostic {
     Diagnostic::warning(code::OUTCOME_UNKNOWN, message)
 }
 
+/// Wraps an inferred value of the values field `field` in a [`Fact`] that points at no line of the input.
 fn fact_without_location<T>(field: &str, value: T) -> Fact<T> {
     Fact { value, field: field.to_owned(), location: None, section: None }
 }
@@ -112,10 +114,11 @@ fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> Ext
             || broker.workload.is_on_host_network
             || broker.services.iter().any(|service| service.external_exposure().is_some())
     };
-    let is_exposed = |broker: &Server<'_>| {
+    let is_broker_exposed = |broker: &Server<'_>| {
         if broker.is_config_known {
             topology.external_route(broker, Listener::Main).is_some_and(|route| route.port.is_some())
         } else {
+            // Without a known config, only the first Pod of each workload decides.
             broker.ordinal > 0 || may_be_exposed(broker)
         }
     };
@@ -123,12 +126,12 @@ fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> Ext
     let is_optional =
         |broker: &Server<'_>| broker.is_slave() && !broker.has_master_election() && !topology.is_rendered(broker);
     let required = || topology.servers_with_role(Role::Broker).filter(|broker| !is_optional(broker));
-    let first = required().next().or_else(|| topology.servers_with_role(Role::Broker).next());
-    let is_exposed = first.is_some_and(is_exposed) && required().all(is_exposed);
-    let route = first.and_then(|broker| topology.external_route(broker, Listener::Main));
+    let first_broker = required().next().or_else(|| topology.servers_with_role(Role::Broker).next());
+    let is_exposed = first_broker.is_some_and(is_broker_exposed) && required().all(is_broker_exposed);
+    let route = first_broker.and_then(|broker| topology.external_route(broker, Listener::Main));
     let exposure = match route.map(|route| route.kind) {
         _ if !is_exposed => Exposure::Inside,
-        _ if first.is_some_and(|broker| broker.workload.is_on_host_network) => Exposure::HostNetwork,
+        _ if first_broker.is_some_and(|broker| broker.workload.is_on_host_network) => Exposure::HostNetwork,
         Some(RouteKind::LoadBalancer | RouteKind::ExternalIp) => Exposure::LoadBalancer,
         Some(RouteKind::Host | RouteKind::NodePort) | None => Exposure::NodePort,
     };
@@ -213,6 +216,7 @@ fn infer_tls_mode(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls
 
 /// Returns the first topic of type `NORMAL` that the topics Job creates. The Job has one argument for each topic:
 /// `topic NAME QUEUES TYPE`.
+/// A missing `TYPE`, or `-`, counts as `NORMAL`.
 fn first_topic(object: &Object<'_>) -> Option<String> {
     let (_, pod) = PodSpec::find_at(object.node, &[&POD_SPEC_PATH]).filter(|_| object.identity.kind == "Job")?;
     let arguments = pod.containers().flat_map(Container::args);

@@ -15,12 +15,13 @@ pub(crate) struct ClosedPort {
     pub(crate) policy: Identity,
 }
 
+/// Returns the client ports of every server that NetworkPolicies close to all clients.
 pub(super) fn find_all(topology: &Topology<'_>, policies: &Policies) -> Vec<ClosedPort> {
     topology.servers.iter().filter_map(|server| closed_server_ports(topology, policies, server)).flatten().collect()
 }
 
-/// Returns a server's client ports if NetworkPolicies block all of them. Returns `None` for a proxy if either its
-/// remoting or its gRPC port is open.
+/// Returns a server's client ports if NetworkPolicies block all of them. Returns `None` if any of these ports is open
+/// or unknown, or if clients need not connect to this server.
 fn closed_server_ports(topology: &Topology<'_>, policies: &Policies, server: &Server<'_>) -> Option<Vec<ClosedPort>> {
     let mut components = topology.inventory.components_of(server.workload);
     let has_proxy = components.any(|component| {

@@ -14,30 +14,32 @@ use crate::cluster::Role;
 pub(super) fn split(topology: &Topology<'_>) -> Vec<Vec<usize>> {
     let inventory = topology.inventory;
     let subgraphs = connected_components(inventory.workloads.len(), connections::workload_links(topology));
-    let (mut clusters, mut other_brokers, mut unconnected) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut clusters, mut brokers_without_name_server, mut unconnected) = (Vec::new(), Vec::new(), Vec::new());
     for members in subgraphs {
         match [Role::Broker, Role::NameServer].map(|role| has_role(inventory, &members, role)) {
             [true, true] => clusters.push(members),
-            [true, false] => other_brokers.extend(members),
+            [true, false] => brokers_without_name_server.extend(members),
             [false, _] => unconnected.extend(members),
         }
     }
     if clusters.len() < 2 {
         return Vec::new();
     }
-    clusters.extend((!other_brokers.is_empty()).then_some(other_brokers));
+    clusters.extend((!brokers_without_name_server.is_empty()).then_some(brokers_without_name_server));
     let namespace =
         |index: usize| inventory.workloads.get(index).and_then(|workload| workload.identity.namespace.as_deref());
-    let mut owners = BTreeMap::new();
+    // Maps each namespace to the index of its only cluster. `usize::MAX` marks a namespace with several clusters.
+    let mut cluster_by_namespace = BTreeMap::new();
     for (cluster_index, cluster) in clusters.iter().enumerate() {
         for index in cluster {
-            let owner = owners.entry(namespace(*index).unwrap_or_default()).or_insert(cluster_index);
-            *owner = if *owner == cluster_index { cluster_index } else { usize::MAX };
+            let only_cluster =
+                cluster_by_namespace.entry(namespace(*index).unwrap_or_default()).or_insert(cluster_index);
+            *only_cluster = if *only_cluster == cluster_index { cluster_index } else { usize::MAX };
         }
     }
     for index in unconnected {
-        let owner = owners.get(namespace(index).unwrap_or_default());
-        if let Some(cluster) = owner.and_then(|cluster_index| clusters.get_mut(*cluster_index)) {
+        let only_cluster = cluster_by_namespace.get(namespace(index).unwrap_or_default());
+        if let Some(cluster) = only_cluster.and_then(|cluster_index| clusters.get_mut(*cluster_index)) {
             cluster.push(index);
         }
     }

@@ -14,18 +14,18 @@ impl<'a> Topology<'a> {
     /// Checks that a role has at least one replica. If a workload has a `status`, it must also have a ready Pod.
     pub(super) fn check_running(&self, role: Role) -> CheckResult {
         let inventory = self.inventory;
-        let first = inventory
+        let first_workload = inventory
             .parts
             .iter()
             .filter(|component| component.role == role)
             .find_map(|component| inventory.workload(component))?;
         if self.servers_with_role(role).next().is_none() {
-            return Some(blocked_by(reasons::NO_REPLICAS, &first.identity));
+            return Some(blocked_by(reasons::NO_REPLICAS, &first_workload.identity));
         }
         combine_checks(self.servers_with_role(role).map(|server| {
             let status = self.object(&server.workload.place)?.get("status")?;
-            let has = |field| status.get(field).is_some_and(|count| matches!(count.value, Value::Int(1..)));
-            (has("replicas") && !has("readyReplicas"))
+            let is_positive = |field| status.get(field).is_some_and(|count| matches!(count.value, Value::Int(1..)));
+            (is_positive("replicas") && !is_positive("readyReplicas"))
                 .then(|| maybe_blocked_by(reasons::NOT_READY, &server.workload.identity))
         }))
     }
@@ -48,6 +48,7 @@ impl<'a> Topology<'a> {
         }
         // On the host network, the default `dnsPolicy` uses the resolver of the node.
         let host = list.split(':').next()?;
+        // `has_cluster_dns` means that `dnsPolicy` is that default, `ClusterFirst`.
         let has_node_dns = server.workload.is_on_host_network && server.workload.has_cluster_dns;
         (has_node_dns && self.parse_cluster_dns_name(host, server.namespace()).is_some())
             .then(|| maybe_blocked_by(reasons::USES_NODE_DNS, identity))
@@ -78,13 +79,13 @@ impl<'a> Topology<'a> {
         let has_role = |(index, _): &(usize, u16)| {
             self.servers.get(*index).is_some_and(|server| [role, Role::NameServer].contains(&server.role()))
         };
-        let is_unreachable = |address: &str| match self.resolve(from, address) {
+        let misses_role = |address: &str| match self.resolve(from, address) {
             Resolution::Servers(servers) => !servers.iter().any(has_role),
             Resolution::Unreachable => true,
             Resolution::Unknown => false,
         };
         let mut addresses = list.split(';').filter(|address| !address.trim().is_empty()).take(MAX_FAN_OUT).peekable();
-        addresses.peek().is_some() && addresses.all(is_unreachable)
+        addresses.peek().is_some() && addresses.all(misses_role)
     }
 
     /// Checks that no two broker Pods register the same address.

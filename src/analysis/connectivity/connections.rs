@@ -64,17 +64,19 @@ pub(super) fn find_blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<
     let server_index = ServerIndex::new(topology);
     let pods: Vec<Pod<'_>> = topology.servers.iter().map(Pod::new).collect();
     let (mut blocked, mut seen) = (Vec::new(), BTreeSet::new());
-    for (from, source) in topology.servers.iter().zip(&pods) {
-        let dns = policies.decide_dns(source);
+    for (from, source_pod) in topology.servers.iter().zip(&pods) {
+        let dns_decision = policies.decide_dns(source_pod);
         for link in server_index.required_links(topology, from) {
-            let Some((to, destination)) = topology.servers.get(link.to).zip(pods.get(link.to)) else { continue };
+            let Some((to, destination_pod)) = topology.servers.get(link.to).zip(pods.get(link.to)) else { continue };
             // Policies do not apply inside a Pod.
             if from.component.workload == to.component.workload && from.ordinal == to.ordinal {
                 continue;
             }
-            let default = if link.role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
-            let direct = (decide_connection(policies, source, destination, &link), link.port.unwrap_or(default));
-            for (decision, port) in [direct].into_iter().chain(link.needs_dns.then(|| (dns.clone(), DNS_PORT))) {
+            let default_port = if link.role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
+            let direct =
+                (decide_connection(policies, source_pod, destination_pod, &link), link.port.unwrap_or(default_port));
+            for (decision, port) in [direct].into_iter().chain(link.needs_dns.then(|| (dns_decision.clone(), DNS_PORT)))
+            {
                 let is_certain = link.is_certain && matches!(decision, Decision::Denied(_));
                 let key = (from.component.workload, from.role(), to.component.workload, link.role, port, is_certain);
                 let Some(policy) = decision.policy().filter(|_| seen.insert(key)) else { continue };
@@ -116,15 +118,16 @@ pub(super) fn cut_off_workloads<'b>(
 ) -> BTreeMap<String, &'b Identity> {
     let mut targets = BTreeSet::new();
     targets.extend(topology.servers_with_role(to_role).map(|server| {
-        let default = if to_role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
-        format!("{} {}", server.workload.identity.key(), server.port(Listener::Main).unwrap_or(default))
+        let default_port = if to_role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
+        format!("{} {}", server.workload.identity.key(), server.port(Listener::Main).unwrap_or(default_port))
     }));
-    let (mut counts, mut cut_off) = (BTreeMap::<String, usize>::new(), BTreeMap::new());
+    let (mut blocked_target_counts, mut cut_off) = (BTreeMap::<String, usize>::new(), BTreeMap::new());
     for connection in blocked.iter().filter(|connection| {
         connection.is_certain && (connection.from_role, connection.to_role) == (from_role, to_role)
     }) {
-        let count = counts.entry(connection.from.key()).or_default();
+        let count = blocked_target_counts.entry(connection.from.key()).or_default();
         *count += usize::from(targets.contains(&format!("{} {}", connection.to.key(), connection.port)));
+        // Name servers are addressed by DNS name, so a denied DNS query cuts off all of them.
         if *count == targets.len() || (connection.port == DNS_PORT && to_role == Role::NameServer) {
             cut_off.insert(connection.from.key(), &connection.policy);
         }

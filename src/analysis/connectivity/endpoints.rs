@@ -51,6 +51,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
         naming::service_fqdn(host, server.namespace().unwrap_or(self.namespace), self.cluster_domain)
     }
 
+    /// Returns the in-cluster and external addresses of one listener of a server; `None` if its port is unknown.
     fn endpoint(&self, server: &Server<'a>, listener: Listener) -> Option<Endpoint> {
         let (role, port) = (server.role(), server.port(listener)?);
         let (host, service_port) = self.internal_address(server, port);
@@ -58,17 +59,19 @@ impl<'a> EndpointBuilder<'_, 'a> {
         let route = self.topology.external_route(server, listener);
         let service = route.and_then(|route| route.service).map(|service| &service.identity.name);
         let is_internal_port = |(other, _): &&(Listener, u16)| {
-            *other != listener && (other.is_internal() || *other == Listener::Vip) && !self.is_single_replica(server)
+            *other != listener && (other.is_internal() || *other == Listener::Vip) && !self.is_standalone_broker(server)
         };
-        let mut inner: Vec<_> = server
+        let mut internal_ports: Vec<_> = server
             .ports()
             .iter()
             .filter(is_internal_port)
             .map(|(listener, port)| (*listener, u32::from(*port)))
             .collect();
         // If the port number does not imply the protocol, record the listener for `Endpoint::is_grpc`.
-        if role == Role::Proxy && (listener == Listener::Grpc) != (service_port == ports::PROXY_GRPC) {
-            inner.push((listener, u32::from(service_port)));
+        let is_grpc = listener == Listener::Grpc;
+        let is_default_grpc_port = service_port == ports::PROXY_GRPC;
+        if role == Role::Proxy && is_grpc != is_default_grpc_port {
+            internal_ports.push((listener, u32::from(service_port)));
         }
         let ingress = || self.ingress_endpoint(server).filter(|_| role == Role::Console);
         Some(Endpoint {
@@ -76,7 +79,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
             service: service.unwrap_or(&pod).clone(),
             fqdn: self.fqdn(server, &host),
             port: u32::from(service_port),
-            inner,
+            inner: internal_ports,
             outside: ingress().or_else(|| self.external_endpoint(server, listener, &route?)),
             pod,
         })
@@ -84,7 +87,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
 
     /// Returns true for a broker that `rmq` rendered in standalone mode. No other server connects to its internal
     /// ports.
-    fn is_single_replica(&self, server: &Server<'a>) -> bool {
+    fn is_standalone_broker(&self, server: &Server<'a>) -> bool {
         server.workload.labels.get("rmq.dev/mode").is_some_and(|mode| mode == "standalone")
             && self.topology.is_rendered(server)
     }
@@ -112,6 +115,8 @@ impl<'a> EndpointBuilder<'_, 'a> {
         }
     }
 
+    /// Returns the address at which external clients reach a listener through `route`. Returns `None` if Kubernetes
+    /// assigns the port, which is then not in the manifests.
     fn external_endpoint(
         &self,
         server: &Server<'a>,
@@ -120,7 +125,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
     ) -> Option<ExternalEndpoint> {
         let is_node = matches!(route.kind, RouteKind::Host | RouteKind::NodePort);
         let (ip, dns_name) = (self.topology.assigned_ip(route), self.topology.assigned_name(route));
-        let assigned = || {
+        let assigned_address = || {
             let placeholder = if is_node { ExternalEndpoint::NODE } else { ExternalEndpoint::LOAD_BALANCER };
             ip.clone().or_else(|| dns_name.clone()).unwrap_or_else(|| placeholder.to_owned())
         };
@@ -141,10 +146,10 @@ impl<'a> EndpointBuilder<'_, 'a> {
             starts_with_pod_name && self.topology.is_rendered(server) && dns_name.as_deref() != Some(host)
         };
         let (name, address) = match self.topology.advertised_host(server) {
-            AdvertisedHost::Cluster(host, _) if server.role() == Role::Broker => (Some(host), assigned()),
-            AdvertisedHost::External(host) if is_pod_name(&host) => (Some(host), assigned()),
+            AdvertisedHost::Cluster(host, _) if server.role() == Role::Broker => (Some(host), assigned_address()),
+            AdvertisedHost::External(host) if is_pod_name(&host) => (Some(host), assigned_address()),
             AdvertisedHost::External(host) if is_advertised && is_host(&host) => (None, host),
-            _ => (None, assigned()),
+            _ => (None, assigned_address()),
         };
         let node = match server.role() {
             Role::Broker if is_node => server.node(),

@@ -30,6 +30,7 @@ enum Hop<'a> {
     NotExposed,
 }
 
+/// Finds what prevents clients in a given location from reaching the servers.
 pub(super) struct ReachabilityChecker<'t, 'a> {
     topology: &'t Topology<'a>,
     policies: &'t Policies,
@@ -73,15 +74,15 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         let has_exposed_broker = topology
             .servers_with_role(Role::Broker)
             .any(|broker| topology.external_route(broker, Listener::Main).is_some());
-        let mut checks = Self { topology, policies, has_exposed_broker, cluster_obstacle: None, proxy_obstacle: None };
-        let denied = |roles: &[Role]| {
+        let mut checker = Self { topology, policies, has_exposed_broker, cluster_obstacle: None, proxy_obstacle: None };
+        let check_outgoing = |roles: &[Role]| {
             let outgoing = blocked.iter().filter(|connection| roles.contains(&connection.from_role));
             combine_checks(
                 outgoing
                     .map(|connection| Some(maybe_blocked_by(reasons::POLICY_BETWEEN_COMPONENTS, &connection.policy))),
             )
         };
-        let registration = |role: Role| {
+        let check_name_servers = |role: Role| {
             let cut_off = cut_off_workloads(topology, blocked, role, Role::NameServer);
             combine_pod_checks(topology.servers_with_role(role).map(|server| {
                 let policy = cut_off.get(&server.workload.identity.key());
@@ -97,17 +98,17 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
             topology
                 .check_running(Role::Controller)
                 .map(|obstacle| Obstacle { effect: ObstacleEffect::Unknown, ..obstacle }),
-            registration(Role::Broker),
+            check_name_servers(Role::Broker),
             combine_pod_checks(
                 topology.servers_with_role(Role::Broker).map(|broker| topology.check_controller_list(broker)),
             ),
             topology.check_unique_addresses(),
-            denied(&[Role::Broker, Role::NameServer, Role::Controller]),
+            check_outgoing(&[Role::Broker, Role::NameServer, Role::Controller]),
         ]);
         let to_brokers = combine_pod_checks(topology.servers_with_role(Role::Broker).map(|broker| {
-            checks
+            checker
                 .resolve_hop(broker, Listener::Main, Position::SameNamespace)
-                .map_or_else(Some, |hop| checks.check_service(broker, &hop, true))
+                .map_or_else(Some, |hop| checker.check_service(broker, &hop, true))
         }));
         let without_brokers = cut_off_workloads(topology, blocked, Role::Proxy, Role::Broker);
         let forwarding = combine_pod_checks(topology.servers_with_role(Role::Proxy).map(|proxy| {
@@ -115,33 +116,37 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         }));
         let proxy_obstacle = combine_checks([
             topology.check_running(Role::Proxy),
-            registration(Role::Proxy),
+            check_name_servers(Role::Proxy),
             forwarding,
             to_brokers,
-            denied(&[Role::Proxy]),
+            check_outgoing(&[Role::Proxy]),
         ]);
-        (checks.cluster_obstacle, checks.proxy_obstacle) = (cluster_obstacle, proxy_obstacle);
-        checks
+        (checker.cluster_obstacle, checker.proxy_obstacle) = (cluster_obstacle, proxy_obstacle);
+        checker
     }
 
     /// Returns the obstacles for a client at `position` on each route: direct to brokers, proxy remoting and proxy
     /// gRPC.
     pub(super) fn obstacles_from(&self, position: Position) -> RouteObstacles {
-        let to = |role: Role, listener| {
+        let check_role = |role: Role, listener| {
             let servers = self.topology.servers_with_role(role);
             combine_pod_checks(servers.map(|server| self.check_connection(server, listener, position)))
         };
         let mut brokers = self.topology.servers_with_role(Role::Broker);
-        let no_name_server = brokers.next().filter(|_| !self.topology.has_name_servers);
-        let no_name_server =
-            no_name_server.map(|broker| maybe_blocked_by(reasons::NO_NAME_SERVER, &broker.workload.identity));
+        let broker_without_name_server = brokers.next().filter(|_| !self.topology.has_name_servers);
+        let no_name_server = broker_without_name_server
+            .map(|broker| maybe_blocked_by(reasons::NO_NAME_SERVER, &broker.workload.identity));
         let through_proxies = |listener| {
-            combine_checks([to(Role::Proxy, listener), self.cluster_obstacle.clone(), self.proxy_obstacle.clone()])
+            combine_checks([
+                check_role(Role::Proxy, listener),
+                self.cluster_obstacle.clone(),
+                self.proxy_obstacle.clone(),
+            ])
         };
         RouteObstacles {
             brokers: combine_checks([
-                to(Role::Broker, Listener::Main),
-                to(Role::NameServer, Listener::Main),
+                check_role(Role::Broker, Listener::Main),
+                check_role(Role::NameServer, Listener::Main),
                 self.cluster_obstacle.clone(),
                 no_name_server,
             ]),
@@ -246,7 +251,8 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         let identity = &broker.workload.identity;
         let Some(service) = name.service.filter(|service| !service.selector.is_empty()) else {
             let is_missing = name.service.is_none() && self.topology.has_services();
-            return Err(if is_missing { blocked_by } else { maybe_blocked_by }(reasons::UNRESOLVED_NAME, identity));
+            let new_obstacle = if is_missing { blocked_by } else { maybe_blocked_by };
+            return Err(new_obstacle(reasons::UNRESOLVED_NAME, identity));
         };
         let is_own_pod = name.pod.is_none()
             || broker.pod_name().is_none()
@@ -299,7 +305,9 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
 
     fn check_source_ranges(&self, service: &Service, is_in_cluster: bool) -> CheckResult {
         let ranges = self.topology.source_ranges(service);
-        ranges.first()?;
+        if ranges.is_empty() {
+            return None;
+        }
         if is_in_cluster {
             return Some(maybe_blocked_by(reasons::SOURCE_RANGES_FOR_PODS, &service.identity));
         }
@@ -325,6 +333,8 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         })
     }
 
+    /// Checks that NetworkPolicies let a client at `position` reach `port`. The source address that the Pod sees
+    /// depends on `hop`: a node port or load balancer may replace it with its own.
     fn check_network_policies(
         &self,
         server: &Server<'a>,
@@ -336,7 +346,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
             return None;
         }
         let pod = Pod::new(server);
-        let from = |peer| self.policies.decide_ingress(&pod, peer, port);
+        let ingress_from = |peer| self.policies.decide_ingress(&pod, peer, port);
         let route = if let Hop::Exposed(route) = hop { Some(route) } else { None };
         let client = if position == Position::SameNamespace { Peer::SameNamespace } else { Peer::OtherNamespace };
         let preserves_source_ip = |route: &ExternalRoute<'_>| {
@@ -346,10 +356,10 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
                     .is_some_and(|service| self.topology.is_traffic_policy_local(service, "externalTrafficPolicy"))
         };
         let mut decision = match route {
-            None => from(client),
-            Some(_) if position.is_in_cluster() => from(client).merge_alternative(&from(Peer::Address)),
-            Some(route) if preserves_source_ip(route) => from(Peer::External),
-            Some(_) => from(Peer::Address),
+            None => ingress_from(client),
+            Some(_) if position.is_in_cluster() => ingress_from(client).merge_alternative(&ingress_from(Peer::Address)),
+            Some(route) if preserves_source_ip(route) => ingress_from(Peer::External),
+            Some(_) => ingress_from(Peer::Address),
         };
         if position == Position::SameNamespace {
             decision = decision.and(self.policies.decide_client_egress(&pod, port));

@@ -89,6 +89,7 @@ impl<'a> Topology<'a> {
         let host_port = host_ports.find(|(container_port, _)| *container_port == port).map(|(_, host)| *host);
         let on_host = if server.workload.is_on_host_network { Some(port) } else { host_port };
         let on_host = on_host.map(|port| ExternalRoute { kind: RouteKind::Host, service: None, port: Some(port) });
+        // Callers prefer earlier routes, and a broker on the host network is reached at its node.
         if server.role() == Role::Broker && server.workload.is_on_host_network {
             routes.splice(..0, on_host);
         } else {
@@ -110,6 +111,7 @@ impl<'a> Topology<'a> {
             (Role::Proxy, Listener::Grpc) => same_port,
             (Role::Broker | Role::Proxy, _) => match self.advertised_host(server) {
                 AdvertisedHost::PodIp => same_port.filter(|_| server.workload.is_on_host_network),
+                // A qualified cluster DNS name does not resolve outside the Kubernetes cluster.
                 AdvertisedHost::Cluster(host, _) if host.contains('.') => None,
                 AdvertisedHost::Unknown | AdvertisedHost::Cluster(..) | AdvertisedHost::External(_) => same_port,
             },
@@ -117,6 +119,8 @@ impl<'a> Topology<'a> {
         }
     }
 
+    /// Returns the host that a server tells clients to connect to: a broker's `brokerIP1`, or a proxy's
+    /// `remotingAccessAddr`.
     pub(super) fn advertised_host(&self, server: &Server<'a>) -> AdvertisedHost<'a> {
         let key = if server.role() == Role::Proxy { "remotingAccessAddr" } else { "brokerIP1" };
         match server.setting(key) {

@@ -128,6 +128,7 @@ impl<'a> Server<'a> {
         };
         let property = || self.jvm_property("namesrv.addr=").or_else(|| self.jvm_property("config.namesrvAddr="));
         let list = option().or_else(|| self.setting("namesrvAddr")).or_else(variable).or_else(property)?;
+        // The whole list can be a reference to a variable: `$NAME`, `${NAME}` or `$(NAME)`.
         let referenced = list.strip_prefix('$').map(|name| name.trim_matches(['{', '}', '(', ')']));
         Some(
             referenced
@@ -139,13 +140,14 @@ impl<'a> Server<'a> {
     /// Returns the last value of a JVM system property. `prefix` is the property name followed by `=`.
     pub(super) fn jvm_property(&self, prefix: &str) -> Option<String> {
         let environment = self.environment()?;
+        // The JVM applies `_JAVA_OPTIONS` after its command line.
         let (overriding_variables, other_variables): (Vec<_>, Vec<_>) =
             environment.variables.iter().partition(|variable| variable.name == "_JAVA_OPTIONS");
-        let variables = |list: Vec<&'a crate::analysis::discovery::Variable>| {
+        let values_of = |list: Vec<&'a crate::analysis::discovery::Variable>| {
             list.into_iter().map(crate::analysis::discovery::Variable::text)
         };
         let args = environment.words.iter().map(|arg| arg.as_str());
-        let mut texts = variables(other_variables).chain(args).chain(variables(overriding_variables));
+        let mut texts = values_of(other_variables).chain(args).chain(values_of(overriding_variables));
         let rest = texts.by_ref().rev().find_map(|text| Some(text.rsplit_once(prefix)?.1))?;
         rest.trim_start_matches(['"', '\'']).split([' ', '"', '\'', '\n']).next().map(str::to_owned)
     }

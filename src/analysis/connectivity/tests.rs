@@ -8,6 +8,7 @@ use crate::k8s::documents;
 const CLUSTER_MANIFESTS: &str = include_str!("../../../tests/connectivity/cluster.yaml");
 
 /// Returns each denied connection as `FROM>TO:PORT`, with `?` if it is uncertain.
+/// Also asserts that the manifests yield a result for each of the four client locations.
 fn format_blocked_connections(text: &str) -> Vec<String> {
     let mut sources = Sources::new();
     let file = sources.add("input.yaml", text);
@@ -26,6 +27,7 @@ fn format_blocked_connections(text: &str) -> Vec<String> {
     blocked_connections(&inventory, &documents).into_iter().map(line).collect()
 }
 
+/// Appends a NetworkPolicy with this `spec` to the manifests of a cluster.
 fn with_policy(cluster: &str, spec: &str) -> String {
     format!(
         "{cluster}---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {{name: p}}\nspec: {spec}\n"

@@ -145,23 +145,25 @@ impl<'a> Topology<'a> {
     }
 
     /// Parses `host` as a cluster DNS name, as seen from `namespace`. Returns `None` for any other host.
+    /// A host without an `svc` label counts only if its Service is in the input.
     pub(super) fn parse_cluster_dns_name(&self, host: &str, namespace: Option<&str>) -> Option<ClusterDnsName<'a>> {
         let labels: Vec<&str> = host.trim_end_matches('.').split('.').collect();
-        let svc = labels.iter().skip(2).position(|label| *label == "svc").map(|index| index + 2);
-        let name = |pod: Option<&str>, service: &str, host_namespace: Option<&str>| ClusterDnsName {
+        let svc_position = labels.iter().skip(2).position(|label| *label == "svc").map(|index| index + 2);
+        let dns_name = |pod: Option<&str>, service: &str, host_namespace: Option<&str>| ClusterDnsName {
             service: self.service(host_namespace.or(namespace), service),
             pod: pod.map(str::to_owned),
             namespace: host_namespace.map(str::to_owned),
         };
-        let existing = |name: ClusterDnsName<'a>| name.service.is_some().then_some(name);
-        match (svc.and_then(|end| labels.get(..end)).unwrap_or(&labels), svc) {
-            ([service, host_namespace], Some(_)) => Some(name(None, service, Some(host_namespace))),
-            ([pod, service, host_namespace], Some(_)) => Some(name(Some(pod), service, Some(host_namespace))),
-            ([service], None) => existing(name(None, service, None)),
-            ([first, second], None) => {
-                existing(name(Some(first), second, None)).or_else(|| existing(name(None, first, Some(second))))
+        let if_service_exists = |name: ClusterDnsName<'a>| name.service.is_some().then_some(name);
+        match (svc_position.and_then(|end| labels.get(..end)).unwrap_or(&labels), svc_position) {
+            ([service, host_namespace], Some(_)) => Some(dns_name(None, service, Some(host_namespace))),
+            ([pod, service, host_namespace], Some(_)) => Some(dns_name(Some(pod), service, Some(host_namespace))),
+            ([service], None) => if_service_exists(dns_name(None, service, None)),
+            ([first, second], None) => if_service_exists(dns_name(Some(first), second, None))
+                .or_else(|| if_service_exists(dns_name(None, first, Some(second)))),
+            ([pod, service, host_namespace], None) => {
+                if_service_exists(dns_name(Some(pod), service, Some(host_namespace)))
             }
-            ([pod, service, host_namespace], None) => existing(name(Some(pod), service, Some(host_namespace))),
             _ => None,
         }
     }

@@ -44,6 +44,8 @@ pub(super) fn merge(declared: Access, unpatched: &Access, patched: Access) -> Ac
     }
 }
 
+/// Returns a key that identifies the same endpoint in the values and in the manifests. A proxy Pod has two endpoints,
+/// so the key includes the protocol.
 fn endpoint_key(endpoint: &Endpoint) -> String {
     format!("{} {} {}", endpoint.role.label(), endpoint.pod, endpoint.is_grpc())
 }
@@ -59,10 +61,12 @@ fn merge_endpoints(declared: Vec<Endpoint>, unpatched: &[Endpoint], patched: &[E
     if unpatched == patched {
         return declared;
     }
-    let (from_values, before) = (index_endpoints(&declared), index_endpoints(unpatched));
+    let (declared_by_key, unpatched_by_key) = (index_endpoints(&declared), index_endpoints(unpatched));
     let merged = patched.iter().map(|after| {
         let key = endpoint_key(after);
-        let Some((from_values, before)) = from_values.get(&key).zip(before.get(&key)) else { return after.clone() };
+        let Some((from_values, before)) = declared_by_key.get(&key).zip(unpatched_by_key.get(&key)) else {
+            return after.clone();
+        };
         let outside = match (&from_values.outside, &before.outside, &after.outside) {
             (from_values, before, after) if before == after => from_values.clone(),
             (Some(from_values), Some(before), Some(after)) if before.address == after.address => {
@@ -77,7 +81,7 @@ fn merge_endpoints(declared: Vec<Endpoint>, unpatched: &[Endpoint], patched: &[E
         Endpoint { outside, ..after.clone() }
     });
     // Discovery does not recognise a console or exporter with a custom image.
-    let unrecognised = declared.iter().filter(|endpoint| !before.contains_key(&endpoint_key(endpoint)));
+    let unrecognised = declared.iter().filter(|endpoint| !unpatched_by_key.contains_key(&endpoint_key(endpoint)));
     merged.chain(unrecognised.cloned()).collect()
 }
 

@@ -5,8 +5,8 @@ use crate::cluster::naming::{AGENT_DIR, AGENT_JAR};
 /// Returns the file name if `path` is in the agent's mount directory. That directory has a numeric suffix if the Pod
 /// already uses the default path.
 pub(crate) fn mounted_file_name(path: &str) -> Option<&str> {
-    let (number, name) = path.strip_prefix(AGENT_DIR)?.split_once('/')?;
-    number.chars().all(|ch| ch == '-' || ch.is_ascii_digit()).then_some(name)
+    let (directory_suffix, name) = path.strip_prefix(AGENT_DIR)?.split_once('/')?;
+    directory_suffix.chars().all(|ch| ch == '-' || ch.is_ascii_digit()).then_some(name)
 }
 
 /// If `argument` is the `-javaagent:` option that loads the agent, returns the part before `=`.

@@ -54,6 +54,7 @@ impl IndexList {
         }
     }
 
+    /// Appends an index, unless it is already the last one.
     fn push(&mut self, index: usize) {
         match self {
             Self::One(first) if *first != index => *self = Self::Many(vec![*first, index]),
@@ -105,6 +106,7 @@ impl ByNamespace {
                     lists.push(mixed.unscoped.as_slice());
                     lists.extend(mixed.scoped.get(namespace).map(Vec::as_slice));
                 }
+                // Every object under this key is in another namespace.
                 (Some(namespace), NamespaceScope::Same(Some(common))) if namespace != &**common => {}
                 _ => lists.push(indexes.all.as_slice()),
             }

@@ -176,17 +176,18 @@ impl ConfigMap {
     /// Reads a `ConfigMap`.
     pub fn new(object_path: ObjectPath, identity: Identity, node: &Node) -> Self {
         let entries = |field: &str| node.get(field).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
-        let text = |field: &'static str, entry: &crate::yaml::Entry, value: String| {
+        let to_config_text = |field: &'static str, entry: &crate::yaml::Entry, value: String| {
             let location = entry.value.location;
             let field = crate::yaml::FieldPath::from([field]).key(entry.key.as_str()).to_string();
             ConfigText::new(&entry.key, Fact { value, field, location, section: None })
         };
-        let from_data = |entry: &crate::yaml::Entry| Some(text("data", entry, entry.value.as_str()?.to_owned()));
+        let from_data =
+            |entry: &crate::yaml::Entry| Some(to_config_text("data", entry, entry.value.as_str()?.to_owned()));
         // `kubectl create configmap --from-file` uses `binaryData` for a file that is not valid UTF-8, even if the
         // invalid bytes are only in a comment.
         let decoded = |entry: &crate::yaml::Entry| {
             let bytes = from_base64(entry.value.as_str()?).filter(|bytes| !bytes.contains(&0))?;
-            Some(text(BINARY_DATA_FIELD, entry, String::from_utf8_lossy(&bytes).into_owned()))
+            Some(to_config_text(BINARY_DATA_FIELD, entry, String::from_utf8_lossy(&bytes).into_owned()))
         };
         let binary = |entry: &crate::yaml::Entry| Some((entry.key.clone(), entry.value.as_str()?.to_owned()));
         Self {

@@ -37,6 +37,7 @@ impl ConfigEntries {
         self.get(key).filter(|entry| is_true(&entry.value))
     }
 
+    /// Returns true if a key is set to `true`.
     pub(crate) fn is_on(&self, key: &str) -> bool {
         self.enabled_entry(key).is_some()
     }
@@ -105,16 +106,16 @@ pub(crate) struct ConfigLocator {
 
 impl ConfigLocator {
     pub(crate) fn new(sources: &Sources, file: &ConfigText) -> Self {
-        let mut next = 0;
-        let starts = file.text.split_inclusive('\n').map(|line| {
-            next += line.len();
-            next - line.trim_start().len()
+        let mut line_end = 0;
+        let content_starts = file.text.split_inclusive('\n').map(|line| {
+            line_end += line.len();
+            line_end - line.trim_start().len()
         });
         let located =
             file.text.location.map(|text_location| line_locations(sources, text_location)).unwrap_or_default();
         // YAML also treats characters other than `\n` as line breaks, so source lines may not match the config's lines.
         let is_aligned = file.text.lines().zip(&located).all(|(line, at)| sources.slice(*at) == Some(line.trim()));
-        Self { text_location: file.text.location, lines: starts.zip(located).filter(|_| is_aligned).collect() }
+        Self { text_location: file.text.location, lines: content_starts.zip(located).filter(|_| is_aligned).collect() }
     }
 
     /// Returns the location of a line, counted from 1.
@@ -125,10 +126,10 @@ impl ConfigLocator {
     /// Returns the location of a span of the text, up to the end of its first line.
     pub(crate) fn span(&self, span: Span) -> Option<Location> {
         let Range { start, end } = span.range();
-        let index = self.lines.partition_point(|(first, line)| first + line.span.range().len() < start);
-        let Some((first, line)) = self.lines.get(index).or(self.lines.last()) else { return self.text_location };
+        let index = self.lines.partition_point(|(line_start, line)| line_start + line.span.range().len() < start);
+        let Some((line_start, line)) = self.lines.get(index).or(self.lines.last()) else { return self.text_location };
         let translate =
-            |offset: usize| (line.span.range().start + offset).saturating_sub(*first).min(line.span.range().end);
+            |offset: usize| (line.span.range().start + offset).saturating_sub(*line_start).min(line.span.range().end);
         Some(Location { span: Span::new(translate(start), translate(end)), ..*line })
     }
 }
@@ -138,6 +139,7 @@ fn line_locations(sources: &Sources, text_location: Location) -> Vec<Location> {
     let Some(source) = sources.get(text_location.source) else { return Vec::new() };
     let is_file = text_location.span.range() == (0..source.text.len());
     let text = source.text.get(text_location.span.range()).unwrap_or_default();
+    // Treat a whole file like the body of a literal block scalar, whose header is `|`.
     let (header, lines) = if is_file { ("|", text) } else { text.split_once('\n').unwrap_or_default() };
     let mut next = text_location.span.range().end - lines.len();
     let locate = |line: &str| {

@@ -76,7 +76,9 @@ pub(super) enum ConfigArg {
     Missing(&'static str),
 }
 
+/// Why a config file is unknown if no volume is mounted at its path.
 const IN_IMAGE_REASON: &str = "the file is inside the image";
+/// Why a config file is unknown if it is in a volume whose content the manifests do not show.
 const OTHER_VOLUME_REASON: &str = "the file is in a volume other than a ConfigMap";
 
 /// The Pod fields that are needed to read one of its containers.
@@ -160,7 +162,8 @@ impl Container {
         }
     }
 
-    /// Resolves environment variables from `ConfigMaps`, and updates the facts that depend on them.
+    /// Resolves environment variables from `ConfigMaps`. Then updates the heap size, the home directory and the
+    /// dashboard login, which depend on them.
     pub(super) fn resolve_environment(&mut self, role: Role, workload: &Workload, files: &ConfigFileIndex<'_>) {
         self.environment.resolve_config_maps(workload, files);
         let (environment, image) = (&self.environment, self.image.as_deref());
@@ -212,7 +215,8 @@ impl Container {
         has_stronger_evidence || (!self.evidence.is_empty() && self.mounts.iter().any(is_config_map_mount))
     }
 
-    /// Returns true if the image is official and does not contain this path.
+    /// Returns true if the image is official and `path` is outside its RocketMQ installation, where all its config
+    /// files are.
     fn image_lacks_path(&self, path: &str) -> bool {
         self.image.as_ref().is_some_and(|image| image.is_official()) && !layout::is_in_install_directory(path)
     }
@@ -313,7 +317,8 @@ fn enables_dashboard_login(environment: &Environment) -> bool {
         || environment.mentions(&["loginRequired=true", "login.required=true", "login-required=true"])
 }
 
-/// Spring accepts both `rocketmq.config.loginRequired` and `ROCKETMQ_CONFIG_LOGINREQUIRED`.
+/// Returns true if `name` is the dashboard's login option. Spring accepts both `rocketmq.config.loginRequired` and
+/// `ROCKETMQ_CONFIG_LOGINREQUIRED`.
 fn is_login_option(name: &str) -> bool {
     let normalized: String = name.chars().filter(char::is_ascii_alphabetic).collect();
     normalized.eq_ignore_ascii_case("rocketmqconfigloginrequired")

@@ -41,7 +41,7 @@ impl<'a> ConfigFileIndex<'a> {
                 keys.add(None, &format!("{index}/{}", text.key), entry);
             }
         }
-        let candidates = |(map, config_map): (usize, &ConfigMap)| {
+        let config_files_in = |(map, config_map): (usize, &ConfigMap)| {
             let entries = config_map.entries.iter().enumerate();
             let file = |(entry, text): (usize, &ConfigText)| {
                 text.identifying_keys().map(|(role, keys)| (role, FileId { map, entry }, keys))
@@ -52,7 +52,7 @@ impl<'a> ConfigFileIndex<'a> {
             maps,
             maps_by_name,
             keys,
-            candidates: maps.iter().enumerate().map(candidates).collect(),
+            candidates: maps.iter().enumerate().map(config_files_in).collect(),
             cache: RefCell::default(),
         }
     }

@@ -80,8 +80,8 @@ impl Inventory {
                 .or_else(|| self.pod_setting(broker, ordinal, key))
                 .or_else(|| broker.templates().iter().find_map(|file| self.setting(*file, key)))
         };
-        let has_id = || setting("brokerId").is_some_and(|id| id.trim().parse::<u64>().is_ok_and(|id| id > 0));
-        setting("brokerRole").map_or_else(has_id, |role| role.trim() == "SLAVE")
+        let has_slave_id = || setting("brokerId").is_some_and(|id| id.trim().parse::<u64>().is_ok_and(|id| id > 0));
+        setting("brokerRole").map_or_else(has_slave_id, |role| role.trim() == "SLAVE")
     }
 
     /// Returns the workloads that form one replication group with `workload`, including `workload` itself. The group is
@@ -137,12 +137,12 @@ impl Inventory {
         let Some(start) = broker.container.as_ref().map(|container| &container.start) else { return false };
         // A start script can give each Pod its own identity, by choosing a config file or by editing one.
         let line = start.line.as_ref().map_or("", |line| &line.text);
-        let is_same_start =
+        let starts_identically =
             start.programs.len() == 1 && !["brokerId", "brokerName"].iter().any(|key| line.contains(key));
         // A broker that shares a Pod with a name server may register only with that name server.
         let has_own_name_server = self.components_of(workload).any(|component| component.role == Role::NameServer);
         let has_name = self.common_setting(broker, "brokerName").is_some_and(|name| !name.trim().is_empty());
-        self.pods_share_broker_id(broker, files) && has_name && is_same_start && !has_own_name_server
+        self.pods_share_broker_id(broker, files) && has_name && starts_identically && !has_own_name_server
     }
 
     /// Returns the broker groups that span several workloads. Only workloads that satisfy `predicate` count. A workload
@@ -167,6 +167,7 @@ impl Inventory {
     }
 
     /// Returns the `brokerName` of each config file, with `None` for an unknown name.
+    /// Empty if the workload cannot share a group with another: it is a whole Raft group, or has no config file.
     fn broker_names(&self, broker: &DiscoveredComponent, workload: &Workload) -> Vec<Option<String>> {
         if self.is_complete_raft_group(broker, workload) {
             return Vec::new();

@@ -43,10 +43,10 @@ pub(super) fn is_default_broker_conf(path: &str) -> bool {
 
 /// Returns true if the relative `path` could point into `mount_path`. Used if the working directory is unknown.
 pub(super) fn may_match_mount(mount_path: &str, path: &str) -> bool {
-    let end = path.trim_start_matches(['.', '/']);
-    let directory = end.rsplit_once('/').map(|(directory, _)| directory);
-    let ends = |end: &str| mount_path.strip_suffix(end).is_some_and(|rest| rest.ends_with('/'));
-    ends(end) || directory.is_none_or(ends)
+    let path_suffix = path.trim_start_matches(['.', '/']);
+    let directory = path_suffix.rsplit_once('/').map(|(directory, _)| directory);
+    let mount_ends_with = |suffix: &str| mount_path.strip_suffix(suffix).is_some_and(|rest| rest.ends_with('/'));
+    mount_ends_with(path_suffix) || directory.is_none_or(mount_ends_with)
 }
 
 #[cfg(test)]

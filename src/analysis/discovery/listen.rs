@@ -76,6 +76,7 @@ fn is_true(value: Option<String>) -> bool {
     value.is_some_and(|text| config::is_true(&text))
 }
 
+/// Returns the ports of a broker; `None` if a port is invalid or cannot be determined. `setting` looks up a config key.
 fn broker_ports(version: Option<Version>, setting: &dyn Fn(&str) -> Option<String>) -> Option<ListenPorts> {
     let main = parse_port(setting("listenPort"), ports::BROKER)?;
     let mut listeners = vec![(Listener::Main, main)];
@@ -87,6 +88,7 @@ fn broker_ports(version: Option<Version>, setting: &dyn Fn(&str) -> Option<Strin
         listeners.push((Listener::Replication, parse_port(configured, ports::replication(main)?)?));
     }
     let has_metrics = version.is_none_or(|version| version >= Version::new(5, 1, 0));
+    // `2` is the numeric value of the Prometheus exporter type, `PROM`.
     if has_metrics && setting("metricsExporterType").is_some_and(|kind| kind == "PROM" || kind == "2") {
         listeners.push((Listener::Metrics, parse_port(setting("metricsPromExporterPort"), ports::METRICS)?));
     }
@@ -103,6 +105,7 @@ fn proxy_ports(setting: &dyn Fn(&str) -> Option<String>) -> Option<ListenPorts> 
     let grpc = parse_port(setting("grpcServerPort"), ports::PROXY_GRPC)?;
     let remoting = parse_port(setting("remotingListenPort"), ports::PROXY_REMOTING)?;
     let mut listeners = vec![(Listener::Grpc, grpc), (Listener::Main, remoting)];
+    // `2` is the numeric value of the Prometheus exporter type, `PROM`.
     if setting("metricsExporterType").is_some_and(|kind| kind == "PROM" || kind == "2") {
         listeners.push((Listener::Metrics, parse_port(setting("metricsPromExporterPort"), ports::METRICS)?));
     }

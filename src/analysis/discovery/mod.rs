@@ -157,13 +157,15 @@ pub struct Unclassified {
 }
 
 impl Inventory {
-    /// Keeps only the workloads whose index is in `sorted_indexes`.
+    /// Keeps only the workloads whose index is in `sorted_indexes`, and renumbers them in their components.
     pub(crate) fn retain_workloads(&mut self, sorted_indexes: &[usize]) {
         self.parts.retain_mut(|component| {
-            sorted_indexes.binary_search(&component.workload).map(|new| component.workload = new).is_ok()
+            let Ok(new_index) = sorted_indexes.binary_search(&component.workload) else { return false };
+            component.workload = new_index;
+            true
         });
-        let mut index = 0..;
-        self.workloads.retain(|_| index.next().is_some_and(|index| sorted_indexes.binary_search(&index).is_ok()));
+        let mut old_indexes = 0..;
+        self.workloads.retain(|_| old_indexes.next().is_some_and(|index| sorted_indexes.binary_search(&index).is_ok()));
         self.index = OnceCell::new();
     }
 
@@ -199,6 +201,7 @@ impl Inventory {
     pub fn may_require_login(&self, component: &DiscoveredComponent) -> bool {
         let requires_login = |line: &str| {
             let line = line.trim().to_ascii_lowercase();
+            // Matches `loginRequired: true` in YAML, and `rocketmq.config.loginRequired=true` in properties.
             line.starts_with(['l', 'r'])
                 && line.contains("login")
                 && line.contains("required")
@@ -226,7 +229,8 @@ impl DiscoveredComponent {
             return None;
         }
         let container = self.container.as_ref()?;
-        container.told.iter().find(|(name, _)| *name == key).map(|(_, value)| value.as_str())
+        let env_settings = &container.told;
+        env_settings.iter().find(|(name, _)| *name == key).map(|(_, value)| value.as_str())
     }
 
     /// Returns the config templates: mounted files that a startup script probably turns into the unknown config file.

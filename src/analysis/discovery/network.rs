@@ -112,12 +112,12 @@ impl Service {
 
     /// Returns true if the Service selects Pods of the workload.
     pub fn selects(&self, workload: &Workload) -> bool {
-        let has = |(key, value): (&String, &String)| match key.as_str() {
+        let matches_label = |(key, value): (&String, &String)| match key.as_str() {
             POD_NAME => workload.ordinal(value).is_some(),
             _ => workload.labels.get(key) == Some(value),
         };
         let is_same_namespace = super::is_same_namespace(&self.identity, &workload.identity);
-        is_same_namespace && !self.selector.is_empty() && self.selector.iter().all(has)
+        is_same_namespace && !self.selector.is_empty() && self.selector.iter().all(matches_label)
     }
 
     /// If the Service selects one Pod of `workload` by name, returns the ordinal of that Pod.
@@ -151,6 +151,8 @@ impl Ingress {
     }
 }
 
+/// Returns true if an annotation or middleware name suggests that a route restricts access, by login or by source
+/// address.
 fn mentions_auth(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
     ["auth", "login", "sso", "oidc", "source-range"].iter().any(|word| text.contains(word))
@@ -160,7 +162,7 @@ fn mentions_auth(text: &str) -> bool {
 /// Collects the backend Services below a YAML node of a route. Each kind of route names these fields differently.
 /// Sets `has_auth` if the name of a middleware, filter or authorization entry suggests authentication.
 fn collect_backends(node: &Node, path: &FieldPath, services: &mut Vec<Fact<String>>, has_auth: &mut bool) {
-    const BACKENDS: [&str; 8] =
+    const BACKEND_FIELDS: [&str; 8] =
         ["service", "services", "backendRefs", "to", "alternateBackends", "destination", "backend", "defaultBackend"];
     for entry in node.as_mapping().into_iter().flat_map(Mapping::iter) {
         let entry_path = path.clone().key(entry.key.as_str());
@@ -173,7 +175,7 @@ fn collect_backends(node: &Node, path: &FieldPath, services: &mut Vec<Fact<Strin
             }
             let field = ["name", "host", "serviceName"].into_iter().find(|field| item.get(field).is_some());
             if let Some(name) =
-                field.and_then(|field| item.get(field)).filter(|_| BACKENDS.contains(&entry.key.as_str()))
+                field.and_then(|field| item.get(field)).filter(|_| BACKEND_FIELDS.contains(&entry.key.as_str()))
             {
                 let service = name.as_str().and_then(|name| name.split('.').next());
                 services

@@ -14,6 +14,7 @@ use crate::yaml::{FieldPath, Node, Value};
 pub(super) const OPERATOR_API_GROUP: &str = "rocketmq.apache.org";
 
 /// The operator's resource kinds, each with its role and the name of the field that holds its image.
+/// A `Console` has no such field, because it embeds a whole Pod template.
 const RESOURCE_KINDS: [(&str, Role, &str); 4] = [
     ("NameService", Role::NameServer, "nameServiceImage"),
     ("Broker", Role::Broker, "brokerImage"),
@@ -44,7 +45,7 @@ pub struct OperatorManaged {
 
 impl OperatorManaged {
     pub(super) fn from_object(object: &Object<'_>) -> Option<Self> {
-        let (_, role, image) =
+        let (_, role, image_field) =
             RESOURCE_KINDS.into_iter().find(|(kind, ..)| object.identity.is_kind(OPERATOR_API_GROUP, kind))?;
         let (path, spec) = (FieldPath::from(["spec"]), object.node.get("spec").unwrap_or(object.node));
         let number = |key| spec.get(key).and_then(parse_count);
@@ -61,9 +62,9 @@ impl OperatorManaged {
             replicas: number("replicaPerGroup").unwrap_or(0),
             is_synchronous: spec.get("replicationMode").and_then(Node::as_str) == Some("SYNC"),
             store: fact(store, &path.clone().key("storageMode"), mode.unwrap_or(spec)),
-            image: spec
-                .get(image)
-                .and_then(|node| Some(fact(Image::from_reference(node.as_str()?), &path.clone().key(image), node))),
+            image: spec.get(image_field).and_then(|node| {
+                Some(fact(Image::from_reference(node.as_str()?), &path.clone().key(image_field), node))
+            }),
             environment: Environment::new(view::Container::new(spec), &path),
             memory: Memory::from_resources(spec, &path),
         })

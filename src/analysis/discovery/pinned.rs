@@ -63,17 +63,17 @@ fn only_node(mut nodes: Vec<String>) -> Option<String> {
 
 /// Returns the values that a node selector allows for one of `keys`; `None` unless every term lists such values.
 fn listed_values(selector: &Node, keys: &[&str]) -> Option<Vec<String>> {
-    let lists_names = |rule: &&Node| {
+    let lists_values = |rule: &&Node| {
         let text = |field| rule.get(field).and_then(Node::as_str);
         text("key").is_some_and(|key| keys.contains(&key)) && text("operator") == Some("In")
     };
-    let mut nodes = BTreeSet::new();
+    let mut allowed = BTreeSet::new();
     for term in selector.items("nodeSelectorTerms") {
         let rules = term.items("matchExpressions").iter().chain(term.items("matchFields"));
-        let names = rules.filter(lists_names).map(|rule| rule.items("values")).min_by_key(|names| names.len())?;
-        nodes.extend(names.iter().filter_map(Node::as_str));
+        let values = rules.filter(lists_values).map(|rule| rule.items("values")).min_by_key(|values| values.len())?;
+        allowed.extend(values.iter().filter_map(Node::as_str));
     }
-    Some(nodes.into_iter().map(str::to_owned).collect())
+    Some(allowed.into_iter().map(str::to_owned).collect())
 }
 
 impl Inventory {

@@ -24,9 +24,11 @@ impl Inventory {
             return Scripts::default();
         };
         let pod_spec = PodSpec::new(pod_spec);
-        let init = pod_spec.init_containers().flat_map(view::Container::command_line);
-        let hooks = pod_spec.containers().filter_map(|any| any.node().get("lifecycle")?.get("postStart")?.get("exec"));
-        let words = init.chain(hooks.flat_map(|exec| exec.items("command"))).filter_map(|word| {
+        let init_words = pod_spec.init_containers().flat_map(view::Container::command_line);
+        let hooks = pod_spec
+            .containers()
+            .filter_map(|pod_container| pod_container.node().get("lifecycle")?.get("postStart")?.get("exec"));
+        let words = init_words.chain(hooks.flat_map(|exec| exec.items("command"))).filter_map(|word| {
             Some(Fact {
                 value: word.scalar_to_string()?,
                 field: "command".to_owned(),
@@ -38,7 +40,7 @@ impl Inventory {
         let files = maps.filter_map(|source| self.config_map(workload, &source.name)).flat_map(|map| &map.entries);
         let is_script = |file: &&ConfigText| file.key.rsplit('.').next() == Some("sh") || file.text.starts_with("#!");
         let mounted = files.filter(is_script).map(|file| file.text.clone());
-        let file = |path: &str| {
+        let script_at = |path: &str| {
             let path = volume::absolute(path, container.starts_in.as_deref())?;
             let FileSource::ConfigMaps(maps, file) = volume::file_at(&workload.volumes, &container.mounts, &path)
             else {
@@ -50,14 +52,14 @@ impl Inventory {
             })
         };
         let arguments = &container.environment.words;
-        let last = match &container.start.line {
+        let last_command = match &container.start.line {
             Some(line) => shell::read(&line.text).commands.pop().map(|command| command.words).unwrap_or_default(),
             None => arguments.iter().map(|word| word.value.clone()).collect(),
         };
-        let program = last.iter().find(|word| !is_shell(word) && !word.starts_with('-') && *word != "exec");
+        let program = last_command.iter().find(|word| !is_shell(word) && !word.starts_with('-') && *word != "exec");
         Scripts {
             texts: words.chain(arguments.iter().cloned()).chain(mounted).collect(),
-            started: program.and_then(|path| file(path)),
+            started: program.and_then(|path| script_at(path)),
         }
     }
 }
@@ -77,15 +79,17 @@ impl Scripts {
     pub fn written(&self, sources: &Sources) -> Vec<ConfigEntry> {
         let mut entries = Vec::new();
         for text in &self.texts {
+            // `Some` while inside a here-document.
             let mut delimiter: Option<&str> = None;
             for line in text.lines().map(str::trim) {
-                let is_for_file = [".conf", ".properties", "CONF", "conf"].iter().any(|name| line.contains(name));
+                let mentions_config_file =
+                    [".conf", ".properties", "CONF", "conf"].iter().any(|name| line.contains(name));
                 let settings = match delimiter {
                     Some(word) => {
                         delimiter = (line != word).then_some(word);
                         vec![line.to_owned()]
                     }
-                    None if !is_for_file => continue,
+                    None if !mentions_config_file => continue,
                     None => {
                         delimiter = here_document_delimiter(line);
                         echoed_lines(line)
@@ -106,13 +110,13 @@ fn here_document_delimiter(line: &str) -> Option<&str> {
 
 /// Returns the lines of text that `echo` and `printf` commands in `line` write to files.
 fn echoed_lines(line: &str) -> Vec<String> {
-    let text = |command: shell::Command| {
+    let written_text = |command: shell::Command| {
         let (first, rest) = command.words.split_first()?;
         let text = rest.iter().take_while(|word| !word.starts_with('>')).filter(|word| !word.starts_with('-'));
         let is_written = matches!(first.as_str(), "echo" | "printf") && rest.iter().any(|word| word.starts_with('>'));
         is_written.then(|| text.map(String::as_str).collect::<Vec<_>>().join(" "))
     };
-    let texts: Vec<String> = shell::read(line).commands.into_iter().filter_map(text).collect();
+    let texts: Vec<String> = shell::read(line).commands.into_iter().filter_map(written_text).collect();
     texts.iter().flat_map(|text| text.split("\\n")).map(str::to_owned).collect()
 }
 

@@ -99,6 +99,7 @@ impl Parser<'_> {
     fn parse_token(&mut self, character: char) {
         match character {
             ' ' | '\t' | '\r' => self.offset += 1,
+            // A line continuation, which the guard has already consumed.
             '\\' if self.skip_prefix("\\\n") || self.skip_prefix("\\\r\n") => {}
             '#' => {
                 let comment = self.rest();
@@ -235,6 +236,8 @@ impl Parser<'_> {
 mod tests {
     use super::*;
 
+    /// Parses a script and returns it in compact form: `_` joins words, `/` joins commands, and a final `?` marks a
+    /// script that is not plain.
     fn parse_and_summarize(text: &str) -> String {
         let script = read(text);
         let command = |command: &Command| {

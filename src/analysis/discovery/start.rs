@@ -87,6 +87,7 @@ const MAIN_CLASSES: [(&str, Role); 4] = [
     ("org.apache.rocketmq.controller.ControllerStartup", Role::Controller),
     ("org.apache.rocketmq.proxy.ProxyStartup", Role::Proxy),
 ];
+/// The file name prefixes of executable JARs, each with the role that the JAR runs.
 const JAR_PREFIXES: [(&str, Role); 3] =
     [("rocketmq-dashboard", Role::Console), ("rocketmq-console", Role::Console), ("rocketmq-exporter", Role::Exporter)];
 
@@ -112,15 +113,15 @@ impl StartCommand {
         let script = shell::read(&script_line.text);
         let last = script.commands.len().saturating_sub(1);
         let has_background = script.commands.iter().any(|command| command.end == Terminator::Background);
-        let program = |(index, command): (usize, &Command)| {
+        let to_program = |(index, command): (usize, &Command)| {
             let program = parse_program(&command.words)?;
             let is_last = index == last && command.end == Terminator::Line;
             // The command ends with the program's arguments, so the token just before them is the program name.
-            let word = command.words.len().checked_sub(program.arguments.len() + 1)?;
-            let behind = command.places.get(word)?.end;
-            Some(Program { is_last, range: command.range.clone(), behind, ..program.split_arguments() })
+            let name_index = command.words.len().checked_sub(program.arguments.len() + 1)?;
+            let name_end = command.places.get(name_index)?.end;
+            Some(Program { is_last, range: command.range.clone(), behind: name_end, ..program.split_arguments() })
         };
-        let programs = script.commands.iter().enumerate().filter_map(program).collect();
+        let programs = script.commands.iter().enumerate().filter_map(to_program).collect();
         let is_idle = script.is_plain && script.commands.iter().all(|command| is_idle_command(&command.words));
         let script_line = ShellLine { is_plain: script.is_plain, has_background, ..script_line };
         Self { programs, line: Some(script_line), has_command, entrypoint_words: Vec::new(), is_idle }
@@ -236,12 +237,12 @@ fn shell_script(words: &[(FieldPath, String)]) -> Option<ShellLine> {
     if !is_shell(&first.1) {
         return None;
     }
-    let options = rest.iter().take_while(|(_, word)| word.starts_with('-') && !word.starts_with("--")).count();
-    let has_text = rest.get(..options)?.iter().any(|(_, word)| word.contains('c'));
-    if !has_text {
+    let option_count = rest.iter().take_while(|(_, word)| word.starts_with('-') && !word.starts_with("--")).count();
+    let has_c_option = rest.get(..option_count)?.iter().any(|(_, word)| word.contains('c'));
+    if !has_c_option {
         return None;
     }
-    let (field, text) = rest.get(options)?;
+    let (field, text) = rest.get(option_count)?;
     Some(ShellLine { field: field.clone(), text: text.clone(), ..ShellLine::default() })
 }
 
@@ -288,8 +289,9 @@ fn parse_program(words: &[String]) -> Option<Program> {
     let is_java = basename(first) == "java" || first.starts_with("$JAVA") || first.starts_with("${JAVA");
     let is_runner = matches!(basename(first), "runserver.sh" | "runbroker.sh");
     let call = if is_java { LaunchMethod::Java } else { LaunchMethod::Script };
-    let mut class = after.iter().enumerate().filter(|_| is_java || is_runner);
-    let (index, role, word) = class.find_map(|(index, word)| Some((index, role_of_main_class_or_jar(word)?, word)))?;
+    let mut java_arguments = after.iter().enumerate().filter(|_| is_java || is_runner);
+    let (index, role, word) =
+        java_arguments.find_map(|(index, word)| Some((index, role_of_main_class_or_jar(word)?, word)))?;
     let (java, arguments) = rest.split_at_checked(index + 1)?;
     Some(build(role, word, java, arguments.get(1..)?, call))
 }

@@ -83,7 +83,7 @@ impl Inventory {
     ) -> Result<(PersistenceType, Option<&Volume>), Message> {
         let container = component.container.as_ref().ok_or("the operator creates its Pods")?;
         let workload = self.workload(component).ok_or("no workload creates its Pods")?;
-        let (file, unknown) = match &component.config {
+        let (file, unknown_reason) = match &component.config {
             Config::Files(files) => (files.first(), None),
             Config::None => (None, None),
             Config::Unknown(_) if container.lacks_config_file() => (None, None),
@@ -97,10 +97,10 @@ impl Inventory {
         let mount = candidates.iter().find_map(|directory| volume::mount_of(&container.mounts, directory));
         let storage = mount.map(|mount| storage_type(workload, mount));
         // An unknown config file may move the store, so an ephemeral volume at the default path proves nothing.
-        let has_config = unknown.is_none() || file.is_some();
+        let has_config = unknown_reason.is_none() || file.is_some();
         let is_persistent =
             |storage: &Result<(PersistenceType, _), _>| storage.as_ref().is_ok_and(|(kind, _)| !is_ephemeral(*kind));
-        match (storage, unknown) {
+        match (storage, unknown_reason) {
             (Some(storage), _) if has_config || is_persistent(&storage) => storage,
             // With no config file the store is under `/home/rocketmq` or `/root`, and no volume is mounted at it.
             (None, None) if directory.is_some() || container.has_standard_home() => {
@@ -219,7 +219,7 @@ impl<'a> StoreResolver<'a> {
     fn backing_path(&self, directory: &str, ordinal: u32) -> Option<String> {
         let mount = volume::mount_of(&self.container.mounts, directory)?;
         let volume = self.workload.volume(mount)?;
-        let disk = match &volume.source {
+        let storage_id = match &volume.source {
             VolumeSource::Claim(Some(name)) => format!("claim/{name}"),
             VolumeSource::Claim(None) => format!("claim/{}-{}", volume.name, self.workload.pod_name(ordinal)),
             VolumeSource::HostPath(path) => format!("node/{path}"),
@@ -227,7 +227,7 @@ impl<'a> StoreResolver<'a> {
             VolumeSource::ConfigMaps(_) | VolumeSource::EmptyDir | VolumeSource::Other => return None,
         };
         let (sub_path, rest) = (mount.sub_path.as_deref().unwrap_or("."), volume::relative_to(&mount.path, directory)?);
-        volume::absolute(&format!("/{disk}/{sub_path}/{rest}"), None)
+        volume::absolute(&format!("/{storage_id}/{sub_path}/{rest}"), None)
     }
 
     /// Returns the default store directories under `/home/rocketmq` and under `/root`.
@@ -259,9 +259,9 @@ impl<'a> StoreResolver<'a> {
             path("storePathCommitLog").or_else(|| below(base, "commitlog"))
         };
         // The value can be a comma-separated list of commit log directories.
-        let all = messages.iter().flat_map(|paths| paths.split(',')).map(|path| Some(path.trim().to_owned()));
-        let all: Vec<Option<String>> = all.collect();
-        let messages = if all.is_empty() { vec![None] } else { all };
+        let split_paths = messages.iter().flat_map(|paths| paths.split(',')).map(|path| Some(path.trim().to_owned()));
+        let split_paths: Vec<Option<String>> = split_paths.collect();
+        let messages = if split_paths.is_empty() { vec![None] } else { split_paths };
         messages.into_iter().chain([below(&root, "config")]).collect()
     }
 
@@ -341,10 +341,10 @@ impl<'a> StoreResolver<'a> {
 
     /// Returns true for a writable mount that could hold messages.
     fn could_be_store(&self, mount: &Mount) -> bool {
-        let is_disk =
+        let is_data_volume =
             self.volume_source(mount).is_some_and(|source| source.is_persistent() || *source == VolumeSource::EmptyDir);
-        let is_other =
+        let has_other_purpose =
             mount.path == "/tmp" || mount.path.split('/').any(|segment| NON_STORE_DIRECTORIES.contains(&segment));
-        is_disk && !is_other && !mount.is_read_only
+        is_data_volume && !has_other_purpose && !mount.is_read_only
     }
 }

@@ -31,6 +31,7 @@ fn deployment(container: &str) -> String {
     )
 }
 
+/// A YAML document with the `ConfigMap` `c`, which `deployment` declares as a volume. It holds a broker config file.
 const BROKER_CONF: &str = "---
 apiVersion: v1
 kind: ConfigMap
@@ -84,6 +85,7 @@ fn roles_come_from_evidence_not_from_names_alone() {
         let inventory = discover(&(deployment(&container) + BROKER_CONF));
         let mut lines: Vec<String> = inventory.parts.iter().map(|component| describe_component(&inventory, component)).collect();
         lines.extend(inventory.unsure.iter().map(|unsure| format!("unsure {}", unsure.identity)));
+        // The order of these two kinds of evidence does not matter.
         for line in &mut lines {
             *line = line.replace("port, config", "config, port");
         }
@@ -171,6 +173,7 @@ fn stateful_set_pods_can_have_separate_config_files() {
     assert_eq!(inventory.pod_setting(component, 1, "listenPort").as_deref(), Some("2"));
     assert_eq!(inventory.common_setting(component, "listenPort"), None);
     let ports: Vec<u16> = inventory.listen_ports(component, 1).unwrap().iter().map(|(_, port)| *port).collect();
+    // The main port is 2 and the replication port is one higher. The VIP port, two lower, would be 0.
     assert_eq!(ports, [2, 3], "no VIP port below 3");
     assert_eq!(inventory.listen_ports(component, 2), None, "there is no such Pod");
 }

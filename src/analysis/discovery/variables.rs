@@ -113,6 +113,7 @@ mod tests {
         )
         .unwrap();
         let variables = Variables::from_container(&container);
+        // U+E000 is `POD_NAME_PLACEHOLDER`.
         for (text, kubelet, shell) in [
             ("$(FILE)", "/etc/mq/a.conf", None),
             ("$(DIR)/$(POD_NAME).conf", "/etc/mq/\u{e000}.conf", None),

@@ -98,12 +98,12 @@ impl Volume {
 impl ConfigMapSource {
     fn from_node(node: &Node) -> Option<Self> {
         let items = node.items("items");
-        let item = |item: &Node| {
+        let key_and_path = |item: &Node| {
             let text = |key| item.get(key).and_then(Node::as_str).map(str::to_owned);
             Some((text("key")?, text("path")?))
         };
         let name = node.get("name").and_then(Node::as_str)?.to_owned();
-        Some(Self { name, items: items.iter().filter_map(item).collect() })
+        Some(Self { name, items: items.iter().filter_map(key_and_path).collect() })
     }
 
     /// Returns the `ConfigMap` key that is projected to this path in the volume.
@@ -131,10 +131,10 @@ impl ConfigMapSource {
 /// Returns the volumes of a Pod, including those from the `volumeClaimTemplates` of a StatefulSet.
 pub(super) fn volumes(object: &Node, pod: PodSpec<'_>) -> Vec<Volume> {
     let templates = object.get("spec").map_or(&[][..], |spec| spec.items("volumeClaimTemplates"));
-    let claims = templates.iter().filter_map(|claim| {
-        let name = claim.get("metadata")?.get("name")?.as_str()?.to_owned();
-        let (source, claim_size) = (VolumeSource::Claim(None), claim.get("spec").and_then(requested_size));
-        Some(Volume { name, source, size_limit: None, claim_size, address: String::new(), location: claim.location })
+    let from_templates = templates.iter().filter_map(|template| {
+        let name = template.get("metadata")?.get("name")?.as_str()?.to_owned();
+        let (source, claim_size) = (VolumeSource::Claim(None), template.get("spec").and_then(requested_size));
+        Some(Volume { name, source, size_limit: None, claim_size, address: String::new(), location: template.location })
     });
     let in_spec = pod.volumes().iter().filter_map(|volume| {
         let name = volume.get("name")?.as_str()?.to_owned();
@@ -143,7 +143,7 @@ pub(super) fn volumes(object: &Node, pod: PodSpec<'_>) -> Vec<Volume> {
         Some(Volume { name, source, size_limit, claim_size: None, address, location: volume.location })
     });
     // A `volumeClaimTemplates` entry overrides a volume of the same name, so it comes first.
-    claims.chain(in_spec).collect()
+    from_templates.chain(in_spec).collect()
 }
 
 /// Returns the storage request in a PVC spec.
@@ -200,7 +200,7 @@ fn remote_storage_id(volume: &Node) -> String {
 /// Returns the mounts of a container. `expand` substitutes the variable references in a `subPathExpr`.
 pub fn mounts(container: &Node, expand: impl Fn(&str) -> String) -> Vec<Mount> {
     let mounts = Container::new(container).volume_mounts();
-    let mount = |mount: &Node| {
+    let parse_mount = |mount: &Node| {
         let text = |key: &str| mount.get(key).and_then(Node::as_str);
         let sub_path = text("subPath").map(str::to_owned).or_else(|| text("subPathExpr").map(&expand));
         Some(Mount {
@@ -212,7 +212,7 @@ pub fn mounts(container: &Node, expand: impl Fn(&str) -> String) -> Vec<Mount> {
             location: mount.location,
         })
     };
-    mounts.iter().filter_map(mount).collect()
+    mounts.iter().filter_map(parse_mount).collect()
 }
 
 fn trim_trailing_slashes(path: &str) -> &str {
@@ -280,20 +280,21 @@ mod tests {
 
     #[test]
     fn mounts_expose_the_keys_under_their_sub_path() {
-        let items = |items: &[(&str, &str)]| {
+        let source_with = |items: &[(&str, &str)]| {
             let items = items.iter().map(|(key, file)| ((*key).to_owned(), (*file).to_owned())).collect();
             ConfigMapSource { name: "a".to_owned(), items }
         };
-        let (all, some) = (items(&[]), items(&[("k", "dir/k.conf"), ("l", "l.conf")]));
+        let (all_keys, listed_keys) = (source_with(&[]), source_with(&[("k", "dir/k.conf"), ("l", "l.conf")]));
+        // U+E000 is `POD_NAME_PLACEHOLDER`. An expected `None` means that the mount may expose every key.
         for (source, sub_path, want) in [
-            (&all, None, None),
-            (&all, Some("a.conf"), Some(vec!["a.conf"])),
-            (&all, Some("\u{e000}.conf"), None),
-            (&all, Some("$(X).conf"), None),
-            (&some, None, Some(vec!["k", "l"])),
-            (&some, Some("dir"), Some(vec!["k"])),
-            (&some, Some("l.conf"), Some(vec!["l"])),
-            (&some, Some("l"), Some(vec![])),
+            (&all_keys, None, None),
+            (&all_keys, Some("a.conf"), Some(vec!["a.conf"])),
+            (&all_keys, Some("\u{e000}.conf"), None),
+            (&all_keys, Some("$(X).conf"), None),
+            (&listed_keys, None, Some(vec!["k", "l"])),
+            (&listed_keys, Some("dir"), Some(vec!["k"])),
+            (&listed_keys, Some("l.conf"), Some(vec!["l"])),
+            (&listed_keys, Some("l"), Some(vec![])),
         ] {
             let mount = Mount {
                 volume: String::new(),

@@ -124,9 +124,9 @@ impl Workload {
         let field = |key: &str| spec.and_then(|spec| spec.get(key));
         // The operator's `Broker` resource uses `size` for the number of broker groups, not of Pods.
         let has_size = managed.as_ref().is_some_and(|managed| managed.role != Role::Broker);
-        let count = if has_size { "size" } else { "replicas" };
-        let replicas = field(count)
-            .and_then(|node| Some(fact(operator::parse_count(node)?, &FieldPath::from(["spec", count]), node)));
+        let count_field = if has_size { "size" } else { "replicas" };
+        let replicas = field(count_field)
+            .and_then(|node| Some(fact(operator::parse_count(node)?, &FieldPath::from(["spec", count_field]), node)));
         let service_name = field("serviceName").and_then(|node| {
             let name = node.as_str().filter(|name| !name.is_empty())?;
             Some(fact(name.to_owned(), &FieldPath::from(["spec", "serviceName"]), node))
@@ -219,6 +219,7 @@ impl Workload {
     /// Returns the ordinal of a Pod of this StatefulSet.
     pub fn ordinal(&self, pod_name: &str) -> Option<u32> {
         let ordinal = pod_name.strip_prefix(&self.identity.name)?.strip_prefix('-')?;
+        // Kubernetes writes ordinals without a leading zero or sign, which `parse` would accept.
         let is_canonical = self.is_stateful() && (ordinal == "0" || !ordinal.starts_with(['0', '+']));
         if is_canonical { ordinal.parse().ok() } else { None }
     }
@@ -270,6 +271,7 @@ fn has_reloader_annotation(node: &Node) -> bool {
 /// Labels that every node has, so selecting by them does not pin a Pod.
 const UNIVERSAL_NODE_LABELS: [&str; 2] = ["kubernetes.io/os", "kubernetes.io/arch"];
 
+/// Returns `Chosen` if `nodeName`, `nodeSelector` or required node affinity restricts the Pods to certain nodes.
 fn node_constraint(pod_template: &Node) -> NodeConstraint {
     let at =
         |path: &[&str]| pod_template.at(&path.iter().fold(FieldPath::from(["spec"]), |path, name| path.key(*name)));

@@ -27,6 +27,7 @@ pub(super) struct ZoneConstraints {
     spreads: Vec<SpreadConstraint>,
 }
 
+/// A required topology spread constraint over zones, or a Pod anti-affinity term expressed as one.
 #[derive(Clone, Debug)]
 struct SpreadConstraint {
     selector: Selector,
@@ -40,6 +41,7 @@ impl ZoneConstraints {
         let separates_zones =
             |term: &&Node| matches!(term.get("topologyKey").and_then(Node::as_str), Some(ZONE_LABEL | REGION_LABEL));
         let terms = required_anti_affinity(Some(spec.node())).iter().filter(separates_zones);
+        // Anti-affinity allows one Pod per zone. That equals `maxSkew: 1` with a `minDomains` that is never reached.
         let terms = terms.filter_map(anti_affinity_selector).map(|selector| SpreadConstraint {
             selector,
             match_label_keys: Vec::new(),
@@ -96,6 +98,8 @@ impl ZoneRuleResolver {
         })
     }
 
+    /// Returns the [`ZoneSpread`] of a constraint. Workloads in one namespace share it if their constraints are equal
+    /// after `matchLabelKeys` is applied. A revision label in `matchLabelKeys` limits it to one workload.
     fn resolve_spread(
         &mut self,
         inventory: &Inventory,
@@ -111,8 +115,8 @@ impl ZoneRuleResolver {
             if is_per_workload { workload.identity.key() } else { format!("{:?}", workload.identity.namespace) };
         let id = self.spreads.len();
         *self.spreads.entry(format!("{scope} {selector:?} {max_skew} {min_domains}")).or_insert_with(|| {
-            let selected = if is_per_workload { 0 } else { inventory.count_pods_matching(workload, &selector) };
-            ZoneSpread { id, pods: selected.max(workload.count()), max_skew: *max_skew, min_domains: *min_domains }
+            let selected_pods = if is_per_workload { 0 } else { inventory.count_pods_matching(workload, &selector) };
+            ZoneSpread { id, pods: selected_pods.max(workload.count()), max_skew: *max_skew, min_domains: *min_domains }
         })
     }
 }

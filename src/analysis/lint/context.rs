@@ -198,8 +198,8 @@ fn find_by_name<'a, 'k, T>(
     name: &'k str,
     identity: fn(&T) -> &Identity,
 ) -> Option<&'a T> {
-    let anywhere = || objects.get(&(None, name)).filter(|object| identity(object).namespace.is_none());
-    objects.get(&(namespace, name)).or_else(anywhere).copied()
+    let without_namespace = || objects.get(&(None, name)).filter(|object| identity(object).namespace.is_none());
+    objects.get(&(namespace, name)).or_else(without_namespace).copied()
 }
 
 impl UnmountedConfigMap {
@@ -207,10 +207,10 @@ impl UnmountedConfigMap {
     fn new(sources: &Sources, path: &ObjectPath, object: &Node, version: Option<Version>) -> Option<Self> {
         let data = object.get("data").and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
         let mut texts = data.flat_map(|entry| [entry.key.as_str()].into_iter().chain(entry.value.as_str()));
-        if !texts.any(|text| {
+        let has_relevant_text = texts.any(|text| {
             !is_unrelated(text.as_bytes()) || may_contain_config_file(text.as_bytes()) || may_hold_passwords(text)
-        }) && object.get("binaryData").is_none()
-        {
+        });
+        if !has_relevant_text && object.get("binaryData").is_none() {
             return None;
         }
         let map = ConfigMap::new(path.clone(), Identity::from_object(object), object);

@@ -10,6 +10,7 @@ use crate::k8s::documents::{self, Document};
 
 const IGNORE_COMMENT_MARKER: &str = "rmq:ignore";
 const IGNORE_ANNOTATION: &str = "rmq.dev/ignore";
+/// The help for an ignore directive that lacks a code or a reason.
 const EXAMPLE_HELP: &str = "specify a code and a reason: `# rmq:ignore RMQ510 only for tests`";
 
 /// An `rmq:ignore` comment or annotation. It suppresses findings with one of `codes` that start within `span`.
@@ -27,6 +28,7 @@ struct IgnoreDirective<'a> {
 /// # Diagnostics
 /// `ignore-without-effect`.
 pub fn apply_ignores(sources: &Sources, files: &[SourceId], findings: &Diagnostics) -> Diagnostics {
+    // Keys sort by code, file and offset, so the findings that one directive covers form a contiguous range.
     let key = |code: Code, source: SourceId, offset: u32| [code.number.into(), source.index(), offset as usize];
     let finding_key = |finding: &Diagnostic| finding.location.map(|at| key(finding.code, at.source, at.span.start));
     let mut is_suppressed = BTreeMap::new();
@@ -74,12 +76,12 @@ fn parse_ignores(file: SourceId, text: &str) -> Vec<IgnoreDirective<'_>> {
     }
     let documents: Vec<Span> = documents::split(file, text).iter().flatten().map(Document::span).collect();
     // Iterate backwards, so that the next non-comment line is known when an ignore comment is reached.
-    let (mut start, mut next) = (text.len(), None);
+    let (mut start, mut next_content_line) = (text.len(), None);
     for line in text.split_inclusive('\n').rev() {
         start -= line.len();
         let line_span = Span::new(start, start + line.len());
         if !line.trim_start().starts_with('#') {
-            next = Some(line_span);
+            next_content_line = Some(line_span);
         }
         let is_comment = line.contains('#') && line.contains(IGNORE_COMMENT_MARKER);
         let Some((before, rest)) = line.split_once(if is_comment { IGNORE_COMMENT_MARKER } else { IGNORE_ANNOTATION })
@@ -87,7 +89,7 @@ fn parse_ignores(file: SourceId, text: &str) -> Vec<IgnoreDirective<'_>> {
             continue;
         };
         let document = || documents.get(documents.partition_point(|span| span.end <= line_span.start)).copied();
-        let span = if is_comment { next } else { document() }.unwrap_or(line_span);
+        let span = if is_comment { next_content_line } else { document() }.unwrap_or(line_span);
         let location = Location { source: file, span: Span::new(start + before.len(), start + line.trim_end().len()) };
         directives.push(parse_directive(rest, span, location));
     }
@@ -102,10 +104,12 @@ fn parse_directive(text: &str, span: Span, location: Location) -> IgnoreDirectiv
         IgnoreDirective { codes: Vec::new(), unknown_codes: Vec::new(), has_reason: false, span, location };
     let tokens = text.split([' ', '\t', ',', '，', ':', '：', '"', '\'', '\n', '\r']).filter(|token| !token.is_empty());
     for (index, token) in tokens.enumerate() {
-        let number = token.split_at_checked(3).filter(|(prefix, _)| prefix.eq_ignore_ascii_case("rmq"));
+        let rmq_prefixed = token.split_at_checked(3).filter(|(prefix, _)| prefix.eq_ignore_ascii_case("rmq"));
         match find_code(token).filter(|_| index == 0 || token.starts_with(char::is_alphabetic)) {
             Some(code) => ignore.codes.push(code),
-            None if number.is_some_and(|(_, digits)| digits.parse::<u32>().is_ok()) => ignore.unknown_codes.push(token),
+            None if rmq_prefixed.is_some_and(|(_, digits)| digits.parse::<u32>().is_ok()) => {
+                ignore.unknown_codes.push(token);
+            }
             None => {
                 ignore.has_reason = true;
                 break;

@@ -33,9 +33,9 @@ pub enum SkippedFile {
 impl SkippedFile {
     /// Classifies a file that cannot be linted directly. `node` is its only document, if that is valid YAML.
     pub fn classify(text: &str, node: Option<&Node>) -> Option<Self> {
-        const ACTIONS: [&str; 8] =
+        const HELM_TEMPLATE_MARKERS: [&str; 8] =
             [".Values.", ".Release.", ".Chart.", ".Files.", "{{- define", "{{- include", "{{ include", "{{- end"];
-        if text.contains("{{") && ACTIONS.iter().any(|action| text.contains(action)) {
+        if text.contains("{{") && HELM_TEMPLATE_MARKERS.iter().any(|marker| text.contains(marker)) {
             return Some(Self::Template);
         }
         let is_setting = |line: &str| line.contains('=') && !line.trim_start().starts_with('#');
@@ -44,10 +44,10 @@ impl SkippedFile {
         }
         let fields = node?.as_mapping()?;
         let has = |field: &str| fields.get(field).is_some();
-        let is_service =
+        let is_compose_service =
             |entry: &crate::yaml::Entry| ["image", "build"].iter().any(|key| entry.value.get(key).is_some());
         let services = fields.get("services").and_then(|services| services.value.as_mapping());
-        if services.is_some_and(|services| services.iter().any(is_service)) && !has("apiVersion") {
+        if services.is_some_and(|services| services.iter().any(is_compose_service)) && !has("apiVersion") {
             return Some(Self::Compose);
         }
         if has("resources") && ["images", "patches", "namespace", "configMapGenerator"].iter().any(|key| has(key)) {
@@ -123,6 +123,7 @@ fn values_keys() -> impl Iterator<Item = &'static str> {
     values::ROOT.iter().copied().flatten().map(|field| field.name)
 }
 
+/// Returns true for a top-level key of `rmq` values, or for `global`, which Helm passes to every subchart.
 pub(super) fn is_values_key(name: &str) -> bool {
     name == "global" || values_keys().any(|key| key == name)
 }

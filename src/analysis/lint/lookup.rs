@@ -21,6 +21,7 @@ pub(crate) fn nearest_rule_name(text: &str) -> Option<&'static str> {
     nearest(&normalize_code_name(text), all_codes().map(|code| code.name))
 }
 
+/// Converts a code or rule name to lowercase with hyphens, and strips a wrapper such as `error[…]`.
 fn normalize_code_name(text: &str) -> String {
     let text = text.rsplit('[').next().unwrap_or_default();
     text.trim_matches(|ch: char| !ch.is_alphanumeric()).to_lowercase().replace(['_', ' '], "-")

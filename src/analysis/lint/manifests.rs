@@ -46,7 +46,7 @@ const PROBE_FIELDS: [&str; 3] = ["startupProbe", "readinessProbe", "livenessProb
 pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic)) {
     let mut findings = Vec::new();
     let servers = |roles: &'static [Role]| context.servers.iter().filter(|server| roles.contains(&server.role));
-    let config = || servers(SERVER_ROLES).map(|server| &server.config).chain(context.unreferenced_configs());
+    let config_files = || servers(SERVER_ROLES).map(|server| &server.config).chain(context.unreferenced_configs());
     let per_pod: Vec<ServerConfig> =
         servers(SERVER_ROLES).flat_map(|server| per_pod_configs(context, server)).collect();
     // Adjacent `Check::Setting` entries share one pass over the config lines. Any other batch is a single check.
@@ -71,16 +71,16 @@ pub(super) fn run(context: &LintContext<'_>, report: &mut dyn FnMut(Diagnostic))
                 }
             }
             Check::File(check) => {
-                let single_files = config().filter(|file| file.completeness != Completeness::PerPod);
+                let single_files = config_files().filter(|file| file.completeness != Completeness::PerPod);
                 findings.extend(single_files.chain(&per_pod).filter_map(check));
             }
             Check::Line(check) => {
-                for file in config() {
+                for file in config_files() {
                     findings.extend(file.entries.iter().filter_map(|entry| check(file, entry)));
                 }
             }
             Check::Setting(_) => {
-                for file in config() {
+                for file in config_files() {
                     for entry in file.entries.iter() {
                         findings.extend(batch.iter().filter_map(|check| match check {
                             Check::Setting(setting) => setting.check(file, entry),

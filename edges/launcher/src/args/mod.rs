@@ -45,6 +45,7 @@ enum ArgKind {
 }
 
 /// Returns the names of the environment variables that `rmq` reads.
+/// The argument table lists each as `$NAME` under the wildcard command `*`.
 pub(crate) fn env_variable_names() -> impl Iterator<Item = &'static str> {
     table_rows().filter(|(command, ..)| *command == "*").filter_map(|(_, arg, _)| arg.strip_prefix('$'))
 }
@@ -62,7 +63,8 @@ pub(crate) fn path_args(invocation: &Invocation) -> Vec<PathArg> {
     scanner.paths
 }
 
-/// Returns the command, the argument and the value kind of each row in the table.
+/// Returns the command, the argument and the value kind of each row in `ARGUMENT_TABLE`. In the table, `searched` marks
+/// an input directory, `filled` an output directory, and `expression` a list of `KEY=FILE` assignments.
 fn table_rows() -> impl Iterator<Item = (&'static str, &'static str, ArgKind)> {
     let lines = ARGUMENT_TABLE.lines().filter(|line| !line.starts_with('#'));
     lines.filter_map(|line| {
@@ -137,6 +139,8 @@ impl<'a> Scanner<'a> {
         }
     }
 
+    /// Records the paths in a positional argument. The argument table names it by its position, counted from 1: `2` is
+    /// the second argument, and `2+` is the second and every later one.
     fn scan_positional(&mut self, arg: &'a OsStr) {
         self.positional_count += 1;
         self.last_positional = Some(arg);

@@ -24,6 +24,7 @@ fn intact_artifact_passes_the_check() {
 #[test]
 fn corruption_and_truncation_are_detected() {
     let intact = valid_artifact();
+    // Flip a bit in the code, then in the last bytes of the length field and of the 8-byte checksum after it.
     for offset in [0, 1, 100_000, intact.len() - FOOTER_LENGTH - 1, intact.len() - 9, intact.len() - 1] {
         let mut bytes = intact.clone();
         bytes[offset] ^= 1;

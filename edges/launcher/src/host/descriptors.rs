@@ -165,8 +165,8 @@ pub(super) fn list_directory(
     directory: &Path,
     is_visible: impl Fn(&str) -> bool,
 ) -> io::Result<Vec<(String, Filetype)>> {
-    let names = fs::read_dir(directory)?.filter_map(Result::ok);
-    let names = names
+    let entries = fs::read_dir(directory)?.filter_map(Result::ok);
+    let names_and_types = entries
         .filter_map(|entry| Some((entry.file_name().into_string().ok()?, to_wasi_filetype(entry.file_type().ok()?))));
-    Ok(names.filter(|(name, _)| is_visible(name)).collect())
+    Ok(names_and_types.filter(|(name, _)| is_visible(name)).collect())
 }

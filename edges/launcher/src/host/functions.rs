@@ -115,16 +115,17 @@ fn define_io_functions(linker: &mut Linker<Host>) -> Result<()> {
     linker.func_wrap(
         WASI_MODULE_NAME,
         "fd_read",
-        |context: Context, fd: u32, iovecs_ptr: u32, iovec_count: u32, read: u32| {
+        |context: Context, fd: u32, iovecs_ptr: u32, iovec_count: u32, bytes_read_ptr: u32| {
             with_memory(context, |host, memory| {
-                let iovec = memory
+                // WASI allows a short read, so only the first non-empty buffer is filled.
+                let (buffer_ptr, buffer_len) = memory
                     .read_iovecs(iovecs_ptr, iovec_count)?
                     .into_iter()
                     .find(|(_, length)| *length > 0)
                     .unwrap_or_default();
-                let buffer = memory.bytes_mut(iovec.0, iovec.1)?;
+                let buffer = memory.bytes_mut(buffer_ptr, buffer_len)?;
                 let bytes_read = host.descriptors.with_descriptor(fd, |descriptor| descriptor.read(buffer))?;
-                memory.write_u32(read, u32::try_from(bytes_read).map_err(|_| wasi::ERRNO_OVERFLOW)?)
+                memory.write_u32(bytes_read_ptr, u32::try_from(bytes_read).map_err(|_| wasi::ERRNO_OVERFLOW)?)
             })
         },
     )?;
@@ -151,12 +152,12 @@ fn define_path_functions(linker: &mut Linker<Host>) -> Result<()> {
         "path_open",
         |context: Context,
          dir_fd: u32,
-         _: u32,
+         _lookup_flags: u32,
          path: u32,
          path_len: u32,
          flags: u32,
          rights: u64,
-         _: u64,
+         _inherited_rights: u64,
          fd_flags: u32,
          result_ptr: u32| {
             with_memory(context, |host, memory| {
@@ -196,9 +197,10 @@ fn define_path_functions(linker: &mut Linker<Host>) -> Result<()> {
     linker.func_wrap(
         WASI_MODULE_NAME,
         "path_rename",
-        |context: Context, dir_fd: u32, path: u32, path_len: u32, to: u32, to_path: u32, to_path_len: u32| {
+        |context: Context, dir_fd: u32, path: u32, path_len: u32, to_dir_fd: u32, to_path: u32, to_path_len: u32| {
             with_memory(context, |host, memory| {
-                let (from, to) = ((dir_fd, memory.bytes(path, path_len)?), (to, memory.bytes(to_path, to_path_len)?));
+                let from = (dir_fd, memory.bytes(path, path_len)?);
+                let to = (to_dir_fd, memory.bytes(to_path, to_path_len)?);
                 host.rename(from, to)
             })
         },
@@ -263,9 +265,9 @@ fn write_fdstat(memory: &mut Memory, offset: u32, filetype: Filetype) -> Result<
     let is_terminal = filetype == wasi::FILETYPE_CHARACTER_DEVICE;
     let rights = if is_terminal { wasi::RIGHTS_FD_READ | wasi::RIGHTS_FD_WRITE } else { Rights::MAX };
     let mut bytes = [0; 24];
-    write_at(&mut bytes, 0, &[filetype.raw()]);
-    write_at(&mut bytes, 8, &rights.to_le_bytes());
-    write_at(&mut bytes, 16, &Rights::MAX.to_le_bytes());
+    write_at(&mut bytes, 0, &[filetype.raw()]); // fs_filetype
+    write_at(&mut bytes, 8, &rights.to_le_bytes()); // fs_rights_base
+    write_at(&mut bytes, 16, &Rights::MAX.to_le_bytes()); // fs_rights_inheriting
     memory.write(offset, &bytes)
 }
 
@@ -281,14 +283,16 @@ fn write_filestat(memory: &mut Memory, offset: u32, (filetype, size): (Filetype,
 }
 
 /// Encodes the directory entries after `cookie`, each as a `dirent` header followed by the name.
+/// `cookie` is the number of entries that the guest has already read.
 fn encode_dir_entries(descriptor: &Descriptor, cookie: u64) -> Result<Vec<u8>, Errno> {
-    let Descriptor::Directory(names) = descriptor else { return Err(wasi::ERRNO_NOTDIR) };
+    let Descriptor::Directory(entries) = descriptor else { return Err(wasi::ERRNO_NOTDIR) };
     let mut bytes = Vec::new();
-    for ((name, filetype), next) in names.iter().zip(1_u64..).filter(|(_, next)| *next > cookie) {
+    for ((name, filetype), next_cookie) in entries.iter().zip(1_u64..).filter(|(_, next_cookie)| *next_cookie > cookie)
+    {
         let mut header = [0; 24];
-        write_at(&mut header, 0, &next.to_le_bytes());
+        write_at(&mut header, 0, &next_cookie.to_le_bytes());
         // Report a fake non-zero inode number. For inode 0, wasi-libc makes an extra call to look up the real one.
-        write_at(&mut header, 8, &next.to_le_bytes());
+        write_at(&mut header, 8, &next_cookie.to_le_bytes());
         write_at(&mut header, 16, &length_as_u32(name.as_bytes())?.to_le_bytes());
         write_at(&mut header, 20, &[filetype.raw()]);
         bytes.extend(header);
@@ -297,6 +301,7 @@ fn encode_dir_entries(descriptor: &Descriptor, cookie: u64) -> Result<Vec<u8>, E
     Ok(bytes)
 }
 
+/// Copies `source` into `bytes` at `offset`. Drops the bytes that do not fit.
 fn write_at(bytes: &mut [u8], offset: usize, source: &[u8]) {
     bytes.iter_mut().skip(offset).zip(source).for_each(|(slot, byte)| *slot = *byte);
 }

@@ -52,6 +52,7 @@ mod tests {
             assert_eq!(memory.bytes(offset, length).err(), Some(wasi::ERRNO_FAULT), "{offset} {length}");
             assert_eq!(memory.bytes_mut(offset, length).err(), Some(wasi::ERRNO_FAULT), "{offset} {length}");
         }
+        // In 16 bytes, the last `u32` starts at offset 12, and only two 8-byte `iovec`s fit.
         assert_eq!(memory.write_u32(13, 0), Err(wasi::ERRNO_FAULT));
         assert_eq!(memory.read_iovecs(0, 3), Err(wasi::ERRNO_FAULT));
         assert_eq!(memory.read_iovecs(0, u32::MAX), Err(wasi::ERRNO_INVAL));

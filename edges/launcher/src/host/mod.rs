@@ -52,6 +52,7 @@ pub fn run(engine: &Engine, module: &Module, invocation: &Invocation, limits: Li
     let host = Host { invocation: invocation.clone(), view, descriptors, limits, memory: None };
     let mut store = Store::new(engine, host);
     store.limiter(|host| &mut host.limits);
+    // `enforce_cpu_limit` increments the epoch once, which reaches this deadline and interrupts the guest.
     store.set_epoch_deadline(1);
     let mut linker = Linker::new(engine);
     functions::define_wasi_imports(&mut linker).map_err(|error| LaunchError::from_engine(&error))?;

@@ -86,7 +86,8 @@ impl<'a> Decision<'a> {
     }
 }
 
-/// Whether a NetworkPolicy rule matches a connection.
+/// Whether a NetworkPolicy rule matches a connection. The variants are ordered, so `min` combines conditions that must
+/// all hold, and `max` combines alternatives.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Match {
     No,
@@ -161,6 +162,8 @@ impl Policies {
         }
     }
 
+    /// Decides a request from the policies that select its Pod. The connection is allowed if no policy isolates the
+    /// Pod, or if a rule matches fully. A third-party policy that selects the Pod makes the result `Unknown`.
     fn decide(&self, request: &Request<'_>) -> Decision<'_> {
         let pod = request.pod;
         let (mut isolating, mut unsupported, mut best, mut sources) = (None, None, Match::No, Vec::new());
@@ -198,9 +201,9 @@ impl Policies {
         if !self.spend_comparisons(1 + rule.ports.len()) {
             return Match::Maybe;
         }
-        let port = rule.ports.iter().map(|port| port_matches(port, request)).max().unwrap_or(Match::Yes);
-        if port == Match::No || rule.peers.is_empty() {
-            return port;
+        let port_match = rule.ports.iter().map(|port| port_matches(port, request)).max().unwrap_or(Match::Yes);
+        if port_match == Match::No || rule.peers.is_empty() {
+            return port_match;
         }
         let mut best = Match::No;
         for peer in &rule.peers {
@@ -211,13 +214,14 @@ impl Policies {
             if !self.spend_comparisons(1 + size) {
                 return Match::Maybe;
             }
-            let matched = self.match_peer(peer, request).min(port);
+            let matched = self.match_peer(peer, request).min(port_match);
             sources.extend((matched == Match::Some).then(|| to_allowed_source(peer)));
             best = best.max(matched);
         }
         best
     }
 
+    /// Matches the remote end of a connection against one entry of a rule's `from` or `to` list.
     fn match_peer(&self, peer: &RulePeer, request: &Request<'_>) -> Match {
         match (peer, request.peer) {
             (RulePeer::IpBlock { cidr, except }, Peer::External | Peer::Address)
@@ -240,8 +244,8 @@ impl Policies {
                 });
                 // Most network plugins treat traffic from a `hostNetwork` Pod as traffic from its node.
                 let is_node = matches!(other, Peer::Pod(pod) if pod.is_on_host_network);
-                let limit = if is_node { Match::Maybe } else { Match::Yes };
-                by_labels.min(self.match_peer_namespace(namespaces.as_ref(), request)).min(limit)
+                let best_possible = if is_node { Match::Maybe } else { Match::Yes };
+                by_labels.min(self.match_peer_namespace(namespaces.as_ref(), request)).min(best_possible)
             }
         }
     }
@@ -260,13 +264,17 @@ impl Policies {
             (None, Peer::Dns) => (own_namespace == name).into(),
             (None, _) => (own_namespace.is_none() || own_namespace == name).into(),
             (Some(selector), Peer::OtherNamespace) => {
-                let is_own = |expression: &Expression| {
+                let allows_only_own_namespace = |expression: &Expression| {
                     let has_only_own = expression.values.iter().all(|value| Some(value.as_str()) == own_namespace);
                     expression.key == NAMESPACE_NAME_LABEL && expression.operator == "In" && has_only_own
                 };
-                let names_own = own_namespace.is_some()
+                let names_own_namespace = own_namespace.is_some()
                     && selector.labels.get(NAMESPACE_NAME_LABEL).map(String::as_str) == own_namespace;
-                if names_own || selector.expressions.iter().any(is_own) { Match::No } else { Match::Some }
+                if names_own_namespace || selector.expressions.iter().any(allows_only_own_namespace) {
+                    Match::No
+                } else {
+                    Match::Some
+                }
             }
             (Some(selector), _) => name.map_or(Match::Maybe, |name| self.namespace_matches(selector, name)),
         }
@@ -284,16 +292,19 @@ impl Policies {
         let mut by_name = selector.clone();
         by_name.labels.retain(|key, _| key == NAMESPACE_NAME_LABEL);
         by_name.expressions.retain(|expression| expression.key == NAMESPACE_NAME_LABEL);
-        Match::from(by_name.matches(&labels)).min(if by_name == *selector { Match::Yes } else { Match::Maybe })
+        let best_possible = if by_name == *selector { Match::Yes } else { Match::Maybe };
+        Match::from(by_name.matches(&labels)).min(best_possible)
     }
 }
 
 fn port_matches(rule: &RulePort, request: &Request<'_>) -> Match {
     let is_dns = matches!(request.peer, Peer::Dns);
-    if rule.protocol != if is_dns { "UDP" } else { "TCP" } {
+    let protocol = if is_dns { "UDP" } else { "TCP" };
+    if rule.protocol != protocol {
         return Match::No;
     }
     match (&rule.range, request.port) {
+        // A range that covers every port matches even an unknown port.
         (PortRange::Numbers(..=1, 65_535..), _) => Match::Yes,
         (_, None) => Match::Maybe,
         // OpenShift's DNS Pods listen on 5353.

@@ -13,6 +13,7 @@ use crate::yaml::{Mapping, Node, Value};
 
 pub(crate) const DNS_PORT: u16 = 53;
 
+/// The network policies in the manifests, indexed by the Pods that they can select.
 pub(super) struct Policies {
     all: Vec<Policy>,
     /// Indexes into `all`, by label and then by namespace. Each policy is stored under one `key=value` label of its
@@ -138,16 +139,17 @@ impl Policy {
         let items = |field| spec.map_or(&[][..], |spec| spec.items(field));
         if identity.is_kind("networking.k8s.io", "NetworkPolicy") {
             let types = items("policyTypes");
-            let rules = |name: &str, is_default: bool, field, peers| {
-                let is_listed = types.iter().any(|listed| listed.as_str() == Some(name));
-                let rules = items(field).iter().map(|rule| Rule::new(rule, peers));
+            // Without `policyTypes`, a policy restricts ingress, and restricts egress only if it has egress rules.
+            let rules_for = |policy_type: &str, is_default: bool, field, peers_field| {
+                let is_listed = types.iter().any(|listed| listed.as_str() == Some(policy_type));
+                let rules = items(field).iter().map(|rule| Rule::new(rule, peers_field));
                 (is_listed || (types.is_empty() && is_default)).then(|| rules.collect())
             };
             return Some(Self {
                 identity: identity.clone(),
                 selector: selector("podSelector").unwrap_or_default(),
-                ingress: rules("Ingress", true, "ingress", "from"),
-                egress: rules("Egress", !items("egress").is_empty(), "egress", "to"),
+                ingress: rules_for("Ingress", true, "ingress", "from"),
+                egress: rules_for("Egress", !items("egress").is_empty(), "egress", "to"),
                 is_standard: true,
             });
         }
@@ -164,9 +166,9 @@ impl Policy {
 }
 
 impl Rule {
-    /// Reads a rule. `peers` is the name of the field that lists its peers: `from` or `to`.
-    fn new(node: &Node, peers: &str) -> Self {
-        let peers = node.items(peers).iter().map(RulePeer::new).collect();
+    /// Reads a rule. `peers_field` is the name of the field that lists its peers: `from` or `to`.
+    fn new(node: &Node, peers_field: &str) -> Self {
+        let peers = node.items(peers_field).iter().map(RulePeer::new).collect();
         Self { peers, ports: node.items("ports").iter().map(RulePort::new).collect() }
     }
 }

@@ -12,8 +12,8 @@ use crate::yaml::Node;
 const ROLE_BY_PORT: [(u16, Role); 8] = [
     (ports::NAME_SERVER, Role::NameServer),
     (ports::BROKER, Role::Broker),
-    (ports::BROKER - 2, Role::Broker),
-    (ports::BROKER + 1, Role::Broker),
+    (ports::BROKER - 2, Role::Broker), // VIP channel
+    (ports::BROKER + 1, Role::Broker), // replication
     (ports::DLEDGER, Role::Broker),
     (ports::CONTROLLER, Role::Controller),
     (ports::PROXY_GRPC, Role::Proxy),
@@ -48,13 +48,15 @@ const ROLE_BY_IMAGE: [(&str, Role); 9] = [
     ("rocketmq-proxy", Role::Proxy),
 ];
 
+/// Returns the evidence that a container runs RocketMQ, from its command, image, ports, variables and name. The
+/// workload's name counts only if the container's name suggests no role.
 pub(in crate::analysis::discovery) fn collect_from_container(
     container: &Container,
     node: view::Container<'_>,
     pod: &PodContext<'_>,
 ) -> Vec<Evidence> {
-    let evidence = |sign, weight, role, text: Message, field: Option<&Node>| Evidence {
-        sign,
+    let new_evidence = |kind, weight, role, text: Message, field: Option<&Node>| Evidence {
+        sign: kind,
         weight,
         role,
         text,
@@ -64,32 +66,33 @@ pub(in crate::analysis::discovery) fn collect_from_container(
     let mut collected: Vec<Evidence> = Vec::new();
     for program in &container.start.programs {
         let text = msg!("its command runs `{}`", program.word);
-        collected.push(evidence(EvidenceKind::Command, Weight::Strong, Some(program.role), text, command));
+        collected.push(new_evidence(EvidenceKind::Command, Weight::Strong, Some(program.role), text, command));
     }
     if let Some(image) = &container.image {
         let text = || msg!("its image is `{}`", image.reference);
         let entry = ROLE_BY_IMAGE.iter().find(|(name, _)| image.name.replace('_', "-") == *name);
         if let Some((_, role)) = entry {
-            collected.push(evidence(EvidenceKind::Image, Weight::Strong, Some(*role), text(), node.get("image")));
+            collected.push(new_evidence(EvidenceKind::Image, Weight::Strong, Some(*role), text(), node.get("image")));
         } else if image.name == "rocketmq" {
-            collected.push(evidence(EvidenceKind::Image, Weight::Middling, None, text(), node.get("image")));
+            collected.push(new_evidence(EvidenceKind::Image, Weight::Middling, None, text(), node.get("image")));
         }
     }
     for (role, text, field) in entrypoint_roles(container, node) {
-        collected.push(evidence(EvidenceKind::Entrypoint, Weight::Weak, Some(role), text, Some(field)));
+        collected.push(new_evidence(EvidenceKind::Entrypoint, Weight::Weak, Some(role), text, Some(field)));
     }
     for (_, port) in &container.ports {
         let entry = ROLE_BY_PORT.iter().find(|(number, _)| *number == port.value);
         let role_and_text = entry.map(|(_, role)| (*role, msg!("it declares port {}", port.value)));
         collected.extend(role_and_text.map(|(role, text)| Evidence {
             location: port.location,
-            ..evidence(EvidenceKind::Port, Weight::Weak, Some(role), text, None)
+            ..new_evidence(EvidenceKind::Port, Weight::Weak, Some(role), text, None)
         }));
     }
     for name in ["ROCKETMQ_HOME", "NAMESRV_ADDR"] {
         let text = msg!("it sets the environment variable `{}`", name);
         let entry = env_entry(node, name);
-        collected.extend(entry.map(|entry| evidence(EvidenceKind::Variable, Weight::Weak, None, text, Some(entry))));
+        collected
+            .extend(entry.map(|entry| new_evidence(EvidenceKind::Variable, Weight::Weak, None, text, Some(entry))));
     }
     collected.extend(name_evidence(&container.name, |name| msg!("the container is named `{}`", name), node));
     if !collected.iter().any(|evidence| evidence.sign == EvidenceKind::Name) {

@@ -75,7 +75,8 @@ pub enum Verdict {
     Stranger,
 }
 
-/// Classifies a container by its evidence.
+/// Classifies a container by its evidence. Strong evidence decides alone. Medium (`Middling`) evidence needs a second
+/// piece that supports the same role. With only weak evidence, the container is unrelated to RocketMQ (`Stranger`).
 pub fn weigh(evidence: &[Evidence]) -> Verdict {
     let strong = evidence.iter().filter(|item| item.weight == Weight::Strong).filter_map(|item| item.role);
     let mut strong_roles: Vec<Role> = Vec::new();
@@ -90,9 +91,10 @@ pub fn weigh(evidence: &[Evidence]) -> Verdict {
     if !evidence.iter().any(|item| item.weight == Weight::Middling) {
         return Verdict::Stranger;
     }
-    let supports = |role| evidence.iter().filter(|item| item.role.is_none_or(|suggested| suggested == role)).count();
+    let support_count =
+        |role| evidence.iter().filter(|item| item.role.is_none_or(|suggested| suggested == role)).count();
     match best_supported_role(evidence) {
-        Some(role) if supports(role) > 1 => Verdict::Roles(vec![role]),
+        Some(role) if support_count(role) > 1 => Verdict::Roles(vec![role]),
         None if is_all_in_one(evidence) => Verdict::Roles(vec![Role::NameServer, Role::Broker]),
         _ => Verdict::Unsure,
     }

@@ -42,12 +42,13 @@ pub(super) fn identify_components(
             program: None,
         });
     }
-    let excluded = sidecar::excluded_roles(&containers);
-    for (mut container, excluded) in containers.into_iter().zip(excluded) {
+    let excluded_by_container = sidecar::excluded_roles(&containers);
+    for (mut container, excluded) in containers.into_iter().zip(excluded_by_container) {
         let mut evidence = std::mem::take(&mut container.evidence);
         let mounted = files.mounted_config_files(&container, &workload);
         evidence.extend(config_evidence(&mounted, files.maps));
         match weigh(&evidence) {
+            // Skip containers that are unrelated to RocketMQ, that only sleep, or that are sidecars of a server.
             Verdict::Stranger => {}
             Verdict::Unsure if container.start.is_idle => {}
             Verdict::Roles(roles) if roles.iter().all(|role| excluded.contains(role)) => {}

@@ -1,4 +1,4 @@
-//! Collects facts from one object at a time, and combines them into the inventory.
+//! Collects data from one object at a time, and combines them into the inventory.
 
 use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
@@ -104,8 +104,8 @@ impl Finder {
             self.ingresses.push(Ingress::new(object_path, identity.clone(), object.node));
         } else if identity.is_kind("storage.k8s.io", "StorageClass") {
             let provisioner = object.node.get("provisioner").and_then(Node::as_str).unwrap_or_default();
-            let is_disk = store::BLOCK_PROVISIONERS.iter().any(|word| provisioner.contains(word));
-            self.disks.extend(is_disk.then(|| identity.name.clone()));
+            let is_block_storage = store::BLOCK_PROVISIONERS.iter().any(|word| provisioner.contains(word));
+            self.disks.extend(is_block_storage.then(|| identity.name.clone()));
         } else if identity.is_kind("policy", "PodDisruptionBudget") {
             self.budgets.push(DisruptionBudget::new(identity.clone(), object.node));
         } else if identity.is_kind("", "PersistentVolume") {
@@ -139,11 +139,11 @@ impl Finder {
         let spec = PodSpec::new(pod.get("spec").unwrap_or(pod));
         let volumes = volume::volumes(object.node, spec);
         let pod_context = PodContext { volumes: &volumes, workload: &object.identity.name, spec };
-        let list = path.key("spec").key("containers");
+        let containers_path = path.key("spec").key("containers");
         let containers = spec
             .containers()
             .enumerate()
-            .map(|(index, node)| Container::new(node, list.clone().index(index), &pod_context));
+            .map(|(index, node)| Container::new(node, containers_path.clone().index(index), &pod_context));
         let mut containers: Vec<Container> =
             containers.filter(|container| container.may_be_rocketmq(&volumes)).collect();
         // An OAuth proxy sidecar authenticates the users of the other containers.
@@ -157,12 +157,13 @@ impl Finder {
         }
         let environments = containers.iter().map(|container| &container.environment);
         let environments = environments.chain(managed.iter().map(|managed| &managed.environment));
-        let variables = environments.flat_map(Environment::config_maps).cloned().collect();
+        let env_config_maps = environments.flat_map(Environment::config_maps).cloned().collect();
         // The operator decides where the volumes of its resources are mounted, so their ConfigMaps are ignored.
         let volumes =
             volumes.into_iter().filter(|volume| managed.is_none() || volume.config_maps().is_empty()).collect();
         self.workload_facts.insert(object_path.clone(), WorkloadFacts::new(object.node, spec));
-        let mut workload = Workload { variables, ..Workload::new(object, object_path, pod, volumes, managed) };
+        let mut workload =
+            Workload { variables: env_config_maps, ..Workload::new(object, object_path, pod, volumes, managed) };
         workload.template = origin.template().map(str::to_owned);
         self.detail.clear_unused_fields(&mut workload, &mut containers);
         containers.shrink_to_fit();
@@ -172,11 +173,11 @@ impl Finder {
 
     /// Removes workloads whose owner is also in the input, such as the Pods and `ReplicaSets` from `kubectl get all`.
     fn remove_owned_workloads(&mut self) {
-        let name = |identity: &Identity| (identity.namespace.clone(), identity.kind.clone(), identity.name.clone());
-        let all = self.candidates.iter().map(|candidate| name(&candidate.workload.identity)).collect_set();
+        let key_of = |identity: &Identity| (identity.namespace.clone(), identity.kind.clone(), identity.name.clone());
+        let workload_keys = self.candidates.iter().map(|candidate| key_of(&candidate.workload.identity)).collect_set();
         self.candidates.retain(|CandidateWorkload { workload, .. }| {
             let mut owners = workload.owner.iter().flat_map(live::owner_chain);
-            !owners.any(|(kind, name)| all.contains(&(workload.identity.namespace.clone(), kind, name)))
+            !owners.any(|(kind, name)| workload_keys.contains(&(workload.identity.namespace.clone(), kind, name)))
         });
     }
 
@@ -204,11 +205,11 @@ impl Finder {
         };
         let files = ConfigFileIndex::new(&config_maps);
         inventory.parts.reserve_exact(self.candidates.len());
-        let mut count = 0;
+        let mut workload_index = 0;
         // `collect` reuses the allocation of `self.candidates` for the workloads.
         let workloads = self.candidates.into_iter().filter_map(|candidate| {
             let (workload, mut components) =
-                components::identify_components(candidate, count, &files, &mut inventory.unsure);
+                components::identify_components(candidate, workload_index, &files, &mut inventory.unsure);
             if components.is_empty() {
                 return None;
             }
@@ -218,7 +219,7 @@ impl Finder {
                 }
             }
             inventory.parts.extend(components);
-            count += 1;
+            workload_index += 1;
             Some(workload)
         });
         inventory.workloads = workloads.collect();
@@ -229,9 +230,9 @@ impl Finder {
         }
         let (used, workloads_by_map) =
             (index_by_config_map(inventory.workloads.iter()), index_by_mounted_map(inventory.workloads.iter()));
-        let mounted: Vec<bool> = config_maps.iter().map(|map| is_referenced(&used, &map.identity)).collect();
+        let is_used: Vec<bool> = config_maps.iter().map(|map| is_referenced(&used, &map.identity)).collect();
         inventory.config_maps = config_maps;
-        inventory.retain_config_maps(&mounted);
+        inventory.retain_config_maps(&is_used);
         let is_unmounted = |(_, identity): &&(ObjectPath, Identity)| !is_referenced(&workloads_by_map, identity);
         inventory.unmounted =
             self.maps.iter().filter(is_unmounted).map(|(object_path, _)| object_path.clone()).collect();
@@ -304,10 +305,11 @@ fn set_pvc_sizes(workload: &mut Workload, pvc_sizes: &PvcSizes) {
 impl Inventory {
     /// Drops the `ConfigMaps` that no component uses, and renumbers the references to the rest.
     fn retain_config_maps(&mut self, is_used: &[bool]) {
-        let mut count = 0;
+        let mut kept_count: usize = 0;
         let new_index = |is_kept: &bool| {
-            count += usize::from(*is_kept);
-            count - usize::from(*is_kept)
+            let index = kept_count;
+            kept_count += usize::from(*is_kept);
+            index
         };
         let new_indexes: Vec<usize> = is_used.iter().map(new_index).collect();
         for component in &mut self.parts {

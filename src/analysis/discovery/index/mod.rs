@@ -71,6 +71,7 @@ fn label_key(key: &str, value: &str) -> String {
     format!("{key}={value}")
 }
 
+/// Returns the index key of a config file: the index of its `ConfigMap`, and of its entry in that `ConfigMap`.
 fn file_key(id: FileId) -> String {
     format!("{}/{}", id.map, id.entry)
 }
@@ -95,9 +96,9 @@ impl InventoryIndex {
         for (position, map) in inventory.config_maps.iter().enumerate() {
             index.config_maps.add(namespace_of(&map.identity), &map.identity.name, position);
         }
-        let mut seen = BTreeSet::new();
+        let mut seen_group_members = BTreeSet::new();
         for (position, component) in inventory.parts.iter().enumerate() {
-            index.add_component(inventory, position, component, &mut seen);
+            index.add_component(inventory, position, component, &mut seen_group_members);
         }
         let mut large_groups = std::mem::take(&mut index.large_groups);
         large_groups.prune_and_find_selectors(|namespace, selector| {
@@ -110,7 +111,7 @@ impl InventoryIndex {
         });
         index.large_groups = large_groups;
         let mut cache = BTreeMap::new();
-        let count = |workload: &'a Workload| {
+        let selected_pods = |workload: &'a Workload| {
             let Workload { selector: Some(selector), identity, .. } = workload else {
                 return SelectedPodIndexes::default();
             };
@@ -118,7 +119,7 @@ impl InventoryIndex {
                 .entry((namespace_of(identity), selector))
                 .or_insert_with(|| index.count_selected_pods(inventory, workload, selector))
         };
-        index.selector_matches = inventory.workloads.iter().map(count).collect();
+        index.selector_matches = inventory.workloads.iter().map(selected_pods).collect();
         index
     }
 

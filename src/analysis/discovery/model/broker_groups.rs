@@ -67,12 +67,13 @@ impl BrokerGroups {
         let mut groups: BTreeMap<usize, Known<Vec<Group>>> = BTreeMap::new();
         groups.extend(brokers.map(|(index, _)| (index, Ok(Vec::new()))));
         for mut pods in builder.groups {
+            // Move the master to the front.
             if let Some(master) = pods.iter().position(|pod| !pod.is_replica) {
                 pods.get_mut(..=master).unwrap_or_default().rotate_right(1);
             }
-            let mastered = pods.first().and_then(|first| groups.get_mut(&first.component)?.as_mut().ok());
-            if let Some(mastered) = mastered {
-                mastered.push(build_group(inventory, &pods, &node_usage));
+            let groups_of_master = pods.first().and_then(|first| groups.get_mut(&first.component)?.as_mut().ok());
+            if let Some(groups_of_master) = groups_of_master {
+                groups_of_master.push(build_group(inventory, &pods, &node_usage));
             }
         }
         groups.extend(unknown.into_iter().map(|(index, reason)| (index, Err(reason))));
@@ -165,11 +166,14 @@ impl<'a> GroupBuilder<'a> {
     }
 }
 
+/// Builds a broker group from its Pods, which start with the master. Determines its name, its nodes, and whether its
+/// Pods run on separate nodes.
 fn build_group(inventory: &Inventory, pods: &[BrokerPod<'_>], node_usage: &BrokerPodsPerNode<'_>) -> Group {
     let nodes: Option<Vec<String>> =
         pods.iter().map(|pod| inventory.node_of(pod.workload, pod.ordinal).map(str::to_owned)).collect();
     let anti_affinity_key = node_usage.anti_affinity_key(pods, nodes.as_deref());
-    let is_apart = |pod: &BrokerPod<'_>| pods.iter().all(|other| pod.workload.has_anti_affinity(other.workload));
+    let avoids_all_members =
+        |pod: &BrokerPod<'_>| pods.iter().all(|other| pod.workload.has_anti_affinity(other.workload));
     let first = pods.first();
     let is_single_pod =
         pods.iter().all(|pod| first.is_some_and(|first| first.component == pod.component && pods.len() == 1));
@@ -181,7 +185,7 @@ fn build_group(inventory: &Inventory, pods: &[BrokerPod<'_>], node_usage: &Broke
     let mut pod_group = PodGroup {
         name: name.unwrap_or_default(),
         pods: pods.iter().map(|pod| pod.workload.pod_name(pod.ordinal)).collect(),
-        is_apart: is_single_pod || anti_affinity_key.is_some() || pods.iter().all(is_apart),
+        is_apart: is_single_pod || anti_affinity_key.is_some() || pods.iter().all(avoids_all_members),
         nodes: nodes.unwrap_or_default(),
         circle: anti_affinity_key,
     };

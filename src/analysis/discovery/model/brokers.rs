@@ -12,6 +12,8 @@ use crate::rocketmq::keys::{self, TableMatch};
 use crate::values::{AntiAffinity, Exposure, Mode, ServiceType};
 
 impl ModelBuilder<'_> {
+    /// Returns the model of the brokers that a component runs; `None` for other roles. `index` is the component's index
+    /// in `Inventory::parts`. `teams` lists the broker groups whose master this component runs.
     pub(super) fn build_brokers(&self, index: usize, component: &DiscoveredComponent) -> Option<Brokers> {
         if component.role != Role::Broker {
             return None;
@@ -27,8 +29,8 @@ impl ModelBuilder<'_> {
             if large_group.is_some() { Ok(vec![workload]) } else { self.inventory.replica_workloads(workload) };
         let settings = effective_settings(component, &config);
         let groups = self.broker_groups.groups(index);
-        let mastered = groups.as_deref().unwrap_or_default();
-        let largest = |size: fn(&broker_groups::Group) -> u32| mastered.iter().map(size).max().unwrap_or_default();
+        let own_groups = groups.as_deref().unwrap_or_default();
+        let largest = |size: fn(&broker_groups::Group) -> u32| own_groups.iter().map(size).max().unwrap_or_default();
         let sum = |members: &[&Workload]| members.iter().map(|member| member.count()).sum();
         let count = |members: &[&Workload]| large_group.map_or_else(|| sum(members), |large_group| large_group.pods);
         let total = members.as_deref().map_or(0, count);
@@ -49,7 +51,7 @@ impl ModelBuilder<'_> {
                 groups.as_ref().map_err(Clone::clone)?;
                 write_quorum(&settings?, mode, largest(broker_groups::Group::size), is_v5)
             }),
-            teams: mastered.iter().map(|group| group.pod_group.clone()).collect(),
+            teams: own_groups.iter().map(|group| group.pod_group.clone()).collect(),
             unknown_teams: groups.err(),
             mode,
             version,
@@ -57,12 +59,12 @@ impl ModelBuilder<'_> {
             config: config.map(|config| config.0),
             replicas: members.clone().map(|members| replica_count_fact(workload, count(&members))),
             anti_affinity: members.map(|members| {
-                let rule = large_group.map(|large_group| large_group.selector.as_ref());
-                let is_covered = |all| workload.apart.iter().any(|rule| rule.covers(all));
+                let group_selector = large_group.map(|large_group| large_group.selector.as_ref());
+                let is_covered = |selector| workload.apart.iter().any(|rule| rule.covers(selector));
                 let avoids =
                     |member: &&Workload| workload.has_anti_affinity(member) || cannot_share_node(workload, member);
                 let is_apart =
-                    rule.map_or_else(|| members.iter().all(avoids), |selector| selector.is_some_and(is_covered));
+                    group_selector.map_or_else(|| members.iter().all(avoids), |found| found.is_some_and(is_covered));
                 let value = if is_apart { AntiAffinity::Required } else { AntiAffinity::None };
                 workload_fact(workload, value, "spec.template.spec.affinity", workload.affinity)
             }),
@@ -110,10 +112,11 @@ fn cannot_share_node(workload: &Workload, other: &Workload) -> bool {
 
 /// Returns a broker's config entries. `brokerId` and `brokerRole` from environment variables override the config file.
 fn effective_settings(component: &DiscoveredComponent, config: &Known<ConfigEntries>) -> Known<ConfigEntries> {
-    let fact = |text: &str| Fact { value: text.to_owned(), field: "env".to_owned(), location: None, section: None };
+    let env_value =
+        |text: &str| Fact { value: text.to_owned(), field: "env".to_owned(), location: None, section: None };
     let from_env = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, component.env_setting(key)?)));
     let from_env: Vec<ConfigEntry> =
-        from_env.map(|(key, value)| ConfigEntry { key: fact(key), value: fact(value) }).collect();
+        from_env.map(|(key, value)| ConfigEntry { key: env_value(key), value: env_value(value) }).collect();
     match config {
         Err(reason) if from_env.is_empty() => Err(reason.clone()),
         config => {
@@ -126,22 +129,26 @@ fn effective_settings(component: &DiscoveredComponent, config: &Known<ConfigEntr
 
 /// Returns how many replicas acknowledge a write. A synchronous master waits for one slave in 4.x, and for
 /// `inSyncReplicas` in 5.x. Source: `BrokerController`, `DefaultMessageStore` and `CommitLog` in 4.9.7 and 5.5.0.
+/// In the result, `needs` brokers must be available to accept a write, and `holders` brokers store each acknowledged
+/// message.
 fn write_quorum(config: &ConfigEntries, mode: Mode, group_size: u32, is_v5: Known<bool>) -> Known<WriteQuorum> {
-    let count =
+    let replica_setting =
         |key| config.values_of(key).filter_map(|value| value.trim().parse::<u32>().ok()).max().unwrap_or(1).max(1);
     let is_synchronous = config.values_of("brokerRole").any(|role| role.trim() == "SYNC_MASTER");
     let majority = group_size / 2 + 1;
     Ok(match mode {
         Mode::Dledger => WriteQuorum { needs: majority, holders: majority },
         Mode::Controller if config.is_on("allAckInSyncStateSet") => {
-            WriteQuorum { needs: count("minInSyncReplicas"), holders: group_size }
+            WriteQuorum { needs: replica_setting("minInSyncReplicas"), holders: group_size }
         }
         Mode::Controller => {
-            let holders = count("inSyncReplicas");
-            WriteQuorum { needs: count("minInSyncReplicas").max(holders), holders }
+            let holders = replica_setting("inSyncReplicas");
+            WriteQuorum { needs: replica_setting("minInSyncReplicas").max(holders), holders }
         }
         Mode::Replicated if !is_synchronous => WriteQuorum { needs: 1, holders: 1 },
-        Mode::Replicated if is_v5? => WriteQuorum { needs: count("inSyncReplicas"), holders: count("inSyncReplicas") },
+        Mode::Replicated if is_v5? => {
+            WriteQuorum { needs: replica_setting("inSyncReplicas"), holders: replica_setting("inSyncReplicas") }
+        }
         Mode::Replicated => WriteQuorum { needs: 1, holders: 2 },
         Mode::Standalone => WriteQuorum { needs: 1, holders: 1 },
     })

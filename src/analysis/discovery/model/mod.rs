@@ -41,9 +41,9 @@ impl ModelBuilder<'_> {
     /// Returns the model of the components with these indexes.
     fn build_model(&self, indexes: &[usize]) -> Model {
         let inventory = self.inventory;
-        let numbered = || indexes.iter().filter_map(|index| Some((*index, inventory.parts.get(*index)?)));
-        let all = || numbered().map(|(_, component)| component);
-        let with_role = |role: Role| all().filter(move |component| component.role == role);
+        let indexed_components = || indexes.iter().filter_map(|index| Some((*index, inventory.parts.get(*index)?)));
+        let components = || indexed_components().map(|(_, component)| component);
+        let with_role = |role: Role| components().filter(move |component| component.role == role);
         let pod_groups = |role| {
             with_role(role).filter_map(|component| Some(stateless_pod_group(inventory, inventory.workload(component)?)))
         };
@@ -52,15 +52,17 @@ impl ModelBuilder<'_> {
             accepts_data_loss: false,
             name_servers: self.name_server_counts(with_role(Role::NameServer)),
             registries: pod_groups(Role::NameServer).collect(),
-            controllers: all().filter_map(|component| self.build_controllers(component)).collect(),
-            brokers: numbered().filter_map(|(index, component)| self.build_brokers(index, component)).collect(),
+            controllers: components().filter_map(|component| self.build_controllers(component)).collect(),
+            brokers: indexed_components()
+                .filter_map(|(index, component)| self.build_brokers(index, component))
+                .collect(),
             // Manifests do not show which node clients connect to.
-            proxies: pod_groups(Role::Proxy).map(|team| Proxies { team, entrance: None }).collect(),
+            proxies: pod_groups(Role::Proxy).map(|pods| Proxies { team: pods, entrance: None }).collect(),
             nodes: Vec::new(),
             groups: self.build_broker_groups(with_role(Role::Broker)),
-            containers: all().filter_map(|component| self.build_container(component)).collect(),
+            containers: components().filter_map(|component| self.build_container(component)).collect(),
             consoles: with_role(Role::Console).filter_map(|component| self.build_console(component)).collect(),
-            log_volumes: all().filter_map(|component| self.log_volume_limit(component)).collect(),
+            log_volumes: components().filter_map(|component| self.log_volume_limit(component)).collect(),
         }
     }
 
@@ -83,12 +85,12 @@ impl ModelBuilder<'_> {
     /// Returns the RocketMQ controllers that a component runs, either standalone or embedded in name servers.
     fn build_controllers(&self, component: &DiscoveredComponent) -> Option<Controllers> {
         let is_embedded = || self.config(component).is_ok_and(|config| config.is_on("enableControllerInNamesrv"));
-        let is_relevant = match component.role {
+        let runs_controller = match component.role {
             Role::Controller => true,
             Role::NameServer => is_embedded(),
             _ => false,
         };
-        if !is_relevant {
+        if !runs_controller {
             return None;
         }
         let workload = self.inventory.workload(component)?;
@@ -121,6 +123,7 @@ impl ModelBuilder<'_> {
             let repeated = workload.filter(|workload| self.inventory.has_duplicate_identity(component, workload));
             group.repeated = repeated.map(|workload| replica_count_fact(workload, workload.count()));
             let key = format!("{} {} {:?}", group.registry, group.name.value, group.peers.as_deref());
+            // Merge only into a DLedger group that has none of these member IDs yet.
             let existing = positions.get(&key).and_then(|index| groups.get_mut(*index)).filter(|existing| {
                 let is_new = |member: &Member| existing.members.iter().all(|other| other.id != member.id);
                 group.peers.is_some() && group.members.iter().all(is_new)
@@ -159,6 +162,8 @@ impl ModelBuilder<'_> {
         self.inventory.workload(component)?.volume(mount)?.size_limit.clone()
     }
 
+    /// Returns the exposure and login state of a RocketMQ Dashboard; `None` if no Service or Ingress exposes it
+    /// externally.
     fn build_console(&self, component: &DiscoveredComponent) -> Option<Console> {
         let workload = self.inventory.workload(component)?;
         let service = self.inventory.services_of(workload).find_map(Service::external_exposure);
@@ -207,6 +212,7 @@ fn pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
 }
 
 /// Returns the broker group of a workload; `None` unless its config files set exactly one `brokerName`.
+/// The group's `registry` identifies the name servers that it registers with.
 fn build_broker_group(workload: &Workload, config: &ConfigEntries) -> Option<Group> {
     let mut names = config.values_of("brokerName");
     let name = names.next().filter(|_| names.next().is_none())?.clone();

@@ -7,26 +7,27 @@ use crate::values::{Exposure, Mode, PersistenceType};
 
 /// Returns the brokers of a `Broker` resource. The operator adds no anti-affinity by default.
 pub(super) fn build_brokers(workload: &Workload, managed: &OperatorManaged) -> Brokers {
-    let reason = || Message::from("the RocketMQ operator generates it");
+    let unknown_reason = || Message::from("the RocketMQ operator generates it");
     let pod_group = |group| {
         let pods = managed.pods(&workload.identity.name, group);
         PodGroup { name: format!("{}-{group}", workload.identity.name), pods, ..PodGroup::default() }
     };
-    let has_replicas = managed.replicas > 0;
-    let holders = if has_replicas && managed.is_synchronous { 2 } else { 1 };
-    let is_claim = managed.store.value == PersistenceType::Claim;
+    let has_slaves = managed.replicas > 0;
+    // The number of brokers that store an acknowledged message: a synchronous master waits for one slave.
+    let holders = if has_slaves && managed.is_synchronous { 2 } else { 1 };
+    let uses_pvc = managed.store.value == PersistenceType::Claim;
     Brokers {
         label: workload.identity.to_string(),
-        version: Err(reason()),
-        keys: Err(reason()),
-        config: Err(reason()),
-        mode: Ok(if has_replicas { Mode::Replicated } else { Mode::Standalone }),
-        replicas: Err(reason()),
-        anti_affinity: Err(reason()),
+        version: Err(unknown_reason()),
+        keys: Err(unknown_reason()),
+        config: Err(unknown_reason()),
+        mode: Ok(if has_slaves { Mode::Replicated } else { Mode::Standalone }),
+        replicas: Err(unknown_reason()),
+        anti_affinity: Err(unknown_reason()),
         store: Ok(managed.store.clone()),
         misplaced: None,
-        claim_size: if is_claim { workload.volumes.first().and_then(|claim| claim.claim_size.clone()) } else { None },
-        advertised: Err(reason()),
+        claim_size: if uses_pvc { workload.volumes.first().and_then(|volume| volume.claim_size.clone()) } else { None },
+        advertised: Err(unknown_reason()),
         exposure: Exposure::Inside,
         teams: (0..managed.groups.min(MAX_PODS)).map(pod_group).collect(),
         unknown_teams: None,

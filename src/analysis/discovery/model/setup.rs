@@ -129,7 +129,7 @@ impl<'a> StatusReader<'a> {
 
     /// Records the node, the zone rule and the readiness of each Pod of a workload in `status`.
     fn add_workload(&mut self, workload: &Workload) {
-        let (mut candidates, mut known_unready) = (Vec::new(), 0);
+        let (mut unknown_readiness, mut known_unready) = (Vec::new(), 0);
         let zone_rule = self.zone_rules.resolve(self.inventory, workload);
         for (ordinal, pod) in (0..).zip(self.pods_of(workload)) {
             let ordinal_name = workload.pod_name(ordinal);
@@ -152,30 +152,33 @@ impl<'a> StatusReader<'a> {
                 known_unready += usize::from(pod.is_some_and(|pod| pod.is_ready == Some(false)));
                 self.status.unready.insert(name);
             } else if pod.is_none_or(|pod| pod.is_ready.is_none()) {
-                candidates.push(name);
+                unknown_readiness.push(name);
             }
         }
+        // The workload status may count more unready Pods than were identified. They are among the Pods whose readiness
+        // is unknown.
         let Some(ready) = self.inventory.ready_replicas(workload) else { return };
         let missing = usize::try_from(workload.count().saturating_sub(ready)).unwrap_or(usize::MAX);
         let count = missing.saturating_sub(known_unready);
-        if count >= candidates.len() {
-            self.status.unready.extend(candidates);
+        if count >= unknown_readiness.len() {
+            self.status.unready.extend(unknown_readiness);
         } else if count > 0 {
             self.status.unready_counts.push(UnreadyPodCount {
                 workload: workload.identity.name.clone(),
-                candidates,
+                candidates: unknown_readiness,
                 count,
             });
         }
     }
 }
 
+/// Replaces the `NAME-ORDINAL` Pod names of all brokers, controllers, proxies and name servers with their live names.
 fn apply_live_pod_names(model: &mut Model, live_names: &BTreeMap<String, String>) {
     let brokers = model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
     let controllers = model.controllers.iter_mut().map(|controllers| &mut controllers.team);
     let proxies = model.proxies.iter_mut().map(|proxies| &mut proxies.team);
-    for pod in brokers.chain(controllers).chain(proxies).chain(&mut model.registries).flat_map(|group| &mut group.pods)
-    {
+    let name_servers = &mut model.registries;
+    for pod in brokers.chain(controllers).chain(proxies).chain(name_servers).flat_map(|group| &mut group.pods) {
         if let Some(name) = live_names.get(pod) {
             pod.clone_from(name);
         }
