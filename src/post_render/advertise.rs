@@ -20,6 +20,7 @@ pub(super) const PASS: Pass = Pass {
 
 const BROKER_ADDRESS_KEYS: [&str; 2] = ["brokerIP1", "brokerIP2"];
 
+/// Adds the missing `brokerIP1` and `brokerIP2` to each broker config file in a ConfigMap. Ignores other objects.
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let object_path = ObjectPath { document: context.document, path: object.path.clone() };
     let inventory = context.found;
@@ -48,6 +49,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     }
 }
 
+/// Returns the address keys (`brokerIP1`, `brokerIP2`) that the text of a config file does not set.
 fn missing_keys(text: &str) -> Vec<&'static str> {
     let entries = properties::read(text);
     BROKER_ADDRESS_KEYS.into_iter().filter(|key| !entries.iter().any(|entry| entry.key == *key)).collect()

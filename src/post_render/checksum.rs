@@ -20,6 +20,8 @@ pub(super) const PASS: Pass =
 /// The annotation that carries the hash.
 const CHECKSUM_ANNOTATION: &str = "rmq.dev/mounted-config-checksum";
 
+/// Annotates a workload's Pod template with the hash of its mounted ConfigMaps.
+/// Ignores a bare Pod, which has no template and is not recreated.
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let Some(target) = TargetWorkload::new(context, object) else { return };
     let workload = target.workload;
@@ -71,6 +73,7 @@ pub struct Checksums {
     hashes: RefCell<BTreeMap<Vec<(ObjectPath, MountedKeySet)>, Checksum>>,
 }
 
+/// Returns the checksum of the mounted keys of these ConfigMaps, from the cache if possible.
 fn checksum(context: &Context<'_>, config_maps: Vec<(&ConfigMap, MountedKeySet)>) -> Checksum {
     let files: Vec<Rc<ConfigMapFiles>> =
         config_maps.iter().map(|(map, _)| ConfigMapFiles::get_or_load(context, map)).collect();

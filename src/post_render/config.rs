@@ -130,6 +130,7 @@ pub fn load(sources: &Sources, source: SourceId) -> Report<Config> {
     Report::from(parse_config_fields(source, text)).and_then(|node| schema::read(FIELDS, &node, sources))
 }
 
+/// Parses a configuration file and returns its settings: the `spec` of an object, or else the whole mapping.
 fn parse_config_fields(source: SourceId, text: &str) -> Result<Node, Diagnostics> {
     let node = yaml::parse(source, text, Span::new(0, text.len()), Duplicates::Refuse)?;
     match &node.value {
@@ -181,7 +182,7 @@ mod tests {
             .filter(|pass| pass.extent.is_hardening())
             .map(|pass| format!("`{}`", pass.name))
             .collect();
-        let (last, first) = names.split_last().expect("a pass");
-        assert_eq!(PASS_NAME_FORMAT.help, format!("use one of {} or {last}", first.join(", ")));
+        let (last, others) = names.split_last().expect("a pass");
+        assert_eq!(PASS_NAME_FORMAT.help, format!("use one of {} or {last}", others.join(", ")));
     }
 }

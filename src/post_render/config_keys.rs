@@ -50,6 +50,7 @@ const IDENTITY_KEYS: [&str; 20] = [
 /// The keys that control message retention.
 const RETENTION_KEYS: [&str; 3] = ["deleteWhen", "diskMaxUsedSpaceRatio", "fileReservedTime"];
 
+/// Corrects each config file in a ConfigMap that a known RocketMQ server reads. Ignores other objects.
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let object_path = ObjectPath { document: context.document, path: object.path.clone() };
     let Some((map, files)) = context.found.config_map_at(&object_path) else { return };
@@ -60,6 +61,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         let path = FieldPath::from(["data"]).key(key.as_str());
         let Some(text) = object.node.at(&path).and_then(Node::as_str) else { continue };
         match identify_reader(context.found, file) {
+            // The file is not a RocketMQ server config, so there is nothing to correct or report.
             FileReader::NoServer => {}
             FileReader::Unknown(reason) => steps.skip(msg!("`{}` is unchanged: {}", key, reason)),
             FileReader::Known(kind, version) => {
@@ -92,7 +94,7 @@ enum FileReader {
 
 fn identify_reader(inventory: &Inventory, file: FileId) -> FileReader {
     let mut readers = inventory.readers(file);
-    let Some(first) = readers.next() else { return classify_unread_file(inventory, file) };
+    let Some(first) = readers.next() else { return classify_file_without_reader(inventory, file) };
     let kind = match first.role {
         Role::Broker => ConfigFile::Broker,
         Role::NameServer => ConfigFile::NameServer,
@@ -112,7 +114,7 @@ fn identify_reader(inventory: &Inventory, file: FileId) -> FileReader {
 
 /// Classifies a file that has no known reader. Returns `Unknown` if a component with an unknown config mounts the file.
 /// That component's start script may generate the real config from the file.
-fn classify_unread_file(inventory: &Inventory, file: FileId) -> FileReader {
+fn classify_file_without_reader(inventory: &Inventory, file: FileId) -> FileReader {
     match inventory.first_mounting_component(file).map(|component| (component.role, &component.config)) {
         Some((role, Config::Unknown(reason))) => {
             FileReader::Unknown(msg!("{} may read a different config file: {}", role.noun_phrase(), reason))
@@ -212,6 +214,7 @@ fn choose_action(
     }
 }
 
+/// Explains the removal of the key `name`, which `version` does not read. Suggests a similar key if there is one.
 fn removal_reason(table: Table, kind: ConfigFile, version: Version, name: &str) -> Message {
     let candidates: Vec<&str> = table.keys(kind).map(|key| key.name).collect();
     let reason = match table.absence(kind, name) {
@@ -224,6 +227,8 @@ fn removal_reason(table: Table, kind: ConfigFile, version: Version, name: &str) 
     }
 }
 
+/// Decides what to do with a value that has `problem`. Only letter case, a misspelt `false` and surrounding whitespace
+/// are corrected; other problems are reported.
 fn correct_value(key: &Key, value: &str, version: Version, problem: ValueProblem) -> EntryAction {
     let name = key.name;
     match problem {

@@ -34,6 +34,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     }
     match pdb_selector(context.found, workload) {
         Ok(Some(selector)) => steps.add(build_pdb(object, selector), Effect::None),
+        // An earlier workload gets the PodDisruptionBudget that covers these Pods.
         Ok(None) => {}
         Err(reason) => steps.skip(reason),
     }
@@ -64,6 +65,7 @@ fn pdb_selector<'a>(inventory: &'a Inventory, workload: &'a Workload) -> Result<
     Ok(is_first.then_some(selector))
 }
 
+/// Returns a PodDisruptionBudget with `maxUnavailable: 1`, and the name, namespace and labels of the workload `object`.
 fn build_pdb(object: &Object<'_>, selector: &Selector) -> Node {
     let field = |name: &str| object.node.at(&FieldPath::from(["metadata", name])).map(|node| node.value.clone());
     let metadata = ["name", "namespace", "labels"].into_iter().filter_map(|name| Some((name, field(name)?)));

@@ -26,6 +26,7 @@ pub(super) const PASS: Pass = Pass {
 /// Environment variables that change what the image's start scripts run.
 const SCRIPT_VARIABLES: [&str; 4] = ["BASE_DIR", "CLASSPATH", "JAVA", "JAVA_HOME"];
 
+/// Makes SIGTERM reach the JVM in each server container of a workload, then raises the Pod's grace period if needed.
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let Some(target) = TargetWorkload::new(context, object) else { return };
     let mut longest_grace_period: Option<GracePeriod> = None;
@@ -127,7 +128,7 @@ fn plan_command_change(
     let programs = target
         .components
         .iter()
-        .filter(|other| other.container.as_ref().is_some_and(|other| other.path == container.path));
+        .filter(|other| other.container.as_ref().is_some_and(|its_container| its_container.path == container.path));
     if programs.count() > 1 {
         return Err("the container runs several programs".into());
     }
@@ -225,8 +226,8 @@ fn java_command(
     if program.is_broker_with_proxy() {
         return Err("the broker and the proxy share one process".into());
     }
-    let is_script = |path: &str| path.contains("/bin/") || path.ends_with("/bin");
-    if container.mounts.iter().any(|mount| is_script(&mount.path)) {
+    let is_in_bin_directory = |path: &str| path.contains("/bin/") || path.ends_with("/bin");
+    if container.mounts.iter().any(|mount| is_in_bin_directory(&mount.path)) {
         return Err("a volume is mounted over the image's scripts".into());
     }
     if let Some(name) = SCRIPT_VARIABLES.iter().find(|name| env_entry(container_spec, name).is_some()) {
@@ -238,8 +239,8 @@ fn java_command(
     let has_collector =
         options.split_whitespace().any(|option| option.starts_with("-XX:+Use") && option.ends_with("GC"));
     let collector = if has_collector { "" } else { " -XX:+UseG1GC" };
-    let (class, logback) = main_class(program.role);
-    let logback = if version.is_v5() { logback_option(logback) } else { String::new() };
+    let (class, log_name) = main_class_and_log_name(program.role);
+    let logback = if version.is_v5() { logback_option(log_name) } else { String::new() };
     Ok(format!(
         "exec java -server{collector} ${{JAVA_OPT}} ${{JAVA_OPT_EXT}}{logback} -cp \
          \"${{ROCKETMQ_HOME}}/conf:${{ROCKETMQ_HOME}}/lib/*\" {class}"
@@ -252,7 +253,8 @@ fn logback_option(name: &str) -> String {
 }
 
 /// Returns `(main class, log name)` for a role. The log name selects the Logback config file.
-fn main_class(role: Role) -> (&'static str, &'static str) {
+/// Callers pass only server roles; the other roles share the broker's arm to keep the match exhaustive.
+fn main_class_and_log_name(role: Role) -> (&'static str, &'static str) {
     match role {
         Role::NameServer => ("org.apache.rocketmq.namesrv.NamesrvStartup", "namesrv"),
         Role::Controller => ("org.apache.rocketmq.controller.ControllerStartup", "controller"),

@@ -116,13 +116,13 @@ mod tests {
         ] {
             assert_eq!(rewrite_image(&config, image), want, "{image}");
         }
-        let once = rewrite_image(&config, "apache/rocketmq:4.9.7").unwrap();
-        assert_eq!(rewrite_image(&config, &once), Ok(once.clone()), "twice");
+        let rewritten = rewrite_image(&config, "apache/rocketmq:4.9.7").unwrap();
+        assert_eq!(rewrite_image(&config, &rewritten), Ok(rewritten.clone()), "twice");
         for placeholder in ["auto", "", " ", "$(IMAGE)", "${REGISTRY}/a:1", "{{ image }}", "PLACEHOLDER", "ko://a.b/c"]
         {
             assert!(rewrite_image(&config, placeholder).is_err(), "{placeholder:?}");
         }
-        let other = format!("apache/rocketmq:4.9.7@sha256:{}", "b".repeat(64));
-        assert!(rewrite_image(&config, &other).is_err());
+        let conflicting_digest = format!("apache/rocketmq:4.9.7@sha256:{}", "b".repeat(64));
+        assert!(rewrite_image(&config, &conflicting_digest).is_err());
     }
 }

@@ -129,7 +129,8 @@ pub fn may_change(passes: &[&'static Pass], document: &str) -> bool {
     passes.iter().any(has_keyword) && !documents::is_crd(document)
 }
 
-/// Plans all changes of these passes to an object.
+/// Plans all changes of these passes to an object. Hardening passes leave out objects that `rmq` rendered itself,
+/// and drop their changes if the resulting restart could lose data.
 pub fn plan(passes: &[&'static Pass], context: &Context<'_>, object: &Object<'_>) -> ObjectPlan {
     let mut plan = ObjectPlan::default();
     let is_from_rmq = is_rendered_by_rmq(object.node);

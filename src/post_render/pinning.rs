@@ -72,7 +72,10 @@ fn shared_pvc_conflict(group: &[&Workload]) -> Option<Message> {
 
 /// Returns a skip reason if the node affinity allows fewer nodes than the workload has Pods.
 fn node_count_conflict(inventory: &Inventory, workload: &Workload) -> Option<Message> {
-    (1..usize::try_from(workload.count()).ok()?).contains(&inventory.allowed_nodes(workload).len()).then(|| {
+    let pod_count = usize::try_from(workload.count()).ok()?;
+    let node_count = inventory.allowed_nodes(workload).len();
+    // An empty list means that the node affinity names no nodes, which is no conflict.
+    (1..pod_count).contains(&node_count).then(|| {
         msg!("its node affinity allows fewer nodes than it has Pods, so required anti-affinity would leave one Pending")
     })
 }

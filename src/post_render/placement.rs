@@ -22,6 +22,8 @@ pub(super) const PASS: Pass = Pass {
 /// The roles whose replicas must survive a node failure.
 pub(super) const ANTI_AFFINITY_ROLES: [Role; 3] = [Role::NameServer, Role::Broker, Role::Controller];
 
+/// Adds the required anti-affinity terms that a name server, broker or controller workload lacks.
+/// Ignores a `DaemonSet`, which already runs one Pod per node.
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let Some(target) = TargetWorkload::new(context, object).filter(|target| target.runs_any_role(&ANTI_AFFINITY_ROLES))
     else {

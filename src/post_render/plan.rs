@@ -81,6 +81,7 @@ pub struct ObjectPlan {
 /// Records the field changes, added objects and skip reasons that one pass produces for one object.
 #[derive(Debug, Default)]
 pub struct Steps {
+    /// Each field change, with its effect and an optional reason for the report.
     changes: Vec<(Change, Effect, Option<Message>)>,
     added: Vec<(Node, Effect)>,
     skip_reasons: Vec<Message>,
@@ -170,7 +171,7 @@ impl ObjectPlan {
         }
     }
 
-    /// Applies and records one change. A change without effect is dropped, and a failed one is recorded as skipped.
+    /// Applies and records one change. A no-op change is dropped, and a failed one is recorded as skipped.
     fn apply(&mut self, pass: &'static str, original: &Node, change: Change, effect: Effect, reason: Option<Message>) {
         let path = change.path().clone();
         let mut next = self.changed.take().unwrap_or_else(|| original.clone());

@@ -73,6 +73,7 @@ impl ExternalService<'_> {
             Err(reason) if port.node_port.as_ref().is_some_and(|node_port| node_port.value != number) => {
                 steps.skip(msg!("port {} may differ from the advertised port: {}", label, reason));
             }
+            // Nothing suggests that any other port is internal or differs from the advertised port.
             Ok(_) | Err(_) => {}
         }
         None
@@ -178,11 +179,12 @@ fn has_internal_port_name(port: &ServicePort) -> bool {
     ["dledger", "dleger", "raft"].iter().any(|word| name.contains(word)) || name == "ha"
 }
 
+/// Returns the ordinals of a StatefulSet's Pods. Other workloads have identical Pods, so 0 stands for all.
 fn pod_ordinals(workload: &Workload) -> Vec<u32> {
     if workload.is_stateful() { (0..workload.pods()).collect() } else { vec![0] }
 }
 
-/// Removes internal ports from a Service.
+/// Removes `internal_ports`, given as (index in `spec.ports`, listener), from a Service, unless no port would remain.
 fn remove_service_ports(
     service: &Service,
     object: &Object<'_>,
@@ -206,6 +208,7 @@ fn remove_service_ports(
 }
 
 /// Removes container ports that nothing listens on.
+/// Ignores a container that runs several components, or whose listen ports are unknown.
 fn remove_stale_container_ports(
     inventory: &Inventory,
     target: &TargetWorkload<'_>,

@@ -23,6 +23,7 @@ pub(super) const PASS: Pass = Pass {
 const IMAGE_UID: i64 = 3000;
 const IMAGE_HOME_DIR: &str = "/home/rocketmq";
 
+/// Hardens the `securityContext` of each RocketMQ container in a workload, and sets `fsGroup` if needed.
 fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let Some(target) = TargetWorkload::new(context, object) else { return };
     let mut seen_paths: Vec<&FieldPath> = Vec::new();
@@ -32,15 +33,15 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
             continue;
         }
         seen_paths.push(&container.path);
-        let server = TargetContainer { target: &target, container, container_spec };
-        server.set_seccomp_profile(steps);
-        match server.user() {
+        let target_container = TargetContainer { target: &target, container, container_spec };
+        target_container.set_seccomp_profile(steps);
+        match target_container.user() {
             Ok(user) => {
                 runs_as_image_user |= user == ContainerUser::ImageDefault || user == ContainerUser::ExplicitImageUid;
-                server.set_user(user, steps);
-                server.drop_privileges(steps);
+                target_container.set_user(user, steps);
+                target_container.drop_privileges(steps);
                 if user != ContainerUser::Other {
-                    server.set_read_only_root(context.found, component, steps);
+                    target_container.set_read_only_root(context.found, component, steps);
                 }
             }
             Err(why) => {
@@ -224,12 +225,13 @@ fn set_fs_group(target: &TargetWorkload<'_>, object: &Object<'_>, steps: &mut St
     if pvc_volumes.is_empty() {
         return;
     }
-    let servers: Vec<&Node> = target.containers(object).into_iter().map(|(_, _, node)| node.node()).collect();
+    let rocketmq_containers: Vec<&Node> =
+        target.containers(object).into_iter().map(|(_, _, node)| node.node()).collect();
     let all = target.spec.containers_with_paths(&target.path);
     let other_containers = all
         .iter()
         .map(|(_, node)| *node)
-        .filter(|node| !servers.iter().any(|server| std::ptr::eq(*server, node.node())));
+        .filter(|node| !rocketmq_containers.iter().any(|container| std::ptr::eq(*container, node.node())));
     let mounts_pvc = |node: view::Container<'_>| {
         let mounts = node.volume_mounts();
         let names = mounts.iter().filter_map(|mount| mount.get("name").and_then(Node::as_str));

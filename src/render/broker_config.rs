@@ -13,19 +13,20 @@ use crate::values::Mode;
 
 /// Returns the text of `broker.conf`: first the keys that `rmq` derives, then all other keys in alphabetical order.
 pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> String {
-    let (port, id, ordinal) = (member.port.to_string(), format!("n{}", member.ordinal), member.ordinal.to_string());
+    let (port, ordinal) = (member.port.to_string(), member.ordinal.to_string());
+    let raft_id = format!("n{}", member.ordinal);
     let required_replicas = WriteQuorum::from(cluster).needs;
     let (replication_port, min_replicas) = (group.copy_port.to_string(), required_replicas.to_string());
     let name_servers = &cluster.name_servers;
-    let joined = name_servers.joined.iter().map(|address| address.as_str());
-    let name_servers = [&*name_servers.address_list].into_iter().chain(joined).collect::<Vec<_>>().join(";");
+    let other_cluster = name_servers.joined.iter().map(|address| address.as_str());
+    let namesrv_addr = [&*name_servers.address_list].into_iter().chain(other_cluster).collect::<Vec<_>>().join(";");
     let mut derived = vec![
         ("brokerClusterName", cluster.cluster_name.as_str()),
         ("brokerName", &group.broker_name),
         ("brokerIP1", &member.advertised),
         ("brokerIP2", &member.fqdn),
         ("listenPort", &port),
-        ("namesrvAddr", &name_servers),
+        ("namesrvAddr", &namesrv_addr),
     ];
     match &group.replication {
         // A broker must be a slave until its first election ends. As a master (the default), it would accept new
@@ -37,7 +38,7 @@ pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) 
             ("enableDLegerCommitLog", "true"),
             ("dLegerGroup", &group.broker_name),
             ("dLegerPeers", peers),
-            ("dLegerSelfId", &id),
+            ("dLegerSelfId", &raft_id),
         ]),
         Replication::Controller => {
             // A broker starts without a role; the controllers assign it one.

@@ -13,6 +13,7 @@ use crate::yaml;
 /// entries.
 const MAX_TEMPLATE_INSTRUCTIONS: u64 = 10_000_000;
 
+/// Defines `TEMPLATES` by embedding these files from the `templates/` directory.
 macro_rules! templates {
     ($($name:literal),+ $(,)?) => {
         /// The name and source of every template.
@@ -82,6 +83,7 @@ impl Templates {
             .map_err(|e| render_error(&e))
     }
 
+    /// Compiles a template and the templates that it includes, unless it is already compiled.
     fn compile(&mut self, name: &'static str) -> Result<(), Error> {
         if !self.compiled.insert(name) {
             return Ok(());

@@ -104,12 +104,12 @@ impl Rendered {
         }
     }
 
-    /// Returns true if `name` is the object's current name, or the name that earlier releases gave the object.
+    /// Returns true if `name` is the object's current name, or the name that earlier `rmq` versions gave the object.
     pub(crate) fn is_named(&self, name: &str) -> bool {
         name == self.name || self.former_name() == Some(name)
     }
 
-    /// Returns the name that earlier releases gave this ConfigMap, if it differs.
+    /// Returns the name that earlier `rmq` versions gave this ConfigMap, if it differs.
     pub(crate) fn former_name(&self) -> Option<&str> {
         self.name.strip_suffix(naming::CONFIG_MAP_V2_SUFFIX).filter(|_| self.kind == "ConfigMap")
     }
@@ -122,9 +122,9 @@ impl Rendered {
     /// Updates the content hash in a Job's name after its text has changed.
     /// Jobs are immutable, so applying the changed Job under the old name would fail.
     pub fn rename_job(&mut self) {
-        let stem = self.name.len().saturating_sub(naming::CONTENT_HASH_LENGTH);
+        let stem_length = self.name.len().saturating_sub(naming::CONTENT_HASH_LENGTH);
         if self.kind == "Job"
-            && let Some(stem) = self.name.get(..stem)
+            && let Some(stem) = self.name.get(..stem_length)
         {
             let name = format!("{stem}{}", content_hash(&self.text));
             self.text = self.text.replacen(&self.name, &name, 1);

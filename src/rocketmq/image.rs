@@ -31,8 +31,8 @@ impl Image {
     /// Returns true for the official RocketMQ image, which contains the name server, broker and other servers.
     pub fn is_official(&self) -> bool {
         let path = self.reference.split('@').next().unwrap_or_default();
-        let tag = self.tag.as_ref().map_or(0, |tag| tag.len() + 1);
-        let path = path.get(..path.len() - tag).unwrap_or_default();
+        let tag_suffix_length = self.tag.as_ref().map_or(0, |tag| tag.len() + 1);
+        let path = path.get(..path.len() - tag_suffix_length).unwrap_or_default();
         OFFICIAL_REPOSITORIES
             .iter()
             .any(|name| path.strip_suffix(name).is_some_and(|rest| rest.is_empty() || rest.ends_with('/')))

@@ -34,6 +34,7 @@ mod linux {
     extern "C" fn detect_closed() {
         for (closed, name) in CLOSED.iter().zip(["/proc/self/fd/0", "/proc/self/fd/1"]) {
             let is_missing = symlink_metadata(name).is_err_and(|error| error.kind() == ErrorKind::NotFound);
+            // Without a mounted `/proc`, a missing entry does not mean that the stream is closed.
             closed.store(is_missing && symlink_metadata("/proc/self/fd").is_ok(), Ordering::Relaxed);
         }
     }

@@ -109,10 +109,10 @@ fn root_type_error(node: &Node, text: &str) -> Diagnostic {
 
 /// Returns an error if `apiVersion` or `kind` does not identify a `RocketMQCluster`.
 fn wrong_kind_error(document: &Node) -> Option<Diagnostic> {
-    let text = |key: &str| document.get(key).and_then(Node::as_str);
+    let string_at = |key: &str| document.get(key).and_then(Node::as_str);
     let required = [("apiVersion", API_VERSION), ("kind", KIND)];
-    let (key, expected) = required.into_iter().find(|(key, expected)| text(key) != Some(expected))?;
-    let message = match text(key) {
+    let (key, expected) = required.into_iter().find(|(key, expected)| string_at(key) != Some(expected))?;
+    let message = match string_at(key) {
         Some(actual) => msg!("`{}` is {}, but `{}` is expected", key, quote(actual), expected),
         None => msg!("the document is missing `{}: {}`", key, expected),
     };
@@ -127,6 +127,7 @@ fn read_wrapped_document(document: &Mapping) -> Report<ParsedValues> {
     let mut parsed = ParsedValues::default();
     for entry in document {
         match (entry.key.as_str(), &entry.value.value) {
+            // The caller has checked `apiVersion` and `kind`. An empty `spec` or `metadata` sets nothing.
             ("apiVersion" | "kind", _) | ("spec" | "metadata", Value::Null) => {}
             ("spec", Value::Mapping(values)) => {
                 (parsed.values, parsed.location) = (values.clone(), entry.value.location);
@@ -149,6 +150,7 @@ fn read_wrapped_document(document: &Mapping) -> Report<ParsedValues> {
     Report::ok(parsed).prepend(diagnostics)
 }
 
+/// Reads the string `metadata.KEY`. Returns `None` if it is unset, or has another type, which adds a diagnostic.
 fn read_string(metadata: &Mapping, key: &str, diagnostics: &mut Diagnostics) -> Option<Located> {
     let entry = metadata.get(key)?;
     match &entry.value.value {

@@ -170,7 +170,9 @@ pub(super) fn with_defaults(user_values: &Node) -> Node {
     let mode_defaults =
         [(FieldPath::from(["mode"]), mode.as_str().into())].into_iter().chain(fields::mode_default(mode));
     for (path, default) in mode_defaults {
-        if values.at(&path).is_some_and(|field| field.location.is_none()) {
+        // Only a value that the user set has a source location.
+        let is_unset = values.at(&path).is_some_and(|field| field.location.is_none());
+        if is_unset {
             // Setting the field cannot fail: `section_with_defaults` has created every parent section.
             let _ = Change::Set(path, Node::generated(default)).apply(&mut values);
         }
@@ -182,6 +184,7 @@ impl ParsedValues {
     /// Merges one more input and returns its diagnostics.
     fn merge_input(&mut self, sources: &Sources, input: &Input) -> Diagnostics {
         let Some(source) = sources.get(input.source()) else { return Diagnostics::new() };
+        // The size limit is for values files. It does not apply to a larger manifest file that embeds the values.
         let is_embedded = matches!(input, Input::Document { .. } | Input::Item { .. });
         if let Err(error) = document::check_size(&source.name, if is_embedded { 0 } else { source.text.len() }) {
             return error;

@@ -6,7 +6,7 @@ use crate::analysis::survival::{Messages, Sending};
 /// The effect on producers, the effect on messages, and a `(remaining, total)` broker count per group outcome.
 type OutcomeSummary = (Sending, Messages, Vec<(u32, u32)>);
 
-/// Returns the outcome of a failure, or the error message.
+/// Returns what `failure` does to the brokers in `manifests`, or the message and notes of the first diagnostic.
 fn outcome_of(manifests: &str, failure: &Failure) -> Result<OutcomeSummary, String> {
     let mut sources = Sources::default();
     let file = sources.add("all.yaml", manifests);
@@ -15,10 +15,11 @@ fn outcome_of(manifests: &str, failure: &Failure) -> Result<OutcomeSummary, Stri
         let error = report.diagnostics.iter().next().unwrap();
         return Err(format!("{}: {}", error.message, error.notes.join(", ")));
     };
-    let left = outcome.groups.iter().map(|group| (group.left, group.brokers)).collect();
-    Ok((outcome.sending, outcome.messages, left))
+    let remaining_and_total = outcome.groups.iter().map(|group| (group.left, group.brokers)).collect();
+    Ok((outcome.sending, outcome.messages, remaining_and_total))
 }
 
+/// Returns the failure of the nodes or Pods with these names.
 fn named_failure(names: &[&str]) -> Failure {
     Failure::Named(names.iter().map(|name| (*name).to_owned()).collect())
 }
@@ -27,7 +28,7 @@ fn named_failure(names: &[&str]) -> Failure {
 struct BrokerFixture {
     name: &'static str,
     replicas: &'static str,
-    /// The contents of `broker.conf`; `None` if the command names no config file.
+    /// The lines of `broker.conf`, separated by spaces; `None` if the command names no config file.
     conf: Option<&'static str>,
     /// Extra YAML lines for the container.
     container: &'static str,
@@ -84,8 +85,10 @@ fn independent_masters_accept_messages_when_one_fails() {
     use Messages::{Lost, Wait};
     use Sending::{GoesOn, Stops};
     let brokers = |name, replicas, conf| BrokerFixture { name, replicas, conf, ..DEFAULT_BROKERS }.to_yaml();
-    let two = brokers("a", "1", Some("brokerName=a")) + &brokers("b", "1", Some("brokerName=b"));
-    for (manifests, failure, sending, messages, left) in [
+    let two_masters = brokers("a", "1", Some("brokerName=a")) + &brokers("b", "1", Some("brokerName=b"));
+    // `Wait` means that messages are unavailable until recovery. The last column lists the `(remaining, total)`
+    // brokers of each group outcome.
+    for (manifests, failure, sending, messages, remaining) in [
         (DEFAULT_BROKERS.to_yaml(), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)][..]),
         (DEFAULT_BROKERS.to_yaml(), Failure::TwoNodes, Stops, Lost, &[(0, 1)]),
         (DEFAULT_BROKERS.to_yaml(), named_failure(&["node1"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
@@ -106,8 +109,8 @@ fn independent_masters_accept_messages_when_one_fails() {
             &[(0, 1)],
         ),
         (brokers("b", "2", Some("brokerRole=ASYNC_MASTER")), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (two.clone(), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
-        (two, named_failure(&["nobody-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (two_masters.clone(), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
+        (two_masters, named_failure(&["nobody-0"]), GoesOn, Lost, &[(0, 1), (1, 1)]),
         (brokers("b", "1", None), Failure::OneNode, Stops, Lost, &[(0, 1)]),
         // A quoted `replicas` is accepted. Three Pods that share one config file register as the same broker.
         (brokers("b", "'2'", None), Failure::OneNode, GoesOn, Lost, &[(0, 1), (1, 1)]),
@@ -116,7 +119,7 @@ fn independent_masters_accept_messages_when_one_fails() {
     ] {
         assert_eq!(
             outcome_of(&manifests, &failure),
-            Ok((sending, messages, left.to_vec())),
+            Ok((sending, messages, remaining.to_vec())),
             "without {failure:?}: {manifests}"
         );
     }
@@ -168,12 +171,16 @@ fn brokers_named_by_a_script_are_grouped_by_broker_id() {
     let env = |id, role| {
         format!("{{name: ROCKETMQ_CONF_brokerId, value: '{id}'}}, {{name: ROCKETMQ_CONF_brokerRole, value: {role}}}")
     };
-    let both = |count| {
+    let masters_and_slaves = |count| {
         script_named_brokers_yaml("m", count, &env(0, "ASYNC_MASTER"))
             + &script_named_brokers_yaml("r", count, &env(1, "SLAVE"))
     };
-    assert_eq!(outcome_of(&both("1"), &named_failure(&["m-0"])), Ok((Stops, Wait, vec![(1, 2)])));
-    assert_eq!(outcome_of(&both("2"), &named_failure(&["m-0"])), Ok((GoesOn, Wait, vec![(1, 2), (2, 2)])));
+    // The last item lists the `(remaining, total)` brokers of each group outcome.
+    assert_eq!(outcome_of(&masters_and_slaves("1"), &named_failure(&["m-0"])), Ok((Stops, Wait, vec![(1, 2)])));
+    assert_eq!(
+        outcome_of(&masters_and_slaves("2"), &named_failure(&["m-0"])),
+        Ok((GoesOn, Wait, vec![(1, 2), (2, 2)]))
+    );
     let without_env = script_named_brokers_yaml("m", "2", "");
     let why = outcome_of(&without_env, &Failure::OneNode).unwrap_err();
     let expected = "the config file that sets `brokerName` is unknown: the container command starts no recognized \
@@ -188,6 +195,7 @@ fn operator_resources_are_assessed_from_their_spec() {
     let resource = |spec: &str| {
         format!("apiVersion: rocketmq.apache.org/v1alpha1\nkind: Broker\nmetadata: {{name: b}}\nspec: {{{spec}}}\n")
     };
+    // `want` is the effect on producers, the effect on messages, and the `(remaining, total)` brokers per group.
     for (spec, failure, want) in [
         ("size: 1, replicaPerGroup: 0, storageMode: EmptyDir", Failure::OneNode, (Stops, Lost, vec![(0, 1)])),
         (
@@ -203,18 +211,22 @@ fn operator_resources_are_assessed_from_their_spec() {
 
 #[test]
 fn messages_are_lost_if_store_is_not_on_a_volume() {
-    let stored = BrokerFixture { replicas: "1", ..DEFAULT_BROKERS }.to_yaml();
-    let lost = |manifests: &str| outcome_of(manifests, &named_failure(&["b-0"])).map(|(_, messages, _)| messages);
-    let misplaced = stored.replace("mountPath: /home/rocketmq/store", "mountPath: /data");
-    assert_eq!(lost(&stored), Ok(Messages::Wait));
-    assert_eq!(lost(&misplaced), Ok(Messages::Lost));
+    let on_volume = BrokerFixture { replicas: "1", ..DEFAULT_BROKERS }.to_yaml();
+    let messages_after_failure =
+        |manifests: &str| outcome_of(manifests, &named_failure(&["b-0"])).map(|(_, messages, _)| messages);
+    let misplaced = on_volume.replace("mountPath: /home/rocketmq/store", "mountPath: /data");
+    assert_eq!(messages_after_failure(&on_volume), Ok(Messages::Wait));
+    assert_eq!(messages_after_failure(&misplaced), Ok(Messages::Lost));
     // This command does not read the mounted config file, so the broker does not store its messages in /data.
-    let unread = BrokerFixture { replicas: "1", conf: Some("storePathRootDir=/data"), ..DEFAULT_BROKERS }.to_yaml();
-    let unread = unread.replace("/home/rocketmq/store", "/data").replace("-c, /conf/", "-c, ../conf/");
-    assert_eq!(lost(&unread), Ok(Messages::Lost));
+    let config_ignored =
+        BrokerFixture { replicas: "1", conf: Some("storePathRootDir=/data"), ..DEFAULT_BROKERS }.to_yaml();
+    let config_ignored = config_ignored.replace("/home/rocketmq/store", "/data").replace("-c, /conf/", "-c, ../conf/");
+    assert_eq!(messages_after_failure(&config_ignored), Ok(Messages::Lost));
     // A mirror of the official image has the same home directory.
-    let copy = misplaced.replace("apache/rocketmq:5.3.0", "registry.example/mq/rocketmq:5.3.0");
-    let known = copy.replace("[sh, mqbroker]", "[sh, /home/rocketmq/rocketmq-5.3.0/bin/mqbroker]");
-    assert_eq!(lost(&known), Ok(Messages::Lost));
-    assert!(lost(&copy).unwrap_err().contains("`storePathRootDir` does not determine the store path"));
+    let mirrored = misplaced.replace("apache/rocketmq:5.3.0", "registry.example/mq/rocketmq:5.3.0");
+    let with_home_path = mirrored.replace("[sh, mqbroker]", "[sh, /home/rocketmq/rocketmq-5.3.0/bin/mqbroker]");
+    assert_eq!(messages_after_failure(&with_home_path), Ok(Messages::Lost));
+    assert!(
+        messages_after_failure(&mirrored).unwrap_err().contains("`storePathRootDir` does not determine the store path")
+    );
 }

@@ -51,10 +51,10 @@ pub(super) fn smoke_test_step(cluster: &Cluster, create_command: &str) -> Step {
 fn load_balancer_services(cluster: &Cluster) -> Vec<String> {
     let release = &cluster.release.name;
     let uses_load_balancers = *cluster.external.exposure == Exposure::LoadBalancer;
-    let members = cluster.groups.iter().flat_map(|group| &group.members).map(|member| member.pod.clone());
-    let servers = [naming::name_servers(release)].into_iter();
+    let broker_services = cluster.groups.iter().flat_map(|group| &group.members).map(|member| member.pod.clone());
+    let name_server_service = [naming::name_servers(release)].into_iter();
     let proxies = cluster.proxies.iter().filter(|proxies| *proxies.service == ServiceType::LoadBalancer);
-    let services = if uses_load_balancers { servers.chain(members).collect() } else { Vec::new() };
+    let services = if uses_load_balancers { name_server_service.chain(broker_services).collect() } else { Vec::new() };
     services.into_iter().chain(proxies.map(|_| naming::proxies(release))).collect()
 }
 
@@ -84,6 +84,7 @@ pub(super) fn load_balancer_address_step(cluster: &Cluster) -> Option<Step> {
     Some(step(Phase::Apply, description, &[namespace], text))
 }
 
+/// Returns the step that waits for the topics Job, or `None` if the cluster has no such Job.
 fn wait_for_topics_step(cluster: &Cluster) -> Option<Step> {
     cluster.topics.as_ref()?;
     let description = Localized(

@@ -129,7 +129,7 @@ fn store_directories_step(cluster: &Cluster) -> Option<Step> {
         let pod = |ordinal| (UID, naming::pod(&all.stateful_set, ordinal), usize::try_from(ordinal).ok());
         (0..*all.replicas).map(pod)
     });
-    let mut machines: Vec<NodeCommands> = Vec::new();
+    let mut commands_by_node: Vec<NodeCommands> = Vec::new();
     let mut text = String::new();
     for (uid, pod, node) in controllers.chain(brokers) {
         let node = node.filter(|_| is_pinned).and_then(|index| cluster.nodes.get(index));
@@ -138,14 +138,14 @@ fn store_directories_step(cluster: &Cluster) -> Option<Step> {
         let command = format!("mkdir -p {directory} && chown {uid}:{uid} {directory}\n");
         // Writing to a String cannot fail.
         let _ = write!(text, "{}: {command}", node.as_deref().unwrap_or(EVERY_NODE.text(Language::English)));
-        match machines.iter_mut().find(|commands| commands.node == node) {
+        match commands_by_node.iter_mut().find(|commands| commands.node == node) {
             Some(commands) => commands.text += &command,
-            None => machines.push(NodeCommands { node, text: command }),
+            None => commands_by_node.push(NodeCommands { node, text: command }),
         }
     }
     let description =
         Localized("Create each store directory on its node, as root", "在各节点上以 root 身份创建存储目录");
-    Some(Step { machines, ..prerequisite_step(description, &[], text.trim_end()) })
+    Some(Step { machines: commands_by_node, ..prerequisite_step(description, &[], text.trim_end()) })
 }
 
 fn acl_secrets_step(cluster: &Cluster) -> Option<Step> {
@@ -160,6 +160,7 @@ fn acl_secrets_step(cluster: &Cluster) -> Option<Step> {
     Some(prerequisite_step(description, &[], lines.join("\n")))
 }
 
+/// Returns the step that checks the cert-manager issuer, or else creates the TLS Secret. Returns `None` without TLS.
 fn certificate_step(cluster: &Cluster) -> Option<Step> {
     let tls = cluster.tls.as_ref()?;
     let namespace = &cluster.release.namespace;
@@ -195,12 +196,14 @@ fn console_users_step(cluster: &Cluster) -> Option<Step> {
     Some(prerequisite_step(description, &[], text))
 }
 
+/// Returns the step that creates the TLS Secret for RocketMQ Dashboard's Ingress.
+/// Returns `None` if the Ingress has no TLS, or if cert-manager creates the Secret.
 fn console_certificate_step(cluster: &Cluster) -> Option<Step> {
     let ingress = cluster.console.as_ref()?.ingress.as_ref()?;
     let description =
         Localized("Create the TLS Secret for {} if it does not exist", "创建 {} 的证书 Secret（若尚不存在）");
-    let is_issued = ingress.annotations.keys().any(|name| name.starts_with("cert-manager.io/"));
+    let uses_cert_manager = ingress.annotations.keys().any(|name| name.starts_with("cert-manager.io/"));
     let (namespace, secret) = (&cluster.release.namespace, &ingress.tls_secret);
     let make = || prerequisite_step(description, &[&ingress.host], certificate_command(namespace, secret));
-    (!is_issued && !secret.is_empty()).then(make)
+    (!uses_cert_manager && !secret.is_empty()).then(make)
 }

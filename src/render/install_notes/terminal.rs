@@ -49,6 +49,7 @@ pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Langu
     text
 }
 
+/// Formats a step as a numbered description with indented commands. Translates the "every node" label before a command.
 fn format_numbered_step(number: usize, step: &Step, language: Language) -> String {
     let format_line = |line| match str::strip_prefix(line, EVERY_NODE.text(Language::English)) {
         Some(command) => ["\n   ", EVERY_NODE.text(language), command],
@@ -87,6 +88,7 @@ fn grpc_address_line(access: &Access, language: Language) -> Option<String> {
     Some(line.format(language, &[inside, &outside.unwrap_or_default()]))
 }
 
+/// Returns the lines that list the addresses for in-cluster and external clients, and any names that must resolve.
 fn client_address_lines(cluster: &Cluster, access: &Access, language: Language) -> String {
     let inside = Localized("\nIn-cluster clients: {}\n", "\n集群内的客户端：{}\n");
     let mut text = inside.format(language, &[&cluster.name_servers.address_list]);

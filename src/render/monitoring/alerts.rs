@@ -69,7 +69,8 @@ fn no_master_alert(cluster: &Cluster, queries: &QueryBuilder, group: &BrokerGrou
     }
 }
 
-/// Returns the alerts for missing in-sync replicas. A broker Pod is ready while it is the master or in sync.
+/// Returns the alerts for missing in-sync replicas: critical below two, and a warning below the full replica count.
+/// A broker Pod is ready while it is the master or in sync.
 fn replicas_missing_alerts(cluster: &Cluster, queries: &QueryBuilder, group: &BrokerGroup) -> Vec<Alert> {
     let (name, replicas) = (group.broker_name.as_str(), *cluster.brokers.replicas);
     let pods_of_group = format!("container=\"broker\", pod=~\"{}-[0-9]+\", ready=\"true\"", group.stateful_set);
@@ -131,8 +132,8 @@ fn sends_rejected_alert(cluster: &Cluster, queries: &QueryBuilder) -> Alert {
     }
 }
 
-/// The default, minimum and maximum of `diskSpaceWarningLevelRatio` (see `store/.../DefaultMessageStore.java`).
-/// That key sets the disk usage in percent at which a broker rejects messages.
+/// The `(default, minimum, maximum)` of `diskSpaceWarningLevelRatio`: the disk usage in percent at which a broker
+/// rejects messages. RocketMQ clamps the key to this range (see `store/.../DefaultMessageStore.java`).
 const DISK_FULL_PERCENT_BOUNDS: (u32, u32, u32) = (90, 35, 90);
 
 /// The disk alert fires this many percentage points below the broker's disk usage limit.
@@ -142,7 +143,7 @@ const ALERT_MARGIN_PERCENT: u32 = 5;
 ///
 /// Returns `None` for `hostPath` and `emptyDir` volumes, because the kubelet reports volume metrics only for PVCs.
 pub(super) fn disk_usage_query(cluster: &Cluster) -> Option<String> {
-    let kind = cluster.brokers.persistence.r#type;
+    let persistence_type = cluster.brokers.persistence.r#type;
     let claims = naming::claim(
         CLAIM_TEMPLATE_NAME,
         &format!("{}(-g[0-9]+)?-[0-9]+", naming::broker_group(&cluster.release.name, 0)),
@@ -150,8 +151,8 @@ pub(super) fn disk_usage_query(cluster: &Cluster) -> Option<String> {
     let claims = format!("namespace=\"{}\", persistentvolumeclaim=~\"{claims}\"", cluster.release.namespace);
     let bytes = |kind: &str| format!("kubelet_volume_stats_{kind}_bytes{{{claims}}}");
     let (used, free) = (bytes("used"), bytes("available"));
-    let is_claim = matches!(kind, PersistenceType::Claim | PersistenceType::Local);
-    is_claim.then(|| format!("{used}\n/ ({used} + {free})"))
+    let has_pvcs = matches!(persistence_type, PersistenceType::Claim | PersistenceType::Local);
+    has_pvcs.then(|| format!("{used}\n/ ({used} + {free})"))
 }
 
 fn disk_almost_full_alert(cluster: &Cluster) -> Option<Alert> {
@@ -205,6 +206,7 @@ fn no_consumers_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert
     let lag = queries.select("rocketmq_consumer_lag_messages", "is_system=\"false\"");
     let interval = format::seconds(&cluster.monitoring.pod_monitor.interval)?;
     let seconds = format::seconds(delay)?;
+    // A consumer group counts if its series existed for longer than `delay`. The alert looks back one hour further.
     let (scrapes, lookback_seconds) = (seconds / interval, seconds.saturating_add(3600));
     Some(Alert {
         name: "RocketMQConsumersGone",

@@ -134,15 +134,15 @@ fn server_panels(queries: &QueryBuilder) -> Vec<Panel> {
     let response_rate = |suffix: &str| {
         queries.rate(&format!("rocketmq_rpc_latency_milliseconds_{suffix}"), "request_code=~\"send_.*\"")
     };
-    let results = format!("sum by (response_code) ({})", response_rate("count"));
-    let time = format!("histogram_quantile(0.99, sum by (le, node_id) ({}))", response_rate("bucket"));
+    let responses_by_code = format!("sum by (response_code) ({})", response_rate("count"));
+    let p99_latency = format!("histogram_quantile(0.99, sum by (le, node_id) ({}))", response_rate("bucket"));
     let queued = format!("max by (processor) ({})", queries.select("rocketmq_processor_watermark", ""));
     let [producers, consumers] =
         ["producer", "consumer"].map(|kind| queries.select(&format!("rocketmq_{kind}_connections"), ""));
     let clients = format!("sum by (language) ({producers} or {consumers})");
     vec![
-        graph_panel("Send responses, by code", "发送响应，按响应码", "cps", results, "{{response_code}}"),
-        graph_panel("Send latency, p99", "发送耗时，P99", "ms", time, "{{node_id}}"),
+        graph_panel("Send responses, by code", "发送响应，按响应码", "cps", responses_by_code, "{{response_code}}"),
+        graph_panel("Send latency, p99", "发送耗时，P99", "ms", p99_latency, "{{node_id}}"),
         graph_panel("Queued requests", "排队的请求", "short", queued, "{{processor}}"),
         graph_panel("Connected clients", "已连接的客户端", "short", clients, "{{language}}"),
     ]

@@ -12,6 +12,7 @@ const OLDEST_MESSAGE_METRIC: &str = "rocketmq_storage_message_reserve_time_milli
 /// A disk counts as filling up from this many percentage points below the usage at which deletion starts.
 const FILLING_MARGIN_PERCENT: u64 = 15;
 
+/// Returns the two retention alerts: unconsumed messages are about to be deleted, and the volumes are too small.
 pub(super) fn alerts(cluster: &Cluster, queries: &QueryBuilder) -> [Alert; 2] {
     let retention = Retention::new(cluster);
     let oldest = queries.select(OLDEST_MESSAGE_METRIC, "");
@@ -30,6 +31,9 @@ pub(super) fn alerts(cluster: &Cluster, queries: &QueryBuilder) -> [Alert; 2] {
 }
 
 /// Alerts when a consumer group's oldest unconsumed message is close to the messages that the next deletion removes.
+///
+/// `oldest` is the query for the age of each broker's oldest message. `is_deleting` is the query that selects the
+/// brokers that delete messages or soon will.
 fn unconsumed_near_deletion_alert(cluster: &Cluster, queries: &QueryBuilder, oldest: &str, is_deleting: &str) -> Alert {
     let retention = Retention::new(cluster);
     let retention_ms = retention.seconds() * 1000;
@@ -59,6 +63,9 @@ fn unconsumed_near_deletion_alert(cluster: &Cluster, queries: &QueryBuilder, old
 
 /// Alerts when a master's volume holds less than half of the configured retention. Unlike the lag-based alert, this
 /// one also protects consumer groups that have no connected consumers.
+///
+/// `oldest` is the query for the age of each broker's oldest message. `is_deleting` is the query that selects the
+/// brokers that delete messages or soon will.
 fn retention_short_alert(cluster: &Cluster, queries: &QueryBuilder, oldest: &str, is_deleting: &str) -> Alert {
     let retention = Retention::new(cluster);
     let hours = retention.hours;

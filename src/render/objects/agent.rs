@@ -44,6 +44,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     ))
 }
 
+/// Returns the name of the agent's ConfigMap, which includes a hash of the jar and its scripts.
 fn config_map_name(cluster: &Cluster) -> String {
     naming::agent_config_map(
         &cluster.release.name,

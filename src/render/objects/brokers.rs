@@ -58,6 +58,7 @@ fn render_group(
     files.push(logback.clone());
     files.extend(cluster.acl.iter().map(|acl| credentials::users_file(acl)));
     let checksum = network::checksum_annotation(&files);
+    // The line is added after the checksum, so that a change to it restarts no broker. Broker configs come first.
     if let Some(line) = broker_config::deletion_batch_line(cluster) {
         files.iter_mut().take(group.members.len()).for_each(|file| file.text.push_str(&line));
     }
@@ -71,6 +72,7 @@ fn render_group(
     ))?;
     for member in &group.members {
         let service_type = match *cluster.external.exposure {
+            // These exposure types need no Service per broker.
             Exposure::Inside | Exposure::HostNetwork => continue,
             Exposure::NodePort => ServiceType::NodePort,
             Exposure::LoadBalancer => ServiceType::LoadBalancer,
@@ -107,7 +109,7 @@ fn config_file(cluster: &Cluster, group: &BrokerGroup, member: &Member) -> Confi
 }
 
 /// Returns the ports to expose at the broker's advertised address.
-/// Clients use the main port, and the other brokers of the group use the VIP port.
+/// Clients use the main port. The other brokers of the group use RocketMQ's VIP channel port (the main port minus 2).
 fn exposed_ports(group: &BrokerGroup, member: &Member, service_type: ServiceType) -> Vec<ServicePort> {
     let service_port =
         |name, port| ServicePort { name, port, node_port: (service_type == ServiceType::NodePort).then_some(port) };

@@ -63,18 +63,19 @@ fn ingress(cluster: &Cluster, console: &Console, spec: &Ingress) -> Object {
     object("console-ingress.yaml.j2", meta, extra_context)
 }
 
+/// Returns the annotation `(name, value)` if RocketMQ Dashboard is behind an Ingress and needs sticky login sessions.
 fn sticky_session_annotation(console: &Console, (name, value): (&str, &str)) -> Option<(String, String)> {
     (console.ingress.is_some() && console.has_sessions()).then(|| (name.to_owned(), value.to_owned()))
 }
 
 fn deployment(cluster: &Cluster, console: &Console) -> Object {
     let settings = PodSettings { anti_affinity: AntiAffinity::Preferred, ..PodSettings::new(&console.process) };
-    let users = if let Login::Users(secret) = &console.login { Some(secret) } else { None };
-    let users_mount = users.map(|_| file_mount("users", format!("{DATA_PATH}/{USERS_FILE}"), USERS_FILE));
+    let users_secret = if let Login::Users(secret) = &console.login { Some(secret) } else { None };
+    let users_mount = users_secret.map(|_| file_mount("users", format!("{DATA_PATH}/{USERS_FILE}"), USERS_FILE));
     let extra_context = context! {
         replicas => *console.replicas,
         users_mount => subtree(sequence(users_mount)),
-        users_volume => subtree(sequence(users.map(|secret| users_volume(secret)))),
+        users_volume => subtree(sequence(users_secret.map(|secret| users_volume(secret)))),
     };
     let name = naming::console(&cluster.release.name);
     workload_object("console-deployment.yaml.j2", cluster, name, settings, container(cluster, console), extra_context)

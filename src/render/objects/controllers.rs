@@ -40,6 +40,7 @@ pub(super) const PROBE_TIMINGS: ProbeTimings = ProbeTimings {
 /// the Raft log instead.
 const EPOCH_LIVENESS_COMMAND: &[&str] = &["bash", "-c", "! grep -qs '^Apply task exception' /tmp/miscounted"];
 
+/// Returns the name and number of a controller's port.
 pub(super) fn port() -> Port {
     ("controller".to_owned(), ports::CONTROLLER.into())
 }

@@ -17,6 +17,7 @@ use crate::yaml;
 const SECRETS_DIR: &str = "/secrets";
 const CREDENTIALS_VOLUME: &str = "credentials";
 const SECRETS_VOLUME: &str = "secrets";
+/// The init container script that writes the ACL credentials from the Secrets into a Pod's config files.
 const CREDENTIALS_SCRIPT: &str = include_str!("../../../templates/credentials.sh");
 
 /// The script that merges a broker's config with the user's `configSecret`.

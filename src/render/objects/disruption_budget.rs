@@ -33,6 +33,6 @@ fn can_always_evict_unready(cluster: &Cluster, component: Component) -> bool {
     };
     // Name servers and proxies are stateless. An unready controller is not part of the quorum, so evicting it is safe
     // as long as its Raft log is on a PVC.
-    let has_claims = matches!(cluster.brokers.persistence.r#type, PersistenceType::Claim | PersistenceType::Local);
-    !has_controller || has_claims
+    let has_pvcs = matches!(cluster.brokers.persistence.r#type, PersistenceType::Claim | PersistenceType::Local);
+    !has_controller || has_pvcs
 }

@@ -48,7 +48,7 @@ pub(super) fn with_joined_env(cluster: &Cluster, env: Env) -> Env {
     if joined.is_empty() { env } else { env.set("JOINED", &joined.join(" ")) }
 }
 
-/// Returns the ConfigMap with the toolbox's `broker-groups` script.
+/// Returns the ConfigMap with the toolbox's `broker-groups` script, or `None` if the toolbox does not need the script.
 pub(super) fn script_config_map(cluster: &Cluster, component: Component) -> Option<Result<Object, Diagnostics>> {
     let run = agent::command(cluster, Role::Toolbox).join(" ");
     // The command needs a large heap, because it reads the metadata of all topics and consumer groups.
@@ -77,6 +77,7 @@ pub(super) fn mounts(cluster: &Cluster, role: Role) -> Vec<yaml::Value> {
     names.into_iter().flatten().map(script).chain(credentials::account_mount(cluster)).collect()
 }
 
+/// Returns true if a role's Pods get the `broker-groups` script. Only a toolbox with the Java agent can run it.
 fn has_broker_groups_script(cluster: &Cluster, role: Role) -> bool {
     role == Role::Toolbox && cluster.mounts_agent(role)
 }

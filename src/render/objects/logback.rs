@@ -33,6 +33,7 @@ pub(super) fn render_config_file(
     role: Role,
     renderer: &mut ObjectRenderer,
 ) -> Result<ConfigMapFile, Diagnostics> {
+    // The template limits these loggers to warnings and errors.
     let mut quiet = if cluster.version.is_v5() { CHATTY_LOGGERS.to_vec() } else { Vec::new() };
     // A proxy logs the length of each of its queues every three seconds.
     quiet.extend((role == Role::Proxy).then_some("RocketmqProxyWatermark"));
@@ -41,6 +42,7 @@ pub(super) fn render_config_file(
         old_files => MAX_ROTATED_FILES,
         file_kilobytes => *cluster.logs.size_limit / 2 / (MAX_ROTATED_FILES + 1) / 1024,
         stdout => cluster.logs.stdout,
+        // `counts` adds the error log that the liveness probe of a controller reads to detect miscounted epochs.
         counts => role == Role::Controller || (role == Role::NameServer && cluster.has_embedded_controllers()),
         quiet,
     };

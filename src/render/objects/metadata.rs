@@ -19,8 +19,9 @@ const MANAGED_BY_LABEL: &str = "app.kubernetes.io/managed-by";
 /// Makes Argo CD ask for confirmation before it prunes a broker group, whose messages would become unavailable.
 const CONFIRM_PRUNE: (&str, &str) = ("argocd.argoproj.io/sync-options", "Prune=confirm");
 
-/// Keeps local PVs on `helm uninstall`. Otherwise Helm would delete the PVs but leave the PVCs that are bound to them.
-const HELM_POLICY_ANNOTATION: &str = "helm.sh/resource-policy";
+/// The annotation that, set to `keep`, makes `helm uninstall` keep local PVs. Otherwise Helm would delete the PVs but
+/// leave the PVCs that are bound to them.
+const HELM_RESOURCE_POLICY: &str = "helm.sh/resource-policy";
 
 /// The `metadata` of an object.
 pub(super) struct Metadata {
@@ -65,7 +66,7 @@ impl Metadata {
 
     /// Returns the metadata of a PV, which is cluster-scoped and must be kept as long as its PVC.
     pub(super) fn for_volume(cluster: &Cluster, component: Component, name: String) -> Self {
-        let keep = (managed_by(cluster) == "Helm").then(|| (HELM_POLICY_ANNOTATION.to_owned(), "keep".to_owned()));
+        let keep = (managed_by(cluster) == "Helm").then(|| (HELM_RESOURCE_POLICY.to_owned(), "keep".to_owned()));
         let defaults = wave_annotation(sync_wave(cluster, component)).into_iter().chain(keep);
         Self { namespace: None, ..Self::with_annotations(cluster, component, name, defaults) }
     }

@@ -10,6 +10,7 @@ use crate::cluster::{Cluster, Exporter, Metrics, Role, naming};
 use crate::diagnostic::Diagnostics;
 use crate::render::Component;
 
+/// The component of the exporter and of the metrics Service. The Service has it even if it selects brokers.
 const COMPONENT: Component = Component::Part(Role::Exporter);
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {

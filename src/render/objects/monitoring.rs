@@ -11,6 +11,7 @@ use crate::render::Component;
 use crate::render::monitoring::alerts::{self, Alert};
 use crate::render::monitoring::dashboard;
 
+/// The monitoring objects belong to the metrics component (`Role::Exporter`), even if no exporter Pod runs.
 const COMPONENT: Component = Component::Part(Role::Exporter);
 
 /// The default label by which Grafana's sidecar discovers dashboards.
@@ -44,6 +45,7 @@ fn monitoring_metadata(cluster: &Cluster, labels: &StringMap) -> Metadata {
 fn pod_monitor(cluster: &Cluster) -> Object {
     let pod_monitor = &cluster.monitoring.pod_monitor;
     let mut selector = selector(cluster, COMPONENT);
+    // Without the component label, the selector matches the Pods of every component.
     selector.remove("app.kubernetes.io/component");
     let extra_context = context! { selector => string_map_subtree(selector), interval => &pod_monitor.interval };
     object("pod-monitor.yaml.j2", monitoring_metadata(cluster, &pod_monitor.labels), extra_context)

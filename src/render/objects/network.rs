@@ -14,7 +14,7 @@ use crate::render::subtree::{mapping, port_or_null, sequence, subtree, text_or_n
 use crate::values::{ServiceType, TrafficPolicy};
 use crate::yaml;
 
-/// A port with its name.
+/// A named port, as (name, number).
 pub(super) type Port = (String, u32);
 
 /// A file of a ConfigMap.

@@ -136,14 +136,14 @@ pub(super) struct ContainerSettings {
 pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: ContainerSettings) -> Value {
     let workload = &process.workload;
     let overrides = workload.probes.as_ref();
-    let probe = |timing: fn(&ProbeTimings) -> ProbeTiming,
-                 handler: fn(&ProbeHandlers) -> &ProbeHandler,
-                 overrides: Option<&Node>| {
-        let probe = settings
+    let build_probe = |timing: fn(&ProbeTimings) -> ProbeTiming,
+                       handler: fn(&ProbeHandlers) -> &ProbeHandler,
+                       overrides: Option<&Node>| {
+        let merged = settings
             .probes
             .as_ref()
             .map(|(probe_handlers, timings)| probe(handler(probe_handlers), timing(timings), overrides));
-        subtree(probe.unwrap_or(yaml::Value::Null))
+        subtree(merged.unwrap_or(yaml::Value::Null))
     };
     let mounts = [credentials::mount(cluster, process.role), tls::mount(cluster, process.role)].into_iter().flatten();
     let mounts = mounts.chain(joined::mounts(cluster, process.role)).chain(yaml_values(&workload.extra_volume_mounts));
@@ -159,9 +159,9 @@ pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: 
         args => escaped_arguments(&settings.args),
         env => settings.env.into_value(cluster, &workload.extra_env),
         ports => container_ports(settings.ports),
-        startup_probe => probe(|set| set.startup, |set| &set.startup, overrides.map(|set| &set.startup)),
-        liveness_probe => probe(|set| set.liveness, |set| &set.liveness, overrides.map(|set| &set.liveness)),
-        readiness_probe => probe(|set| set.readiness, |set| &set.readiness, overrides.map(|set| &set.readiness)),
+        startup_probe => build_probe(|all| all.startup, |all| &all.startup, overrides.map(|all| &all.startup)),
+        liveness_probe => build_probe(|all| all.liveness, |all| &all.liveness, overrides.map(|all| &all.liveness)),
+        readiness_probe => build_probe(|all| all.readiness, |all| &all.readiness, overrides.map(|all| &all.readiness)),
         lifecycle => subtree(pre_stop),
         resources => resources(&process.memory.resources),
         extra_mounts => subtree(sequence(mounts.chain(agent::main_container_mount(cluster, process.role)))),
@@ -325,12 +325,14 @@ pub(super) fn helper_container(cluster: &Cluster, container: HelperContainer<'_>
     ])
 }
 
+/// Returns a container's `resources` field as a template value. Empty `requests` or `limits` become null.
 fn resources(resources: &Resources) -> Value {
-    let amounts = |amounts: &BTreeMap<String, Fact<Quantity>>| {
+    let mapping_or_null = |amounts: &BTreeMap<String, Fact<Quantity>>| {
         let entries = mapping(amounts.iter().map(|(name, amount)| (name.clone(), amount.as_str().into())));
         if amounts.is_empty() { yaml::Value::Null } else { entries }
     };
-    subtree(mapping([("requests", amounts(&resources.requests)), ("limits", amounts(&resources.limits))]))
+    let (requests, limits) = (mapping_or_null(&resources.requests), mapping_or_null(&resources.limits));
+    subtree(mapping([("requests", requests), ("limits", limits)]))
 }
 
 #[cfg(test)]

@@ -47,6 +47,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     })
 }
 
+/// Returns the NetworkPolicy settings for a role. `policy_name` derives the policy's name from the release name.
 fn policy(cluster: &Cluster, role: Role, policy_name: fn(&str) -> String, ports: AllowedPorts) -> Policy {
     (Component::Part(role), policy_name(&cluster.release.name), ports)
 }
@@ -55,7 +56,7 @@ fn policy(cluster: &Cluster, role: Role, policy_name: fn(&str) -> String, ports:
 /// can trigger an election.
 fn name_server_policies(cluster: &Cluster) -> Vec<Policy> {
     let metrics = BuiltinMetrics::for_controllers(cluster).port().map(|(_, port)| (port, IngressPeer::AllPods));
-    let controller = |roles| {
+    let controller_ports = |roles| {
         // Connections from a broker on the host network come from the node's address.
         let from =
             if cluster.external.is_on_host_network() { IngressPeer::Anywhere } else { IngressPeer::Roles(roles) };
@@ -63,10 +64,10 @@ fn name_server_policies(cluster: &Cluster) -> Vec<Policy> {
     };
     let mut name_server_ports: AllowedPorts = vec![(u32::from(*cluster.name_servers.port), IngressPeer::Anywhere)];
     if cluster.has_embedded_controllers() {
-        name_server_ports.extend(controller(&[Role::NameServer, Role::Broker, Role::Toolbox]));
+        name_server_ports.extend(controller_ports(&[Role::NameServer, Role::Broker, Role::Toolbox]));
     }
     let dedicated = cluster.controllers.iter().filter(|controllers| controllers.process.is_some());
-    let dedicated = dedicated.map(|_| controller(&[Role::Controller, Role::Broker, Role::Toolbox]));
+    let dedicated = dedicated.map(|_| controller_ports(&[Role::Controller, Role::Broker, Role::Toolbox]));
     [policy(cluster, Role::NameServer, naming::name_servers, name_server_ports)]
         .into_iter()
         .chain(dedicated.map(|ports| policy(cluster, Role::Controller, naming::controllers, ports)))
@@ -94,6 +95,8 @@ fn other_component_policies(cluster: &Cluster) -> Vec<Policy> {
     policies
 }
 
+/// Returns the ports of a group's brokers with their allowed peers. Anyone may connect to the main port. RocketMQ's VIP
+/// channel port and the replication port are for the group's own brokers.
 fn broker_ports(cluster: &Cluster, group: &BrokerGroup) -> AllowedPorts {
     let same_group = IngressPeer::BrokerGroup(group.index);
     // Traffic through a node port or a load balancer has a node's source address, even if a broker sent it.

@@ -31,6 +31,7 @@ const PROBE_TIMINGS: ProbeTimings = ProbeTimings {
 
 /// The termination grace period. It includes the preStop delay, during which nodes stop routing to the proxy.
 const GRACE_PERIOD_SECONDS: u32 = 60;
+/// Delays SIGTERM until the nodes have stopped routing connections to the terminating proxy.
 const PRE_STOP_COMMAND: [&str; 2] = ["sleep", "5"];
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
@@ -125,10 +126,11 @@ fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: StringMap) -> Obje
 }
 
 fn container(cluster: &Cluster, proxies: &Proxies) -> ContainerSettings {
-    let offsets = Some("-Drocketmq.client.localOffsetStoreDir=/tmp/offsets".to_owned());
-    let java = java::arguments(cluster, &proxies.process, offsets, "org.apache.rocketmq.proxy.ProxyStartup");
+    let offset_dir_option = Some("-Drocketmq.client.localOffsetStoreDir=/tmp/offsets".to_owned());
+    let jvm_args =
+        java::arguments(cluster, &proxies.process, offset_dir_option, "org.apache.rocketmq.proxy.ProxyStartup");
     let readiness = ProbeHandler::Command(agent::probe_command(cluster, Role::Proxy, "ready"));
-    let options = ["-pc".to_owned(), format!("{}/{CONFIG_FILE}", credentials::config_dir(cluster, Role::Proxy))];
+    let config_args = ["-pc".to_owned(), format!("{}/{CONFIG_FILE}", credentials::config_dir(cluster, Role::Proxy))];
     let grpc = u32::from(ports::PROXY_GRPC);
     let ports = [("grpc".to_owned(), grpc), ("remoting".to_owned(), u32::from(*proxies.remoting_port))];
     let env = Env::default()
@@ -138,7 +140,7 @@ fn container(cluster: &Cluster, proxies: &Proxies) -> ContainerSettings {
         .set("REMOTING_PORT", &proxies.remoting_port.to_string());
     ContainerSettings {
         command: vec!["java".to_owned()],
-        args: java.into_iter().chain(options).collect(),
+        args: jvm_args.into_iter().chain(config_args).collect(),
         env: tls::with_tls_env(cluster, env),
         ports: ports.into_iter().chain(BuiltinMetrics::new(cluster).port()).collect(),
         probes: Some((ProbeHandlers { readiness, ..ProbeHandlers::tcp(grpc) }, &PROBE_TIMINGS)),

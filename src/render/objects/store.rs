@@ -46,6 +46,7 @@ pub(super) fn mount(persistence_type: PersistenceType, mount_path: &str) -> yaml
     mapping([("name", CLAIM_TEMPLATE_NAME.into()), ("mountPath", mount_path.into()), ("subPathExpr", sub_path)])
 }
 
+/// Returns the store's entry in the Pod's `volumes`, or `None` if `volumeClaimTemplates` provides the volume.
 fn volume(cluster: &Cluster) -> Option<yaml::Value> {
     let persistence = &cluster.brokers.persistence;
     let source = match persistence.r#type {

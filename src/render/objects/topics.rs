@@ -36,20 +36,22 @@ fn with_agent_heap(topics: &Topics, env: Env) -> Env {
     env.set_default("RMQ_AGENT_HEAP", &format!("{heap}m"), &process.workload.extra_env)
 }
 
+/// Returns the Job's container. It passes the agent one argument per topic or consumer group:
+/// `topic NAME QUEUES [TYPE [PERM]]` or `group NAME [ordered]`. RocketMQ 4 has no message types, so `TYPE` is `-`.
 fn container(cluster: &Cluster, topics: &Topics) -> ContainerSettings {
     let members = cluster.groups.iter().flat_map(|group| &group.members);
     let brokers: Vec<String> = members.map(|member| format!("{}:{}", member.fqdn, member.port)).collect();
     let has_types = cluster.version.is_v5();
-    let topic = |topic: &Topic| {
+    let topic_argument = |topic: &Topic| {
         let kind = if has_types { topic.r#type.as_str().to_ascii_uppercase() } else { "-".to_owned() };
         let line = format!("topic {} {} {kind} {}", topic.name, topic.queues, permission(topic.allow));
         line.trim_end_matches([' ', '-']).to_owned()
     };
-    let group = |group: &ConsumerGroup| {
+    let group_argument = |group: &ConsumerGroup| {
         let order = if has_types && group.ordered { " ordered" } else { "" };
         format!("group {}{order}", group.name)
     };
-    let lines = topics.topics.iter().map(topic).chain(topics.groups.iter().map(group));
+    let lines = topics.topics.iter().map(topic_argument).chain(topics.groups.iter().map(group_argument));
     let env =
         Env::pod_identity().set("BROKERS", &brokers.join(" ")).set("NAMESRV_ADDR", &cluster.name_servers.address_list);
     ContainerSettings {

@@ -10,6 +10,7 @@ use crate::render::Component;
 use crate::values::Exposure;
 use crate::yaml;
 
+/// The script that waits until the broker's advertised DNS name resolves.
 const SCRIPT: &str = include_str!("../../../templates/own-name.sh");
 
 /// Returns the init container that waits until the advertised name resolves.

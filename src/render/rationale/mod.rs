@@ -54,6 +54,11 @@ struct ReasonEntry {
     reason: Reason,
 }
 
+/// The explanations in `reasons.txt`.
+///
+/// A line `in TEMPLATE...` selects the templates for the entries below it; a final `raft` limits them to DLedger
+/// brokers. An entry is a line `at POSITION [LINT_RULE]`, followed by the English and the Chinese text. A position that
+/// ends with `=` is the start of a config line; any other is a field path.
 static ENTRIES: LazyLock<Vec<ReasonEntry>> = LazyLock::new(|| {
     let (mut entries, mut templates) = (Vec::new(), "");
     let mut lines = include_str!("reasons.txt").lines();
@@ -82,6 +87,7 @@ pub fn all(template: &str) -> Vec<&'static Reason> {
 
 /// Returns the explanations that apply to an object, in line order.
 pub fn annotate(object: &Rendered) -> Vec<Annotation> {
+    // The parser needs a source ID, but only byte ranges are used, so a placeholder is enough.
     let source = Sources::new().add("", "");
     let span = Span::new(0, object.text.len());
     let Ok(tree) = yaml::parse(source, &object.text, span, Duplicates::LastWins) else { return Vec::new() };
@@ -97,18 +103,20 @@ pub fn annotate(object: &Rendered) -> Vec<Annotation> {
     let reasons =
         entries_for(object.template).filter(|entry| is_raft || !entry.is_raft_only).map(|entry| &entry.reason);
     let all: Vec<Annotation> = reasons.filter_map(locate).collect();
+    // `sorted_indexes` takes three-part sort keys. Only the start offset matters here.
     let order = sorted_indexes(all.iter().map(|annotation| [annotation.range.start, 0, 0]));
     order.into_iter().filter_map(|index| all.get(index).cloned()).collect()
 }
 
-/// Returns the byte range of a field's key.
+/// Returns the byte range of the key at the path `field`, such as `spec.ports[0].name`. For a list item, returns the
+/// item's range.
 fn key_range(tree: &Node, field: &str) -> Option<Range<usize>> {
     let (mut path, mut rest) = (FieldPath::root(), field);
     while !rest.is_empty() {
-        let inside = rest.strip_prefix('[').and_then(|inside| inside.split_once(']'));
-        let (step, after) = inside.unwrap_or_else(|| rest.split_at(rest.find(['.', '[']).unwrap_or(rest.len())));
+        let bracketed = rest.strip_prefix('[').and_then(|inside| inside.split_once(']'));
+        let (step, after) = bracketed.unwrap_or_else(|| rest.split_at(rest.find(['.', '[']).unwrap_or(rest.len())));
         match step.parse() {
-            Ok(index) if inside.is_some() => path.push_index(index),
+            Ok(index) if bracketed.is_some() => path.push_index(index),
             _ => path.push_key(step),
         }
         rest = after;

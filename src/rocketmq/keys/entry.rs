@@ -38,6 +38,7 @@ pub enum ConfigClass {
 
 impl ConfigClass {
     /// Returns the embedded list of this class's config keys, one per line, sorted bytewise by key.
+    /// Each line has four tab-separated columns: key, type, version range and default.
     pub(super) fn key_data_text(self) -> &'static str {
         match self {
             Self::BrokerStartup => {

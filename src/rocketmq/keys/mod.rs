@@ -22,6 +22,7 @@ mod value;
 
 /// Returns the English and Chinese descriptions of a config key. Only commonly used keys have descriptions.
 pub fn about(key: &str) -> Option<[&'static str; 2]> {
+    // After a header comment, the file has three lines per key: the key, the English text and the Chinese text.
     let mut lines = include_str!("about.txt").lines().skip(1);
     lines.by_ref().find(|line| *line == key)?;
     Some([lines.next()?, lines.next()?])

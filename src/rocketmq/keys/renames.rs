@@ -21,6 +21,7 @@ const fn renamed_in_v5(minor: u16, patch: u16, file: ConfigFile, old: &'static s
     KeyRename { file, old, new, since: Version::new(5, minor, patch) }
 }
 
+/// The config keys that RocketMQ 5 renamed. The arguments are: minor version, patch version, file, old name, new name.
 const RENAMED_KEYS: [KeyRename; 8] = [
     renamed_in_v5(1, 0, Proxy, "grpcTlsTestModeEnable", "tlsTestModeEnable"),
     renamed_in_v5(1, 0, Proxy, "grpcTlsKeyPath", "tlsKeyPath"),
@@ -59,8 +60,8 @@ mod tests {
         for KeyRename { file, old, new, since } in RENAMED_KEYS {
             let before = Table::all().filter(|table| table.version() < since).last().unwrap();
             let after = Table::all().find(|table| table.version() == since).unwrap();
-            let has = |table: Table| [old, new].map(|key| table.key(file, key).is_some());
-            assert_eq!([has(before), has(after)], [[true, false], [false, true]], "{old}");
+            let has_old_and_new = |table: Table| [old, new].map(|key| table.key(file, key).is_some());
+            assert_eq!([has_old_and_new(before), has_old_and_new(after)], [[true, false], [false, true]], "{old}");
         }
     }
 }

@@ -185,10 +185,11 @@ pub fn for_version(version: Version) -> TableMatch {
 /// Returns the version ranges in which the file has this key, oldest first. The list is empty for an unknown key.
 pub fn versions_with(file: ConfigFile, name: &str) -> Vec<VersionRange> {
     let all: Vec<Version> = table_versions().collect();
-    let has = |version: &Version| Table { version: *version }.key(file, name).is_some();
+    let has_key = |version: &Version| Table { version: *version }.key(file, name).is_some();
+    // A range that reaches the oldest or newest known version is open (`None`) at that end.
     let bound = |version: Option<&Version>, end: Option<&Version>| if version == end { None } else { version.copied() };
-    all.chunk_by(|a, b| has(a) == has(b))
-        .filter(|run| run.iter().all(has))
+    all.chunk_by(|a, b| has_key(a) == has_key(b))
+        .filter(|run| run.iter().all(has_key))
         .map(|run| VersionRange { first: bound(run.first(), all.first()), last: bound(run.last(), all.last()) })
         .collect()
 }

@@ -39,6 +39,7 @@ pub fn read(text: &str) -> Vec<Entry> {
     entries
 }
 
+/// Returns true for the whitespace of Java properties files: space, tab and form feed.
 fn is_whitespace(character: char) -> bool {
     matches!(character, ' ' | '\t' | '\u{c}')
 }
@@ -59,6 +60,7 @@ fn count_line_endings(text: &str) -> usize {
     text.matches('\n').count() + text.replace("\r\n", "").matches('\r').count()
 }
 
+/// Returns true if the text in `range` ends with an unescaped backslash, which continues the entry on the next line.
 fn has_line_continuation(text: &str, range: Range<usize>) -> bool {
     let line = text.get(range).unwrap_or_default();
     let backslashes = line.len() - line.trim_end_matches('\\').len();
@@ -98,6 +100,8 @@ fn key_length(text: &str) -> usize {
     text.len()
 }
 
+/// Decodes backslash escapes and line continuations. Works in UTF-16, because two `\uXXXX` escapes may form one
+/// surrogate pair.
 fn unescape(text: &str) -> String {
     let mut units: Vec<u16> = Vec::with_capacity(text.len());
     let mut rest = text.chars();
@@ -114,6 +118,7 @@ fn unescape(text: &str) -> String {
             ('\\', Some('\n' | '\r')) => rest = skip_continuation_indent(rest.as_str()),
             ('\\', Some(escaped)) => push_utf16(&mut units, decode_escape(escaped)),
             (_, Some(literal)) => push_utf16(&mut units, literal),
+            // A backslash at the end of the text is dropped.
             (_, None) => {}
         }
     }

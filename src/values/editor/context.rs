@@ -47,12 +47,12 @@ pub(super) fn cursor_context_at(text: &str, offset: usize) -> Option<CursorConte
 /// Returns the byte range of the word at `offset`, excluding a value's opening quote.
 fn word_range_at(text: &str, line: Line<'_>, offset: usize) -> Option<Range<usize>> {
     let before_cursor = line.value.trim_start();
-    let quote = usize::from(line.key.is_some() && before_cursor.starts_with(['"', '\'']));
+    let quote_length = usize::from(line.key.is_some() && before_cursor.starts_with(['"', '\'']));
     let is_word = |character: &char| {
         !character.is_ascii() || character.is_ascii_alphanumeric() || ['.', '-', '_'].contains(character)
     };
-    let rest: usize = text.get(offset..)?.chars().take_while(is_word).map(char::len_utf8).sum();
-    Some(offset.checked_sub(before_cursor.len())? + quote..offset + rest)
+    let length_after_cursor: usize = text.get(offset..)?.chars().take_while(is_word).map(char::len_utf8).sum();
+    Some(offset.checked_sub(before_cursor.len())? + quote_length..offset + length_after_cursor)
 }
 
 /// Returns the path and byte range of the key at `offset`, if there is one.

@@ -35,12 +35,12 @@ pub fn edit(text: &str, path: &FieldPath, value: Option<Node>) -> Result<Vec<Edi
 fn outermost_removable_path(document: &ValuesDocument, mut path: FieldPath) -> FieldPath {
     loop {
         let mut parent = path.clone();
-        let is_item = matches!(parent.pop(), Some(Step::Index(_)));
+        let path_is_list_item = matches!(parent.pop(), Some(Step::Index(_)));
         let is_only_child = parent.steps().len() > document.values_path.steps().len()
             && document.node.at(&parent).is_some_and(|node| child_count(node) == 1);
         // An empty list can be removed. An emptied list item must stay, because removing it would shift later items.
-        let is_in_item = matches!(parent.steps().last(), Some(Step::Index(_)));
-        if !is_only_child || (is_in_item && !is_item) {
+        let parent_is_list_item = matches!(parent.steps().last(), Some(Step::Index(_)));
+        if !is_only_child || (parent_is_list_item && !path_is_list_item) {
             return path;
         }
         path = parent;

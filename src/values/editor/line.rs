@@ -1,5 +1,6 @@
 //! Splits a line of possibly invalid YAML into indentation, key and value.
 
+/// One line of possibly invalid YAML, split into indentation, key and value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Line<'a> {
     /// The column of the last list item marker (`-`) before the line's key or text.

@@ -10,7 +10,9 @@ use crate::values::StringMap;
 use crate::values::schema::{Field, Fragment, Kind, format};
 use crate::yaml::Node;
 
+/// The field type of a map of user-defined labels.
 pub(super) const LABELS_KIND: Kind = Kind::TextMap { key: &format::USER_LABEL_KEY, value: &format::LABEL_VALUE };
+/// The field type of a map of annotations.
 pub(super) const ANNOTATIONS_KIND: Kind = Kind::TextMap { key: &format::ANNOTATION_KEY, value: &format::TEXT };
 
 /// The fields that every component has.

@@ -7,7 +7,7 @@
 ///
 /// A struct field in braces after the section's name gets no entry in `FIELDS`. Components declare their shared
 /// `workload` field this way. It also carries cluster-wide settings into [`Cluster`](crate::cluster::Cluster), whose
-/// own structs are released and cannot gain fields.
+/// own structs are public API and cannot gain fields.
 ///
 /// A line `+ entry;` adds an entry to `FIELDS` without a struct field. Components declare `resources` this way, because
 /// its defaults differ per component.

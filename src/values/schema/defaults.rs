@@ -24,6 +24,8 @@ pub(crate) fn section_with_defaults(fields: Fields, user_value: Option<&Node>) -
     with_user_location(mapping, user_value)
 }
 
+/// Returns the user's value for a field of this kind, with nested defaults filled in, or the default if it is unset.
+/// Numbers and booleans in quantities and config settings become strings.
 fn value_or_default(kind: &Kind, user_value: Option<&Node>) -> Node {
     match (kind, user_value.filter(|node| !is_null(node))) {
         (Kind::Section(fields), _) => section_with_defaults(fields, user_value),

@@ -32,8 +32,8 @@ pub(crate) fn format_alternatives(names: &[impl AsRef<str>]) -> Message {
         [] => Message::default(),
         [only] => quote_name(only),
         [first, middle @ .., last] => {
-            let first = middle.iter().fold(quote_name(first), |all, name| msg!("{}, {}", all, quote_name(name)));
-            msg!("{} or {}", first, quote_name(last))
+            let all_but_last = middle.iter().fold(quote_name(first), |all, name| msg!("{}, {}", all, quote_name(name)));
+            msg!("{} or {}", all_but_last, quote_name(last))
         }
     }
 }
@@ -54,7 +54,8 @@ mod tests {
     fn values_are_truncated_and_escaped() {
         assert_eq!(clip("a\nb\u{202e}"), "a\\u{a}b\\u{202e}");
         assert_eq!(clip("\u{2028}a: 1"), "\\u{2028}a: 1", "behind a comment");
-        assert_eq!(clip(&"字".repeat(70)).chars().count(), 61);
+        // The excerpt is followed by one ellipsis character.
+        assert_eq!(clip(&"字".repeat(MAX_EXCERPT_CHARS + 10)).chars().count(), MAX_EXCERPT_CHARS + 1);
         assert_eq!(quote(""), "`\"\"`");
         assert_eq!(&*format_alternatives(&["a", "b", "c"]), "`a`, `b` or `c`");
         assert_eq!(&*format_alternatives(&["a"]), "`a`");

@@ -109,7 +109,7 @@ pub enum Kind {
 }
 
 impl Field {
-    /// Creates a field that is not secret.
+    /// Creates a field that is not secret. Without the `docs` feature, both descriptions are left empty.
     pub const fn new(name: &'static str, kind: Kind, doc: &'static str, doc_zh: &'static str) -> Self {
         let (doc, doc_zh) = if cfg!(feature = "docs") { (doc, doc_zh) } else { ("", "") };
         Self { name, kind, doc, doc_zh, secret: false }
@@ -209,6 +209,7 @@ pub fn nested_fields_at(mut fields: Fields, path: &[impl AsRef<str>]) -> Option<
     while let Some(step) = steps.next() {
         let field = find(fields, step.as_ref())?;
         fields = field.kind.nested_fields()?;
+        // The step after a `Table` is a user-chosen key. Skip it; a path that ends before it has no fixed fields.
         if matches!(field.kind, Kind::Table { .. }) && steps.next().is_none() {
             return None;
         }

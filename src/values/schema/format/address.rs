@@ -45,24 +45,27 @@ pub const CIDR: Format = Format {
 /// Validates a CIDR. The API server rejects one with host bits set, such as `10.0.0.1/24`.
 fn check_cidr(text: &str) -> Result<(), FormatError> {
     let range = text.split_once('/').and_then(|(address, bits)| Some((address.parse().ok()?, bits.parse().ok()?)));
-    let (address, bits): (IpAddr, u32) = range.ok_or(FormatError::Plain)?;
-    let (number, width) = match address {
+    let (address, prefix_length): (IpAddr, u32) = range.ok_or(FormatError::Plain)?;
+    let (address_bits, width) = match address {
         IpAddr::V4(address) => (u128::from(address.to_bits()), 32),
         IpAddr::V6(address) => (address.to_bits(), 128),
     };
-    if bits > width {
+    if prefix_length > width {
         return Err(FormatError::Plain);
     }
-    let host_mask = u128::MAX.checked_shr(128 - width + bits).unwrap_or(0);
-    if number & host_mask != 0 {
+    let host_mask = u128::MAX.checked_shr(128 - width + prefix_length).unwrap_or(0);
+    if address_bits & host_mask != 0 {
         return Err(FormatError::Because("use the network address of the range: all host bits must be 0"));
     }
     Ok(())
 }
 
+/// Accepts an IPv4 address or a DNS name that other machines can connect to. Rejects loopback addresses, `0.0.0.0`,
+/// `localhost` and IPv6.
 fn check_address(text: &str) -> Result<(), FormatError> {
     match text.parse::<Ipv4Addr>() {
         Ok(address) if !address.is_loopback() && !address.is_unspecified() => return Ok(()),
+        // Not an IPv4 address: check it as a DNS name below.
         Err(_) if text != "localhost" => {}
         _ => {
             return Err(FormatError::Because(

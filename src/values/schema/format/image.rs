@@ -114,7 +114,9 @@ fn check_registry(text: &str) -> Result<(), FormatError> {
     Err(FormatError::Because(help))
 }
 
+/// Returns true for a DNS name or a bracketed IPv6 address, with an optional `:PORT`.
 fn is_host_and_port(text: &str) -> bool {
+    // A valid bracketed IPv6 address is replaced by a placeholder that passes the DNS name check below.
     let (host, port) = match text.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
         Some((address, port)) if address.parse::<Ipv6Addr>().is_ok() => ("ipv6", port),
         _ => text.find(':').and_then(|colon| text.split_at_checked(colon)).unwrap_or((text, "")),
@@ -166,7 +168,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn image_formats_reject_malformed_references() {
+    fn image_formats_accept_only_well_formed_references() {
         let digest = format!("sha256:{}", "0a".repeat(32));
         let pinned = format!("apache/rocketmq:4.9.7@{digest}");
         for (format, text, want) in [
@@ -204,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn a_registry_url_gets_specific_help() {
+    fn registry_with_scheme_credentials_or_bare_name_gets_specific_help() {
         for (text, expected) in [
             ("https://registry.local", "remove the scheme"),
             ("user:word@registry.local", "remove the credentials"),

@@ -85,6 +85,7 @@ fn check_message_size(text: &str) -> Result<(), FormatError> {
         return Err(FormatError::Because("use the suffix `Ki` or `Mi`, such as `1Ki`; a bare number means bytes"));
     }
     check_quantity(text)?;
+    // From one byte (1000 thousandths) to 1Gi. The suffix `m` means thousandths, and is a typo for `M` here.
     let is_in_range = |size: Quantity| size.milli() >= 1000 && size.units() <= 1 << 30;
     require(!text.ends_with('m') && Quantity::parse(text).is_some_and(is_in_range))
 }
@@ -164,26 +165,27 @@ mod tests {
     use super::*;
 
     #[test]
-    fn invalid_names_labels_and_quantities_are_rejected() {
-        let long = "a".repeat(64);
+    fn formats_accept_only_valid_names_labels_and_quantities() {
+        // One character more than Kubernetes allows in a DNS label, label name or label value.
+        let too_long = "a".repeat(64);
         for (format, text, want) in [
             (&NAME, "fast-ssd", true),
             (&NAME, "a.b", true),
             (&NAME, "Fast", false),
             (&NAME, "", false),
-            (&NAME, &long, false),
+            (&NAME, &too_long, false),
             (&LABEL_KEY, "kubernetes.io/hostname", true),
             (&LABEL_KEY, "team", true),
             (&LABEL_KEY, "a/b/c", false),
             (&LABEL_KEY, "/b", false),
-            (&LABEL_KEY, &long, false),
+            (&LABEL_KEY, &too_long, false),
             (&USER_LABEL_KEY, "team", true),
             (&USER_LABEL_KEY, "app.kubernetes.io/name", false),
             (&USER_LABEL_KEY, "rmq.dev/group", false),
             (&LABEL_VALUE, "", true),
             (&LABEL_VALUE, "v1.2_x-y", true),
             (&LABEL_VALUE, "a b", false),
-            (&LABEL_VALUE, &long, false),
+            (&LABEL_VALUE, &too_long, false),
             (&RESOURCE_NAME, "cpu", true),
             (&RESOURCE_NAME, "hugepages-2Mi", true),
             (&RESOURCE_NAME, "nvidia.com/gpu", true),
