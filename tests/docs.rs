@@ -74,7 +74,7 @@ fn parse_page(text: &str) -> PageStructure {
     page
 }
 
-/// Strips the comments from a code block, because they differ between the English and the Chinese page.
+/// Strips the comments from a code block, given as `(info string, lines)`, because they are translated.
 fn without_comments(block: &(String, Vec<String>)) -> (String, Vec<String>) {
     let code = |line: &String| line.split_once('#').map_or(line.as_str(), |(code, _)| code).trim_end().to_owned();
     (block.0.clone(), block.1.iter().map(code).collect())
@@ -89,14 +89,14 @@ fn without_messages(block: &(String, Vec<String>)) -> (String, Vec<String>) {
 #[test]
 fn both_languages_have_the_same_headings_and_code() {
     for (english, chinese) in translated_page_pairs() {
-        let (first, second) = (parse_page(&read(&english)), parse_page(&read(&chinese)));
+        let (en_page, zh_page) = (parse_page(&read(&english)), parse_page(&read(&chinese)));
         let name = english.display();
-        assert_eq!(first.headings, second.headings, "{name}: levels of headings");
-        assert_eq!(first.blocks.len(), second.blocks.len(), "{name}: code blocks");
-        for (first, second) in first.blocks.iter().zip(&second.blocks) {
-            let is_rule_output = first.0 == "text" && english.parent().unwrap().ends_with("rules");
+        assert_eq!(en_page.headings, zh_page.headings, "{name}: levels of headings");
+        assert_eq!(en_page.blocks.len(), zh_page.blocks.len(), "{name}: code blocks");
+        for (en_block, zh_block) in en_page.blocks.iter().zip(&zh_page.blocks) {
+            let is_rule_output = en_block.0 == "text" && english.parent().unwrap().ends_with("rules");
             let normalize = if is_rule_output { without_messages } else { without_comments };
-            assert_eq!(normalize(first), normalize(second), "{name}");
+            assert_eq!(normalize(en_block), normalize(zh_block), "{name}");
         }
     }
 }

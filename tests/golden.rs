@@ -62,7 +62,7 @@ fn render_examples() -> Vec<Example> {
 #[test]
 fn examples_match_the_golden_files() {
     let dir = project_root().join("tests/data/golden");
-    let is_blessing = std::env::var("RMQ_BLESS").is_ok_and(|value| value == "1");
+    let updates_golden_files = std::env::var("RMQ_BLESS").is_ok_and(|value| value == "1");
     let mut expected_paths = Vec::new();
     let mut changed = Vec::new();
     let examples = render_examples();
@@ -80,7 +80,7 @@ fn examples_match_the_golden_files() {
             let path = dir.join(format!("{}.{extension}", example.name));
             if std::fs::read_to_string(&path).ok().as_ref() != Some(&text) {
                 changed.push(format!("{}: {}", path.display(), describe_first_mismatch(&path, &text)));
-                if is_blessing {
+                if updates_golden_files {
                     std::fs::write(&path, &text).unwrap();
                 }
             }
@@ -88,7 +88,7 @@ fn examples_match_the_golden_files() {
         }
     }
     let stale: Vec<PathBuf> = sorted_paths(&dir).into_iter().filter(|path| !expected_paths.contains(path)).collect();
-    let hint = if is_blessing { "updated: review the diff, then run again" } else { "RMQ_BLESS=1 updates" };
+    let hint = if updates_golden_files { "updated: review the diff, then run again" } else { "RMQ_BLESS=1 updates" };
     assert!(changed.is_empty(), "{hint}\n{}", changed.join("\n"));
     assert!(stale.is_empty(), "files that no example needs: {stale:?}");
 }
@@ -158,36 +158,42 @@ fn sync_wave(object: &Rendered) -> u32 {
     wave.map_or(0, |wave| wave.parse().unwrap())
 }
 
+/// A load balancer, Ingress or Job can stay unhealthy and block later Argo CD sync waves, so it must be in the last
+/// wave. An object must not be in an earlier wave than the objects that it references.
 #[test]
 fn sync_waves_do_not_block_brokers_and_order_dependencies_first() {
-    let mut blocking = 0;
+    let mut blocking_objects = 0;
     for example in render_examples() {
         let objects: Vec<_> = example.manifests.objects.iter().chain(&example.smoke_test.objects).collect();
-        let last = objects.iter().map(|object| sync_wave(object)).max().unwrap();
-        assert!(last > 2, "{}", example.name);
+        let last_wave = objects.iter().map(|object| sync_wave(object)).max().unwrap();
+        assert!(last_wave > 2, "{}", example.name);
         for object in &objects {
             let is_load_balancer = object.kind == "Service" && object.text.contains("\n  type: LoadBalancer\n");
             let context = format!("{}, {}/{}", example.name, object.kind, object.name);
             if is_load_balancer || ["Ingress", "Job"].contains(&object.kind) {
-                blocking += 1;
+                blocking_objects += 1;
                 let workload =
                     objects.iter().find(|other| other.kind == "StatefulSet" && other.component == object.component);
                 // A broker and its load balancer can each wait for the other, so they may share a wave.
                 let shares_broker_wave = object.component.role() == Some(Role::Broker)
                     && workload.is_some_and(|workload| sync_wave(workload) == sync_wave(object));
                 assert!(
-                    sync_wave(object) == last || shares_broker_wave,
+                    sync_wave(object) == last_wave || shares_broker_wave,
                     "{context} blocks wave {}",
                     sync_wave(object) + 1
                 );
             }
-            for name in ["name", "serviceName", "serviceAccountName", "secretName"] {
-                let named = |other: &&&Rendered| object.text.contains(&format!(" {name}: {}\n", other.name));
-                let needed = ["ConfigMap", "ServiceAccount", "Certificate"];
-                let is_needed = |other: &&&Rendered| {
-                    needed.contains(&other.kind) || (name == "serviceName" && other.kind == "Service")
+            for reference_key in ["name", "serviceName", "serviceAccountName", "secretName"] {
+                let is_referenced =
+                    |other: &&&Rendered| object.text.contains(&format!(" {reference_key}: {}\n", other.name));
+                let dependency_kinds = ["ConfigMap", "ServiceAccount", "Certificate"];
+                let is_dependency = |other: &&&Rendered| {
+                    dependency_kinds.contains(&other.kind)
+                        || (reference_key == "serviceName" && other.kind == "Service")
                 };
-                for other in objects.iter().filter(is_needed).filter(named).filter(|other| other.name != object.name) {
+                for other in
+                    objects.iter().filter(is_dependency).filter(is_referenced).filter(|other| other.name != object.name)
+                {
                     assert!(
                         sync_wave(other) <= sync_wave(object),
                         "{context} comes before {}/{}",
@@ -198,7 +204,7 @@ fn sync_waves_do_not_block_brokers_and_order_dependencies_first() {
             }
         }
     }
-    assert!(blocking > 10, "{blocking}");
+    assert!(blocking_objects > 10, "{blocking_objects}");
 }
 
 #[test]

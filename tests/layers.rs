@@ -64,7 +64,7 @@ fn backticked_names(cell: &str) -> BTreeSet<String> {
 }
 
 /// Returns the source of a file without comments and without the hidden re-export of `compat`.
-fn code(path: &str) -> String {
+fn read_code(path: &str) -> String {
     let is_code = |line: &&str| !line.trim_start().starts_with("//") && !line.starts_with("pub use crate::compat::");
     read(path).lines().filter(is_code).collect::<Vec<_>>().join("\n")
 }
@@ -77,7 +77,7 @@ fn module_imports() -> BTreeMap<String, BTreeSet<String>> {
         if ["lib", "main"].contains(&module) {
             continue;
         }
-        let code = code(&path);
+        let code = read_code(&path);
         assert!(!code.contains("crate::{"), "{path}: use one `use` per module, so that this test can read it");
         imports
             .entry(module.to_owned())
@@ -126,7 +126,7 @@ fn only_compatibility_tests_use_legacy_modules() {
     assert!(legacy_modules.iter().any(|module| module == "foreign"), "{legacy_modules:?}");
     for path in files_under("", ".rs").iter().filter(|path| !path.starts_with("tests/api_compat/")) {
         let used: Vec<String> =
-            identifiers_after(&code(path), "rmq::").filter(|module| legacy_modules.contains(module)).collect();
+            identifiers_after(&read_code(path), "rmq::").filter(|module| legacy_modules.contains(module)).collect();
         assert!(used.is_empty(), "{path} uses {used:?}");
     }
 }
@@ -193,6 +193,7 @@ fn only_the_helm_plugin_depends_on_the_cli_crates() {
         (&["--package", "rmq-web"], false),
         (&["--package", "rmq-helm-wasm", "--target", "wasm32-wasip1"], true),
     ] {
+        // Skip the test if cargo cannot list the dependencies offline.
         let Some(crates) = dependency_tree(arguments) else { return };
         assert!(crates.contains("minijinja"), "{crates:?}");
         assert!(!crates.contains("k8s-openapi"), "its types are a table here: src/k8s/schema");
@@ -288,10 +289,10 @@ fn the_library_has_no_print_macros() {
 
 #[test]
 fn no_file_exceeds_the_line_limit() {
-    let code = ["src/", "tests/", "edges/", "xtask/", "templates/"];
-    let is_code = |path: &String| code.iter().any(|directory| path.starts_with(directory));
+    let source_dirs = ["src/", "tests/", "edges/", "xtask/", "templates/"];
+    let is_in_source_dir = |path: &String| source_dirs.iter().any(|directory| path.starts_with(directory));
     let is_source_file = |path: &String| [".rs", ".j2", ".sh", ".mjs"].iter().any(|suffix| path.ends_with(suffix));
-    for path in project_files().into_iter().filter(|path| is_code(path) && is_source_file(path)) {
+    for path in project_files().into_iter().filter(|path| is_in_source_dir(path) && is_source_file(path)) {
         let lines = read(&path).lines().count();
         assert!(lines <= MAX_FILE_LINES, "{path} has {lines} lines");
     }
@@ -349,9 +350,9 @@ fn no_file_names_a_machine_path_or_a_registry() {
 fn contains_path(line: &str, path: &str) -> bool {
     line.match_indices(path).any(|(at, _)| {
         let before = line.get(..at).and_then(|before| before.chars().next_back());
-        let is_longer = before.is_some_and(|ch| ch.is_alphanumeric() || "._-$}/".contains(ch));
+        let is_inside_longer_path = before.is_some_and(|ch| ch.is_alphanumeric() || "._-$}/".contains(ch));
         let is_user = |user| line.get(at..).is_some_and(|rest| rest.starts_with(&format!("{path}{user}")));
-        let is_image = is_user("rocketmq") || is_user("argocd");
-        !is_longer && !is_image
+        let is_image_home = is_user("rocketmq") || is_user("argocd");
+        !is_inside_longer_path && !is_image_home
     })
 }

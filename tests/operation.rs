@@ -51,6 +51,7 @@ fn versions_with_timer_messages_but_no_timer_retry_get_a_warning() {
     for (version, expected) in [("4.9.7", false), ("5.0.0", true), ("5.3.1", true), ("5.3.2", false), ("5.5.0", false)]
     {
         let diagnostics = render(&format!("{{mode: standalone, version: {version}}}")).diagnostics;
+        // RMQ607 is `timer-message-loss`.
         assert_eq!(diagnostics.iter().any(|finding| finding.code.number == 607), expected, "{version}");
     }
 }
@@ -58,9 +59,12 @@ fn versions_with_timer_messages_but_no_timer_retry_get_a_warning() {
 #[test]
 fn the_timer_retry_key_is_accepted_in_a_version_without_a_key_list() {
     let values = "{mode: standalone, version: 5.3.2, broker: {config: {timerEnableRetryUntilSuccess: true}}}";
+    // RMQ302 is `unknown-broker-key`.
     assert!(render(values).diagnostics.iter().all(|finding| finding.code.number != 302));
 }
 
+/// `fileReservedTime` is the retention in hours. The default roll window is 48 hours, in slots of one second. A window
+/// that is not shorter than the retention is set to half of the retention.
 #[test]
 fn timer_roll_window_shrinks_to_fit_a_short_retention() {
     for (version, config, expected) in [
@@ -140,7 +144,7 @@ fn changing_resource_requests_changes_the_job_name() {
 fn unready_pods_block_a_drain_only_where_an_eviction_can_lose_data() {
     let without_field =
         "patches: [{target: {kind: PodDisruptionBudget}, merge: {spec: {unhealthyPodEvictionPolicy: null}}}]";
-    for (values, expected) in [
+    for (values, always_evictable) in [
         ("proxy: {enabled: true}", &["namesrv", "controller", "proxy"][..]),
         ("{mode: standalone, broker: {groups: 1}}", &["namesrv", "broker"]),
         ("mode: replicated", &["namesrv"]),
@@ -152,7 +156,7 @@ fn unready_pods_block_a_drain_only_where_an_eviction_can_lose_data() {
     ] {
         let pdbs = render_objects(values, "PodDisruptionBudget");
         let allowing = pdbs.iter().filter(|pdb| pdb["spec"]["unhealthyPodEvictionPolicy"] == "AlwaysAllow");
-        assert_eq!(allowing.map(component_label).collect::<Vec<_>>(), expected, "{values}");
+        assert_eq!(allowing.map(component_label).collect::<Vec<_>>(), always_evictable, "{values}");
     }
 }
 

@@ -16,16 +16,18 @@ fn the_package_has_every_embedded_file_and_no_tests() {
     let packaged: Vec<_> = listed.lines().filter_map(|file| root.join(file).canonicalize().ok()).collect();
     assert!(!listed.lines().any(|file| file.starts_with("tests/")), "{listed}");
 
-    let mut embedded = 0;
+    let mut embedded_files = 0;
     for source in packaged.iter().filter(|file| file.extension().is_some_and(|extension| extension == "rs")) {
         let text = std::fs::read_to_string(source).unwrap();
-        let built =
+        let non_test_code =
             if source.ends_with("tests.rs") { "" } else { text.split("#[cfg(test)]\nmod tests {").next().unwrap() };
-        for rest in built.split("include_str!(\"").skip(1).chain(built.split("include_bytes!(\"").skip(1)) {
+        for rest in
+            non_test_code.split("include_str!(\"").skip(1).chain(non_test_code.split("include_bytes!(\"").skip(1))
+        {
             let file = source.with_file_name(rest.split('"').next().unwrap()).canonicalize().unwrap();
             assert!(packaged.contains(&file), "{} is not in the package", file.display());
-            embedded += 1;
+            embedded_files += 1;
         }
     }
-    assert!(embedded > 20, "{embedded}");
+    assert!(embedded_files > 20, "{embedded_files}");
 }

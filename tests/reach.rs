@@ -43,6 +43,8 @@ fn broker_host(reach: &Reach) -> Option<(&str, u32)> {
 
 const BROKER_FQDN: &str = "rocketmq-broker-1.rocketmq-broker-headless.mq.svc.cluster.local";
 
+/// Each row ends with what the client needs for broker 1: `(DNS name, target, resolver)`, then `(host, port)`.
+/// `ToldClusterDns` is the cluster DNS after it is configured with `rmq coredns`.
 #[test]
 fn every_exposure_has_the_expected_verdict_for_every_client_location() {
     let pod = |port| Some((BROKER_FQDN, port));

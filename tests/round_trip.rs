@@ -14,6 +14,7 @@ use rmq::output::manifest;
 use rmq::pipeline;
 use rmq::values::{Exposure, Input};
 
+/// One file in `examples/`: the cluster that its values describe, and the inventory discovered in its manifests.
 struct Example {
     name: String,
     cluster: Cluster,
@@ -79,6 +80,7 @@ fn every_component_is_discovered_once() {
         assert_eq!(example.components(Role::Controller).len(), usize::from(has_dedicated), "{name}");
         assert_eq!(example.components(Role::Proxy).len(), usize::from(cluster.proxies.is_some()), "{name}");
         assert!(example.inventory.unsure.is_empty(), "{name}: {:?}", example.inventory.unsure);
+        // `Role` sorts name servers and brokers first.
         for component in example.inventory.parts.iter().filter(|component| component.role <= Role::Broker) {
             assert_eq!(component.image().and_then(Image::version), Some(*cluster.version), "{name}");
             assert!(matches!(component.config, Config::Files(_)), "{name}: {:?}", component.config);
@@ -94,24 +96,28 @@ fn replicas_listeners_and_addresses_match_the_cluster() {
             assert_eq!(workload.count() as usize, group.members.len());
             assert_eq!(workload.service_name.as_ref().unwrap().value, format!("{}-headless", group.stateful_set));
             for member in &group.members {
-                let get = |key| example.pod_config_value(component, member, key);
+                let config_value = |key| example.pod_config_value(component, member, key);
                 assert_eq!(workload.ordinal(&member.pod), Some(member.ordinal));
-                assert_eq!(get("brokerName"), *group.broker_name);
-                assert_eq!(get("brokerIP1"), member.advertised);
+                assert_eq!(config_value("brokerName"), *group.broker_name);
+                assert_eq!(config_value("brokerIP1"), member.advertised);
                 match &group.replication {
-                    Replication::Dledger(peers) => assert_eq!(get("dLegerPeers"), **peers),
+                    Replication::Dledger(peers) => assert_eq!(config_value("dLegerPeers"), **peers),
                     Replication::Controller => {
-                        assert_eq!(get("controllerAddr"), *example.cluster.controllers.as_ref().unwrap().address_list);
+                        assert_eq!(
+                            config_value("controllerAddr"),
+                            *example.cluster.controllers.as_ref().unwrap().address_list
+                        );
                     }
-                    Replication::Replicated => assert_eq!(get("brokerId"), member.ordinal.to_string()),
-                    Replication::Standalone => assert_eq!(get("brokerId"), "0"),
+                    Replication::Replicated => assert_eq!(config_value("brokerId"), member.ordinal.to_string()),
+                    Replication::Standalone => assert_eq!(config_value("brokerId"), "0"),
                 }
-                assert_eq!(get("namesrvAddr"), *example.cluster.name_servers.address_list);
+                assert_eq!(config_value("namesrvAddr"), *example.cluster.name_servers.address_list);
                 let listen_ports = example.inventory.listen_ports(component, member.ordinal).unwrap();
                 let port_of = |listener| {
                     listen_ports.iter().find(|(kind, _)| *kind == listener).map(|(_, port)| u32::from(*port))
                 };
                 assert_eq!(port_of(Listener::Main), Some(member.port));
+                // RocketMQ opens its VIP channel two ports below the main port.
                 assert_eq!(port_of(Listener::Vip), Some(member.port - 2));
                 // A broker without replicas still opens the replication port.
                 let default = (Listener::Replication, member.port + 1);

@@ -45,15 +45,16 @@ fn append_list(manifests: &str, items: &[String]) -> String {
     format!("{manifests}---\napiVersion: v1\nkind: List\nitems:\n{}", items.concat())
 }
 
-/// Runs `rmq survives` with `failed` as the value of `--without`. Asserts the exit code and the texts in stdout.
-fn assert_report(input: &str, failed: &str, code: i32, expected_texts: &[&str]) {
-    let (actual_code, text) = run_survives(input, failed);
+/// Runs `rmq survives` with this value of `--without`. Asserts the exit code and the texts in stdout.
+fn assert_report(input: &str, without: &str, code: i32, expected_texts: &[&str]) {
+    let (actual_code, text) = run_survives(input, without);
     assert!(
         actual_code == code && expected_texts.iter().all(|part| text.contains(part)),
         "{actual_code}, expected {expected_texts:?}:\n{text}"
     );
 }
 
+/// The three strings place the name servers, controllers and brokers: each `a` is one Pod on `node-a`.
 #[test]
 fn a_node_failure_takes_down_the_pods_on_that_node() {
     let live = |nodes| append_list(MINIMAL_MANIFESTS, &[pod_items(nodes)]);
@@ -77,6 +78,7 @@ fn a_node_failure_takes_down_the_pods_on_that_node() {
     assert_report(&live(["abc", "abc", "abc"]), "zone-1", 0, &["only if zone-1 is a single node"]);
 }
 
+/// The three strings place the name servers, controllers and brokers: `c` is a Pod on `node-c`, and `C` is unready.
 #[test]
 fn unready_pods_count_as_down() {
     let live = |nodes| append_list(MINIMAL_MANIFESTS, &[pod_items(nodes)]);
@@ -101,20 +103,20 @@ fn unready_pods_count_as_down() {
 #[test]
 fn stateful_set_status_is_used_if_its_pods_are_not_listed() {
     let header = "kind: StatefulSet\nmetadata:\n  name: rocketmq-broker\n";
-    let live = |status| MINIMAL_MANIFESTS.replace(header, &format!("status: {status}\n{header}"));
-    for failed in ["", "rocketmq-broker-0", "rocketmq-broker-2"] {
+    let with_status = |status| MINIMAL_MANIFESTS.replace(header, &format!("status: {status}\n{header}"));
+    for without in ["", "rocketmq-broker-0", "rocketmq-broker-2"] {
         assert_report(
-            &live("{replicas: 3, readyReplicas: 2}"),
-            failed,
+            &with_status("{replicas: 3, readyReplicas: 2}"),
+            without,
             1,
             &[OUTAGE_VERDICT, "status of rocketmq-broker"],
         );
     }
-    assert_report(&live("{observedGeneration: 1, replicas: 3}"), "rocketmq-namesrv-0", 1, &["0 of 3 brokers"]);
-    assert_report(&live("{replicas: 3, readyReplicas: 3}"), "", 0, &[RESUME_VERDICT]);
+    assert_report(&with_status("{observedGeneration: 1, replicas: 3}"), "rocketmq-namesrv-0", 1, &["0 of 3 brokers"]);
+    assert_report(&with_status("{replicas: 3, readyReplicas: 3}"), "", 0, &[RESUME_VERDICT]);
     // `kubectl create --dry-run` writes a status with zero replicas, which does not mean that Pods are down.
-    assert_report(&live("{replicas: 0, availableReplicas: 0}"), "", 0, &[RESUME_VERDICT]);
-    let missing = append_list(&live("{replicas: 2, readyReplicas: 2}"), &[pod_items(["abc", "abc", "ab"])]);
+    assert_report(&with_status("{replicas: 0, availableReplicas: 0}"), "", 0, &[RESUME_VERDICT]);
+    let missing = append_list(&with_status("{replicas: 2, readyReplicas: 2}"), &[pod_items(["abc", "abc", "ab"])]);
     assert_report(&missing, "", 1, &["Not ready, so treated as down: rocketmq-broker-2."]);
 }
 
@@ -139,8 +141,12 @@ fn the_pods_of_a_deployment_are_found_without_their_replica_set() {
     let proxy = |suffix, node| {
         pod_item(&format!("rocketmq-proxy-7d9f-{suffix}"), "ReplicaSet/rocketmq-proxy-7d9f", node, "True")
     };
-    let live =
-        |second| append_list(&manifests, &[pod_items(["abc", "abc", "abc"]), proxy("x", "node-a"), proxy("y", second)]);
+    let live = |second_proxy_node| {
+        append_list(
+            &manifests,
+            &[pod_items(["abc", "abc", "abc"]), proxy("x", "node-a"), proxy("y", second_proxy_node)],
+        )
+    };
     assert_report(&live("node-b"), "", 0, &[&format!("{RESUME_VERDICT}\n")]);
     assert_report(&live("node-a"), "node-a", 1, &["No proxy remains"]);
     assert_report(&live("node-b"), "rocketmq-proxy-7d9f-x", 0, &["producers continue", "Treated as Pods"]);

@@ -4,9 +4,9 @@ use serde_json::{Value, json};
 
 use crate::rmq;
 
-const ZONE: &str = "topology.kubernetes.io/zone";
-const SURVIVES: &str = "producers resume within 20 s, and no acknowledged message is lost.";
-const STOPS: &str = "producers cannot send until recovery";
+const ZONE_LABEL: &str = "topology.kubernetes.io/zone";
+const RESUME_VERDICT: &str = "producers resume within 20 s, and no acknowledged message is lost.";
+const OUTAGE_VERDICT: &str = "producers cannot send until recovery";
 
 fn render(values: &Value) -> String {
     rmq(["render", "-f", "-"]).stdin(values.to_string()).run().success()
@@ -21,7 +21,7 @@ fn values_for_each_component(fields: impl Fn(&str) -> Value) -> Value {
 fn manifests_with_constraint(overrides: &Value) -> String {
     render(&values_for_each_component(|component| {
         let mut constraint = json!({
-            "maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule",
+            "maxSkew": 1, "topologyKey": ZONE_LABEL, "whenUnsatisfiable": "DoNotSchedule",
             "labelSelector": {"matchLabels": {"app.kubernetes.io/component": component}},
         });
         constraint.as_object_mut().unwrap().extend(overrides.as_object().unwrap().clone());
@@ -29,16 +29,16 @@ fn manifests_with_constraint(overrides: &Value) -> String {
     }))
 }
 
-/// Returns one Node per character of `zones`. Node `n0` is in the first zone.
+/// Returns one Node manifest per character of `zones`: `aab` puts `n0` and `n1` in `zone-a`, and `n2` in `zone-b`.
 fn nodes(zones: &str) -> String {
     let node = |(index, zone)| {
-        let metadata = json!({"name": format!("n{index}"), "labels": {ZONE: format!("zone-{zone}")}});
+        let metadata = json!({"name": format!("n{index}"), "labels": {ZONE_LABEL: format!("zone-{zone}")}});
         format!("---\n{}\n", json!({"apiVersion": "v1", "kind": "Node", "metadata": metadata}))
     };
     zones.chars().enumerate().map(node).collect()
 }
 
-/// Runs `rmq survives`, and asserts its exit code and texts in its output.
+/// Runs `rmq survives` on `input`, and asserts its exit code and the `expected` texts in stdout. Returns stdout.
 #[track_caller]
 fn assert_report(input: &str, flags: &[&str], code: i32, expected: &[&str]) -> String {
     let output = rmq([&["survives", "-f", "-"], flags].concat()).stdin(input).run();
@@ -48,10 +48,15 @@ fn assert_report(input: &str, flags: &[&str], code: i32, expected: &[&str]) -> S
 
 #[test]
 fn values_with_zones_get_the_zone_verdict_first() {
-    let text = assert_report("zones: 3", &[], 0, &[&format!("If any one node fails: {SURVIVES}\n")]);
-    assert!(text.starts_with(&format!("If any one zone fails: {SURVIVES}\n")), "{text}");
-    assert_report("zones: 2", &[], 1, &[STOPS, "Two zones cannot both hold a quorum", "1 of 3 brokers remain"]);
-    assert_report("{zones: 3, broker: {groups: 3}, proxy: {enabled: true}}", &[], 0, &[SURVIVES]);
+    let text = assert_report("zones: 3", &[], 0, &[&format!("If any one node fails: {RESUME_VERDICT}\n")]);
+    assert!(text.starts_with(&format!("If any one zone fails: {RESUME_VERDICT}\n")), "{text}");
+    assert_report(
+        "zones: 2",
+        &[],
+        1,
+        &[OUTAGE_VERDICT, "Two zones cannot both hold a quorum", "1 of 3 brokers remain"],
+    );
+    assert_report("{zones: 3, broker: {groups: 3}, proxy: {enabled: true}}", &[], 0, &[RESUME_VERDICT]);
     assert_report("{zones: 3, mode: dledger, broker: {replicas: 5}}", &[], 0, &["3 of 5 brokers remain"]);
     assert_report("{zones: 3, mode: replicated}", &[], 1, &["no automatic failover"]);
     assert_report("{zones: 3, controller: {replicas: 1}}", &[], 1, &["no quorum"]);
@@ -61,12 +66,17 @@ fn values_with_zones_get_the_zone_verdict_first() {
 fn pods_without_a_zone_rule_may_share_a_zone() {
     let text = assert_report("mode: controller", &[], 0, &[]);
     assert!(!text.contains("zone"), "{text}");
-    assert_report("mode: controller", &["--zone"], 1, &[STOPS, "0 of 3 brokers remain", "set `zones: 3`"]);
+    assert_report("mode: controller", &["--zone"], 1, &[OUTAGE_VERDICT, "0 of 3 brokers remain", "set `zones: 3`"]);
 }
 
 #[test]
 fn only_a_required_constraint_that_selects_the_pods_spreads_them() {
-    assert_report(&manifests_with_constraint(&json!({"minDomains": 3})), &["--zone"], 0, &[&format!("{SURVIVES}\n")]);
+    assert_report(
+        &manifests_with_constraint(&json!({"minDomains": 3})),
+        &["--zone"],
+        0,
+        &[&format!("{RESUME_VERDICT}\n")],
+    );
     assert_report(&manifests_with_constraint(&json!({})), &["--zone"], 0, &["only if the Pods can run in 3 zones"]);
     for overrides in [
         json!({"whenUnsatisfiable": "ScheduleAnyway"}),
@@ -78,7 +88,7 @@ fn only_a_required_constraint_that_selects_the_pods_spreads_them() {
         json!({"topologyKey": "kubernetes.io/hostname"}),
         json!({"maxSkew": 2}),
     ] {
-        assert_report(&manifests_with_constraint(&overrides), &["--zone"], 1, &[STOPS]);
+        assert_report(&manifests_with_constraint(&overrides), &["--zone"], 1, &[OUTAGE_VERDICT]);
     }
 }
 
@@ -86,16 +96,16 @@ fn only_a_required_constraint_that_selects_the_pods_spreads_them() {
 fn anti_affinity_across_zones_spreads_the_pods() {
     let manifests = render(&values_for_each_component(|component| {
         let selector = json!({"matchLabels": {"app.kubernetes.io/component": component}});
-        let terms = json!([{"topologyKey": ZONE, "labelSelector": selector}]);
+        let terms = json!([{"topologyKey": ZONE_LABEL, "labelSelector": selector}]);
         json!({"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}})
     }));
-    assert_report(&manifests, &["--zone"], 0, &[&format!("{SURVIVES}\n")]);
+    assert_report(&manifests, &["--zone"], 0, &[&format!("{RESUME_VERDICT}\n")]);
     assert_report(&(manifests + &nodes("aabb")), &["--zone"], 1, &["too few zones"]);
 }
 
 #[test]
 fn a_node_selector_confines_the_pods_to_its_zone() {
-    let manifests = render(&json!({"broker": {"nodeSelector": {ZONE: "zone-a"}}}));
+    let manifests = render(&json!({"broker": {"nodeSelector": {ZONE_LABEL: "zone-a"}}}));
     assert_report(&manifests, &["--zone"], 1, &["The worst case is the failure of zone-a.", "0 of 3 brokers remain"]);
     assert_report(&manifests, &["--without", "zone-a"], 1, &["0 of 3 brokers remain"]);
 }
@@ -103,15 +113,15 @@ fn a_node_selector_confines_the_pods_to_its_zone() {
 #[test]
 fn node_labels_determine_the_zones() {
     let (spread, unspread) = (render(&json!({"zones": 3})), render(&json!({})));
-    assert_report(&(spread.clone() + &nodes("aabbcc")), &["--zone"], 0, &[SURVIVES, "zone-a, zone-b and zone-c"]);
+    assert_report(&(spread.clone() + &nodes("aabbcc")), &["--zone"], 0, &[RESUME_VERDICT, "zone-a, zone-b and zone-c"]);
     assert_report(&(spread.clone() + &nodes("aabbcc")), &["--without", "zone-b"], 0, &["2 of 3 brokers remain"]);
     assert_report(&(spread.clone() + &nodes("aabbcc")), &["--without", "zone-a,zone-b"], 1, &["1 of 3 brokers remain"]);
-    assert_report(&(spread.clone() + &nodes("aabbcc")), &["--without", "zone-a,n5"], 1, &[STOPS]);
-    assert_report(&(spread + &nodes("aabb")), &["--zone"], 1, &[STOPS, "too few zones"]);
-    assert_report(&(unspread.clone() + &nodes("abc")), &["--zone"], 0, &[SURVIVES]);
+    assert_report(&(spread.clone() + &nodes("aabbcc")), &["--without", "zone-a,n5"], 1, &[OUTAGE_VERDICT]);
+    assert_report(&(spread + &nodes("aabb")), &["--zone"], 1, &[OUTAGE_VERDICT, "too few zones"]);
+    assert_report(&(unspread.clone() + &nodes("abc")), &["--zone"], 0, &[RESUME_VERDICT]);
     assert_report(&(unspread.clone() + &nodes("abbc")), &["--zone"], 1, &["the failure of zone-b."]);
     // Without `--zone`, the zone failure is shown, but only a node failure determines the exit code.
-    assert_report(&(unspread + &nodes("abbc")), &[], 0, &[&format!("If any one zone fails: {STOPS}")]);
+    assert_report(&(unspread + &nodes("abbc")), &[], 0, &[&format!("If any one zone fails: {OUTAGE_VERDICT}")]);
 }
 
 #[test]
@@ -123,6 +133,7 @@ fn live_placement_overrides_the_rules() {
             json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"nodeName": node}})
         )
     };
+    // `n2` and `n3` are both in `zone-b`, although the values spread the brokers over three zones.
     let pods: String = ["n0", "n2", "n3"].into_iter().enumerate().map(pod).collect();
     let input = render(&json!({"zones": 3})) + &nodes("aabbcc") + &pods;
     assert_report(&input, &["--zone"], 1, &["the failure of zone-b.", "1 of 3 brokers remain"]);

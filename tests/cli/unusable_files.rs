@@ -9,12 +9,12 @@ const TWO_COREFILES: &str = "kind: ConfigMap\nmetadata: {name: a}\ndata:\n  Core
 
 #[test]
 fn corefile_errors_name_the_file_and_line() {
-    let comments = "#".repeat(1 << 20) + "\n";
+    let oversized_comment = "#".repeat(1 << 20) + "\n";
     for (text, expected, location) in [
         ("{$ZONE}\n.:53 {\n    errors\n}\n", "the Corefile has no server block", "1:1"),
         ("# nothing yet\n", "found nothing", "2:1"),
         ("", "found nothing", "1:1"),
-        (&comments, "exceeds the 1 MiB", "1:1"),
+        (&oversized_comment, "exceeds the 1 MiB", "1:1"),
         (TWO_COREFILES, "the input contains 2 Corefiles", "10:18"),
         ("kind: ConfigMap\ndata:\n  Corefile: |\n    .:53 {\n   }\n", "error[RMQ001]", "5:4"),
         ("kind: ConfigMap\ndata:\n  Corefile: |\n    .:53 {\n        errors }\n    }\n", "error[RMQ031]", "5:16"),

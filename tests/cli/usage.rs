@@ -45,8 +45,8 @@ fn kubectl_connection_flags_are_rejected_with_the_reason() {
 
     For more information, try '--help'.
     ");
-    let before = rmq(["--kubeconfig=x", "version"]).run().failure();
-    assert!(before.contains("`--kubeconfig` is not supported"), "{before}");
+    let stderr = rmq(["--kubeconfig=x", "version"]).run().failure();
+    assert!(stderr.contains("`--kubeconfig` is not supported"), "{stderr}");
 }
 
 #[test]
@@ -104,14 +104,14 @@ fn usage_shows_the_kubectl_plugin_name() {
 
 #[test]
 fn the_version_is_printed_as_text_and_json() {
-    let number = env!("CARGO_PKG_VERSION");
+    let version = env!("CARGO_PKG_VERSION");
     let text = rmq(["version"]).run().success();
-    assert!(text.starts_with(&format!("rmq {number}\nRocketMQ ")) && text.contains("4.9.7"), "{text}");
+    assert!(text.starts_with(&format!("rmq {version}\nRocketMQ ")) && text.contains("4.9.7"), "{text}");
     let json: serde_json::Value = serde_json::from_str(&rmq(["version", "-o", "json"]).run().success()).expect("JSON");
-    assert_eq!(json["rmq"], number);
+    assert_eq!(json["rmq"], version);
     assert!(text.ends_with("\nRuntime: native\n") && json["runtime"] == "native", "{text}{json}");
     assert!(json["rocketmq"].as_array().is_some_and(|versions| !versions.is_empty()), "{json}");
-    assert_eq!(rmq(["--version"]).run().success(), format!("rmq {number}\n"));
+    assert_eq!(rmq(["--version"]).run().success(), format!("rmq {version}\n"));
 }
 
 #[test]

@@ -15,6 +15,7 @@ use rmq::diagnostic::source::Sources;
 use rmq::pipeline;
 use rmq::values::Input;
 
+/// A third-party cluster with one name server and two brokers, which only in-cluster clients can reach.
 const MANIFESTS: &str = include_str!("cluster.yaml");
 
 const CLIENT_LOCATIONS: [Position; 4] =

@@ -143,19 +143,21 @@ fn comparable_results(connectivity: &Connectivity) -> Vec<String> {
     lines
 }
 
-/// Asserts that values and their manifests get the same connectivity result. Returns false if the values do not render.
+/// Asserts that values and their manifests get the same connectivity result.
+/// Returns whether the values render. If they do not, nothing is compared.
 fn check_parity(values: &str) -> bool {
     let Some(manifests) = render(values) else { return false };
-    let (declared, discovered) = (analyze_connectivity(values), analyze_connectivity(&manifests));
-    let (expected, actual) = (comparable_results(&declared), comparable_results(&discovered));
+    let (from_values, from_manifests) = (analyze_connectivity(values), analyze_connectivity(&manifests));
+    let (expected, actual) = (comparable_results(&from_values), comparable_results(&from_manifests));
+    // Manifests omit some node and load balancer addresses. For those, only the port must match.
     let is_placeholder = |line: &&String| line.starts_with("NODE:") || line.starts_with("LOAD-BALANCER:");
-    let name_server_ports: Vec<u32> = (declared.access.endpoints.iter())
+    let name_server_ports: Vec<u32> = (from_values.access.endpoints.iter())
         .filter_map(|endpoint| {
             endpoint.outside.as_ref().filter(|_| endpoint.role == Role::NameServer).map(|outside| outside.port)
         })
         .collect();
     let is_at_any_node = |line: &String| {
-        let mut nodes = declared.access.nodes.iter();
+        let mut nodes = from_values.access.nodes.iter();
         nodes.any(|node| name_server_ports.iter().any(|port| *line == format!("{}:{port}", *node.address)))
     };
     for (expected, actual) in expected.iter().zip(&actual) {
@@ -169,13 +171,13 @@ fn check_parity(values: &str) -> bool {
         let endpoints = addresses(&side.access).into_iter().filter(|address| address.component != "console");
         endpoints.filter_map(|address| Some(address.node?.address)).collect()
     };
-    if has_brokers(&declared) && expected == actual && external(&declared) == external(&discovered) {
+    if has_brokers(&from_values) && expected == actual && external(&from_values) == external(&from_manifests) {
         for position in CLIENT_LOCATIONS {
             let java = |side| code::program(side, code::language("java").unwrap(), position).value;
-            assert_eq!(java(&declared), java(&discovered), "{values}");
+            assert_eq!(java(&from_values), java(&from_manifests), "{values}");
         }
         let lines = |side: &Connectivity| hosts::lines(&side.access, hosts::Os::Linux, hosts::Form::Lines).ok();
-        assert!(lines(&discovered).is_none_or(|text| Some(text) == lines(&declared)), "{values}");
+        assert!(lines(&from_manifests).is_none_or(|text| Some(text) == lines(&from_values)), "{values}");
     }
     true
 }
@@ -192,32 +194,35 @@ fn examples_are_reachable_and_agree_with_their_manifests() {
 }
 
 #[test]
-fn values_and_manifests_agree_for_each_mutation() {
-    for mutation in VALUES_OVERRIDES {
+fn values_and_manifests_agree_for_each_override() {
+    for overlay in VALUES_OVERRIDES {
         let rendered =
-            ["minimal", "by-address"].map(|name| check_parity(&apply_overrides(&read_example(name), &[mutation])));
-        assert!(rendered.contains(&true) || mutation.contains("sourceRanges"), "{mutation} never renders");
+            ["minimal", "by-address"].map(|name| check_parity(&apply_overrides(&read_example(name), &[overlay])));
+        // `sourceRanges` is exempt: it applies only to load balancers, which neither example has.
+        assert!(rendered.contains(&true) || overlay.contains("sourceRanges"), "{overlay} never renders");
     }
 }
 
 #[test]
 fn patches_change_the_verdict_for_values() {
-    for (text, name, expected) in PATCH_CASES {
-        let values = apply_overrides(&read_example(name), &[&values_with_patch(text)]);
-        assert!(check_parity(&values), "{text} does not render");
-        assert_eq!(verdict_summary(&analyze_connectivity(&values)), *expected, "{text}");
+    for (patch, name, expected) in PATCH_CASES {
+        let values = apply_overrides(&read_example(name), &[&values_with_patch(patch)]);
+        assert!(check_parity(&values), "{patch} does not render");
+        assert_eq!(verdict_summary(&analyze_connectivity(&values)), *expected, "{patch}");
     }
-    let moved = PATCH_CASES.iter().find(|(text, ..)| text.contains("31000")).unwrap().0;
-    let answer = analyze_connectivity(&apply_overrides(&read_example("by-address"), &[&values_with_patch(moved)]))
-        .answer(CLIENT_LOCATIONS[3]);
+    let node_port_patch = PATCH_CASES.iter().find(|(patch, ..)| patch.contains("31000")).unwrap().0;
+    let outside = CLIENT_LOCATIONS[3];
+    let answer =
+        analyze_connectivity(&apply_overrides(&read_example("by-address"), &[&values_with_patch(node_port_patch)]))
+            .answer(outside);
     assert_eq!(answer.reach.name_servers, ["192.168.1.176:31000", "192.168.1.177:30002", "192.168.1.178:30003"]);
 }
 
 #[test]
 fn values_and_manifests_agree_for_load_balancers_without_brokers() {
     let no_brokers = values_with_patch("{kind: StatefulSet, name: rocketmq-broker}, merge: {spec: {replicas: 0}}");
-    for mutation in VALUES_OVERRIDES.iter().filter(|mutation| mutation.contains("type: loadBalancer")) {
-        assert!(check_parity(&apply_overrides(&read_example("host-network"), &[mutation, &no_brokers])), "{mutation}");
+    for overlay in VALUES_OVERRIDES.iter().filter(|overlay| overlay.contains("type: loadBalancer")) {
+        assert!(check_parity(&apply_overrides(&read_example("host-network"), &[overlay, &no_brokers])), "{overlay}");
     }
 }
 

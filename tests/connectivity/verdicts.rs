@@ -38,6 +38,7 @@ fn check_verdicts(cases: impl IntoIterator<Item = (String, String, &'static str)
     assert_eq!(mismatches.collect::<Vec<_>>(), [""; 0]);
 }
 
+/// Each case is `(ingress rules, verdicts for clients in the same namespace, in other namespaces and outside)`.
 #[test]
 fn network_policy_ingress_rules_follow_kubernetes_semantics() {
     let cases = [
@@ -101,6 +102,7 @@ fn network_policies_are_additive_and_apply_only_to_selected_pods() {
     check_verdicts(cases.map(|(policies, expected)| (policies.clone(), MANIFESTS.to_owned() + &policies, expected)));
 }
 
+/// Each case is `(old text, new text, verdicts for clients in the same namespace, in other namespaces and outside)`.
 #[test]
 fn in_cluster_services_and_addresses_are_checked() {
     let cases = [
@@ -130,6 +132,8 @@ fn in_cluster_services_and_addresses_are_checked() {
     );
 }
 
+/// The three verdicts are for clients in the same namespace, in other namespaces and outside.
+/// The comments `# namesrv` and `# 0` mark the Services of the name server and of broker 0 in the manifests.
 #[test]
 fn routes_from_outside_are_checked() {
     let exposed = node_port_manifests();

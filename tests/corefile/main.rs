@@ -12,6 +12,7 @@ use std::path::Path;
 use casebook::Case;
 use serde_json::Value;
 
+/// Returns the Corefiles in `cases.txt`, each with the recorded result of the CoreDNS parser.
 fn cases() -> Vec<Case> {
     casebook::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/corefile/cases.txt")).unwrap()
 }

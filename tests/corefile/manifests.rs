@@ -50,12 +50,12 @@ fn every_scalar_style_round_trips() {
         format!("{{\n  \"apiVersion\": \"v1\",\n  \"kind\": \"List\",\n  \"items\": [{{\"kind\": \"ConfigMap\", \"data\": {{\"Corefile\": {json}}}}}]\n}}\n"),
         "apiVersion: v1\nkind: List\nitems:\n- kind: ConfigMap\n  data:\n    Corefile: |\n      a {\n      }\n- kind: Service\n".to_owned(),
     ] {
-        let input = self::extract_corefile(&stream).unwrap();
+        let input = extract_corefile(&stream).unwrap();
         let new = input.corefile.clone() + "# ours: \"quoted\"\n";
         let merged = input.with(&new).unwrap();
-        assert_eq!(self::extract_corefile(&merged).unwrap().corefile, new, "{merged}");
-        let restored = self::extract_corefile(&merged).unwrap().with(&input.corefile).unwrap();
-        assert_eq!(self::extract_corefile(&restored).unwrap().corefile, input.corefile, "{restored}");
+        assert_eq!(extract_corefile(&merged).unwrap().corefile, new, "{merged}");
+        let restored = extract_corefile(&merged).unwrap().with(&input.corefile).unwrap();
+        assert_eq!(extract_corefile(&restored).unwrap().corefile, input.corefile, "{restored}");
         if stream.contains('|') && !stream.contains("|-") {
             assert_eq!(restored, stream, "a block scalar round-trips byte for byte");
         }
@@ -69,22 +69,23 @@ fn every_scalar_style_round_trips() {
 fn server_populated_fields_are_removed() {
     let server_fields = "  creationTimestamp: \"2026-01-02T03:04:05Z\"\n  resourceVersion: \"7\"\n  uid: 0f1e\n";
     let annotations = "  annotations:\n    kubectl.kubernetes.io/last-applied-configuration: '{}'\n";
-    let bare = coredns_config_map(COREFILE_BLOCK_SCALAR) + annotations;
-    let full = coredns_config_map(COREFILE_BLOCK_SCALAR) + annotations + server_fields;
-    let input = self::extract_corefile(&full).unwrap();
-    assert_eq!(input.with(&input.corefile).unwrap(), bare, "whether the Corefile changes or not");
+    let without_server_fields = coredns_config_map(COREFILE_BLOCK_SCALAR) + annotations;
+    let with_server_fields = coredns_config_map(COREFILE_BLOCK_SCALAR) + annotations + server_fields;
+    let input = extract_corefile(&with_server_fields).unwrap();
+    assert_eq!(input.with(&input.corefile).unwrap(), without_server_fields, "whether the Corefile changes or not");
     let merged = input.with(".:53 {\n}\n").unwrap();
-    assert_eq!(merged, self::extract_corefile(&bare).unwrap().with(".:53 {\n}\n").unwrap());
+    assert_eq!(merged, extract_corefile(&without_server_fields).unwrap().with(".:53 {\n}\n").unwrap());
     let json = r#"{"kind":"ConfigMap","metadata":{"uid":"0f1e","name":"a","resourceVersion":"7"},"data":{"Corefile":"a {\n}\n"}}"#;
-    let merged = self::extract_corefile(json).unwrap().with("b").unwrap();
+    let merged = extract_corefile(json).unwrap().with("b").unwrap();
     assert_eq!(merged, r#"{"kind":"ConfigMap","metadata":{"name":"a"},"data":{"Corefile":"b"}}"#);
     let unset = coredns_config_map(COREFILE_BLOCK_SCALAR) + "  creationTimestamp: null\n";
-    assert_eq!(self::extract_corefile(&unset).unwrap().with(COREFILE).unwrap(), unset, "a null timestamp is kept");
+    assert_eq!(extract_corefile(&unset).unwrap().with(COREFILE).unwrap(), unset, "a null timestamp is kept");
 }
 
 #[test]
 fn a_config_map_managed_by_another_tool_gets_a_warning() {
     for (labels, expected) in [
+        // `expected` is a part of the help text. If it is empty, no warning is expected.
         ("{eks.amazonaws.com/component: coredns, k8s-app: kube-dns}", "--distribution eks"),
         ("{addonmanager.kubernetes.io/mode: Reconcile}", "--distribution aks"),
         ("{addonmanager.kubernetes.io/mode: EnsureExists}", ""),
@@ -110,6 +111,7 @@ fn a_document_that_cannot_be_edited_in_place_is_rejected() {
     {
         let stream = coredns_config_map(value);
         let errors = extract_corefile(&stream).unwrap().with("other").unwrap_err();
+        // RMQ032: the input has no editable Corefile.
         assert_eq!(errors.iter().next().unwrap().code.number, 32, "{value}");
     }
 }
@@ -144,6 +146,7 @@ fn a_missing_or_ambiguous_corefile_error_lists_the_objects_found() {
             format!("{other}---\n{}", other.replace("name: other", "name: third")),
             "the input contains 2 Corefiles: ConfigMap kube-system/other; ConfigMap kube-system/third",
         ),
+        // Invalid YAML: any error will do.
         ("apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: |\n    a\n   b\n".to_owned(), ""),
     ] {
         let errors = extract_corefile(&stream).unwrap_err();

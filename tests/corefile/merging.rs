@@ -12,15 +12,17 @@ use crate::cases;
 
 #[test]
 fn every_case_is_merged_reversibly() {
-    let bare = [&cluster_access("one", ""), &cluster_access("other", "")];
-    let named = [&cluster_access("one", "mq.example"), &cluster_access("other", "mq2.example")];
-    let mut count = 0;
+    let without_domain = [&cluster_access("one", ""), &cluster_access("other", "")];
+    let with_domain = [&cluster_access("one", "mq.example"), &cluster_access("other", "mq2.example")];
+    let mut total_merges = 0;
     for case in cases() {
-        let merged = check_merge_properties(bare, &case.text) + check_merge_properties(named, &case.text);
-        assert!(merged > 0 || !case.name.starts_with("stock-"), "{}", case.name);
-        count += merged;
+        let successful_merges =
+            check_merge_properties(without_domain, &case.text) + check_merge_properties(with_domain, &case.text);
+        // Other cases may be rejected, but the stock Corefile of a Kubernetes distribution must be accepted.
+        assert!(successful_merges > 0 || !case.name.starts_with("stock-"), "{}", case.name);
+        total_merges += successful_merges;
     }
-    assert!(count > 140, "{count}");
+    assert!(total_merges > 140, "{total_merges}");
 }
 
 /// Picks a recorded Corefile and mutates it: removes, duplicates, inserts or trims lines, and varies line endings.
@@ -91,6 +93,8 @@ pub(crate) fn server_block(body: &str) -> String {
     format!(".:53 {{\n    kubernetes cluster.local\n{body}}}\n")
 }
 
+/// Each case is `(server block body, code number, text at the error location)`. The codes are 31 `corefile-syntax`, 34
+/// `corefile-unseen` (needs another file), 35 `name-taken`, 36 `broken-markers` and 37 `hosts-unfit`.
 #[test]
 fn an_unsafe_merge_is_rejected_with_its_location() {
     for (body, code, location) in [
@@ -129,6 +133,8 @@ fn an_unsafe_merge_is_rejected_with_its_location() {
     }
 }
 
+/// Each case is `(input, code number, text at the error location)`, where `None` means the whole input.
+/// The codes are 31 `corefile-syntax` and 32 `no-corefile`.
 #[test]
 fn text_that_is_not_a_corefile_is_quoted_in_the_error() {
     for (text, code, location) in [
@@ -146,6 +152,8 @@ fn text_that_is_not_a_corefile_is_quoted_in_the_error() {
     }
 }
 
+/// Each case is `(Corefile, strategy, code number, text at the error location)`. The codes are 32 `no-corefile`, 33
+/// `server-block-unclear`, 34 `corefile-unseen` (needs a variable) and 38 `strategy-unfit`.
 #[test]
 fn an_ambiguous_server_block_is_rejected() {
     let two_ports =
@@ -176,6 +184,7 @@ fn an_ambiguous_server_block_is_rejected() {
 
 #[test]
 fn a_corefile_too_large_for_a_config_map_is_rejected() {
+    // 1.4 MiB, above the ConfigMap limit of 1 MiB. The code is 23, `config-too-large`.
     let large = server_block(&"    errors\n".repeat(1 << 17));
     assert_eq!(merge_error(&large, Strategy::Hosts), Some((23, ".".to_owned())));
 }
@@ -252,9 +261,12 @@ fn the_managed_block_of_another_cluster_is_not_touched() {
     let merged = merge_block(&first, &server_block(""), Strategy::Zone).unwrap();
     let report = run_merge(&second, &merged, MergeAction::Put(Strategy::Hosts));
     let error = first_error(&report).unwrap();
+    // RMQ038 (`strategy-unfit`): the second cluster's names are inside the zone that the first cluster's block serves.
     assert!(error.code.number == 38 && error.message.contains("mq/one"), "{error:?}");
 }
 
+/// The merge succeeds, but reports these code numbers: 34 `corefile-unseen` (needs another file), 35 `name-taken`, 36
+/// `broken-markers` and 39 `corefile-behaviour`.
 #[test]
 fn caveats_are_reported() {
     for (body, codes) in [

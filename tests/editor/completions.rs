@@ -8,13 +8,13 @@ fn complete_at_cursor(text_with_cursor: &str) -> (Vec<String>, String) {
     let text = text_with_cursor.replace('▮', "");
     let Some(completion) = editor::complete(&text, offset) else { return (Vec::new(), text) };
     let first = completion.items.first().expect("an item").insert.clone();
-    let after = format!("{}{first}{}", &text[..completion.range.start], &text[completion.range.end..]);
-    (completion.items.into_iter().map(|item| item.label).collect(), after)
+    let completed_text = format!("{}{first}{}", &text[..completion.range.start], &text[completion.range.end..]);
+    (completion.items.into_iter().map(|item| item.label).collect(), completed_text)
 }
 
 #[test]
 fn keys_are_offered_where_they_are_valid() {
-    for (text_with_cursor, offered, after) in [
+    for (text_with_cursor, first_label, completed_text) in [
         ("ver▮", "version", "version: "),
         ("# 中文\nbro▮", "broker", "# 中文\nbroker:\n  "),
         ("broker:\n  rep▮", "replicas", "broker:\n  replicas: "),
@@ -51,8 +51,8 @@ fn keys_are_offered_where_they_are_valid() {
         ),
     ] {
         let (labels, text) = complete_at_cursor(text_with_cursor);
-        assert_eq!(labels.first().map(String::as_str), Some(offered), "{text_with_cursor}");
-        assert_eq!(text, after);
+        assert_eq!(labels.first().map(String::as_str), Some(first_label), "{text_with_cursor}");
+        assert_eq!(text, completed_text);
     }
 }
 
@@ -72,13 +72,13 @@ fn values_are_offered_after_their_keys() {
         );
         assert!(text.contains(": "), "{text}");
     }
-    for (text_with_cursor, after) in [
+    for (text_with_cursor, completed_text) in [
         ("mode: dl▮xyz # 模式\n", "mode: dledger # 模式\n"),
         ("version: \"4.9.7▮\"\n", "version: \"4.9.7\"\n"),
         ("version: '5.5▮", "version: '5.5.0"),
         ("console: # 中\n  enabled:▮\r\n", "console: # 中\n  enabled: true\r\n"),
     ] {
-        assert_eq!(complete_at_cursor(text_with_cursor).1, after, "{text_with_cursor}");
+        assert_eq!(complete_at_cursor(text_with_cursor).1, completed_text, "{text_with_cursor}");
     }
     assert!(complete_at_cursor("version: ▮").0.contains(&"4.9.7".to_owned()));
 }
@@ -91,16 +91,19 @@ fn existing_and_unsupported_keys_are_not_offered() {
     );
     assert!(!offered("broker:\n  config:\n    ▮").contains(&"brokerIP1".to_owned()), "a derived key");
     // RocketMQ 5.1.4 has this config key, and 4.9.7 does not.
-    let key = || vec!["enableSingleTopicRegister".to_owned()];
+    let only_new_key = || vec!["enableSingleTopicRegister".to_owned()];
     let config = "broker:\n  config:\n    enableSingleTopicRe▮";
     assert_eq!(offered(&format!("version: 4.9.7\n{config}")), Vec::<String>::new());
-    assert_eq!(offered(&format!("version: '5.1.4' # 版本\n{config}")), key());
-    assert_eq!(offered(&format!("image:\n  version: 4.9.7\nversion: 5.1.4\n{config}")), key());
-    let wrapped = |version: &str| {
+    assert_eq!(offered(&format!("version: '5.1.4' # 版本\n{config}")), only_new_key());
+    assert_eq!(offered(&format!("image:\n  version: 4.9.7\nversion: 5.1.4\n{config}")), only_new_key());
+    let offered_in_cluster_document = |version: &str| {
         let broker = "broker:\n        config:\n            enableSingleTopicRe▮";
         offered(&format!("kind: RocketMQCluster\nspec:\n    version: {version}\n    {broker}"))
     };
-    assert_eq!((wrapped("4.9.7"), wrapped("5.1.4")), (Vec::new(), key()));
+    assert_eq!(
+        (offered_in_cluster_document("4.9.7"), offered_in_cluster_document("5.1.4")),
+        (Vec::new(), only_new_key())
+    );
     assert!(offered("# bro▮").is_empty());
     assert!(offered("kind: RocketMQCluster\nmetadata:\n  na▮").is_empty());
 }

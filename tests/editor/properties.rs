@@ -53,11 +53,11 @@ proptest! {
     /// A value set through `editor::edit` is read back, comments are kept, and at most one existing line changes.
     #[test]
     fn an_edit_reads_back_and_touches_no_other_line(
-        example in 0..7_usize,
+        example_index in 0..7_usize,
         at in prop::sample::select(vec!["broker.replicas", "broker.config.flushDiskType", "console.enabled", "nodes.0.name", "timezone", "image.registry", "broker.jvm.heap"]),
         input in "[a-z0-9:#'\"\\[{ -]{0,12}",
     ) {
-        let text = &example_texts()[example];
+        let text = &example_texts()[example_index];
         let Ok(edits) = editor::edit(text, &parse_path(at), Some(Node::generated(input.as_str()))) else {
             // No generated path indexes into a missing list, so the edit must succeed.
             prop_assert!(false, "{at} of {text}");
@@ -66,12 +66,12 @@ proptest! {
         let after = rmq::yaml::edit::apply(text, &edits);
         let explicit = editor::explicit_values(&after).expect("a readable text");
         // In a numeric or boolean field, the edit converts a matching string to the field's type.
-        let read = match at {
+        let coerced = match at {
             "broker.replicas" => parse_int(&input).map(Value::from),
             "console.enabled" => parse_bool(&input).map(Value::from),
             _ => None,
         };
-        prop_assert_eq!(explicit.at(&parse_path(at)).map(|node| &node.value), Some(&read.unwrap_or_else(|| input.as_str().into())));
+        prop_assert_eq!(explicit.at(&parse_path(at)).map(|node| &node.value), Some(&coerced.unwrap_or_else(|| input.as_str().into())));
         let comments = |text: &str| text.lines().filter(|line| line.starts_with('#')).map(str::to_owned).collect::<Vec<_>>();
         prop_assert_eq!(comments(&after), comments(text));
         let lost = text.lines().filter(|line| !after.lines().any(|kept| kept == *line)).count();

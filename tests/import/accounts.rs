@@ -28,6 +28,7 @@ fn check_imported_rules(importer: &Importer, rows: &[(&str, &str, &str)]) {
     }
 }
 
+/// Each row is `(account fields, imported rules, expected warning)`.
 #[test]
 fn expressible_permissions_are_kept_without_a_warning() {
     let rows = [
@@ -41,6 +42,7 @@ fn expressible_permissions_are_kept_without_a_warning() {
     check_imported_rules(&Importer::new("exact"), &rows);
 }
 
+/// Each row is `(account fields, imported rules, part of the warning)`. `0:3` is line 3 of the input file, named `0`.
 #[test]
 fn inexpressible_permissions_are_narrowed_with_a_warning() {
     let rows = [
@@ -77,6 +79,7 @@ fn a_narrowed_default_permission_still_covers_imported_topics() {
     );
 }
 
+/// Each of 500 accounts may consume 499 of 500 topics. One rule per account and topic would give 249,500 rules.
 #[test]
 fn generated_acl_rule_count_is_not_quadratic() {
     let importer = Importer::new("bounded");
@@ -121,6 +124,7 @@ fn a_duplicated_account_gets_the_intersection_of_its_permissions() {
 #[test]
 fn number_like_credentials_are_imported_verbatim() {
     let importer = Importer::new("text");
+    // Unquoted, YAML parsers change the spelling of the `converted` texts, so those get a warning.
     let converted = ["01234567", "08765432", "1234_5678", "1234567e8", "0x1234abcd", "1.50", "2024-01-31", "off"];
     let unchanged = ["12345678", "123456789012345678901234567890", "1.2.3.4", "12e45abc", "true"];
     for text in converted.iter().chain(&unchanged) {

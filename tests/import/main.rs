@@ -195,7 +195,9 @@ fn ten_thousand_topics_are_imported_quickly() {
     importer.write("many.json", text + "}}");
     let start = Instant::now();
     let (values, stderr) = importer.run_ok("import many.json");
+    // The `topics:` line, and two lines for each topic.
     assert_eq!(values.lines().filter(|line| !line.starts_with('#')).count(), 20_001);
+    // The warning about `order: true` names only five of the topics.
     assert!(stderr.contains("and 9995 more") && stderr.len() < 1000, "{stderr}");
     assert!(values.contains("\n#   `topic-9999` (order: true)\n"), "a comment names what the warning omits");
     assert!(start.elapsed().as_secs() < 30, "{:?}", start.elapsed());

@@ -15,7 +15,7 @@ fn warnings_match(warnings: &str, expected: &str) -> bool {
 fn each_topic_field_is_kept_or_reported() {
     let importer = Importer::new("topic-fields");
     let defaults = r#""topicName":"t","order":false,"topicSysFlag":0,"attributes":{"queue.type":"SimpleCQ"}"#;
-    for (fields, expected, warning) in [
+    for (fields, extra_lines, warning) in [
         (defaults, "", ""),
         (r#""perm":6.0,"topicSysFlag":0.0,"readQueueNums":"4""#, "", ""),
         ("// a comment\n\"future\":1", "", "`t` (future, 0:2)"),
@@ -38,7 +38,7 @@ fn each_topic_field_is_kept_or_reported() {
     ] {
         let (values, warnings) =
             importer.import(&[&topic_table_json(&format!(r#""t":{{"writeQueueNums":4,{fields}}}"#))]);
-        assert_eq!(values, format!("topics:\n- name: t\n  queues: 4\n{expected}"), "{fields}");
+        assert_eq!(values, format!("topics:\n- name: t\n  queues: 4\n{extra_lines}"), "{fields}");
         assert!(warnings_match(&warnings, warning), "{fields}: {warnings}");
     }
 }
@@ -69,6 +69,7 @@ fn a_skipped_topic_is_reported() {
 #[test]
 fn only_real_system_topics_are_skipped() {
     let importer = Importer::new("system");
+    // A row is `(topic name, permission bits, number of queues)`. The cluster is `prod`, and its broker is `b-a`.
     let table = |rows: &[(&str, u8, u8)]| {
         let row =
             |(name, perm, queues): &(&str, u8, u8)| format!(r#""{name}":{{"perm":{perm},"writeQueueNums":{queues}}}"#);
@@ -125,7 +126,7 @@ fn fastjson_keys_and_numeric_names_are_read() {
 #[test]
 fn each_group_field_is_kept_or_reported() {
     let importer = Importer::new("group-fields");
-    for (fields, rest, is_kept, warning) in [
+    for (fields, top_level_fields, is_kept, warning) in [
         (
             r#""retryQueueNums":1,"groupRetryPolicy":{"type":"CUSTOMIZED"}"#,
             r#""forbiddenTable":{"g":{"t":0}}"#,
@@ -149,14 +150,16 @@ fn each_group_field_is_kept_or_reported() {
         ("", r#""forbiddenTable":{"g":{"t":4}}"#, false, "`g` (forbiddenTable: t)"),
     ] {
         let groups = format!(r#""CID_RMQ_SYS_TRANS":{{}},"CID_SYS_RMQ_mine":{{}},"g":{{{fields}}}"#);
-        let (values, warnings) = importer.import(&[&format!(r#"{{"subscriptionGroupTable":{{{groups}}},{rest}}}"#)]);
+        let (values, warnings) =
+            importer.import(&[&format!(r#"{{"subscriptionGroupTable":{{{groups}}},{top_level_fields}}}"#)]);
         assert_eq!(values, format!("groups:\n- name: CID_SYS_RMQ_mine\n{}", if is_kept { "- name: g\n" } else { "" }));
-        assert!(warnings_match(&warnings, warning), "{fields} {rest}: {warnings}");
+        assert!(warnings_match(&warnings, warning), "{fields} {top_level_fields}: {warnings}");
     }
 }
 
 #[test]
 fn a_topic_name_cannot_inject_yaml_through_a_comment() {
+    // With more than 50 invalid names, the list moves from the warning into a comment in the values.
     let entries: Vec<String> = (0..60).map(|number| format!(r#""{number}\nmode: x\u2028mode: y":{{}}"#)).collect();
     let (values, _) = Importer::new("comment").import(&[&topic_table_json(&entries.join(","))]);
     assert_eq!(values.lines().count(), 61);

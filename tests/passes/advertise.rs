@@ -2,7 +2,8 @@
 
 use crate::run::{Case, Expected, check_pass, run_pass};
 
-/// Returns a broker StatefulSet with its headless Service and its ConfigMap.
+/// Returns a broker StatefulSet with its Service and its ConfigMap. The broker reads the ConfigMap key `conf_file`.
+/// The other texts are YAML lines to insert, each starting with a newline.
 fn broker_manifests(
     namespace_field: &str,
     replicas: u32,
@@ -55,7 +56,7 @@ const MQ_NAMESPACE: &str = "\n  namespace: mq";
 
 #[test]
 fn a_stateful_set_pod_with_its_own_config_advertises_its_dns_name() {
-    let both = |host: [&'static str; 2]| Expected::Changed { added: host.to_vec(), removed: vec![] };
+    let adds_lines = |lines: [&'static str; 2]| Expected::Changed { added: lines.to_vec(), removed: vec![] };
     let per_pod = "\n  b-0.conf: |\n    brokerName=a\n    brokerIP1=x\n  b-1.conf: |\n    # 第二\n    brokerName=a\n    brokerIP2=y";
     check_pass(
         "advertise",
@@ -63,17 +64,17 @@ fn a_stateful_set_pod_with_its_own_config_advertises_its_dns_name() {
             Case {
                 name: "one Pod",
                 stream: broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS),
-                expected: both(["brokerIP1=b-0.headless.mq.svc", "brokerIP2=b-0.headless.mq.svc"]),
+                expected: adds_lines(["brokerIP1=b-0.headless.mq.svc", "brokerIP2=b-0.headless.mq.svc"]),
             },
             Case {
                 name: "the release namespace",
                 stream: broker_manifests("", 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS),
-                expected: both(["brokerIP1=b-0.headless.prod.svc", "brokerIP2=b-0.headless.prod.svc"]),
+                expected: adds_lines(["brokerIP1=b-0.headless.prod.svc", "brokerIP2=b-0.headless.prod.svc"]),
             },
             Case {
                 name: "a file for each Pod, and only what is missing",
                 stream: broker_manifests(MQ_NAMESPACE, 2, "$(POD).conf", per_pod, HEADLESS_SERVICE_FIELDS),
-                expected: both(["brokerIP2=b-0.headless.mq.svc", "brokerIP1=b-1.headless.mq.svc"]),
+                expected: adds_lines(["brokerIP2=b-0.headless.mq.svc", "brokerIP1=b-1.headless.mq.svc"]),
             },
         ],
     );
@@ -117,7 +118,7 @@ fn a_configured_address_is_unchanged() {
 fn the_pass_is_skipped_if_the_dns_name_may_be_unreachable() {
     let outside = broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS)
         + "---\napiVersion: v1\nkind: Service\nmetadata: {name: outside, namespace: mq}\nspec: {type: NodePort, selector: {app: b}, ports: [{port: 10911}]}\n";
-    let with = |line: &str| {
+    let with_pod_field = |line: &str| {
         broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS)
             .replace("      containers:", &format!("      {line}\n      containers:"))
     };
@@ -154,12 +155,12 @@ fn the_pass_is_skipped_if_the_dns_name_may_be_unreachable() {
             },
             Case {
                 name: "host network",
-                stream: with("hostNetwork: true"),
+                stream: with_pod_field("hostNetwork: true"),
                 expected: Expected::Skipped("the Pods use the host network"),
             },
             Case {
                 name: "another DNS",
-                stream: with("dnsPolicy: Default"),
+                stream: with_pod_field("dnsPolicy: Default"),
                 expected: Expected::Skipped("the Pods do not use the default cluster DNS settings"),
             },
             Case {
@@ -182,13 +183,13 @@ fn the_report_names_the_service_of_the_pod() {
         )
     };
     let files = "\n  b-0.conf: |\n    brokerName=a\n  b-1.conf: |\n    brokerName=a";
-    let each = broker_manifests(MQ_NAMESPACE, 2, "$(POD).conf", files, HEADLESS_SERVICE_FIELDS)
+    let stream = broker_manifests(MQ_NAMESPACE, 2, "$(POD).conf", files, HEADLESS_SERVICE_FIELDS)
         + &pod_service(0)
         + &pod_service(1);
     let expected =
         "`b-1.conf` is left without brokerIP1 and brokerIP2: external clients connect through Service mq/b-1";
     check_pass(
         "advertise",
-        vec![Case { name: "one external Service per Pod", stream: each, expected: Expected::Skipped(expected) }],
+        vec![Case { name: "one external Service per Pod", stream, expected: Expected::Skipped(expected) }],
     );
 }

@@ -88,11 +88,8 @@ fn unmounted_keys_do_not_affect_the_checksum() {
         (first.replace(sub_path.0, "mountPath: /etc/mq, subPathExpr: $(X)}"), true),
     ] {
         let before = written_checksum(&stream);
-        assert_eq!(
-            written_checksum(&stream.replace("other.txt: b", "other.txt: secret")) != before,
-            mounts_all_keys,
-            "{stream}"
-        );
+        let covers_other_key = written_checksum(&stream.replace("other.txt: b", "other.txt: secret")) != before;
+        assert_eq!(covers_other_key, mounts_all_keys, "{stream}");
         assert_ne!(written_checksum(&stream.replace("brokerId=0", "brokerId=1")), before, "{stream}");
     }
     let unused = first.replace("{name: config, mountPath: /etc/mq}, ", "");
@@ -132,10 +129,10 @@ fn an_existing_checksum_or_reloader_suffices_unless_a_pass_changes_the_file() {
             },
         ],
     );
-    let dirty = broker_manifests("isolateLogs=true", chart_checksum);
+    let with_unknown_key = broker_manifests("isolateLogs=true", chart_checksum);
     let names = ["config-keys", "checksum"].map(str::to_owned).to_vec();
     let run_both_passes = |text: &str| run(text, &Config { passes: names.clone(), ..Config::default() }).text;
-    let once = run_both_passes(&dirty);
+    let once = run_both_passes(&with_unknown_key);
     assert!(once.contains("mounted-config-checksum") && !once.contains("isolateLogs"), "{once}");
     assert_eq!(run_both_passes(&once), once);
 }
@@ -144,16 +141,22 @@ fn an_existing_checksum_or_reloader_suffices_unless_a_pass_changes_the_file() {
 fn the_checksum_covers_the_edited_file_in_any_document_order() {
     let names = ["config-keys", "checksum"].map(str::to_owned).to_vec();
     let run_both_passes = |text: &str| run(text, &Config { passes: names.clone(), ..Config::default() }).text;
-    let (set, map) = broker_manifests("isolateLogs=true", "")
+    let (stateful_set, config_map) = broker_manifests("isolateLogs=true", "")
         .split_once("---\n")
         .map(|(a, b)| (a.to_owned(), b.to_owned()))
         .unwrap();
-    let (before, after) = (run_both_passes(&format!("{map}---\n{set}")), run_both_passes(&format!("{set}---\n{map}")));
+    let (config_map_first, config_map_last) = (
+        run_both_passes(&format!("{config_map}---\n{stateful_set}")),
+        run_both_passes(&format!("{stateful_set}---\n{config_map}")),
+    );
     let checksum_line =
         |text: &str| text.lines().find(|line| line.contains("mounted-config")).map(str::to_owned).unwrap();
-    assert_eq!(checksum_line(&before), checksum_line(&after));
+    assert_eq!(checksum_line(&config_map_first), checksum_line(&config_map_last));
     assert_eq!(
-        checksum_line(&before).trim(),
-        format!("rmq.dev/mounted-config-checksum: {}", written_checksum(&before.replace(&checksum_line(&before), "")))
+        checksum_line(&config_map_first).trim(),
+        format!(
+            "rmq.dev/mounted-config-checksum: {}",
+            written_checksum(&config_map_first.replace(&checksum_line(&config_map_first), ""))
+        )
     );
 }

@@ -96,7 +96,7 @@ fn unknown_keys_are_removed_and_misparsed_values_are_corrected() {
 }
 
 #[test]
-fn values_with_side_effects_are_unchanged() {
+fn config_values_whose_correction_has_side_effects_are_unchanged() {
     let valid = "# brokerName\nbrokerName=a\n\nlistenPort = 10911\ndeleteWhen:04\nfileReservedTime=72";
     let cases = [
         ("a valid file", IMAGE_V4, valid, Expected::Unchanged),

@@ -35,7 +35,7 @@ fn pdb_manifest(name: &str, selector: &str) -> String {
 
 #[test]
 fn a_pdb_is_added_after_a_workload_without_one() {
-    let new = &[
+    let pdb_lines = &[
         "---",
         "# Source: mq/templates/ns.yaml",
         "apiVersion: policy/v1",
@@ -58,18 +58,18 @@ fn a_pdb_is_added_after_a_workload_without_one() {
             Case {
                 name: "none",
                 stream: namesrv_manifest("ns", 3, metadata, "{app: ns}"),
-                expected: Expected::Changed { added: new.to_vec(), removed: vec![] },
+                expected: Expected::Changed { added: pdb_lines.to_vec(), removed: vec![] },
             },
             Case {
                 name: "a PDB for other Pods",
                 stream: pdb_manifest("other", "{matchLabels: {app: db}}")
                     + &namesrv_manifest("ns", 3, metadata, "{app: ns}"),
-                expected: Expected::Changed { added: new.to_vec(), removed: vec![] },
+                expected: Expected::Changed { added: pdb_lines.to_vec(), removed: vec![] },
             },
             Case {
                 name: "a PDB without a selector selects nothing",
                 stream: pdb_manifest("other", "null") + &namesrv_manifest("ns", 3, metadata, "{app: ns}"),
-                expected: Expected::Changed { added: new.to_vec(), removed: vec![] },
+                expected: Expected::Changed { added: pdb_lines.to_vec(), removed: vec![] },
             },
         ],
     );

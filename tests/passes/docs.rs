@@ -41,6 +41,7 @@ fn every_hardening_pass_has_a_section_with_a_correct_example() {
             let before = last_yaml_example(&format!("{above}{section}"));
             let output = run_pass(name, &before);
             assert_ne!(output.text, before, "{path}: {name}\n{}", output.report);
+            // The output plus the removed lines must equal the input plus the added lines.
             assert_eq!(with_diff_lines(&output.text, diff, '-'), with_diff_lines(&before, diff, '+'), "{path}: {name}");
             assert_matches_schema(name, &output.text);
         }

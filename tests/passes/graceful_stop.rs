@@ -2,6 +2,8 @@
 
 use crate::run::{Case, Expected, check_pass, run_pass};
 
+/// Returns a broker StatefulSet with extra YAML lines in its container and in its Pod spec.
+/// The store is on a PVC, unless `container_fields` has its own `volumeMounts`.
 fn broker_manifest(image: &str, container_fields: &str, pod_fields: &str) -> String {
     let store = "\n        volumeMounts: [{name: store, mountPath: /home/rocketmq/store}]";
     let mounts = if container_fields.contains("volumeMounts") { "" } else { store };
@@ -42,9 +44,9 @@ fn expect_changed(added: &[&'static str], removed: &[&'static str]) -> Expected 
 
 #[test]
 fn start_scripts_are_replaced_by_exec_java() {
-    let quoted = "- \"exec java -server -XX:+UseG1GC ${JAVA_OPT} ${JAVA_OPT_EXT} -cp \\\"${ROCKETMQ_HOME}/conf:${ROCKETMQ_HOME}/lib/*\\\" org.apache.rocketmq.broker.BrokerStartup -c /etc/mq/broker.conf\"";
-    let new_lines = &["command:", "- sh", "- \"-c\"", quoted, ADDED_GRACE_PERIOD];
-    let line = "command: [sh, -c, \"cd ../bin && exec java -server -XX:+UseG1GC ${JAVA_OPT} ${JAVA_OPT_EXT} -cp \\\"${ROCKETMQ_HOME}/conf:${ROCKETMQ_HOME}/lib/*\\\" org.apache.rocketmq.broker.BrokerStartup -c '/etc/mq/broker.conf' >> /x.log 2>&1\"]";
+    let exec_java_item = "- \"exec java -server -XX:+UseG1GC ${JAVA_OPT} ${JAVA_OPT_EXT} -cp \\\"${ROCKETMQ_HOME}/conf:${ROCKETMQ_HOME}/lib/*\\\" org.apache.rocketmq.broker.BrokerStartup -c /etc/mq/broker.conf\"";
+    let new_lines = &["command:", "- sh", "- \"-c\"", exec_java_item, ADDED_GRACE_PERIOD];
+    let rewritten_shell_command = "command: [sh, -c, \"cd ../bin && exec java -server -XX:+UseG1GC ${JAVA_OPT} ${JAVA_OPT_EXT} -cp \\\"${ROCKETMQ_HOME}/conf:${ROCKETMQ_HOME}/lib/*\\\" org.apache.rocketmq.broker.BrokerStartup -c '/etc/mq/broker.conf' >> /x.log 2>&1\"]";
     check_pass(
         "graceful-stop",
         vec![
@@ -77,7 +79,7 @@ fn start_scripts_are_replaced_by_exec_java() {
                     LONG_GRACE_PERIOD,
                 ),
                 expected: expect_changed(
-                    &[line],
+                    &[rewritten_shell_command],
                     &["command: [sh, -c, \"cd ../bin && sh mqbroker -c '/etc/mq/broker.conf' >> /x.log 2>&1\"]"],
                 ),
             },

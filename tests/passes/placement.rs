@@ -92,8 +92,8 @@ fn anti_affinity_yaml(topology_key: &str, selector: &str, extra_fields: &str) ->
 
 #[test]
 fn replicas_of_a_group_and_name_servers_get_anti_affinity() {
-    let (new, mut group) = (&ANTI_AFFINITY, ANTI_AFFINITY);
-    group[5] = "app: b";
+    let (namesrv_lines, mut broker_lines) = (&ANTI_AFFINITY, ANTI_AFFINITY);
+    broker_lines[5] = "app: b";
     let added_term = &["- labelSelector:", "matchLabels:", "app: b", "topologyKey: kubernetes.io/hostname"];
     check_pass(
         "placement",
@@ -101,12 +101,12 @@ fn replicas_of_a_group_and_name_servers_get_anti_affinity() {
             Case {
                 name: "name servers",
                 stream: namesrv_manifest("StatefulSet", 2, ""),
-                expected: Expected::Changed { added: new.to_vec(), removed: vec![] },
+                expected: Expected::Changed { added: namesrv_lines.to_vec(), removed: vec![] },
             },
             Case {
                 name: "a group by its brokerName",
                 stream: broker_manifests("b", 2, "{app: b}", GROUP_CONF, ""),
-                expected: Expected::Changed { added: group.to_vec(), removed: vec![] },
+                expected: Expected::Changed { added: broker_lines.to_vec(), removed: vec![] },
             },
             Case {
                 name: "a rule about other Pods stays",
@@ -140,14 +140,14 @@ fn replicas_of_a_group_and_name_servers_get_anti_affinity() {
 
 #[test]
 fn a_deployment_also_gets_a_strategy_without_surge() {
-    let new = ANTI_AFFINITY;
+    let anti_affinity = ANTI_AFFINITY;
     let strategy = ["strategy:", "rollingUpdate:", "maxSurge: 0", "maxUnavailable: 1"];
     check_pass(
         "placement",
         vec![Case {
             name: "no strategy",
             stream: namesrv_manifest("Deployment", 3, ""),
-            expected: Expected::Changed { added: [&new[..], &strategy].concat(), removed: vec![] },
+            expected: Expected::Changed { added: [&anti_affinity[..], &strategy].concat(), removed: vec![] },
         }],
     );
 }
@@ -166,7 +166,7 @@ fn equivalent_existing_anti_affinity_is_left_unchanged() {
 
 #[test]
 fn workloads_that_are_not_known_to_be_a_group_are_skipped() {
-    let two = |labels: [&str; 2], names: [&str; 2]| {
+    let two_workloads = |labels: [&str; 2], names: [&str; 2]| {
         let conf = |name: &str| GROUP_CONF.replace("=g", &format!("={name}"));
         broker_manifests("a", 1, labels[0], &conf(names[0]), "")
             + &broker_manifests("b", 1, labels[1], &conf(names[1]), "")
@@ -193,7 +193,7 @@ fn workloads_that_are_not_known_to_be_a_group_are_skipped() {
             },
             Case {
                 name: "a selector that counts another group",
-                stream: two(["{app: x}", "{app: x}"], ["g", "h"]).replace("replicas: 1", "replicas: 2"),
+                stream: two_workloads(["{app: x}", "{app: x}"], ["g", "h"]).replace("replicas: 1", "replicas: 2"),
                 expected: Expected::Skipped(
                     "its selector also matches Pods of StatefulSet mq/b, which are outside its group",
                 ),
@@ -216,6 +216,7 @@ fn a_group_in_several_stateful_sets_gets_anti_affinity_to_all_of_them() {
     let stream =
         broker_manifests("a", 1, "{app: a}", GROUP_CONF, "") + &broker_manifests("b", 1, "{app: b}", GROUP_CONF, "");
     let output = run_pass("placement", &stream).text;
+    // Each of the two StatefulSets gets one term per distinct selector.
     assert_eq!(output.matches("topologyKey").count(), 4, "{output}");
     let shared =
         broker_manifests("a", 1, "{app: x}", GROUP_CONF, "") + &broker_manifests("b", 1, "{app: x}", GROUP_CONF, "");
@@ -241,6 +242,7 @@ fn a_group_in_many_workloads_gets_one_term_on_a_shared_label() {
         let conf = format!("{GROUP_CONF}\nbrokerId={number}");
         broker_manifests(&format!("b{number}"), 1, &labels.replace('#', &number.to_string()), &conf, "")
     };
+    // 21 workloads are too many for one anti-affinity term per workload. `#` stands for the replica number.
     let all = |labels: &str| (0..21).map(|number| replica(number, labels)).collect::<String>();
     let shared = run_pass("placement", &all("{part: broker, set: b#}"));
     assert_eq!(shared.text.matches("topologyKey").count(), 21, "{}", shared.report);
@@ -257,9 +259,9 @@ fn a_group_in_many_workloads_gets_one_term_on_a_shared_label() {
 
 #[test]
 fn pods_that_must_share_a_node_get_no_anti_affinity() {
-    let with = |spec: &str| broker_manifests("b", 2, "{app: b}", GROUP_CONF, &format!("\n      {spec}"));
+    let with_pod_field = |spec: &str| broker_manifests("b", 2, "{app: b}", GROUP_CONF, &format!("\n      {spec}"));
     let affinity = |kind: &str, rule: &str| {
-        with(&format!("affinity: {{{kind}: {{requiredDuringSchedulingIgnoredDuringExecution: {rule}}}}}"))
+        with_pod_field(&format!("affinity: {{{kind}: {{requiredDuringSchedulingIgnoredDuringExecution: {rule}}}}}"))
     };
     let nodes = |list: &str, key: &str, names: &str| {
         affinity(
@@ -277,14 +279,14 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
     let replica =
         |name: &str| broker_manifests(name, 1, &format!("{{app: {name}}}"), GROUP_CONF, "\n      nodeName: n1");
     let unpinned = broker_manifests("b", 2, "{app: b}", GROUP_CONF, "");
-    let shared = unpinned.replace(
+    let with_shared_pvc = unpinned.replace(
         "      volumes:\n",
         "      volumes:\n      - {name: logs, persistentVolumeClaim: {claimName: logs}}\n",
     );
     let pinned = "pinned to node `n1`";
     let skipped = [
-        ("nodeSelector", with("nodeSelector: {kubernetes.io/hostname: n1}"), pinned),
-        ("nodeName", with("nodeName: n1"), pinned),
+        ("nodeSelector", with_pod_field("nodeSelector: {kubernetes.io/hostname: n1}"), pinned),
+        ("nodeName", with_pod_field("nodeName: n1"), pinned),
         ("node affinity", nodes("matchExpressions", "kubernetes.io/hostname", "n1"), pinned),
         ("node affinity by field", nodes("matchFields", "metadata.name", "n1"), "leave one Pending"),
         ("local volumes", unpinned.clone() + &volume(0, "n1") + &volume(1, "n1"), pinned),
@@ -294,13 +296,14 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
         "placement",
         skipped.map(|(name, stream, reason)| Case { name, stream, expected: Expected::Skipped(reason) }).into(),
     );
+    // `harden` skips these two cases, but the pass applies when it is selected by name.
     let colocated = affinity("podAffinity", "[{topologyKey: kubernetes.io/hostname}]");
-    for (stream, reason) in [(shared, "share the PVC `logs`"), (colocated, "Pod affinity")] {
+    for (stream, reason) in [(with_shared_pvc, "share the PVC `logs`"), (colocated, "Pod affinity")] {
         let hardened = harden(&stream);
         assert!(!hardened.text.contains("podAntiAffinity") && hardened.report.contains(reason), "{}", hardened.report);
         assert!(run_pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
-    for stream in [with("nodeSelector: {pool: mq}"), unpinned + &volume(0, "n1") + &volume(1, "n2")] {
+    for stream in [with_pod_field("nodeSelector: {pool: mq}"), unpinned + &volume(0, "n1") + &volume(1, "n2")] {
         assert!(run_pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
 }

@@ -151,7 +151,7 @@ fn replication_and_raft_ports_are_removed_from_external_services() {
     let conf = |host: &str| format!("{DLEDGER_CONF_PREFIX}n0-{host}:40911");
     let headless =
         "---\napiVersion: v1\nkind: Service\nmetadata: {name: headless}\nspec: {clusterIP: None, selector: {app: b}}\n";
-    let both = |host: &str| {
+    let with_peer_host = |host: &str| {
         format!("{headless}---\n{}", broker_manifests(&conf(host), "", &service_spec("NodePort", &[client, raft])))
     };
     check_pass(
@@ -159,17 +159,17 @@ fn replication_and_raft_ports_are_removed_from_external_services() {
         vec![
             Case {
                 name: "Raft",
-                stream: both("b-0.headless"),
+                stream: with_peer_host("b-0.headless"),
                 expected: expect_changed(&[], &["- {name: raft, port: 40911, nodePort: 31911}"]),
             },
             Case {
                 name: "Raft by this name",
-                stream: both("b-0"),
+                stream: with_peer_host("b-0"),
                 expected: Expected::Skipped("`dLegerPeers` refers to this Service"),
             },
             Case {
                 name: "Raft by its long name",
-                stream: both("b-0.mq.svc.cluster.local"),
+                stream: with_peer_host("b-0.mq.svc.cluster.local"),
                 expected: Expected::Skipped("`dLegerPeers` refers to this Service"),
             },
             Case {
@@ -188,7 +188,7 @@ fn replication_and_raft_ports_are_removed_from_external_services() {
             },
             Case {
                 name: "another file",
-                stream: both("x").replace("-c, /etc", "-c, /tmp"),
+                stream: with_peer_host("x").replace("-c, /etc", "-c, /tmp"),
                 expected: Expected::Skipped(
                     "may be internal to the broker group, but the broker's config file is unknown",
                 ),
@@ -204,7 +204,7 @@ fn replication_and_raft_ports_are_removed_from_external_services() {
 
 #[test]
 fn container_ports_without_a_listener_are_removed() {
-    let declared = |extra_lines: &str| {
+    let container_ports = |extra_lines: &str| {
         format!(
             "        ports:\n        - containerPort: 10911   # main\n        - containerPort: 10912\n{extra_lines}"
         )
@@ -216,19 +216,19 @@ fn container_ports_without_a_listener_are_removed() {
         vec![
             Case {
                 name: "all open",
-                stream: broker_manifests("brokerId=0", &declared(""), &cluster_ip),
+                stream: broker_manifests("brokerId=0", &container_ports(""), &cluster_ip),
                 expected: Expected::Unchanged,
             },
             Case {
                 name: "stale",
-                stream: broker_manifests("brokerId=0", &declared(stale), &cluster_ip),
+                stream: broker_manifests("brokerId=0", &container_ports(stale), &cluster_ip),
                 expected: expect_changed(&[], &["- containerPort: 20911", "hostPort: 20911"]),
             },
             Case {
                 name: "referenced by name",
                 stream: broker_manifests(
                     "brokerId=0",
-                    &declared("        - {name: old, containerPort: 20911}\n"),
+                    &container_ports("        - {name: old, containerPort: 20911}\n"),
                     &cluster_ip,
                 ),
                 expected: Expected::Skipped("port 20911 has no listener but is kept: its name `old` is referenced"),
@@ -237,7 +237,7 @@ fn container_ports_without_a_listener_are_removed() {
                 name: "a probe references it by name",
                 stream: broker_manifests(
                     "brokerId=0",
-                    &declared(
+                    &container_ports(
                         "        - {name: p, containerPort: 20911}\n        livenessProbe: {tcpSocket: {port: p}}\n",
                     ),
                     &cluster_ip,
@@ -248,7 +248,7 @@ fn container_ports_without_a_listener_are_removed() {
                 name: "an agent",
                 stream: broker_manifests(
                     "brokerId=0",
-                    &declared(
+                    &container_ports(
                         "        - containerPort: 9404\n        env: [{name: JAVA_OPT_EXT, value: -javaagent:x.jar=9404}]\n",
                     ),
                     &cluster_ip,
@@ -257,7 +257,8 @@ fn container_ports_without_a_listener_are_removed() {
             },
             Case {
                 name: "another file",
-                stream: broker_manifests("brokerId=0", &declared(stale), &cluster_ip).replace("-c, /etc", "-c, /tmp"),
+                stream: broker_manifests("brokerId=0", &container_ports(stale), &cluster_ip)
+                    .replace("-c, /etc", "-c, /tmp"),
                 expected: Expected::Unchanged,
             },
         ],

@@ -86,7 +86,7 @@ spec:
 
 const STORE_MOUNT: &str = "        - {name: disk, mountPath: /home/rocketmq/store}\n";
 
-/// Returns the text from the first `kind: KIND` to the end of its document.
+/// Returns the text after the first `kind: KIND` line, up to the end of its document.
 fn find_document<'a>(stream: &'a str, kind: &str) -> &'a str {
     let (_, rest) = stream.split_once(&format!("kind: {kind}\n")).unwrap();
     rest.split("\n---").next().unwrap().trim_end()
@@ -181,20 +181,22 @@ fn a_controller_that_would_lose_its_state_is_not_restarted() {
 
 #[test]
 fn the_store_path_depends_on_the_version_and_the_user() {
-    let moved = |image, extra_conf: &str, pod| {
+    let harden_report = |image, extra_conf: &str, pod| {
         let conf = format!("{CONTROLLER_MODE_CONF}\nstorePathRootDir=/data/store{extra_conf}");
         let container = "        - {name: disk, mountPath: /data}\n";
         harden(&Broker { image, conf, container, pod, ..Broker::default() }.to_yaml()).report
     };
-    let lost = "a restart can lose messages";
+    let loss_warning = "a restart can lose messages";
+    // Before RocketMQ 4.9.4, `storePathRootDir` does not move the commit log.
     let (old, new) = ("apache/rocketmq:4.9.3", "apache/rocketmq:4.9.4");
-    assert!(moved(old, "", "").contains("/home/rocketmq/store/commitlog is not on a volume"));
+    assert!(harden_report(old, "", "").contains("/home/rocketmq/store/commitlog is not on a volume"));
     assert!(
-        moved(old, "", "      securityContext: {runAsUser: 0}\n").contains("root/store/commitlog is not on a volume")
+        harden_report(old, "", "      securityContext: {runAsUser: 0}\n")
+            .contains("root/store/commitlog is not on a volume")
     );
-    assert!(!moved(old, "\nstorePathCommitLog=/data/log", "").contains(lost));
-    assert!(!moved(new, "", "").contains(lost));
-    assert!(moved(new, "\nstorePathCommitLog=/data/log,/x/log", "").contains("/x/log is not on a volume"));
+    assert!(!harden_report(old, "\nstorePathCommitLog=/data/log", "").contains(loss_warning));
+    assert!(!harden_report(new, "", "").contains(loss_warning));
+    assert!(harden_report(new, "\nstorePathCommitLog=/data/log,/x/log", "").contains("/x/log is not on a volume"));
 }
 
 #[test]
@@ -218,7 +220,7 @@ fn a_broker_with_a_persistent_store_is_hardened() {
 
 #[test]
 fn an_unknown_store_path_is_assumed_to_be_the_default() {
-    for (image, container, is_kept) in [
+    for (image, container, is_store_persistent) in [
         ("corp/rocketmq:1", "        - {name: disk, mountPath: /root}\n", true),
         ("corp/rocketmq:1", "        - {name: disk, mountPath: /opt/data}\n", false),
         ("corp/rocketmq:1", "        - {name: disk, mountPath: /opt/logs}\n", false),
@@ -228,7 +230,7 @@ fn an_unknown_store_path_is_assumed_to_be_the_default() {
         let stream = Broker { image, container, ..Broker::default() }.to_yaml();
         for stream in [stream.replace("-c, /etc/mq/broker.conf", "-c, /run/broker.conf"), stream] {
             let output = run_pass("security", &stream);
-            assert_eq!(output.text.contains("seccompProfile"), is_kept, "{container}: {}", output.report);
+            assert_eq!(output.text.contains("seccompProfile"), is_store_persistent, "{container}: {}", output.report);
         }
     }
 }
@@ -302,17 +304,27 @@ fn the_report_states_the_number_of_nodes_needed() {
         let stream = Broker { replicas, conf: conf.to_owned(), container: STORE_MOUNT, ..Broker::default() }.to_yaml();
         run_pass("placement", &stream)
     };
-    let six = run_placement(6, CONTROLLER_MODE_CONF);
+    let six_replicas = run_placement(6, CONTROLLER_MODE_CONF);
     assert!(
-        six.report.contains("warning[RMQ111] the `placement` pass requires 6 nodes: each Pod of StatefulSet mq/b"),
+        six_replicas
+            .report
+            .contains("warning[RMQ111] the `placement` pass requires 6 nodes: each Pod of StatefulSet mq/b"),
         "{}",
-        six.report
+        six_replicas.report
     );
-    assert!(six.report.contains("exhausts the PodDisruptionBudget"), "{}", six.report);
+    assert!(six_replicas.report.contains("exhausts the PodDisruptionBudget"), "{}", six_replicas.report);
     // Six Pods with one `brokerId` are not replicas of each other, so they need no separate nodes.
-    let same = run_placement(6, "brokerName=a\nbrokerId=0\nlistenPort=10911");
-    assert!(!same.text.contains("podAntiAffinity") && !same.report.contains("RMQ111"), "{}", same.report);
-    assert!(same.report.contains("its Pods share one config file and `brokerId`"), "{}", same.report);
+    let same_broker_id = run_placement(6, "brokerName=a\nbrokerId=0\nlistenPort=10911");
+    assert!(
+        !same_broker_id.text.contains("podAntiAffinity") && !same_broker_id.report.contains("RMQ111"),
+        "{}",
+        same_broker_id.report
+    );
+    assert!(
+        same_broker_id.report.contains("its Pods share one config file and `brokerId`"),
+        "{}",
+        same_broker_id.report
+    );
 }
 
 #[test]

@@ -27,7 +27,7 @@ pub(crate) fn run_pass(name: &str, stream: &str) -> Output {
     run(stream, &Config { passes: vec![name.to_owned()], ..Config::default() })
 }
 
-/// Runs the passes of a configuration.
+/// Runs the passes of a configuration. Asserts that they succeed, and that the report has a Chinese translation.
 pub(crate) fn run(stream: &str, config: &Config) -> Output {
     let mut sources = Sources::new();
     let source = sources.add("in.yaml", stream);

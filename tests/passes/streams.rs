@@ -27,7 +27,7 @@ fn read_input_streams() -> Vec<(String, String)> {
 
 #[test]
 fn hardened_streams_match_the_golden_files() {
-    let is_blessing = std::env::var("RMQ_BLESS").is_ok_and(|value| value == "1");
+    let updates_golden_files = std::env::var("RMQ_BLESS").is_ok_and(|value| value == "1");
     let mut changed = Vec::new();
     for (name, stream) in read_input_streams() {
         let output = harden(&stream);
@@ -35,7 +35,7 @@ fn hardened_streams_match_the_golden_files() {
             let path = streams_dir().join(format!("{name}.{extension}"));
             if std::fs::read_to_string(&path).ok().as_ref() != Some(text) {
                 changed.push(path.display().to_string());
-                if is_blessing {
+                if updates_golden_files {
                     std::fs::write(&path, text).unwrap();
                 }
             }
@@ -89,6 +89,7 @@ fn unrelated_documents_keep_their_bytes() {
     for (name, stream) in read_input_streams() {
         let output = harden(&stream).text;
         let chunks = yaml::split(&stream).unwrap();
+        // The input files mark each document that is unrelated to RocketMQ with the word `foreign`.
         let unrelated: Vec<&str> = chunks
             .iter()
             .map(|chunk| stream.get(chunk.whole.range()).unwrap())

@@ -31,6 +31,7 @@ fn generate_large_streams() -> Vec<(&'static str, String)> {
 fn third_party_streams_keep_their_bytes() {
     for (name, stream) in generate_large_streams() {
         assert!(run(FAST_PATH, &stream, &harden_config()).as_ref() == Some(&stream), "{name}: fast");
+        // The full path parses every document, so skip it for the largest streams.
         let is_huge = stream.len() > 600_000;
         if !is_huge {
             assert!(run(FULL_PATH, &stream, &harden_config()).as_ref() == Some(&stream), "{name}: full");

@@ -51,6 +51,7 @@ proptest! {
         let hardened = run(FAST_PATH, &mixed.concat(), &harden_config()).unwrap();
         prop_assert_eq!(Some(hardened.replace('\r', "")), run(FAST_PATH, BROKER_MANIFESTS, &harden_config()));
         let mut after = hardened.split_inclusive('\n');
+        // Hardening removes the lines that contain `gone`, except for the comment line in broker.conf.
         for line in mixed.iter().filter(|line| !line.contains("gone") || line.contains("comment")) {
             prop_assert!(after.any(|kept| kept == line), "{line:?} in {hardened:?}");
         }

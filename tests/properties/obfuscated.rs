@@ -17,8 +17,8 @@ fn deployment_manifest(container: &str) -> String {
 
 #[test]
 fn the_fast_path_detects_obfuscated_commands() {
-    let settings = "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata:\n  a: |\n    ";
-    let mounting = deployment_manifest("{name: broker, image: a}");
+    let config_map_head = "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata:\n  a: |\n    ";
+    let config_map_user = deployment_manifest("{name: broker, image: a}");
     for stream in [
         deployment_manifest("{name: a, image: a, command: [sh, -c, 'm\"\"qbroker']}"),
         deployment_manifest("{name: a, image: a, command: [sh, -c, 'm\\qbroker']}"),
@@ -36,8 +36,8 @@ fn the_fast_path_detects_obfuscated_commands() {
         deployment_manifest("{name: a, image: a, command: [!!binary bXFicm9rZXI=]}"),
         deployment_manifest("{name: a, image: a, command: [!!%62inary bXFicm9rZXI=]}"),
         deployment_manifest("{name: a, image: a, command: [!<tag:yaml.org,2002:binary> bXFicm9rZXI=]}"),
-        format!("{mounting}{settings}brokerName=a\n    brokerId=0\n"),
-        format!("{mounting}{settings}deleteWhen=04\n    slaveReadEnable=true\n"),
+        format!("{config_map_user}{config_map_head}brokerName=a\n    brokerId=0\n"),
+        format!("{config_map_user}{config_map_head}deleteWhen=04\n    slaveReadEnable=true\n"),
     ] {
         let full = run(FULL_PATH, &stream, &harden_config());
         assert!(full.as_ref() != Some(&stream), "nothing is found in {stream}");

@@ -34,10 +34,13 @@ fn crd_manifest(text: &str) -> String {
     )
 }
 
+/// Generates a Deployment whose image and command are in random scalar styles. `shape` varies its YAML syntax, or
+/// replaces it with a Pod, a CRD or a ConfigMap.
 fn any_document() -> impl Strategy<Value = String> {
     let image = prop::sample::select(vec!["apache/rocketmq:5.3.3", "nginx:1", "Apache/RocketMQ:4.9.7", "busybox"]);
     let command = prop::sample::select(vec!["mqnamesrv", "mqbroker", "sleep"]);
     (image, command, 0..13_u8, 0..13_u8, 0..9_u8).prop_map(|(image, command, image_style, command_style, shape)| {
+        // Styles 10 (the anchor `&a`) and 11 (an image name in base64) are only for the image.
         let (image_text, command_text) = (format_scalar(image, image_style), format_scalar(command, if command_style == 10 || command_style == 11 { 0 } else { command_style }));
         let text = format!(
             "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: a}}\nspec:\n  selector: {{matchLabels: {{a: b}}}}\n  template:\n    metadata: {{labels: {{a: b}}}}\n    spec:\n      containers:\n      - name: a\n        image: {image_text}\n        command:\n        - sh\n        - {command_text}\n"

@@ -11,10 +11,12 @@ use support::chinese::assert_translated;
 use crate::call::{list_file_names, project_path, read};
 use crate::fixtures::{RULES_DIRECTORY, render_bad_fixtures, rule_directory};
 
+/// The files in the directory of a rule that checks only manifests, sorted.
 const MANIFEST_RULE_FILES: [&str; 3] = ["doc.md", "doc.zh.md", "mod.rs"];
+/// The files that the directory of each rule in `MODEL_RULES` must have.
 const MODEL_RULE_FILES: [&str; 6] = ["mod.rs", "doc.md", "doc.zh.md", "bad.yaml", "bad.snap", "good.yaml"];
-const HEADINGS: [&str; 1] = ["## Fix"];
-const HEADINGS_ZH: [&str; 1] = ["## 解决办法"];
+const RULE_DOC_HEADINGS: [&str; 1] = ["## Fix"];
+const RULE_DOC_HEADINGS_ZH: [&str; 1] = ["## 解决办法"];
 
 fn rule_codes() -> impl Iterator<Item = Code> {
     MODEL_RULES.iter().map(|rule| rule.code).chain(CODES.iter().copied())
@@ -57,12 +59,12 @@ fn every_directory_is_a_rule_and_has_its_files() {
             assert!(names.iter().any(|name| name == file), "{directory}/{file} is missing");
         }
         for name in names.iter().filter(|name| !MODEL_RULE_FILES.contains(&name.as_str())) {
-            let pair = match name.rsplit_once('.') {
+            let counterpart = match name.rsplit_once('.') {
                 Some((stem, "yaml")) if stem.starts_with("bad-") => format!("{stem}.snap"),
                 Some((stem, "snap")) if stem.starts_with("bad-") => format!("{stem}.yaml"),
                 _ => panic!("{directory}/{name} belongs to nothing"),
             };
-            assert!(names.contains(&pair), "{directory}/{name} has no {pair}");
+            assert!(names.contains(&counterpart), "{directory}/{name} has no {counterpart}");
         }
     }
 }
@@ -72,8 +74,8 @@ fn rule_docs_have_the_same_structure_in_both_languages() {
     for rule in MODEL_RULES {
         let directory = rule_directory(rule);
         let (english, chinese) = (read(&format!("{directory}/doc.md")), read(&format!("{directory}/doc.zh.md")));
-        assert_eq!(headings(&english), HEADINGS, "{directory}/doc.md");
-        assert_eq!(headings(&chinese), HEADINGS_ZH, "{directory}/doc.zh.md");
+        assert_eq!(headings(&english), RULE_DOC_HEADINGS, "{directory}/doc.md");
+        assert_eq!(headings(&chinese), RULE_DOC_HEADINGS_ZH, "{directory}/doc.zh.md");
         assert_eq!(
             section_line_counts(&english),
             section_line_counts(&chinese),
@@ -99,10 +101,10 @@ fn is_prose_line(line: &str) -> bool {
     !line.is_empty() && !line.starts_with('#')
 }
 
-/// Returns the number of lines in each section of the page.
+/// Returns the number of prose lines in each section of the page.
 fn section_line_counts(page: &str) -> Vec<usize> {
-    let section = |section: &str| section.lines().filter(|line| is_prose_line(line)).count();
-    page.split("## ").map(section).collect()
+    let count_lines = |section: &str| section.lines().filter(|line| is_prose_line(line)).count();
+    page.split("## ").map(count_lines).collect()
 }
 
 #[test]
@@ -124,8 +126,12 @@ pub(crate) fn assert_finding_style(finding: &Diagnostic, case: &str) {
     for text in finding.notes.iter().chain([&finding.message]).map(String::as_str).chain([help]) {
         let has_valid_start =
             text.starts_with(|c: char| c.is_lowercase() || c.is_ascii_digit() || c == '`' || c == '-');
-        let is_name = ["RocketMQ", "Raft", "Java", "DLedger", "Kubernetes"].iter().any(|name| text.starts_with(name));
-        assert!(has_valid_start || (is_name && text != finding.message), "{case}: begins with a capital: {text}");
+        let starts_with_proper_noun =
+            ["RocketMQ", "Raft", "Java", "DLedger", "Kubernetes"].iter().any(|name| text.starts_with(name));
+        assert!(
+            has_valid_start || (starts_with_proper_noun && text != finding.message),
+            "{case}: begins with a capital: {text}"
+        );
         assert!(!text.ends_with('.') && !text.is_empty(), "{case}: ends with a period: {text}");
         assert!(!text.contains("RMQ"), "{case}: holds a code: {text}");
         assert!(text.matches('`').count() % 2 == 0, "{case}: a backtick is open: {text}");

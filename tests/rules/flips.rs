@@ -55,9 +55,9 @@ fn a_value_without_effect_is_reported() {
             }
         }
     }
-    let silent: Vec<&String> =
+    let unexpected: Vec<&String> =
         silent.iter().filter(|case| !NO_WARNING_NEEDED.iter().any(|start| case.starts_with(start))).collect();
-    assert!(silent.is_empty(), "{silent:#?}");
+    assert!(unexpected.is_empty(), "{unexpected:#?}");
 }
 
 /// Changes that may have no effect without causing a "key is ignored" warning. Each one either sets an unused
@@ -84,6 +84,7 @@ pub(crate) fn mutations() -> Vec<(String, String)> {
         .collect()
 }
 
+/// Returns whether the field `prefix` is, or contains, the field at this path of `flips.txt`.
 fn is_path_prefix(prefix: &str, path: &str) -> bool {
     let path = concrete_path(path);
     path == prefix || path.strip_prefix(prefix).is_some_and(|rest| rest.starts_with(['.', '[']))
@@ -91,7 +92,7 @@ fn is_path_prefix(prefix: &str, path: &str) -> bool {
 
 #[test]
 fn labels_and_annotations_reach_every_object_of_a_component() {
-    for (value, name, values) in [
+    for (section, name, base) in [
         ("namesrv", "namesrv", "everything"),
         ("broker", "broker", "everything"),
         ("controller", "controller", "minimal"),
@@ -101,8 +102,8 @@ fn labels_and_annotations_reach_every_object_of_a_component() {
         ("topicsJob", "topics", "topics"),
     ] {
         for field in ["labels", "annotations"] {
-            let set_json = format!("{value}.{field}={{\"example.com/team\": \"mq\"}}");
-            let manifests = render("base.yaml", &read_base_values(values), Some(&set_json), &[name]).manifests.unwrap();
+            let set_json = format!("{section}.{field}={{\"example.com/team\": \"mq\"}}");
+            let manifests = render("base.yaml", &read_base_values(base), Some(&set_json), &[name]).manifests.unwrap();
             for object in manifests.objects.iter().filter(|object| object.component.matches(name)) {
                 assert!(object.text.contains("example.com/team: mq"), "{set_json}: {}/{}", object.kind, object.name);
             }
@@ -117,6 +118,7 @@ fn describe_failure(path: &str, row: &FieldMutation) -> Option<String> {
     let (before, after) = (render_with_smoke_test(&base, None), render_with_smoke_test(&base, Some(&set_json)));
     for finding in after.iter().flat_map(|outcome| outcome.diagnostics.iter()) {
         assert_finding_style(finding, &set_json);
+        // Codes below 100 report invalid input.
         if finding.code.number < 100 && finding.code != code::IGNORED_KEY && !row.is_rejected {
             return Some(format!("{set_json} is not accepted in `{}`: {}", row.base, finding.message));
         }
@@ -191,6 +193,7 @@ fn leaf_field_paths() -> BTreeSet<String> {
     leaves
 }
 
+/// Adds the path of each field without subfields, in the notation of `flips.txt`: `[]` is a list item, `N` a map key.
 fn collect_leaf_paths(path: &str, fields: &[&'static [Field]], leaves: &mut BTreeSet<String>) {
     for field in fields.iter().copied().flatten() {
         let path = if path.is_empty() { field.name.to_owned() } else { format!("{path}.{}", field.name) };

@@ -54,10 +54,10 @@ proptest! {
         mode in prop::sample::select(Mode::ALL),
         is_external: bool,
         (groups, added_groups) in (1..5_u32, 0..4_u32),
-        (replicas, added_replicas) in (0..3_usize, 0..3_usize),
+        (size_index, size_steps) in (0..3_usize, 0..3_usize),
     ) {
-        let sizes = if mode == Mode::Standalone { [1; 5] } else { [3, 3, 5, 7, 9] };
-        let (small, large) = (sizes[replicas], sizes[(replicas + added_replicas).min(4)]);
+        let replica_counts = if mode == Mode::Standalone { [1; 5] } else { [3, 3, 5, 7, 9] };
+        let (small, large) = (replica_counts[size_index], replica_counts[(size_index + size_steps).min(4)]);
         let before = render_ports(mode, is_external, groups, small);
         let after = render_ports(mode, is_external, groups + added_groups, large);
         for (object, ports) in before {

@@ -20,6 +20,7 @@ fn ineffective_keys_are_reported() {
         let ignored = outcome.diagnostics.iter().filter(|finding| finding.code == code::IGNORED_KEY);
         let paths: Vec<&str> = ignored.filter_map(|finding| finding.path.as_deref()).collect();
         assert_eq!(paths, expected, "{values}");
+        // An ignored key must not also cause RMQ506 (`node-port-range-changed`).
         assert!(outcome.diagnostics.iter().all(|finding| finding.code.number != 506), "{values}");
     }
 }

@@ -88,7 +88,7 @@ fn applies_to_manifests(rule: &ModelRule) -> bool {
 #[test]
 fn manifests_have_the_findings_of_their_values() {
     let mut report = String::new();
-    let mut missing = Vec::new();
+    let mut mismatches = Vec::new();
     for rule in MODEL_RULES.iter().filter(|rule| applies_to_manifests(rule)) {
         let directory = rule_directory(rule);
         for name in values_files(&directory, "bad") {
@@ -96,9 +96,9 @@ fn manifests_have_the_findings_of_their_values() {
             let case = format!("{}/{name}", rule.code.name);
             let _ = write!(report, "{case}\n{}", run.format_findings());
             let is_found = run.linted.findings.iter().any(|finding| finding.code == rule.code);
-            let is_listed = UNDETECTED_FIXTURES.iter().any(|(known, _)| *known == case);
-            if is_found == is_listed {
-                missing.push(case);
+            let is_expected = !UNDETECTED_FIXTURES.iter().any(|(known, _)| *known == case);
+            if is_found != is_expected {
+                mismatches.push(case);
             }
         }
     }
@@ -112,7 +112,7 @@ fn manifests_have_the_findings_of_their_values() {
     if std::env::var_os("RMQ_BLESS").is_some() {
         std::fs::write(project_path(FINDINGS_PATH), &report).unwrap();
     }
-    assert!(missing.is_empty(), "{missing:#?}\n{report}");
+    assert!(mismatches.is_empty(), "{mismatches:#?}\n{report}");
     assert_eq!(report, read(FINDINGS_PATH));
 }
 

@@ -71,13 +71,14 @@ fn each_renamed_key_on_one_line_is_reported_with_its_new_name() {
     let keys = r#""grpcTlsTestModeEnable": false, "grpcTlsKeyPath": "/k", "grpcTlsCertPath": "/c""#;
     let expected = ["use `tlsCertPath`", "use `tlsKeyPath`", "use `tlsTestModeEnable`"];
     assert_findings("proxy.json", &format!(r#"{{"rocketMQClusterName": "shop", {keys}}}"#), &expected);
-    let with = |version: &str, keys: &str| {
+    // Keeps the findings that mention a `Tls` or `tls` key.
+    let tls_findings = |version: &str, keys: &str| {
         let cluster = format!("{keys}, \"rocketMQClusterName\"");
         let text = edit_fixture("healthy-outside", &[("\"rocketMQClusterName\"", &cluster), ("5.3.0", version)]);
         lint_findings(&[("mq.yaml", &text)]).into_iter().filter(|line| line.contains("ls")).collect::<String>()
     };
-    assert!(!with("5.0.0", keys).contains("Tls"));
-    assert!(with("5.0.0", r#""tlsKeyPath": "/k""#).contains("the key is named `grpcTlsKeyPath`"));
+    assert!(!tls_findings("5.0.0", keys).contains("Tls"));
+    assert!(tls_findings("5.0.0", r#""tlsKeyPath": "/k""#).contains("the key is named `grpcTlsKeyPath`"));
 }
 
 #[test]
@@ -145,7 +146,9 @@ fn clients_cannot_connect_to_an_address_that_is_not_a_host() {
         let mut sources = Sources::new();
         let input = Input::File(sources.add("mq.yaml", text));
         let report = pipeline::connectivity(&sources, &[input], &RequestedRelease::default());
-        assert_eq!(report.diagnostics.iter().any(|finding| finding.code.number == 325), !works, "{address}");
-        assert_eq!(report.value.unwrap().answer(Position::Outside).reach.verdict != Verdict::Fails, works, "{address}");
+        let has_config_line_finding = report.diagnostics.iter().any(|finding| finding.code.number == 325);
+        assert_eq!(has_config_line_finding, !works, "{address}");
+        let can_connect = report.value.unwrap().answer(Position::Outside).reach.verdict != Verdict::Fails;
+        assert_eq!(can_connect, works, "{address}");
     }
 }

@@ -23,7 +23,7 @@ fn render_document(document: &str) -> String {
     manifest::yaml(&render("cluster.yaml", document, None, &[]).manifests.unwrap().objects)
 }
 
-/// Returns the severity and the code of each port clash.
+/// Lints the files, and returns the severity and code of each node port clash (RMQ504) and host port clash (RMQ521).
 fn port_clash_codes(files: &[&str]) -> Vec<String> {
     let files: Vec<_> = files.iter().map(|text| ("mq.yaml", *text)).collect();
     let labels = lint_findings(&files).into_iter().filter_map(|line| Some(line.split(' ').nth(1)?.to_owned()));
@@ -59,12 +59,15 @@ fn a_service_of_another_application_can_clash() {
 
 #[test]
 fn the_host_network_clashes_only_on_shared_nodes() {
-    let on_host = |text: &[&str]| port_clash_codes(text).contains(&"warning[RMQ521]".to_owned());
+    let has_host_port_clash = |text: &[&str]| port_clash_codes(text).contains(&"warning[RMQ521]".to_owned());
     let [first, second] = ["a", "b"].map(|name| cluster_document(name, "hostNetwork", 30));
-    assert!(on_host(&[&first, &second]) && on_host(&[&render_document(&first), &second]));
-    assert!(on_host(&[&first, &cluster_document("b", "nodePort", 30)]), "a node port is open on every node");
-    assert!(!on_host(&[&first, &second.replace("{name: n", "{name: other")]));
-    assert!(!on_host(&[&first, &render_document(&first)]));
+    assert!(has_host_port_clash(&[&first, &second]) && has_host_port_clash(&[&render_document(&first), &second]));
+    assert!(
+        has_host_port_clash(&[&first, &cluster_document("b", "nodePort", 30)]),
+        "a node port is open on every node"
+    );
+    assert!(!has_host_port_clash(&[&first, &second.replace("{name: n", "{name: other")]));
+    assert!(!has_host_port_clash(&[&first, &render_document(&first)]));
 }
 
 #[test]

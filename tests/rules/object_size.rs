@@ -34,6 +34,7 @@ fn a_patch_can_make_a_config_map_too_large() {
         let target = "{kind: ConfigMap, component: namesrv}";
         format!("patches: [{{target: {target}, merge: {{data: {{large: {}}}}}}}]", "x".repeat(size))
     };
+    // A ConfigMap can hold 1 MiB. The result is `(severity of the size finding, whether rendering succeeded)`.
     assert_eq!(render_size_verdict(&patch(1_000_000), &[]), (None, true));
     assert_eq!(render_size_verdict(&patch(1 << 20), &[]), (Some("error"), false));
 }

@@ -97,14 +97,15 @@ fn is_values_only_code(code: u16) -> bool {
 /// Describes each finding that only the values or only the manifests have, and each error in the values.
 fn lint_differences(values: &str, manifests: &str) -> Vec<String> {
     let (from_values, from_manifests) = (lint(values), lint(manifests));
-    let has = |all: &BTreeSet<(u16, Severity)>, code, minimum| {
+    // A finding in the manifests needs at least the same severity in the values, but a warning matches an error.
+    let has_finding = |all: &BTreeSet<(u16, Severity)>, code, minimum| {
         all.iter().any(|finding| finding.0 == code && finding.1 >= minimum)
     };
     let missing =
-        from_manifests.iter().filter(|(code, level)| !has(&from_values, *code, *level.min(&Severity::Warning)));
+        from_manifests.iter().filter(|(code, level)| !has_finding(&from_values, *code, *level.min(&Severity::Warning)));
     let surplus = from_values
         .iter()
-        .filter(|(code, _)| !has(&from_manifests, *code, Severity::Info) && !is_values_only_code(*code));
+        .filter(|(code, _)| !has_finding(&from_manifests, *code, Severity::Info) && !is_values_only_code(*code));
     let errors = from_values.iter().filter(|(_, severity)| *severity == Severity::Error);
     let missing = missing.map(|finding| format!("only the manifests have {finding:?}"));
     let surplus = surplus.map(|finding| format!("only the values have {finding:?}"));
@@ -127,18 +128,22 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
     // Manifests have no node list. Skip them if the result depends on it: an exposed proxy, or too few nodes.
     let model = from_values.model();
     let has_external_proxy = model.proxies.iter().any(|proxies| proxies.entrance.is_some());
-    if !has_external_proxy && !(1..*cluster.brokers.replicas as usize).contains(&model.nodes.len()) {
+    let has_too_few_nodes = (1..*cluster.brokers.replicas as usize).contains(&model.nodes.len());
+    if !has_external_proxy && !has_too_few_nodes {
         other_setups.push(("manifests", load_failure_setup(manifests)));
     }
     // The web UI analyzes values without rendering them, so its result is comparable only without patches.
     if cluster.patches.is_empty() {
         other_setups.push(("page", Setup::from(&cluster)));
     }
-    let master = model.brokers[0].teams[0].pods[0].clone();
+    let first_broker_pod = model.brokers[0].teams[0].pods[0].clone();
     let mut differences = Vec::new();
-    for failure in
-        [Failure::OneNode, Failure::TwoNodes, Failure::Named(vec![master]), Failure::Named(vec!["node1".to_owned()])]
-    {
+    for failure in [
+        Failure::OneNode,
+        Failure::TwoNodes,
+        Failure::Named(vec![first_broker_pod]),
+        Failure::Named(vec!["node1".to_owned()]),
+    ] {
         let answer = |setup: &Setup| {
             setup.assess(&failure).map(|result: Assessment| (result.outcome().clone(), result.is_pause_measured()))
         };
@@ -169,6 +174,8 @@ fn secret_references_are_not_reported_as_passwords() {
     assert_eq!(lint(&read("examples/accounts.yaml")), BTreeSet::new());
 }
 
+/// Each case is `(values, code number, line of the causing value, its path)`. Only `lint` reports these codes: 703
+/// `acl-without-effect`, 306 `heap-above-limit`, 331 `floating-tag` and 201 `name-server-single`.
 #[test]
 fn manifest_findings_are_mapped_to_warnings_at_the_causing_value() {
     let patch = "patches:\n- target: {component: console}\n  merge: {metadata: {labels: {team: mq}}}\n- target: {kind: StatefulSet, component: namesrv}\n  merge: {spec: {replicas: 1}}";

@@ -16,7 +16,7 @@ fn findings_with_code(code: &str, manifests: String) -> Vec<String> {
         .collect()
 }
 
-/// Returns a StatefulSet of two brokers that mount `config` at `/c/b.conf`.
+/// Returns a StatefulSet of two brokers that mount `config` at `/c/b.conf`. Spaces separate the lines of `config`.
 fn broker_manifests(config: &str, command: &str) -> String {
     let config = config.replace(' ', "\n    ");
     format!(
@@ -106,23 +106,24 @@ fn controllers_are_counted_from_replicas_autoscaler_or_operator_resource() {
              scaleTargetRef: {{kind: StatefulSet, name: {name}}}\n  minReplicas: {count}\n"
         )
     };
-    let resource = |count: u32| {
+    let operator_resource = |count: u32| {
         format!(
             "apiVersion: rocketmq.apache.org/v1alpha1\nkind: Controller\nmetadata: {{name: c}}\nspec:\n  size: {count}\n"
         )
     };
-    let two = |field: &str| vec![format!("error two controllers lose their quorum if either fails | {field}: 2")];
-    let one = |field: &str| vec![format!("warning there is only one controller | {field}")];
+    let two_controllers_error =
+        |field: &str| vec![format!("error two controllers lose their quorum if either fails | {field}: 2")];
+    let one_controller_warning = |field: &str| vec![format!("warning there is only one controller | {field}")];
     for (manifests, expected) in [
-        (set.to_owned(), one("metadata: {name: c}")),
+        (set.to_owned(), one_controller_warning("metadata: {name: c}")),
         (format!("{set}  replicas: 3\n{}", hpa("c", 1)), Vec::new()),
         (format!("{set}  replicas: 1\n{}", hpa("c", 3)), Vec::new()),
         (format!("{set}{}", hpa("c", 3)), Vec::new()),
-        (format!("{set}{}", hpa("c", 2)), two("minReplicas")),
-        (format!("{set}{}", hpa("d", 3)), one("metadata: {name: c}")),
-        (resource(3), Vec::new()),
-        (resource(2), two("size")),
-        (resource(1), one("size: 1")),
+        (format!("{set}{}", hpa("c", 2)), two_controllers_error("minReplicas")),
+        (format!("{set}{}", hpa("d", 3)), one_controller_warning("metadata: {name: c}")),
+        (operator_resource(3), Vec::new()),
+        (operator_resource(2), two_controllers_error("size")),
+        (operator_resource(1), one_controller_warning("size: 1")),
     ] {
         assert_eq!(findings_with_code("RMQ401", manifests.clone()), expected, "{manifests}");
     }

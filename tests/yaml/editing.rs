@@ -64,8 +64,8 @@ pub(crate) fn edited_texts() -> Vec<String> {
 fn annotated_documents() -> Vec<String> {
     let path = FieldPath::from(["metadata", "annotations", "example.com/on"]);
     let change = [Change::Set(path, Node::generated("on"))];
-    let agreed = crate::cases().iter().filter(|case| !crate::reading::is_deviation(&case.name));
-    let parts = agreed.flat_map(|case| crate::split_documents(&case.text));
+    let non_deviating_cases = crate::cases().iter().filter(|case| !crate::reading::is_deviation(&case.name));
+    let parts = non_deviating_cases.flat_map(|case| crate::split_documents(&case.text));
     parts.filter_map(|part| edit::apply_changes(part, &change).ok()).collect()
 }
 

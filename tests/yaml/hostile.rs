@@ -38,6 +38,7 @@ fn deep_nesting_through_aliases_is_rejected() {
 
 #[test]
 fn nesting_just_below_the_limit_round_trips() {
+    // The limit is 1,000 levels.
     let text = format!("{}x{}", "[".repeat(998), "]".repeat(998));
     let node = parse(&text).unwrap();
     assert!(parse(&yaml::write::document(&node)).unwrap().is_same(&node));

@@ -5,7 +5,8 @@ use std::fmt::Write as _;
 use casebook::Case;
 use support::yaml_oracle::{Deviation, ParseResult, compare_results};
 
-/// The cases for which rmq's parser may differ from Kubernetes' parser, each with the reason.
+/// The cases for which rmq's parser may differ from Kubernetes' parser, as `(case name, deviation, reason)`.
+/// A guard is a check that rejects ambiguous input on purpose. G1 covers byte order marks, and G2 flow collections.
 const DEVIATIONS: &[(&str, Deviation, &str)] = &[
     ("block-zero-indent", Deviation::Strict, "guard: a document that is one block scalar is not an object"),
     ("bom-later-line", Deviation::Strict, "guard G1"),

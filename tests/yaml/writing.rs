@@ -227,6 +227,7 @@ fn mapping(entries: impl IntoIterator<Item = Entry>) -> Node {
 
 /// Returns the documents that must survive the round trip.
 fn round_trip_documents() -> Vec<Node> {
+    // Written as keys, both exceed the 1024 characters that YAML allows for a key without the `?` indicator.
     let long = "k".repeat(1100);
     let escaped = "\u{85}".repeat(300);
     let mut documents = Vec::new();

@@ -53,11 +53,11 @@ fn check_edits(stream: &str, result: &PostRendered) {
         let range = chunk.whole.range();
         let is_inside = |edit: &&edit::Edit| edit.0.start >= range.start && edit.0.end <= range.end;
         let inside = result.edits.iter().filter(is_inside);
-        let moved: Vec<edit::Edit> =
+        let relative_edits: Vec<edit::Edit> =
             inside.map(|(at, new)| (at.start - range.start..at.end - range.start, new.clone())).collect();
         let before = stream.get(range).unwrap();
-        let after = edit::apply(before, &moved);
+        let after = edit::apply(before, &relative_edits);
         let is_changed = ParseResult::from_rmq(before).documents != ParseResult::from_rmq(&after).documents;
-        assert!(moved.is_empty() || is_changed, "{moved:?} change nothing in {before:?}");
+        assert!(relative_edits.is_empty() || is_changed, "{relative_edits:?} change nothing in {before:?}");
     }
 }

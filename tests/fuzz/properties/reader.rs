@@ -42,6 +42,7 @@ pub fn check(text: &str, oracle_output: &str) {
         Some(Ok(Deviation::Strict)) if are_objects && is_simple_yaml(text) && !is_allowed_error(&rmq_result) => {
             "rejected"
         }
+        // The parsers agree, or the deviation is acceptable.
         _ => return,
     };
     panic!("{mismatch}: {text:?}\n  ours   {rmq_result:?}\n  theirs {kubernetes_result:?}");

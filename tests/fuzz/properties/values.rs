@@ -19,9 +19,10 @@ pub fn check(text: &str) {
         "the reserialized values render other manifests"
     );
     let objects = manifests.objects.iter().map(parse_rendered).collect::<Vec<_>>();
-    let Some(safe) = render(&write::document(&sanitize(&node))) else { return };
-    for (object, safe) in objects.iter().zip(safe.objects.iter().map(parse_rendered)) {
-        assert!(has_same_shape(object, &safe), "a string injected structure:\n{}", write::document(object));
+    // Special characters must not change the structure, so replacing them must give objects of the same shape.
+    let Some(sanitized) = render(&write::document(&sanitize(&node))) else { return };
+    for (object, sanitized) in objects.iter().zip(sanitized.objects.iter().map(parse_rendered)) {
+        assert!(has_same_shape(object, &sanitized), "a string injected structure:\n{}", write::document(object));
     }
 }
 
@@ -68,7 +69,7 @@ fn sanitize(node: &Node) -> Node {
             mapping.iter().for_each(|item| safe.insert(entry(item)));
             safe.into()
         }
-        right => right.clone(),
+        scalar => scalar.clone(),
     })
 }
 

@@ -15,7 +15,8 @@ pub const STRATEGIES: [Strategy; 3] = [Strategy::Hosts, Strategy::Zone, Strategy
 const NODES: &str =
     "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]\n";
 
-/// Returns a cluster that advertises DNS names. With an empty `domain`, they are bare Pod names.
+/// Returns the client access data of the release `name`, whose brokers advertise DNS names under `domain`.
+/// With an empty `domain`, they advertise bare Pod names.
 pub fn cluster_access(name: &str, domain: &str) -> Access {
     let values = format!("external: {{type: nodePort, advertise: name, domain: \"{domain}\"}}\n{NODES}");
     let mut sources = Sources::new();
@@ -85,7 +86,7 @@ fn parsed_tokens(corefile: &str) -> Vec<String> {
 
 /// Returns whether `after` is `before` with tokens inserted at one position.
 fn is_single_insertion(before: &[String], after: &[String]) -> bool {
-    let same = before.iter().zip(after).take_while(|(before, after)| before == after).count();
-    let rest = before.iter().skip(same).rev().zip(after.iter().rev());
-    rest.take_while(|(before, after)| before == after).count() == before.len() - same
+    let prefix_length = before.iter().zip(after).take_while(|(before, after)| before == after).count();
+    let rest = before.iter().skip(prefix_length).rev().zip(after.iter().rev());
+    rest.take_while(|(before, after)| before == after).count() == before.len() - prefix_length
 }

@@ -67,6 +67,7 @@ impl Invocation {
     fn output(mut self) -> Output {
         let mut child = self.command.spawn().expect("the command starts");
         let mut stdin = child.stdin.take().expect("a pipe");
+        // A broken pipe is not an error: the program may exit without reading its stdin.
         match stdin.write_all(&self.stdin) {
             Err(error) if error.kind() != ErrorKind::BrokenPipe => panic!("{error}"),
             _ => drop(stdin),

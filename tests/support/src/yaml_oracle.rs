@@ -41,6 +41,7 @@ impl ParseResult {
         };
         for chunk in chunks {
             match yaml::parse(source, text, chunk.content, Duplicates::LastWins) {
+                // Skip empty documents, as Kubernetes does.
                 Ok(node) if node.value == Value::Null => {}
                 Ok(node) => result.documents.push(serde_json::to_string(&node).unwrap()),
                 Err(diagnostics) => {
@@ -66,7 +67,7 @@ pub fn compare_results(
         .documents
         .iter()
         .zip(&kubernetes_result.documents)
-        .all(|(rmq_result, kubernetes_result)| is_same_json_text(rmq_result, kubernetes_result));
+        .all(|(rmq_json, kubernetes_json)| is_same_json_text(rmq_json, kubernetes_json));
     match (&rmq_result.error, &kubernetes_result.error) {
         (None, Some(_)) => Some(Ok(Deviation::Lenient)),
         (Some(_), Some(_)) => None,

@@ -57,9 +57,10 @@ fn golden_objects() -> Vec<Value> {
 
 #[test]
 fn rmq_and_k8s_openapi_reject_the_same_type_errors() {
-    let (mut same, mut rejected) = (0, 0);
+    let (mut agreements, mut rejections) = (0, 0);
     let mut mismatches = Vec::new();
     for object in golden_objects() {
+        // Skip custom resources, for which k8s-openapi has no types.
         let Some(validate) = find_validator(&object) else { continue };
         assert!(check_schema(&object).is_empty() && validate(object.clone()).is_ok(), "{object}");
         let name = format!("{} {}", object["kind"], object["metadata"]["name"]);
@@ -71,9 +72,9 @@ fn rmq_and_k8s_openapi_reject_the_same_type_errors() {
             let findings = check_schema(&changed);
             let is_rejected = findings.iter().any(|diagnostic| diagnostic.code == code::WRONG_FIELD_TYPE);
             let openapi_result = validate(changed);
-            rejected += usize::from(is_rejected);
+            rejections += usize::from(is_rejected);
             if is_rejected == openapi_result.is_err() {
-                same += 1;
+                agreements += 1;
             } else {
                 mismatches.push(format!("{name} {pointer}: {findings:?} {openapi_result:?}"));
             }
@@ -83,8 +84,8 @@ fn rmq_and_k8s_openapi_reject_the_same_type_errors() {
         mismatches.is_empty(),
         "{} of {}:\n{}",
         mismatches.len(),
-        same,
+        agreements,
         mismatches[..mismatches.len().min(20)].join("\n")
     );
-    assert!(same > 10_000 && rejected > 5_000, "{same} {rejected}");
+    assert!(agreements > 10_000 && rejections > 5_000, "{agreements} {rejections}");
 }

@@ -14,7 +14,8 @@ use serde::forward_to_deserialize_any;
 /// The only field that k8s-openapi requires: deserialization fails if it is missing.
 const REQUIRED_FIELD: &str = "lastTransitionTime";
 
-/// The fields of each recorded type, by type name. A type that is still being recorded has an incomplete list.
+/// The `(field name, schema type)` pairs of each recorded type, by type name.
+/// A type that is still being recorded has an incomplete list.
 pub(super) type FieldsByType = BTreeMap<String, Vec<(&'static str, String)>>;
 
 /// Records a type and all types that it references, and returns its name.
@@ -70,6 +71,7 @@ fn qualified_name(path: &str) -> String {
 impl<'de> Deserializer<'de> for Recorder<'_> {
     type Error = RecordError;
 
+    /// Only untyped values get here: `IntOrString` (no newtype), `Quantity`, and raw JSON such as `FieldsV1`.
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, RecordError> {
         match self.newtype {
             "" => self.set_schema_type("int-or-string"),
@@ -144,8 +146,9 @@ impl<'de> Deserializer<'de> for Recorder<'_> {
         if is_first_visit {
             self.types.borrow_mut().insert(name.clone(), Vec::new());
         }
-        let is_visited = |field: &&&str| is_first_visit || **field == REQUIRED_FIELD;
-        let remaining: Vec<_> = fields.iter().filter(is_visited).copied().collect();
+        // A type that is already recorded gets only the field without which it cannot be deserialized.
+        let must_yield = |field: &&&str| is_first_visit || **field == REQUIRED_FIELD;
+        let remaining: Vec<_> = fields.iter().filter(must_yield).copied().collect();
         let is_resource = fields.starts_with(&["apiVersion", "kind"]);
         visitor.visit_map(StructFields {
             types: self.types,

@@ -47,22 +47,22 @@ pub fn run_benchmark() -> Result<bool> {
         };
         let subjects = [subject(size / 4)?, subject(size)?];
         let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
-        let [small_value, large_value] =
+        let [small_millis, large_millis] =
             [0, 1].map(|index: usize| samples.get(index).map_or(0.0, |samples| millis(samples.median())));
         within_budget &= report_budget_row(
             name,
-            &format!("{small_value:>8.1} {large_value:>8.1}"),
-            large_value / small_value,
+            &format!("{small_millis:>8.1} {large_millis:>8.1}"),
+            large_millis / small_millis,
             MAX_GROWTH_RATIO,
         );
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
-        let [small_value, large_value] = subjects
+        let [small_megabytes, large_megabytes] = subjects
             .map(|subject| measure::measure_peak_memory(&(subject.make_command)()).map(|bytes| bytes as f64 / 1e6));
-        let (small_value, large_value) = (small_value?, large_value?);
+        let (small_megabytes, large_megabytes) = (small_megabytes?, large_megabytes?);
         within_budget &= report_budget_row(
             "  memory",
-            &format!("{small_value:>8.1} {large_value:>8.1}"),
-            large_value / small_value,
+            &format!("{small_megabytes:>8.1} {large_megabytes:>8.1}"),
+            large_megabytes / small_megabytes,
             MAX_GROWTH_RATIO,
         );
     }

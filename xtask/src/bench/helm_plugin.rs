@@ -24,7 +24,8 @@ const WARM_RUN_COUNT: usize = 41;
 
 /// Prints the measurements, and returns whether every budget is met.
 pub fn run_benchmark() -> Result<bool> {
-    let helm = helm::install_optimised(HELM_PACKAGES[1])?;
+    let helm_4_package = HELM_PACKAGES[1];
+    let helm = helm::install_optimised(helm_4_package)?;
     let home = build::target().join("bench").join("helm-plugin");
     let _ = std::fs::remove_dir_all(&home);
     let package = dist::build_and_unpack("rmq-wasm", Profile::Dist, "bench")?;
@@ -62,7 +63,7 @@ pub fn run_benchmark() -> Result<bool> {
     for (name, measured, budget, within_budget) in &rows {
         println!("{name:<28} {measured:>10}   {budget:<9} {}", if *within_budget { "" } else { "MISSED" });
     }
-    Ok(rows.iter().all(|row| row.3))
+    Ok(rows.iter().all(|(_, _, _, within_budget)| *within_budget))
 }
 
 fn format_millis(time: Duration) -> String {

@@ -12,7 +12,7 @@ const JAR_FILE_NAME: &str = "rmq-agent.jar";
 const LAUNCHER_CLASS_PATH: &str = "dev/rmq/agent/Launcher.class";
 const NESTED_JAR_PATH: &str = "dev/rmq/agent/classes.jar";
 
-const MANIFEST: &str = "\
+const JAR_MANIFEST: &str = "\
 Manifest-Version: 1.0
 Main-Class: dev.rmq.agent.Launcher
 Premain-Class: dev.rmq.agent.Launcher
@@ -48,7 +48,7 @@ fn build() -> Result<Vec<u8>> {
     entries.sort();
     let (launcher, nested): (Vec<_>, Vec<_>) = entries.into_iter().partition(|(name, _)| name == LAUNCHER_CLASS_PATH);
     // `JarInputStream` finds the manifest only at the start of the archive.
-    let mut outer = vec![("META-INF/MANIFEST.MF".to_owned(), MANIFEST.into())];
+    let mut outer = vec![("META-INF/MANIFEST.MF".to_owned(), JAR_MANIFEST.into())];
     outer.extend(launcher);
     outer.push((NESTED_JAR_PATH.to_owned(), zip::build_archive(&nested, Method::Stored)?));
     zip::build_archive(&outer, Method::Deflated)

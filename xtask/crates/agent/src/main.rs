@@ -20,6 +20,7 @@ const USAGE: &str = "usage: cargo xtask agent [fmt [FILE…] | test [-DKEY=VALUE
 
 type Check = fn() -> Result<()>;
 
+/// The steps of `cargo xtask agent check`, each with the title that is printed for it.
 const CHECKS: [(&str, Check); 6] = [
     ("formatting", format::check),
     ("Checkstyle", lint::run_checkstyle),

@@ -30,6 +30,7 @@ pub fn get_or_build(tool: &str, cache_key: &[&str], build: impl FnOnce(&Path) ->
         return Ok(dir);
     }
     let _lock = lock_exclusive(&root.join(format!(".{name}.lock")), tool)?;
+    // Another process may have built the tool while this one waited for the lock.
     if dir.is_dir() {
         return Ok(dir);
     }
@@ -59,6 +60,7 @@ pub fn lock_exclusive(path: &Path, tool: &str) -> Result<File> {
     Ok(file)
 }
 
+/// Returns the first 16 hexadecimal digits of the SHA-256 hash of the parts.
 fn hash_cache_key(cache_key: &[&str]) -> String {
     let mut hash = Sha256::new();
     for part in cache_key {

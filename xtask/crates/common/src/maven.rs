@@ -36,6 +36,7 @@ pub fn compile(dir: &Path) -> Result<()> {
     process::output(maven().arg("-f").arg(dir.join("pom.xml")).arg("compile")).map(drop)
 }
 
+/// Returns an `mvn` command that is non-interactive and prints only errors.
 fn maven() -> Command {
     let mut maven = Command::new("mvn");
     maven.args(["-B", "-ntp", "-q"]);

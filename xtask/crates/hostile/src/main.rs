@@ -19,6 +19,7 @@ fn main() -> ExitCode {
         "swell" => exhaust_memory(),
         "sink" => println!("{}", overflow_stack(u64::MAX)),
         "break" => std::process::abort(),
+        // `exit`: the test checks that the launcher passes this arbitrary exit code on.
         _ => return ExitCode::from(77),
     }
     ExitCode::SUCCESS
@@ -42,6 +43,7 @@ fn try_read(paths: &[String]) {
     }
 }
 
+/// Tries each modifying operation on each path, and prints those that succeed.
 fn try_write(paths: &[String]) {
     for path in paths {
         for (operation, succeeded) in [

@@ -33,11 +33,11 @@ pub fn build_plugins() -> Result<BuiltPlugins> {
         "[1/3] Building rmq for WebAssembly, and its runtime. The first build takes about six minutes on two cores."
     );
     // Build the module and the launcher concurrently, because each build has long single-threaded phases.
-    let guest = || progress.build_executable("--package rmq --bin rmq --target wasm32-wasip1 --profile guest");
-    let host =
+    let build_module = || progress.build_executable("--package rmq --bin rmq --target wasm32-wasip1 --profile guest");
+    let build_host_programs =
         || Ok((progress.build_executable("--package sandbox")?, progress.build_executable("--package rmq-launcher")?));
     let (wasm, host): (Result<PathBuf>, Result<(PathBuf, PathBuf)>) = thread::scope(|scope| {
-        let (guest, host) = (scope.spawn(guest), scope.spawn(host));
+        let (guest, host) = (scope.spawn(build_module), scope.spawn(build_host_programs));
         let status = || format!("{} crates compiled", progress.compiled_crates.load(Relaxed));
         print_progress_until(start, status, || guest.is_finished() && host.is_finished());
         let panicked = |_| anyhow!("a build thread panicked");
@@ -79,6 +79,7 @@ impl Progress {
         result.context("the build failed, and nothing was installed")
     }
 
+    /// Runs `cargo build` with the space-separated `args`, counts the compiled crates, and returns the executable.
     fn run_cargo(&self, args: &str) -> Result<PathBuf> {
         let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
         cargo.args(["build", "--quiet", "--locked", "--message-format=json-render-diagnostics"]).args(args.split(' '));

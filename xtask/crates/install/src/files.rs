@@ -111,10 +111,11 @@ fn symlink(_: &Path, _: &Path) -> io::Result<()> {
 /// Removes an installation, and returns the paths that it removed.
 pub fn uninstall(layout: &InstallLayout) -> Result<Vec<PathBuf>> {
     let links = layout.links().map(|link| (link.path, link.target));
-    let registered =
+    let helm_links =
         helm_plugin_directories().into_iter().map(|plugins| (plugins.join(POST_RENDERER), layout.helm_plugin_dir()));
-    let is_ours = |(path, target): &(PathBuf, PathBuf)| fs::read_link(path).is_ok_and(|actual| actual == *target);
-    let links = links.into_iter().chain(registered).filter(is_ours).map(|(path, _)| path);
+    let is_installed_link =
+        |(path, target): &(PathBuf, PathBuf)| fs::read_link(path).is_ok_and(|actual| actual == *target);
+    let links = links.into_iter().chain(helm_links).filter(is_installed_link).map(|(path, _)| path);
     let mut removed = Vec::new();
     for path in links.chain(layout.files()) {
         match fs::remove_file(&path) {

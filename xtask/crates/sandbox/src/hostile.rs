@@ -14,7 +14,8 @@ use crate::compile::compile;
 use crate::{KUBECTL_LAUNCHER_NAME, replace_executable};
 
 /// Each case has a launcher command line and the exact lines that the guest must print.
-/// The guest's action follows `--` in the command line.
+/// The guest's action follows `--`: `see` tries to read paths, `write` to modify them, and `put` to rename a file to
+/// them. `{}` stands for the working directory.
 const FILE_ACCESS_CASES: &[(&str, &[&str])] = &[
     ("render -- see / . .. /etc /etc/passwd values.yaml {} {}/values.yaml out /proc/self/environ", &[]),
     ("render -f - --context . -- see . values.yaml", &[]),
@@ -44,7 +45,8 @@ const FILE_ACCESS_CASES: &[(&str, &[&str])] = &[
     ("init out/new.yaml -- see . out out/new.yaml out/a out/link out/.a.rmq-part", &["listed out: 0", "found out"]),
 ];
 
-/// Actions that exceed a limit or trap, each with the expected error.
+/// Guest actions that must abort, each with the expected error. `swell` exhausts the memory, `sink` overflows the
+/// stack, and `break` traps.
 const GUEST_ABORT_CASES: &[(&str, &str)] = &[
     ("swell", "the command exceeded the sandbox memory limit of 1024 MiB"),
     ("sink", "the input is nested too deeply for the sandbox"),
@@ -119,11 +121,14 @@ impl Fixture {
         Ok(symlink("../values.yaml", self.work_dir.join("out/link"))?)
     }
 
+    /// Returns whether the files that no case may write still have the contents that `reset` gave them, and whether the
+    /// working directory has only its three initial entries and possibly `new.yaml`.
     fn are_protected_files_unchanged(&self) -> Result<bool> {
         let texts = ["values.yaml", "other.yaml", "out/sub/b"].map(|file| fs::read_to_string(self.work_dir.join(file)));
-        let names = fs::read_dir(&self.work_dir)?.count();
-        let new = usize::from(self.work_dir.join("new.yaml").exists());
-        Ok(matches!(texts, [Ok(a), Ok(b), Ok(c)] if (&*a, &*b, &*c) == ("a: ", "a: ", "b")) && names == 3 + new)
+        let entry_count = fs::read_dir(&self.work_dir)?.count();
+        let allowed_new_entries = usize::from(self.work_dir.join("new.yaml").exists());
+        Ok(matches!(texts, [Ok(a), Ok(b), Ok(c)] if (&*a, &*b, &*c) == ("a: ", "a: ", "b"))
+            && entry_count == 3 + allowed_new_entries)
     }
 
     fn run_launcher(&self, command_line: &str) -> Result<Output> {

@@ -47,7 +47,9 @@ fn invalid_module_cases(valid: &[u8]) -> Result<Vec<InvalidModuleCase>> {
         ("a zeroed page".to_owned(), Some(with_zeroed_page(valid)), "is corrupt"),
         ("another program".to_owned(), Some(fs::read("/bin/sh")?), "is truncated or is not an rmq module"),
     ];
-    let code_length = valid.len() - 88;
+    let footer_length = 88;
+    let code_length = valid.len() - footer_length;
+    // Flip one bit in the header, in the code, and in the length and checksum fields of the footer.
     for offset in [
         0,
         5,
