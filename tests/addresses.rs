@@ -35,7 +35,7 @@ const IN_CLUSTER_CASE: ExposureCase = ExposureCase {
     host_aliases: &[],
 };
 
-const CUSTOM_PORT_DOMAIN_CASE: ExposureCase = ExposureCase {
+const CUSTOM_PORT_AND_DOMAIN_CASE: ExposureCase = ExposureCase {
     values: "{broker: {port: 12000, groups: 2, replicas: 3}, dns: {clusterDomain: k8s.example}}",
     brokers: &[
         ("rocketmq-broker-0", "rocketmq-broker-0.rocketmq-broker-headless.default.svc.k8s.example", 12000),
@@ -118,7 +118,7 @@ const ADVERTISE_DOMAIN_CASE: ExposureCase = ExposureCase {
 
 #[test]
 fn in_cluster_clients_reach_brokers_by_fqdn() {
-    for case in [IN_CLUSTER_CASE, CUSTOM_PORT_DOMAIN_CASE] {
+    for case in [IN_CLUSTER_CASE, CUSTOM_PORT_AND_DOMAIN_CASE] {
         check_exposure(&case, &Objects::render_from(case.values));
     }
 }
@@ -128,6 +128,7 @@ fn exposed_brokers_have_equal_container_service_and_node_ports() {
     for case in [ADVERTISE_ADDRESS_CASE, ADVERTISE_NAME_CASE, ADVERTISE_DOMAIN_CASE] {
         check_exposure(&case, &Objects::render_from(&format!("{NODES}{}", case.values)));
     }
+    // The values of these cases are flow mappings, so `nodes` is inserted after the opening brace.
     let nodes = "[{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
     for case in [TWO_GROUPS_CASE, MIN_PORT_STEP_CASE] {
         check_exposure(&case, &Objects::render_from(&case.values.replacen('{', &format!("{{nodes: {nodes}, "), 1)));
@@ -136,7 +137,9 @@ fn exposed_brokers_have_equal_container_service_and_node_ports() {
 
 #[test]
 fn unreachable_address_settings_are_rejected() {
-    for (values, expected) in [
+    // The numbers are finding codes: 310 is `too-few-nodes`, 502 `advertise-mismatch`, 503 `node-port-out-of-range` and
+    // 504 `port-clash`.
+    for (values, expected_code) in [
         ("external: {type: none, advertise: address}\n", 502),
         ("external: {type: none, advertise: name}\n", 502),
         ("external: {type: nodePort, advertise: service}\n", 502),
@@ -152,7 +155,7 @@ fn unreachable_address_settings_are_rejected() {
         let report = render(&format!("{NODES}{values}"));
         assert!(report.value.is_none(), "{values}");
         let codes: Vec<u16> = report.diagnostics.iter().map(|diagnostic| diagnostic.code.number).collect();
-        assert!(codes.contains(&expected), "{values}: {codes:?}");
+        assert!(codes.contains(&expected_code), "{values}: {codes:?}");
     }
 }
 
@@ -173,6 +176,7 @@ impl Objects {
         object.unwrap_or_else(|| panic!("no {kind} {name}"))
     }
 
+    /// Counts the broker and name server Services that set `spec.type`. Only the NodePort Services set it.
     fn node_port_service_count(&self) -> usize {
         let component = |service: &&Node| str_at(service, "metadata.labels.app.kubernetes.io/component").to_owned();
         let is_server = |service: &&Node| ["broker", "namesrv"].contains(&component(service).as_str());
@@ -189,10 +193,11 @@ fn check_exposure(case: &ExposureCase, objects: &Objects) {
     }
     let services = case.name_servers.len() + if case.has_node_ports { case.brokers.len() } else { 0 };
     assert_eq!(objects.node_port_service_count(), services, "{}", case.values);
-    let brokers = objects.of_kind("ConfigMap").flat_map(|config| entries_at(config, "data"));
-    assert_eq!(brokers.filter(|(file, _)| file.contains("-broker-")).count(), case.brokers.len(), "{}", case.values);
+    let files = objects.of_kind("ConfigMap").flat_map(|config| entries_at(config, "data"));
+    assert_eq!(files.filter(|(file, _)| file.contains("-broker-")).count(), case.brokers.len(), "{}", case.values);
 }
 
+/// Checks that a broker's config file, container ports and Service agree on its advertised host and port.
 fn check_broker(case: &ExposureCase, objects: &Objects, (pod, host, port): (&str, &str, i64)) {
     let group = pod.rsplit_once('-').unwrap().0;
     let config = objects.find_object("ConfigMap", &format!("{group}-config-controller-v2"));
@@ -206,12 +211,14 @@ fn check_broker(case: &ExposureCase, objects: &Objects, (pod, host, port): (&str
 
     let pod_spec = node_at(objects.find_object("StatefulSet", group), "spec.template.spec").unwrap();
     let container_ports = items_at(&items_at(pod_spec, "containers")[0], "ports");
-    for port in [port, port - 2] {
+    // RocketMQ also listens on the VIP port, two below the main port.
+    let vip_port = port - 2;
+    for port in [port, vip_port] {
         assert!(container_ports.iter().any(|entry| int_at(entry, "containerPort") == port), "{pod}: {}", case.values);
     }
     check_host_aliases(case, pod_spec);
     if case.has_node_ports {
-        return check_service(objects.find_object("Service", pod), pod, &[[port, port], [port - 2, port - 2]]);
+        return check_service(objects.find_object("Service", pod), pod, &[[port, port], [vip_port, vip_port]]);
     }
     let headless = objects.find_object("Service", &format!("{group}-headless"));
     let entry = items_at(headless, "spec.ports").iter().find(|entry| int_at(entry, "port") == port);
@@ -230,6 +237,7 @@ fn host_aliases_list_only_needed_names_grouped_by_address() {
     let values =
         format!("{NODES}external: {{type: nodePort, advertise: name, domain: mq.example}}\nbroker: {{groups: 2}}\n");
     let objects = Objects::render_from(&values);
+    // Returns the number of `hostAliases` entries, and the host names of the first entry.
     let alias_summary = |kind, name| {
         let aliases = items_at(objects.find_object(kind, name), "spec.template.spec.hostAliases");
         let names =

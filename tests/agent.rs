@@ -10,6 +10,7 @@ use sha2::{Digest, Sha256};
 use support::render::{expect_manifests, parse_object, render, render_only, render_valid};
 
 const ALL_COMPONENTS_VALUES: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
+/// Values that make the cluster join an existing cluster's name server.
 const NAMESRV_JOIN_VALUES: &str = "namesrv: {join: [\"old.example.com:9876\"]}\n";
 
 fn read_agent_file(path: &str) -> Vec<u8> {
@@ -21,6 +22,7 @@ fn to_json(object: &Rendered) -> Value {
     serde_yaml::from_str(&object.text).unwrap()
 }
 
+/// Returns the Java agent's ConfigMap, if it was rendered. Panics if there are several.
 fn find_agent_config_map(objects: &[Rendered]) -> Option<&Rendered> {
     let mut agents = objects.iter().filter(|object| object.template == "agent.yaml.j2");
     let first = agents.next();
@@ -28,9 +30,10 @@ fn find_agent_config_map(objects: &[Rendered]) -> Option<&Rendered> {
     first
 }
 
-fn pod_spec(objects: &[Rendered], name: &str) -> Value {
+/// Returns the Pod spec of the first workload whose name starts with `name_prefix`.
+fn pod_spec(objects: &[Rendered], name_prefix: &str) -> Value {
     let is_workload = |object: &&Rendered| ["StatefulSet", "Deployment", "Job"].contains(&object.kind);
-    let object = objects.iter().filter(is_workload).find(|object| object.name.starts_with(name)).unwrap();
+    let object = objects.iter().filter(is_workload).find(|object| object.name.starts_with(name_prefix)).unwrap();
     to_json(object)["spec"]["template"]["spec"].clone()
 }
 
@@ -56,8 +59,9 @@ fn assert_mounts_resolve(objects: &[Rendered]) {
         }
         for container in list_items(pod, "initContainers").chain(list_items(pod, "containers")) {
             let text = container.to_string();
-            for before in ["/run.sh", "/probe.sh", "/rmq-agent.jar"].iter().filter_map(|file| text.split_once(file)) {
-                let directory = before.0.rsplit(['"', ':']).next().unwrap();
+            let agent_files = ["/run.sh", "/probe.sh", "/rmq-agent.jar"];
+            for (before_file, _) in agent_files.iter().filter_map(|file| text.split_once(file)) {
+                let directory = before_file.rsplit(['"', ':']).next().unwrap();
                 let mount =
                     list_items(container, "volumeMounts").find(|mount| mount["mountPath"] == directory).unwrap();
                 let volumes: Vec<_> =
@@ -83,13 +87,15 @@ fn agent_config_map_contains_the_committed_jar_and_scripts() {
     for name in ["run.sh", "probe.sh"] {
         assert_eq!(map["data"][name].as_str().unwrap().as_bytes(), read_agent_file(&format!("scripts/{name}")));
     }
-    let hex =
+    let sha256_hex =
         |bytes: &[u8]| Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat();
-    assert_eq!(map["metadata"]["annotations"]["rmq.dev/agent-sha256"], hex(&jar));
+    assert_eq!(map["metadata"]["annotations"]["rmq.dev/agent-sha256"], sha256_hex(&jar));
     assert_eq!(map["immutable"], true);
+    // The name ends with a hash of the content: the hash of the JAR and both scripts, separated by NUL bytes.
     let content =
-        [hex(&jar).into_bytes(), read_agent_file("scripts/run.sh"), read_agent_file("scripts/probe.sh")].join(&0);
-    assert_eq!(object.name, format!("rocketmq-agent-{:.10}", hex(&content)));
+        [sha256_hex(&jar).into_bytes(), read_agent_file("scripts/run.sh"), read_agent_file("scripts/probe.sh")]
+            .join(&0);
+    assert_eq!(object.name, format!("rocketmq-agent-{:.10}", sha256_hex(&content)));
     assert!(object.text.lines().all(|line| line.len() < 160));
     // `kubectl apply` copies the object into an annotation, and annotations are limited to 256 KiB.
     assert!(map.to_string().len() < 200_000);
@@ -210,6 +216,7 @@ patches:
 
 #[test]
 fn topics_job_heap_fits_its_memory_limit() {
+    // Columns: the `topicsJob` values, the expected heap, and the number of RMQ306 (`heap-above-limit`) findings.
     for (job, heap, warnings) in [
         ("{}", "256m", 0),
         ("{resources: {limits: {memory: 128Mi}}}", "80m", 0),

@@ -49,8 +49,10 @@ fn parse_string_literal(code: &str) -> String {
 #[test]
 fn every_message_template_has_a_translation() {
     let templates = collect_msg_templates(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
-    let unknown: Vec<&String> = templates.iter().filter(|text| translate(&text.as_str().into()).is_none()).collect();
-    assert!(templates.len() > 300 && unknown.is_empty(), "add them to diagnostics.txt:\n{unknown:#?}");
+    let untranslated: Vec<&String> =
+        templates.iter().filter(|text| translate(&text.as_str().into()).is_none()).collect();
+    // The lower bound guards against a source scan that finds nothing.
+    assert!(templates.len() > 300 && untranslated.is_empty(), "add them to diagnostics.txt:\n{untranslated:#?}");
 }
 
 #[test]
@@ -112,10 +114,11 @@ fn help_and_usage_errors_have_translations() {
     let texts = text.lines().map(|line| line.rsplit("  ").next().unwrap_or_default());
     let is_command =
         |text: &str| text.is_empty() || text.starts_with("--") || text.contains("rmq") || text.ends_with('|');
-    let mut unknown: Vec<&str> = texts.filter(|text| !is_translated(text) && !is_command(text)).collect();
-    unknown.sort_unstable();
-    unknown.dedup();
-    assert!(text.len() > 20_000 && unknown.is_empty(), "add them to cli.txt:\n{}", unknown.join("\n"));
+    let mut untranslated: Vec<&str> = texts.filter(|text| !is_translated(text) && !is_command(text)).collect();
+    untranslated.sort_unstable();
+    untranslated.dedup();
+    // The lower bound guards against commands that print nothing.
+    assert!(text.len() > 20_000 && untranslated.is_empty(), "add them to cli.txt:\n{}", untranslated.join("\n"));
 }
 
 /// Runs `rmq` on a pseudo-terminal and returns its stderr. Each prompt is answered with `?` first, then with Enter.
@@ -163,8 +166,9 @@ fn prompts_and_hints_have_translations() {
     // The error and the help for an invalid answer share a line.
     let is_translatable = |text: &str| is_translated(text) || text.splitn(2, "; ").all(is_translated);
     let texts = text.lines().map(|line| line.trim_end().rsplit("  ").next().unwrap_or_default());
-    let unknown: Vec<&str> = texts.filter(|text| !is_command(text) && !is_translatable(text)).collect();
-    assert!(text.lines().count() > 40 && unknown.is_empty(), "add them to cli.txt:\n{}", unknown.join("\n"));
+    let untranslated: Vec<&str> = texts.filter(|text| !is_command(text) && !is_translatable(text)).collect();
+    // The lower bound guards against commands that print nothing.
+    assert!(text.lines().count() > 40 && untranslated.is_empty(), "add them to cli.txt:\n{}", untranslated.join("\n"));
 }
 
 #[test]
@@ -176,8 +180,11 @@ fn next_steps_are_in_chinese() {
 
 #[test]
 fn addresses_are_explained_in_chinese() {
-    let calls: [&[&str]; 3] =
-        [&["--set", "mode=dledger,broker.persistence.size=100Gi"], &["-f", "examples/host-network.yaml"], &["-f", "examples/proxies.yaml"]];
+    let calls: [&[&str]; 3] = [
+        &["--set", "mode=dledger,broker.persistence.size=100Gi"],
+        &["-f", "examples/host-network.yaml"],
+        &["-f", "examples/proxies.yaml"],
+    ];
     let text = calls.map(|args| run_rmq(&[&["addresses"], args].concat(), "C")).concat();
     let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with(' '));
     // Check the prose lines, and the last two columns of the tables.
@@ -185,8 +192,10 @@ fn addresses_are_explained_in_chinese() {
         let columns = line.rsplit("  ").filter(|cell| !cell.is_empty()).map(str::trim);
         if line.ends_with([':', '.']) { vec![line] } else { columns.take(2).collect() }
     });
-    let unknown: Vec<&str> = texts.filter(|text| *text != "Prometheus" && !is_translated(text)).collect();
-    assert!(text.len() > 5_000 && unknown.is_empty(), "add them to cli.txt:\n{}", unknown.join("\n"));
+    // "Prometheus" is a product name and needs no translation.
+    let untranslated: Vec<&str> = texts.filter(|text| *text != "Prometheus" && !is_translated(text)).collect();
+    // The lower bound guards against commands that print nothing.
+    assert!(text.len() > 5_000 && untranslated.is_empty(), "add them to cli.txt:\n{}", untranslated.join("\n"));
 }
 
 #[test]
@@ -213,6 +222,7 @@ fn comments_and_tables_are_in_chinese() {
         (&["schema"], &["Kubernetes 上的 RocketMQ 集群。"]),
     ];
     for (args, expected) in calls {
+        // `rmq schema` accepts no values.
         let values: &[&str] = if args == ["schema"] { &[] } else { &advertise_names };
         let text = run_rmq(&[args, values].concat(), "zh_CN.UTF-8");
         assert!(expected.iter().all(|expected| text.contains(expected)), "{args:?}: {text}");

@@ -28,6 +28,7 @@ fn input_secret_locations(sources: &Sources, input: &Input) -> Vec<Location> {
     let Some(source) = sources.get(input.source()) else { return Vec::new() };
     let mut values = Mapping::new();
     match input.syntax() {
+        // An input without a `--set` syntax is a values file.
         None => values = document::read_input(input, &source.text).value.map_or(values, |parsed| parsed.values),
         Some(syntax) if set::apply(&mut values, &source.text, input.source(), &syntax).is_ok() => {}
         Some(_) => return vec![location_after_equals(input, &source.text)],
@@ -41,6 +42,7 @@ fn location_after_equals(input: &Input, text: &str) -> Location {
     Location { source: input.source(), span: Span::new(start, text.len()) }
 }
 
+/// Writes values as YAML, with the origin of each value in a trailing comment.
 struct Printer<'a> {
     sources: &'a Sources,
     out: String,
@@ -82,6 +84,7 @@ impl Printer<'_> {
         let located = location.and_then(|at| Some((self.sources.get(at.source)?, at)));
         let Some((source, at)) = located else { return "default".to_owned() };
         let name = display::clip(&source.name);
+        // The source is a command-line option, such as `--set[0]`, so it has no file position.
         if source.name.starts_with("--") {
             return name;
         }

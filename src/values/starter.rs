@@ -133,6 +133,7 @@ fn mode_description(mode: Mode) -> Localized {
     }
 }
 
+/// Writes the values file for `rmq init`, with the description of each field in a comment above it.
 struct StarterWriter {
     language: Language,
     mode: Mode,
@@ -165,6 +166,7 @@ impl StarterWriter {
         self.write_line(indent_of(path), &format!("{comment_prefix}{}: {value}", last_path_segment(path)));
     }
 
+    /// Writes `nodes`. The list is commented out if the cluster does not need it, or if it holds only a sample node.
     fn write_nodes(&mut self, options: &Starter) {
         self.out.push('\n');
         self.write_description("nodes");
@@ -225,7 +227,8 @@ fn write_comment(out: &mut String, indent: usize, text: &str) {
     let mut line = String::new();
     // Lines may break after a space or Chinese punctuation.
     for piece in text.split_inclusive([' ', '，', '。', '；', '：', '、']) {
-        if display_width(&line) + display_width(piece.trim_end()) + indent > 98 {
+        let width = prefix.len() + display_width(&line) + display_width(piece.trim_end());
+        if width > 100 {
             out.extend([&prefix, line.trim_end(), "\n"]);
             line.clear();
         }
@@ -234,6 +237,7 @@ fn write_comment(out: &mut String, indent: usize, text: &str) {
     out.extend([&prefix, line.trim_end(), "\n"]);
 }
 
+/// Returns the width in terminal columns. Non-ASCII characters are assumed to be Chinese, which take two columns.
 fn display_width(text: &str) -> usize {
     text.chars().map(|character| if character.is_ascii() { 1 } else { 2 }).sum()
 }

@@ -35,10 +35,10 @@ pub(super) fn reject_unicode_breaks(text: &str, range: Range<usize>) -> Result<(
 }
 
 pub(super) fn unicode_break_error(ch: char, offset: usize) -> ParseError {
-    let code = u32::from(ch);
+    let code_point = u32::from(ch);
     let message = msg!(
         "invisible character U+{} is a line break in Kubernetes, but not in other YAML parsers",
-        format!("{:04X}", code)
+        format!("{:04X}", code_point)
     );
     ParseError::new(
         offset..offset + ch.len_utf8(),
@@ -67,7 +67,7 @@ pub(super) fn decode_scalar(raw: &str) -> Option<String> {
 /// Folds the lines of a flow scalar: whitespace around line breaks is dropped, and a single line feed becomes a space.
 /// `has_escapes` is true for a double-quoted scalar, in which a backslash starts an escape sequence.
 fn fold_lines(raw: &str, has_escapes: bool) -> String {
-    let is_escape = |line: &str| has_escapes && (line.len() - line.trim_end_matches('\\').len()) % 2 == 1;
+    let ends_with_escape = |line: &str| has_escapes && (line.len() - line.trim_end_matches('\\').len()) % 2 == 1;
     let (mut out, mut rest) = (String::with_capacity(raw.len()), raw);
     while let Some((line, tail)) = rest.find(is_break).and_then(|end| rest.split_at_checked(end)) {
         let next = tail.trim_start_matches(|ch| is_break(ch) || is_space_or_tab(ch));
@@ -75,14 +75,14 @@ fn fold_lines(raw: &str, has_escapes: bool) -> String {
         let breaks: String = gap.chars().filter(|ch| is_break(*ch)).map(normalize_break).collect();
         let text = line.trim_end_matches(is_space_or_tab);
         let (text, breaks) = match breaks.strip_prefix('\n') {
-            _ if is_escape(line) => (line.strip_suffix('\\').unwrap_or(line), skip_first_char(&breaks)),
+            _ if ends_with_escape(line) => (line.strip_suffix('\\').unwrap_or(line), skip_first_char(&breaks)),
             Some("") => (text, " "),
             Some(remaining) => (text, remaining),
             None => (text, breaks.as_str()),
         };
         out.push_str(text);
         // Restore the whitespace that was trimmed after a backslash: it is part of the escape sequence.
-        out.push_str(if is_escape(text) { " " } else { "" });
+        out.push_str(if ends_with_escape(text) { " " } else { "" });
         out.push_str(&if has_escapes { escape_breaks(breaks) } else { breaks.to_owned() });
         rest = next;
     }
@@ -118,6 +118,8 @@ fn unescape(quoted: &str) -> Option<String> {
     decoded
 }
 
+/// Decodes a literal (`|`) or folded (`>`) block scalar, including its header line. Returns `None` if the header has an
+/// explicit indentation indicator, such as `|2`.
 fn decode_block_scalar(raw: &str) -> Option<String> {
     let (header, body) = raw.split_at_checked(raw.find(is_break)?)?;
     let indicators = header.split(is_space_or_tab).next()?;
@@ -152,6 +154,7 @@ fn decode_block_scalar(raw: &str) -> Option<String> {
         (last_break, was_indented) = (end, is_indented);
         blank_lines.clear();
     }
+    // Apply the chomping indicator: `-` strips the final line breaks, `+` keeps all, and the default keeps one.
     Some(match indicators.chars().last() {
         Some('-') => out,
         Some('+') => out + &last_break + &blank_lines,

@@ -186,17 +186,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_wrong_type_is_an_error() {
+    fn an_integer_outside_the_target_range_is_an_error() {
         assert!(u16::deserialize(&Node::generated(70_000)).is_err());
     }
 
     #[test]
     fn a_struct_is_read_from_a_sequence_but_not_from_a_scalar() {
-        let numbers =
+        let sequence =
             |numbers: &[i64]| Node::generated(numbers.iter().map(|n| Node::generated(*n)).collect::<Vec<_>>());
         let range = |node: &Node| std::ops::RangeInclusive::<i64>::deserialize(node).map_err(|error| error.to_string());
-        assert_eq!(range(&numbers(&[1, 2])), Ok(1..=2));
-        assert_eq!(range(&numbers(&[1])), Err("missing field `end`".to_owned()));
+        assert_eq!(range(&sequence(&[1, 2])), Ok(1..=2));
+        assert_eq!(range(&sequence(&[1])), Err("missing field `end`".to_owned()));
         assert!(range(&Node::generated(true)).unwrap_err().starts_with("invalid type: "));
     }
 }

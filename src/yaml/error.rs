@@ -78,7 +78,7 @@ pub(super) fn character_at(text: &str, offset: usize) -> Range<usize> {
 fn parser_message(error: &ScanError) -> String {
     let info = error.info();
     let message =
-        info.split_once(", ").filter(|(context, _)| context.starts_with("while ")).map_or(&*info, |pair| pair.1);
+        info.split_once(", ").filter(|(context, _)| context.starts_with("while ")).map_or(&*info, |(_, rest)| rest);
     message.trim_end_matches('.').to_owned()
 }
 

@@ -13,7 +13,7 @@ use serde::de::IgnoredAny;
 use super::error::{self, ParseError};
 use super::{MAX_DEPTH, breaks};
 
-/// A parser event.
+/// A parser event. `End` closes the innermost open list or mapping.
 #[derive(Debug)]
 pub(super) enum Event<'a> {
     Scalar {
@@ -102,6 +102,7 @@ struct EventConverter<'a> {
 }
 
 impl<'a> EventConverter<'a> {
+    /// Converts one parser event. Returns `None` for an event that is not part of a value, such as a document start.
     fn convert_event(&mut self, parsed: Parsed<'a>, span: &Span) -> Result<Option<SpannedEvent<'a>>, ParseError> {
         let range = span.byte_range().unwrap_or(self.previous_end..self.previous_end);
         let (event, range, anchor, tag, is_flow) = match parsed {
@@ -251,9 +252,9 @@ impl<'a> EventConverter<'a> {
 fn find_first_dash(preceding_text: &str) -> Option<usize> {
     let mut start = 0;
     for line in preceding_text.split_inclusive('\n') {
-        let code = line.trim_start_matches(' ');
-        if start > 0 && code.starts_with('-') {
-            return Some(start + line.len() - code.len());
+        let unindented = line.trim_start_matches(' ');
+        if start > 0 && unindented.starts_with('-') {
+            return Some(start + line.len() - unindented.len());
         }
         start += line.len();
     }

@@ -19,6 +19,7 @@ pub(super) struct CopyCost {
 }
 
 impl CopyCost {
+    /// The cost of a list or mapping before its children are added.
     pub(super) const COLLECTION: Self = Self { value_count: 1, bytes: size_of::<Node>() as u64, depth: 1 };
 
     pub(super) fn for_scalar(value: &Value) -> Self {
@@ -73,6 +74,7 @@ impl AliasBudget {
         if self.copied_bytes > MAX_COPIED_BYTES {
             return Err("YAML aliases expand to more than 64 MiB");
         }
+        // As in Kubernetes, the ratio is not limited in documents with few values or few aliased values.
         let is_excessive =
             self.aliased_values > 100 && self.decoded_values > 1000 && self.aliased_ratio() > self.allowed_ratio();
         if is_excessive { Err("the document contains excessive aliasing") } else { Ok(()) }
@@ -86,9 +88,9 @@ impl AliasBudget {
     /// Returns the allowed share of aliased values: 99% for small documents, falling to 10% at four million values.
     #[expect(clippy::cast_precision_loss, reason = "Kubernetes computes the ratio in the same way")]
     fn allowed_ratio(&self) -> f64 {
-        const SMALL: u64 = 400_000;
-        const LARGE: u64 = 4_000_000;
-        let above = self.decoded_values.clamp(SMALL, LARGE) - SMALL;
-        0.99 - 0.89 * (above as f64 / (LARGE - SMALL) as f64)
+        const SMALL_DOCUMENT_VALUES: u64 = 400_000;
+        const LARGE_DOCUMENT_VALUES: u64 = 4_000_000;
+        let excess = self.decoded_values.clamp(SMALL_DOCUMENT_VALUES, LARGE_DOCUMENT_VALUES) - SMALL_DOCUMENT_VALUES;
+        0.99 - 0.89 * (excess as f64 / (LARGE_DOCUMENT_VALUES - SMALL_DOCUMENT_VALUES) as f64)
     }
 }

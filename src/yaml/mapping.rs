@@ -154,6 +154,7 @@ mod tests {
     #[test]
     fn indexed_lookup_works_after_removals() {
         let mut mapping = Mapping::new();
+        // Insert every key twice. Both 100 keys and the 50 that remain are above `INDEX_THRESHOLD`.
         for number in (0..100i64).chain(0..100) {
             mapping.insert(Entry { key: number.to_string(), key_location: None, value: Node::generated(number) });
         }

@@ -13,6 +13,7 @@ use crate::diagnostic::source::{Location, SourceId, Span};
 
 const INVALID_MERGE_MESSAGE: &str = "the merge key `<<` requires a mapping or a list of mappings";
 
+/// Builds a mapping from the alternating keys and values that the parser delivers.
 pub(super) struct MappingBuilder {
     source: SourceId,
     duplicates: Duplicates,
@@ -25,6 +26,7 @@ pub(super) struct MappingBuilder {
     merged_keys: BTreeSet<String>,
 }
 
+/// A parsed mapping key: a name with its byte range, or the merge key `<<`.
 enum Key {
     Name(String, Range<usize>),
     Merge,

@@ -38,5 +38,6 @@ pub use split::{Chunk, SplitError, split};
 #[doc(hidden)]
 pub use crate::compat::yaml::*;
 
+/// The maximum nesting depth of lists and mappings in a YAML document.
 const MAX_DEPTH: usize = 1000;
 const TOO_DEEP_MESSAGE: &str = "the document is nested more than 1,000 levels deep";

@@ -24,8 +24,8 @@ fn parse_float(text: &str) -> Option<f64> {
 pub(super) fn parse_leading_dot(text: &str) -> Option<f64> {
     let bytes = text.as_bytes();
     let has_digit = |at: usize| bytes.get(at).is_some_and(u8::is_ascii_digit);
-    let is_between = |(at, _): (usize, &str)| has_digit(at.saturating_sub(1)) && has_digit(at + 1);
-    text.match_indices('_').all(is_between).then(|| parse_float(&text.replace('_', "")))?
+    let is_between_digits = |(at, _): (usize, &str)| has_digit(at.saturating_sub(1)) && has_digit(at + 1);
+    text.match_indices('_').all(is_between_digits).then(|| parse_float(&text.replace('_', "")))?
 }
 
 fn parse_int(text: &str) -> Option<Value> {
@@ -37,6 +37,7 @@ fn parse_int(text: &str) -> Option<Value> {
     }
 }
 
+/// Parses an unsigned integer. `0x` means hexadecimal, `0b` binary, and `0o` or a leading `0` octal.
 fn parse_unsigned(text: &str) -> Option<u64> {
     let (radix, digits) = match text.as_bytes() {
         [b'0', b'x' | b'X', _, ..] => (16, text.get(2..)?),
@@ -45,6 +46,7 @@ fn parse_unsigned(text: &str) -> Option<u64> {
         [b'0', _, ..] => (8, text.get(1..)?),
         _ => (10, text),
     };
+    // `from_str_radix` would accept a `+` after the prefix.
     let is_alphanumeric = digits.bytes().all(|byte| byte.is_ascii_alphanumeric());
     is_alphanumeric.then(|| u64::from_str_radix(digits, radix).ok())?
 }
@@ -56,8 +58,8 @@ fn parse_signed_binary(text: &str) -> Option<Value> {
 
 /// Formats a float as `encoding/json` does: in decimal notation from 1e-6 to 1e21, otherwise with an exponent.
 pub(super) fn format_json_float(float: f64) -> String {
-    let size = float.abs();
-    if size != 0.0 && !(1e-6..1e21).contains(&size) {
+    let magnitude = float.abs();
+    if magnitude != 0.0 && !(1e-6..1e21).contains(&magnitude) {
         return format_go_exponent(&format!("{float:e}"), 1);
     }
     float.to_string()

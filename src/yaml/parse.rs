@@ -111,6 +111,7 @@ struct OpenCollection {
     kind: Collection,
 }
 
+/// The children that have been parsed so far in an unfinished list or mapping.
 enum Collection {
     Sequence(Vec<Node>),
     Mapping(MappingBuilder),
@@ -228,6 +229,7 @@ impl Builder {
     }
 
     fn handle_alias(&mut self, anchor: usize, range: Range<usize>) -> Result<(), ParseError> {
+        // The parser rejects undefined anchors, so a missing one belongs to a collection that is still open.
         let Some(target) = self.anchors.get(&anchor) else {
             return Err(ParseError::new(
                 range,

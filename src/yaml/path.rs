@@ -88,6 +88,7 @@ impl fmt::Display for FieldPath {
     }
 }
 
+/// Returns true if a key can follow a dot in a path. Other keys are written in brackets.
 fn is_identifier(name: &str) -> bool {
     let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-' | b'$');
     !name.is_empty() && name.bytes().all(is_allowed)

@@ -61,12 +61,12 @@ pub(super) fn push_spaces(out: &mut String, count: usize) {
 /// Returns `text` without its final newline, or `None` if it cannot safely be written as a literal block scalar.
 pub(super) fn literal_block_body(text: &str) -> Option<&str> {
     let body = text.strip_suffix('\n').unwrap_or(text);
-    let is_blank = |line: &str| !line.is_empty() && line.trim_start().is_empty();
+    let is_whitespace_only = |line: &str| !line.is_empty() && line.trim_start().is_empty();
     let starts_or_ends_blank = body.starts_with([' ', '\t', '\n']) || body.ends_with('\n') || body.is_empty();
     // `fold` does not short-circuit, so it can be vectorized. This is a hot path: most rendered bytes are scripts.
     let is_ascii = text.bytes().fold(true, |all, byte| all & matches!(byte, b' '..=b'~' | b'\n' | b'\t'));
     let has_escapes = !is_ascii && text.chars().any(|ch| needs_escape(ch) && ch != '\n' && ch != '\t');
-    (!starts_or_ends_blank && !has_escapes && !body.split('\n').any(is_blank)).then_some(body)
+    (!starts_or_ends_blank && !has_escapes && !body.split('\n').any(is_whitespace_only)).then_some(body)
 }
 
 fn push_escaped(out: &mut String, ch: char) {
@@ -87,6 +87,8 @@ fn is_printable(byte: u8) -> bool {
     matches!(byte, b' '..=b'~')
 }
 
+/// Returns true for control characters, Unicode line breaks, the no-break space, the byte order mark and the
+/// noncharacters U+FFFE and U+FFFF.
 fn needs_escape(ch: char) -> bool {
     matches!(
         ch,

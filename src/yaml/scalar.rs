@@ -19,6 +19,7 @@ pub(super) fn resolves_to_string(text: &str) -> bool {
     resolve_non_string(text).is_none()
 }
 
+/// Resolves a plain scalar to null, a boolean or a number. Returns `None` if it is a string.
 fn resolve_non_string(text: &str) -> Option<Value> {
     let keyword = if text.len() <= MAX_KEYWORD_LEN { resolve_keyword(text) } else { None };
     keyword.or_else(|| resolve_number(text))
@@ -68,10 +69,12 @@ pub(super) fn normalize_float(value: Value) -> Result<Value, String> {
 
 /// Resolves a scalar that has an explicit tag.
 pub(super) fn resolve_tagged(tag: &str, text: &str) -> Result<Value, Message> {
-    let short = tag.strip_prefix(YAML_TAG_PREFIX).unwrap_or("");
-    match short {
-        "int" | "float" | "bool" | "null" => resolve_as(short, text).ok_or_else(|| tag_mismatch_message(text, short)),
-        "timestamp" => resolve_timestamp(text).ok_or_else(|| tag_mismatch_message(text, short)),
+    let type_name = tag.strip_prefix(YAML_TAG_PREFIX).unwrap_or("");
+    match type_name {
+        "int" | "float" | "bool" | "null" => {
+            resolve_as(type_name, text).ok_or_else(|| tag_mismatch_message(text, type_name))
+        }
+        "timestamp" => resolve_timestamp(text).ok_or_else(|| tag_mismatch_message(text, type_name)),
         "binary" => from_base64(text)
             .map(|bytes| Value::String(decode_utf8_lossy(&bytes)))
             .ok_or_else(|| "the `!!binary` value is not valid base64".into()),
@@ -155,12 +158,12 @@ fn decode_utf8_lossy(bytes: &[u8]) -> String {
 
 /// Returns true if the scalar is the merge key `<<`.
 pub(super) fn is_merge_key(text: &str, is_plain: bool, tag: Option<&str>) -> bool {
-    let is_implicit = match tag {
+    let tag_allows_merge = match tag {
         None => is_plain,
         // With the non-specific tag `!`, `<<` is a merge key too, quoted or not.
         Some(tag) => tag == "!" || tag.strip_prefix(YAML_TAG_PREFIX) == Some("merge"),
     };
-    text == "<<" && is_implicit
+    text == "<<" && tag_allows_merge
 }
 
 /// Converts a mapping key to a string, as Kubernetes does.

@@ -12,7 +12,7 @@ use serde::de::IgnoredAny;
 
 use crate::diagnostic::source::Span;
 
-const SEPARATOR: &str = "---";
+const DOCUMENT_SEPARATOR: &str = "---";
 
 /// One document of the input, possibly empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +42,7 @@ pub fn split(text: &str) -> Result<Vec<Chunk>, SplitError> {
     let mut current = UnfinishedChunk { start, content_start: start, separated: false };
     for line in separator_lines(text, start) {
         let line_text = text.get(line.clone()).unwrap_or_default();
-        let rest = line_text.strip_prefix(SEPARATOR).unwrap_or_default().trim();
+        let rest = line_text.strip_prefix(DOCUMENT_SEPARATOR).unwrap_or_default().trim();
         if !rest.is_empty() && !rest.starts_with('#') {
             return Err(SplitError { line: Span::new(line.start, line.start + line_text.trim_end().len()) });
         }
@@ -81,7 +81,7 @@ impl UnfinishedChunk {
 /// Returns the ranges of the lines that start with `---`, including their line endings, from offset `start` on.
 fn separator_lines(text: &str, start: usize) -> impl Iterator<Item = Range<usize>> {
     let rest = text.as_bytes().get(start..).unwrap_or_default();
-    let first = rest.starts_with(SEPARATOR.as_bytes()).then_some(0);
+    let first = rest.starts_with(DOCUMENT_SEPARATOR.as_bytes()).then_some(0);
     let others = memmem::find_iter(rest, b"\n---").map(|before| before + 1);
     first.into_iter().chain(others).map(move |begin| {
         let line = rest.get(begin..).unwrap_or_default();
@@ -111,10 +111,11 @@ fn split_leading_json(text: &str) -> (Vec<Chunk>, usize) {
 }
 
 /// Returns the offset at which YAML starts after a JSON object, skipping whitespace up to the start of the next line.
-fn yaml_start_offset(text: &str, end: usize) -> usize {
-    let rest = text.get(end..).unwrap_or_default();
+/// `json_end` is 0 if the input does not start with JSON.
+fn yaml_start_offset(text: &str, json_end: usize) -> usize {
+    let rest = text.get(json_end..).unwrap_or_default();
     let line = rest.split_inclusive('\n').next().unwrap_or_default();
-    if end == 0 { 0 } else { end + line.len() - line.trim_start().len() }
+    if json_end == 0 { 0 } else { json_end + line.len() - line.trim_start().len() }
 }
 
 #[cfg(test)]

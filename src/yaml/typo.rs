@@ -32,6 +32,7 @@ fn ascii_equivalent(ch: char) -> Option<char> {
         '。' => '.',
         '【' => '[',
         '】' => ']',
+        // Full-width forms have a fixed offset from their ASCII characters.
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(ch) - 0xfee0)?,
         _ => return None,
     })
@@ -71,16 +72,16 @@ fn find_lookalike(text: &str, is_typo: impl Fn(&str, char) -> bool) -> Option<Pa
         let intended = ascii_equivalent(ch)?;
         is_typo(text.get(..offset)?, intended).then_some((offset, ch, intended))
     })?;
-    let code = u32::from(ch);
+    let code_point = u32::from(ch);
     let (message, help) = match intended {
-        DELETE_MARKER => (msg!("unexpected invisible character U+{}", format!("{:04X}", code)), "remove it"),
+        DELETE_MARKER => (msg!("unexpected invisible character U+{}", format!("{:04X}", code_point)), "remove it"),
         ' ' => (
-            msg!("found invisible character U+{} instead of a space", format!("{:04X}", code)),
+            msg!("found invisible character U+{} instead of a space", format!("{:04X}", code_point)),
             "replace it with an ASCII space; at the end of a line, remove it",
         ),
         ':' => (msg!("`{}` is not an ASCII colon", ch), "replace it with `: ` (a colon and a space)"),
         _ => (
-            msg!("found `{}` (U+{}) instead of `{}`", ch, format!("{:04X}", code), intended),
+            msg!("found `{}` (U+{}) instead of `{}`", ch, format!("{:04X}", code_point), intended),
             "retype the character with an English keyboard layout",
         ),
     };
@@ -123,16 +124,18 @@ pub(super) fn find_typo_near(text: &str, position: usize, is_key_error: bool) ->
     let mut lines = lines.filter(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#')).take(2);
     let (start, line) = lines.next()?;
     let consumed = line.get(..character_at(text, position).end - start).unwrap_or(line);
+    // Check the line where parsing failed. Look-alikes count only up to the error position.
     let typo = detect_non_yaml_line(line)
         .or_else(|| find_lookalike(consumed, would_be_yaml_syntax))
         .or_else(|| is_key_error.then(|| detect_unspaced_dash(line))?);
     if let Some(typo) = typo {
         return Some(typo.offset_by(start));
     }
+    // Check the previous line.
     let (start, line) = lines.next()?;
     let is_typo = |before: &str, intended| {
-        let is_end = matches!(intended, ']' | '}') && before.contains(['[', '{']);
-        is_end || (!has_key(line) && would_be_yaml_syntax(before, intended))
+        let closes_bracket = matches!(intended, ']' | '}') && before.contains(['[', '{']);
+        closes_bracket || (!has_key(line) && would_be_yaml_syntax(before, intended))
     };
     let missing_space = || is_key_error.then(|| detect_unspaced_dash(line).or_else(|| detect_malformed_key(line)))?;
     // If a JSON file starts with a `//` comment, the parser fails only at the first key, so check line 1 too.
@@ -173,15 +176,15 @@ fn detect_unspaced_dash(line: &str) -> Option<ParseError> {
 
 /// Reports a key that lacks its colon, or the space after the colon.
 fn detect_malformed_key(line: &str) -> Option<ParseError> {
-    let code = line.trim_end();
-    if has_key(code) || code.trim_start().contains(['-', ' ']) {
+    let trimmed = line.trim_end();
+    if has_key(trimmed) || trimmed.trim_start().contains(['-', ' ']) {
         return None;
     }
-    let (at, message, help) = match code.find(':') {
+    let (at, message, help) = match trimmed.find(':') {
         Some(offset) => (offset, "missing space after this colon", COLON_HELP),
-        None => (code.len().checked_sub(1)?, "missing colon after this key", "add `: ` after the key"),
+        None => (trimmed.len().checked_sub(1)?, "missing colon after this key", "add `: ` after the key"),
     };
-    Some(ParseError::new(character_at(code, at), message, help))
+    Some(ParseError::new(character_at(trimmed, at), message, help))
 }
 
 /// Returns true if YAML would read the ASCII character `intended` as syntax when it follows the text `before`.

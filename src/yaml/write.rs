@@ -97,6 +97,7 @@ pub(super) fn push_node(out: &mut String, node: &Node, indent: usize) {
     }
 }
 
+/// Writes a string: as a literal block scalar if it has several lines and that is safe, otherwise on one line.
 fn push_text(out: &mut String, text: &str, indent: usize) {
     let may_be_literal = indent > 0 && text.contains('\n');
     match may_be_literal.then(|| literal_block_body(text)).flatten() {

@@ -30,6 +30,7 @@ fn error_output_matches_the_case_file() {
     let actual = cases().into_iter().map(|mut case| {
         let output = run_case(&case, "C");
         check_error_output(&case, &output);
+        // The first `=> ` line is the command. Replace the lines after it with the actual exit code.
         case.results.truncate(1);
         case.results.push(match output.stdout.lines().filter(|line| *line == "---").count() {
             0 => format!("exit {}", output.code),
@@ -56,6 +57,7 @@ fn error_output_is_translated_to_chinese() {
 
 /// Runs the command of a case in a directory that contains only its input files.
 fn run_case(case: &Case, locale: &str) -> CommandOutput {
+    // The first `=> ` line is the command, starting with `rmq`.
     let args: Vec<&str> = case.results[0].split(' ').skip(1).collect();
     let dir = match case.name.as_str() {
         "a-directory" => TempDir::new().with_file("values.yaml/file", ""),
@@ -70,6 +72,8 @@ fn run_case(case: &Case, locale: &str) -> CommandOutput {
     Invocation::new(env!("CARGO_BIN_EXE_rmq"), args).current_dir(dir.path()).env("LC_ALL", locale).run()
 }
 
+/// Asserts that a command either fails without output or succeeds with output, prints help, and leaks no secret. A
+/// diagnostic about the content of `values.yaml` must also have a location.
 fn check_error_output(case: &Case, output: &CommandOutput) {
     let transcript = output.transcript();
     let is_all_or_nothing = if output.stdout.is_empty() { output.code == 2 } else { output.code == 0 };
@@ -80,6 +84,7 @@ fn check_error_output(case: &Case, output: &CommandOutput) {
     assert!(has_location || !is_about_content, "{}: {transcript}", case.name);
 }
 
+/// Returns values whose broker config exceeds the 1 MiB size limit of a ConfigMap.
 fn oversized_config_values() -> String {
     let keys: Vec<String> = (0..40_000).map(|i| format!("    someKey{i}: some value\n")).collect();
     format!("broker:\n  configUnchecked:\n{}", keys.concat())

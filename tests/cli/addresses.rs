@@ -21,8 +21,10 @@ fn address_table_lists_every_port_once() {
     // Three name servers; three ports for each of three brokers; console and metrics.
     assert_eq!(inside.len(), 3 + 9 + 2, "{table}");
     assert!(inside.iter().all(|row| row.len() == 4), "{table}");
+    // Each broker has the replication port 40911, which must not be exposed.
     assert_eq!(inside.iter().filter(|row| row[1].ends_with(":40911")).count(), 3, "{table}");
     let outside = table_rows(&table, "External addresses");
+    // Three name servers, three brokers and the console.
     assert_eq!(outside.len(), 3 + 3 + 1, "{table}");
     assert!(outside.iter().all(|row| row.len() == 5 && !row[2].ends_with(":40911")), "{table}");
     assert!(table.lines().all(|line| line.len() <= 120), "{table}");
@@ -61,7 +63,8 @@ fn csv_and_json_list_the_same_addresses() {
     assert!(csv.contains(",\"clients, brokers, Dashboard\","), "{csv}");
 }
 
-/// Brokers connect to each other through the advertised node addresses, so the VIP port is opened on the nodes too.
+/// Brokers that advertise node addresses connect to each other through them. The VIP port, two below the main port, is
+/// then opened on the nodes too.
 #[test]
 fn firewalld_opens_the_ports_in_use_on_each_node() {
     let ports = |text: &str| -> Vec<String> {
@@ -99,6 +102,7 @@ fn from_flag_prints_the_requirements_for_that_client_location() {
 fn load_balancers_are_not_treated_as_nodes() {
     let example = ["addresses", "-f", "examples/load-balancers.yaml"];
     let run = |extra_args: &[&str]| rmq(example.iter().chain(extra_args)).run().success();
+    // The address appears in the client setting and in the list of connections to allow.
     assert_eq!(run(&["--from", "outside"]).matches("192.168.1.241:9876").count(), 2);
     assert_eq!(run(&[]).matches("192.168.1.241 9876").count(), 1);
     assert!(run(&["-o", "firewalld"]).starts_with("# no node ports to open"));

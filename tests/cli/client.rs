@@ -5,6 +5,7 @@ use crate::rmq;
 /// The languages whose clients use gRPC, which needs proxies.
 const GRPC_LANGUAGES: [&str; 4] = ["java-grpc", "go-grpc", "python", "node"];
 
+/// Returns an `rmq client` command. It uses example values with proxies if `args` names a gRPC language.
 fn client_command(args: &[&str]) -> Invocation {
     let is_grpc = args.iter().any(|arg| GRPC_LANGUAGES.contains(arg));
     let example = if is_grpc { "examples/proxies.yaml" } else { "examples/three-nodes.yaml" };
@@ -77,9 +78,9 @@ fn client_locations_differ_only_in_comments_and_addresses() {
         for line in differing {
             let line = line.trim_start();
             let is_literal = line.starts_with('"') && line.trim_end_matches(',').ends_with('"');
-            let is_list = line.to_lowercase().contains("proxies = \"");
-            let is_comment = ["//", "#", "name-server: "].iter().any(|start| line.starts_with(start));
-            assert!(is_comment || is_list || is_literal, "{file}: {line}");
+            let is_proxy_list = line.to_lowercase().contains("proxies = \"");
+            let is_comment_or_name_server = ["//", "#", "name-server: "].iter().any(|start| line.starts_with(start));
+            assert!(is_comment_or_name_server || is_proxy_list || is_literal, "{file}: {line}");
         }
     }
 }

@@ -20,6 +20,7 @@ fn every_shell_has_a_completion_script() {
     }
 }
 
+/// The last line is a Cobra directive: `:0` completes file names, `:4` does not, and `:16` completes directories.
 #[test]
 fn completion_for_kubectl_uses_the_cobra_protocol() {
     assert_snapshot!(run_completion(&["re"]), @r"

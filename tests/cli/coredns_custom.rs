@@ -65,6 +65,7 @@ fn extract_corefiles(text: &str) -> Vec<String> {
         let Some(data) = tree.get("data").and_then(|data| data.as_mapping()) else { continue };
         for entry in data {
             let text = entry.value.as_str().expect("text").to_owned();
+            // An `.override` entry holds only plugins, so wrap it in a server block.
             corefiles.push(if entry.key.ends_with(".override") { format!(".:53 {{\n{text}}}\n") } else { text });
         }
     }
@@ -77,6 +78,7 @@ fn the_output_is_valid_yaml_and_contains_valid_corefiles() {
         for strategy in ["hosts", "zone", "rewrite"] {
             for args in [&["--strategy", strategy][..], &["--strategy", strategy, "--nodelocaldns"]] {
                 let output = run_custom(distribution, args);
+                // Some distributions do not support every strategy (RMQ040), so there is no output to check.
                 if output.code == 2 {
                     assert!(output.stdout.is_empty() && output.stderr.contains("RMQ040"), "{}", output.stderr);
                     continue;
@@ -116,7 +118,8 @@ fn an_unsupported_strategy_is_rejected_with_the_alternatives() {
             assert!(output.stderr.contains("error[RMQ040]") && output.stderr.contains(help), "{}", output.stderr);
         }
         let with_flag = run_custom(distribution, &["--set", &format!("dns.strategy={strategy}"), "--strategy", "zone"]);
-        assert_eq!(with_flag.code == 2, distribution.starts_with("kube"), "the flag overrides the values");
+        let rejects_zone = matches!(distribution, "kubespray" | "kubekey");
+        assert_eq!(with_flag.code == 2, rejects_zone, "the flag overrides the values");
     }
 }
 
@@ -170,8 +173,10 @@ fn dns_caveats_are_reported_only_where_they_apply() {
     ] {
         let output = run_custom(distribution, args);
         assert_eq!(dns_finding_codes(&output.stderr), expected, "{distribution} {args:?}\n{}", output.stderr);
+        // Of these findings, only RMQ042 (`services-shadowed`) is an error.
         let is_rejected = expected.contains(&"RMQ042");
-        assert!((output.code == 2) == is_rejected && output.stdout.is_empty() == is_rejected, "{args:?}");
+        assert_eq!(output.code == 2, is_rejected, "{args:?}");
+        assert_eq!(output.stdout.is_empty(), is_rejected, "{args:?}");
     }
 }
 

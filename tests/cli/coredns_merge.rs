@@ -18,6 +18,7 @@ const COREFILE: &str = "\
 }
 ";
 
+/// The lines that `rmq coredns merge` adds to the `hosts` plugin for `VALUES`.
 const MANAGED_BLOCK: &str = "        # BEGIN rmq mq/demo
         10.0.0.1 demo-namesrv-0.mq.example
         10.0.0.2 demo-namesrv-1.mq.example

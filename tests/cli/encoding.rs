@@ -13,16 +13,19 @@ const COREFILE: &str = ".:53 {\r\n    errors # 错误\r\n}\r\n";
 /// Encodes a text as an editor would save it.
 type Encode = fn(&str) -> Vec<u8>;
 
-const BOM_ENCODERS: [Encode; 3] = [
-    |text| ["\u{feff}", text].concat().into_bytes(),
-    |text| utf16_le(&["\u{feff}", text].concat()),
-    |text| utf16_be(&["\u{feff}", text].concat()),
-];
+/// UTF-8, UTF-16LE and UTF-16BE, each with a byte order mark.
+const BOM_ENCODERS: [Encode; 3] =
+    [|text| ["\u{feff}", text].concat().into_bytes(), utf16_le_with_bom, |text| utf16_be(&["\u{feff}", text].concat())];
+/// UTF-8, UTF-16LE and UTF-16BE, each with and without a byte order mark.
 const ENCODERS: [Encode; 6] =
     [BOM_ENCODERS[0], BOM_ENCODERS[1], BOM_ENCODERS[2], utf16_le, utf16_be, |text| text.as_bytes().to_vec()];
 
 fn utf16_le(text: &str) -> Vec<u8> {
     text.encode_utf16().flat_map(u16::to_le_bytes).collect()
+}
+
+fn utf16_le_with_bom(text: &str) -> Vec<u8> {
+    utf16_le(&["\u{feff}", text].concat())
 }
 
 fn utf16_be(text: &str) -> Vec<u8> {
@@ -70,7 +73,7 @@ fn line_and_column_are_independent_of_the_encoding() {
 
 #[test]
 fn post_render_keeps_the_encoding() {
-    let dir = TempDir::new().with_file("images.yaml", BOM_ENCODERS[1]("images: {registry: registry.example:5000}\n"));
+    let dir = TempDir::new().with_file("images.yaml", utf16_le_with_bom("images: {registry: registry.example:5000}\n"));
     let expanded = rmq(["post-render"]).stdin(CLUSTER_DOCUMENT).run().success();
     let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: b}\nspec:\n  containers:\n  - image: nginx:1\n";
     for encode in ENCODERS {
@@ -140,7 +143,7 @@ fn invalid_bytes_are_shown_as_replacement_characters() {
 #[test]
 fn truncated_or_unsupported_encodings_are_rejected_with_a_location() {
     let lone_surrogate = [0xd800_u16, 0x41].map(u16::to_le_bytes).concat();
-    let text = BOM_ENCODERS[1](&format!("{CLUSTER_DOCUMENT}# 中"));
+    let text = utf16_le_with_bom(&format!("{CLUSTER_DOCUMENT}# 中"));
     let utf32 = |text: &str| text.chars().flat_map(|ch| u32::from(ch).to_le_bytes()).collect::<Vec<u8>>();
     for (bytes, expected) in [
         ([text.clone(), vec![b'\n']].concat(), ":4:4 are not valid UTF-16"),
@@ -168,13 +171,13 @@ fn truncated_or_unsupported_encodings_are_rejected_with_a_location() {
             appended(UNRELATED_CONFIG_MAP, &format!("---\n{CLUSTER_DOCUMENT}")),
             ":5:1 are not valid UTF-8",
         ),
-        (&["post-render"], BOM_ENCODERS[1](&double_encoded), ":1:3 are not valid UTF-8"),
+        (&["post-render"], utf16_le_with_bom(&double_encoded), ":1:3 are not valid UTF-8"),
         (&["hosts", "-f", "examples/three-nodes.yaml", "--apply", "-"], appended("::1 a\n", "::1 b\n"), ":2:1 are"),
     ] {
         let stderr = rmq(args).stdin(bytes).run().failure();
         assert!(stderr.contains(expected) && stderr.contains("as written by `>>` in PowerShell"), "{args:?}: {stderr}");
     }
     // A truncated stream without RocketMQ objects passes through unchanged.
-    let third_party = [BOM_ENCODERS[1](UNRELATED_CONFIG_MAP), vec![b'\n']].concat();
+    let third_party = [utf16_le_with_bom(UNRELATED_CONFIG_MAP), vec![b'\n']].concat();
     assert_eq!(rmq(["post-render"]).stdin(third_party.clone()).run_bytes(), (0, third_party));
 }

@@ -9,6 +9,7 @@ const HEALTHY_MANIFESTS: &str = include_str!("../data/lint/healthy-outside.yaml"
 /// A name with terminal, CI, shell and Markdown injections, escaped for use in a double-quoted YAML scalar.
 const INJECTION_PAYLOAD: &str = r"x\e[31m\n::error::INJECTED $(touch a) <b> [c](d) @e {} \u202e";
 
+/// The commands that print names from manifests. `old` is the healthy file, and `new` has the injected text.
 const COMMANDS: &[&[&str]] = &[
     &["lint", "new"],
     &["lint", "new", "--message-format", "concise"],
@@ -51,6 +52,7 @@ fn names_cannot_inject_lines_control_sequences_or_commands() {
             assert!(!printed.contains(['\u{1b}', '\u{202e}']), "{args:?}: {printed}");
             for line in printed.lines().map(str::trim_start) {
                 assert!(!line.starts_with("::error::INJECTED"), "{args:?}: {printed}");
+                // A suggested `nc` command must quote an argument that contains `$`.
                 assert!(!line.starts_with("nc ") || !line.contains('$') || line.contains(" '"), "{args:?}: {line}");
             }
             let is_safe = |line: &str| line.is_empty() || line.starts_with("# ") || line.starts_with("firewall-cmd --");

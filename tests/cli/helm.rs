@@ -27,6 +27,7 @@ fn the_helm_namespace_is_used_unless_another_is_specified() {
     let document = &["render", "-f", "prod.yaml"];
     let with_flag = &["render", "--namespace", "given"];
     let both = &["render", "-f", "prod.yaml", "--namespace", "prod"];
+    // Columns: the arguments, `HELM_NAMESPACE`, and the rendered namespace, or `None` if the command must fail.
     for (args, from_helm, expected) in [
         (defaults, "mq", Some("mq")),
         (defaults, "default", Some("default")),

@@ -90,7 +90,8 @@ fn an_invalid_set_file_expression_is_reported_at_the_expression() {
 
 #[test]
 fn an_image_tag_that_contradicts_version_needs_image_home() {
-    for (image, expected) in [
+    // An empty `expected_error` means that the values are accepted.
+    for (image, expected_error) in [
         ("{tag: 5.3.0}", "error[RMQ015] `image.tag` specifies RocketMQ 5.3.0, but `version` is 5.5.0"),
         ("{tag: 5.3.0-alpine}", "error[RMQ015]"),
         ("{tag: 5.5.0-alpine}", ""),
@@ -98,8 +99,8 @@ fn an_image_tag_that_contradicts_version_needs_image_home() {
         ("{tag: 5.3.0, home: /opt/rocketmq}", ""),
     ] {
         let output = rmq(["render", "-f", "-", "--message-format", "concise"]).stdin(format!("image: {image}\n")).run();
-        assert_eq!(output.code == 0, expected.is_empty(), "{image}: {}", output.stderr);
-        assert!(output.stderr.contains(expected), "{image}: {}", output.stderr);
+        assert_eq!(output.code == 0, expected_error.is_empty(), "{image}: {}", output.stderr);
+        assert!(output.stderr.contains(expected_error), "{image}: {}", output.stderr);
     }
 }
 

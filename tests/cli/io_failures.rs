@@ -15,15 +15,17 @@ use crate::rmq;
 /// File contents by name.
 type Files = BTreeMap<String, String>;
 
-/// Two commands that write the same file names with different contents.
+/// Renders into namespace `one`. The caller appends the output directory.
 const FIRST_RENDER_ARGS: [&str; 4] = ["render", "-n", "one", "--output-dir"];
+/// Writes the same file names as `FIRST_RENDER_ARGS` with different contents.
 const SECOND_RENDER_ARGS: [&str; 4] = ["render", "-n", "other", "--output-dir"];
 
 fn read_files(dir: &TempDir, subdir: &str) -> Files {
     dir.list(subdir).into_iter().map(|name| (name.clone(), dir.read(&format!("{subdir}/{name}")))).collect()
 }
 
-/// Runs `rmq render` for two namespaces, each into its own directory, and returns the files of each directory.
+/// Runs `rmq render` for two namespaces, each into its own directory, and returns the files of each directory. Panics
+/// unless both have the same file names and every file differs, so that tests can tell the outputs apart.
 fn render_two_namespaces(dir: &TempDir, extra_args: &[&str]) -> (Files, Files) {
     let [first, second] = [(FIRST_RENDER_ARGS, "one"), (SECOND_RENDER_ARGS, "other")].map(|(call, name)| {
         rmq([&call[..], &[name], extra_args].concat()).current_dir(dir.path()).run().success();
@@ -67,17 +69,18 @@ fn a_killed_run_leaves_complete_files_and_the_next_run_cleans_up() {
     let dir = TempDir::new();
     let expected = render_two_namespaces(&dir, &large_cluster_args);
     let out = dir.path().join("one");
+    // The inode changes when `rmq` renames a temporary file over this manifest.
     let inode = || fs::metadata(out.join("ServiceAccount-rocketmq.yaml")).map(|file| file.ino()).ok();
     let is_temporary = |name: &String| name.ends_with(".rmq-part");
     for round in 0..4 {
-        let (old, kills_before_rename) = (inode(), round % 2 == 0);
+        let (old_inode, kills_before_rename) = (inode(), round % 2 == 0);
         let args = [&SECOND_RENDER_ARGS[..], &["one"], &large_cluster_args].concat();
         let mut command = Command::new(env!("CARGO_BIN_EXE_rmq"));
         let mut run = command.args(args).current_dir(dir.path()).stderr(Stdio::null()).spawn().unwrap();
         while run.try_wait().unwrap().is_none() {
             // Some runs are killed while they write the temporary files, and the others while they rename them.
             let should_kill =
-                if kills_before_rename { dir.list("one").iter().any(is_temporary) } else { inode() != old };
+                if kills_before_rename { dir.list("one").iter().any(is_temporary) } else { inode() != old_inode };
             if should_kill {
                 run.kill().unwrap();
             }
@@ -146,8 +149,9 @@ fn an_overwritten_file_keeps_its_permissions_and_a_symlink_its_target() {
     use std::os::unix::fs::{PermissionsExt as _, symlink};
     let dir =
         TempDir::new().with_file("values.yaml", "old").with_file("far.yaml", "old").with_file("closed.yaml", "old");
-    let set = |name: &str, mode| fs::set_permissions(dir.path().join(name), fs::Permissions::from_mode(mode)).unwrap();
-    set("values.yaml", 0o600);
+    let chmod =
+        |name: &str, mode| fs::set_permissions(dir.path().join(name), fs::Permissions::from_mode(mode)).unwrap();
+    chmod("values.yaml", 0o600);
     symlink("far.yaml", dir.path().join("link.yaml")).unwrap();
     for name in ["values.yaml", "link.yaml"] {
         rmq(["init", "-q", "--force", name]).current_dir(dir.path()).run().success();

@@ -2,6 +2,7 @@ use support::TempDir;
 
 use crate::rmq;
 
+/// Values with one warning: RMQ201 (`name-server-single`).
 const VALUES: &str = "namesrv: {replicas: 1}\n";
 
 #[test]
@@ -29,7 +30,8 @@ fn the_exit_code_reflects_the_findings() {
         let output = rmq(call).current_dir(dir.path()).run();
         assert_eq!(output.code, code, "{args:?}: {}{}", output.stdout, output.stderr);
         assert!(output.stdout.contains(expected), "{args:?}: {}", output.stdout);
-        assert_eq!(output.stderr.contains("No RocketMQ"), args == ["other.yaml"], "{args:?}: {}", output.stderr);
+        let has_no_rocketmq = args == ["other.yaml"];
+        assert_eq!(output.stderr.contains("No RocketMQ"), has_no_rocketmq, "{args:?}: {}", output.stderr);
     }
     for args in [&["lint"][..], &["lint", "nowhere.yaml"], &["lint", "docs"], &["lint", "--deny", "all", "values.yaml"]]
     {
@@ -46,9 +48,9 @@ fn manifests_in_several_files_are_linted_together() {
     let map = dir.path().join("out/ConfigMap-rocketmq-broker-config-controller-v2.yaml");
     let text = std::fs::read_to_string(&map).unwrap();
     std::fs::write(&map, text.replace("fileReservedTime=72", "fileReservedTime=3 days\n    aclSecret=s3cr3t")).unwrap();
-    let (map, set) =
+    let (map, stateful_set) =
         ("out/ConfigMap-rocketmq-broker-config-controller-v2.yaml", "out/StatefulSet-rocketmq-broker.yaml");
-    let output = rmq(["lint", map, set]).current_dir(dir.path()).run();
+    let output = rmq(["lint", map, stateful_set]).current_dir(dir.path()).run();
     assert_eq!(output.code, 1, "{}", output.stderr);
     assert!(output.stdout.contains("fileReservedTime=3 days") && output.stdout.contains("RMQ302"), "{}", output.stdout);
     assert!(!output.stdout.contains("s3cr3t"), "{}", output.stdout);
@@ -81,6 +83,7 @@ fn a_directory_is_scanned_and_helm_templates_are_skipped() {
 
 #[test]
 fn ignore_comments_and_the_ignore_flag_suppress_findings() {
+    // RMQ510 is `loopback-address`. RMQ047 reports an ignore comment that is malformed or suppresses nothing.
     for (head, line, expected) in [
         ("", "brokerIP1=127.0.0.1", &["RMQ510"][..]),
         ("", "# rmq:ignore RMQ510 clients run here\nbrokerIP1=127.0.0.1", &[]),
@@ -202,6 +205,7 @@ fn the_ci_examples_pass_a_healthy_cluster_and_fail_a_broken_one() {
     let healthy = include_str!("../data/lint/healthy.yaml");
     let broken = healthy.replace("brokerId=0", "brokerIP1=127.0.0.1");
     let mut blocks = include_str!("../../docs/lint.md").split("```yaml\n").skip(1);
+    // Each JSON pointer locates the `rmq` command in one YAML example: GitHub Actions, GitLab CI and pre-commit.
     for pointer in ["/jobs/rocketmq/steps/3/run", "/rocketmq/script/1", "/repos/0/hooks/0/entry"] {
         let (block, _) = blocks.next().unwrap().split_once("```").unwrap();
         let job: serde_json::Value = serde_yaml::from_str(block).unwrap();
@@ -315,6 +319,7 @@ fn addresses_finds_the_cluster_document_in_a_stream() {
 
 #[test]
 fn other_encodings_and_line_endings_hide_no_finding() {
+    // Prepends a Chinese comment in the GBK encoding, which is invalid UTF-8.
     let gbk = |text: &str| [b"# \xd7\xa2\xca\xcd\n", text.as_bytes()].concat();
     let dir = TempDir::new().with_file("broker.conf", gbk("brokerName=a\nbrokerIP1=127.0.0.1\n"));
     for path in ["broker.conf", "."] {
@@ -353,7 +358,8 @@ fn a_file_is_classified_by_its_content() {
         let dir = TempDir::new().with_file(name, text);
         // A directory scan also finds config files, and skips unrelated files.
         let scan = rmq(["lint", "."]).current_dir(dir.path()).run();
-        assert_eq!(scan.code == 1, expected != "error[RMQ046]", "{name}: {}{}", scan.stdout, scan.stderr);
+        let is_rocketmq_config = expected != "error[RMQ046]";
+        assert_eq!(scan.code == 1, is_rocketmq_config, "{name}: {}{}", scan.stdout, scan.stderr);
         let output = rmq(["lint", "--message-format", "concise", name]).current_dir(dir.path()).run();
         let count = output.stdout.lines().count();
         assert!(

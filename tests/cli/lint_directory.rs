@@ -26,6 +26,7 @@ fn lint_with_extra_file(name: &str, contents: impl AsRef<[u8]>) -> CommandOutput
 
 #[test]
 fn an_invalid_file_next_to_a_healthy_one_fails_the_run() {
+    // About 9 MB of comments: above the 8 MiB limit for values, but within the limit for manifests.
     let large = loopback_manifests() + &format!("# {}\n", "x".repeat(1000)).repeat(9000);
     for (name, contents, expected) in [
         ("values.yaml", &b"mode: controller\nbroker:\n\tgroups: 2\n"[..], "values.yaml:3:1: error[RMQ001]"),
@@ -56,8 +57,13 @@ fn every_skipped_path_is_named_with_its_reason() {
         (".hidden/a.yaml", b"", "hidden or generated directory): deploy/.hidden"),
     ] {
         let output = lint_with_extra_file(name, contents);
-        let ends = output.stderr.ends_with(&format!("{expected}\nChecked 1 file, skipped 1: no findings.\n"));
-        assert!(output.code == 0 && output.stdout.is_empty() && ends, "{name}: {}", output.transcript());
+        let has_expected_summary =
+            output.stderr.ends_with(&format!("{expected}\nChecked 1 file, skipped 1: no findings.\n"));
+        assert!(
+            output.code == 0 && output.stdout.is_empty() && has_expected_summary,
+            "{name}: {}",
+            output.transcript()
+        );
     }
     let ambiguous = lint_with_extra_file("values.yaml", "broker: {storage: 1, memory: 1, cpu: 1}\n");
     assert!(ambiguous.code == 0 && ambiguous.stdout.contains("warning[RMQ050]"), "{}", ambiguous.transcript());
@@ -89,8 +95,8 @@ fn chart_values_are_linted_only_for_the_rmq_chart() {
         "{}",
         other.transcript()
     );
-    let ours = chart(include_str!("../../charts/rocketmq/templates/cluster.yaml"));
-    assert!(ours.code == 1 && ours.stdout.contains("unknown key `size`"), "{}", ours.transcript());
+    let rmq_chart = chart(include_str!("../../charts/rocketmq/templates/cluster.yaml"));
+    assert!(rmq_chart.code == 1 && rmq_chart.stdout.contains("unknown key `size`"), "{}", rmq_chart.transcript());
 }
 
 #[test]
@@ -135,6 +141,8 @@ fn dev_and_prod_variants_of_a_cluster_are_linted_separately() {
     }
 }
 
+/// `a.yaml` has about 9 MB, which exceeds only the 8 MiB limit for values. `rocketmq.yaml` exceeds the 64 MiB limit for
+/// manifests by one byte.
 #[test]
 fn all_commands_share_the_manifest_size_limit() {
     let dir = TempDir::new()

@@ -19,6 +19,7 @@ fn findings_are_grouped_by_cause_and_sorted_by_severity() {
     let output = rmq(["lint", "-"]).stdin(config_maps_with_findings(4)).run();
     let titles: Vec<&str> = output.stdout.lines().filter_map(|line| Some(line.split_once("]: ")?.0)).collect();
     assert_eq!(titles, ["error[RMQ510", "info[RMQ333"], "{}", output.stdout);
+    // Each ConfigMap has 10 lines, and its finding is on the last. The first is shown in full, the rest as notes.
     for line in [20, 30, 40] {
         assert!(output.stdout.contains(&format!("= note: also at <stdin>:{line}:5\n")), "{}", output.stdout);
     }
@@ -33,7 +34,9 @@ fn findings_are_grouped_by_cause_and_sorted_by_severity() {
 fn machine_readable_formats_list_every_location() {
     let run =
         |format| rmq(["lint", "-", "--message-format", format]).stdin(config_maps_with_findings(300)).run().stdout;
+    // Of the 300 info locations, the text format shows the first, lists 10 more, and counts the rest.
     assert!(run("text").contains("and 289 more"));
+    // The other formats have 300 info findings and one error.
     for format in ["concise", "json", "github"] {
         assert_eq!(run(format).lines().count(), 301, "{format}");
     }

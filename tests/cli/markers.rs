@@ -45,6 +45,7 @@ fn run_without_leak(old: &str, args: &[&str]) -> String {
         .with_file("new", old.replace("MARK", "MARKnew2"))
         .with_file("defaults", "{}");
     let output = rmq(args).current_dir(dir.path()).run();
+    // `post-render` prints the manifests on stdout, where the passwords belong.
     let printed = if args[0] == "post-render" { output.stderr } else { output.transcript() };
     let leaked: Vec<&str> = printed.lines().filter(|line| line.contains("MARK")).collect();
     assert!(leaked.is_empty(), "{args:?}: {leaked:#?}");
@@ -87,6 +88,7 @@ fn other_reports_leak_no_password() {
         let harden = ["post-render", "old", "--harden", "--report", "-", "--report-format", report_format];
         assert!(run_without_leak(&hardened, &harden).contains("exec java"));
         assert!(run_without_leak(&MANIFESTS.replace(":latest", ":5.3.0"), &harden).contains("RMQ302"));
+        // The length checks ensure that each command printed a report.
         for text in [MANIFESTS, VALUES] {
             assert!(run_without_leak(text, &["survives", "-f", "old", "-o", report_format]).len() > 200);
             assert!(run_without_leak(text, &["addresses", "-f", "old", "--message-format", report_format]).len() > 200);

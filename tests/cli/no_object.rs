@@ -71,6 +71,7 @@ fn an_empty_file_is_not_silently_treated_as_the_default_cluster() {
     for args in [&["addresses", "-f"][..], &client, &["survives", "-f"], &["plan", "values.yaml"]] {
         let is_warned = |file| run(args, file).stderr.contains("is empty, so the output describes the default");
         assert!(is_warned("comments.yaml") && is_warned("null.yaml") && !is_warned("values.yaml"), "{args:?}");
+        // Only `addresses` and `client` warn about a zero-byte file. The other commands reject it.
         assert_eq!(is_warned("empty.yaml"), ["addresses", "client"].contains(&args[0]), "{args:?}");
     }
     for file in ["empty.yaml", "off.yaml", "comments.yaml"] {

@@ -23,19 +23,20 @@ patches:
   - {op: add, path: /metadata/annotations, value: {own: m4rk3r-s3cr3t}}
 ";
 
-fn run(args: &[&str], values: &str) -> CommandOutput {
+fn run_with_values(args: &[&str], values: &str) -> CommandOutput {
     let dir = TempDir::new().with_file("values.yaml", values);
     rmq(args.iter().chain(&["-f", "values.yaml"])).current_dir(dir.path()).run()
 }
 
 #[test]
 fn patches_edit_only_their_targets_and_keep_comments() {
-    let unpatched = run(&["render"], "broker: {groups: 2}\n").success();
-    let patched = run(&["render"], VALUES).success();
+    let unpatched = run_with_values(&["render"], "broker: {groups: 2}\n").success();
+    let patched = run_with_values(&["render"], VALUES).success();
     let (before, after): (Vec<&str>, Vec<&str>) =
         (unpatched.split("---\n").collect(), patched.split("---\n").collect());
     assert_eq!(before.len(), after.len());
     let changed: Vec<&str> = before.iter().zip(&after).filter(|(a, b)| a != b).map(|(_, after)| *after).collect();
+    // The StatefulSets of both broker groups, and the ConfigMap of group 1.
     assert_eq!(changed.len(), 3, "{changed:#?}");
     // Template comments are kept, because patches edit the text in place.
     assert_eq!(changed.iter().filter(|text| text.contains("  # Keep the PVCs, and their messages,")).count(), 2);
@@ -45,9 +46,9 @@ fn patches_edit_only_their_targets_and_keep_comments() {
 
 #[test]
 fn the_smoke_test_and_single_objects_are_patched_too() {
-    let smoke_test = run(&["render", "--only", "smoke-test"], VALUES).success();
+    let smoke_test = run_with_values(&["render", "--only", "smoke-test"], VALUES).success();
     assert!(smoke_test.contains("    own: a\n"), "{smoke_test}");
-    let group = run(&["render", "--only", "broker-g1", "-o", "name"], VALUES).success();
+    let group = run_with_values(&["render", "--only", "broker-g1", "-o", "name"], VALUES).success();
     assert!(group.contains("statefulset") && !group.contains("namesrv"), "{group}");
 }
 
@@ -57,18 +58,19 @@ fn patching_a_job_changes_its_name() {
     let unpatched = "topics: [{name: orders}]\n";
     let patch = "patches: [{target: {component: topics}, merge: {spec: {backoffLimit: 2}}}]\n";
     let args = ["render", "--only", "topics", "-o", "name"];
-    let names = [run(&args, unpatched).success(), run(&args, &format!("{unpatched}{patch}")).success()];
+    let names =
+        [run_with_values(&args, unpatched).success(), run_with_values(&args, &format!("{unpatched}{patch}")).success()];
     assert_ne!(names[0], names[1]);
-    let text = run(&["render", "--only", "topics"], &format!("{unpatched}{patch}")).success();
+    let text = run_with_values(&["render", "--only", "topics"], &format!("{unpatched}{patch}")).success();
     let (_, name) = names[1].trim().rsplit_once('/').unwrap();
     assert!(text.contains(&format!("  name: {name}\n")), "{text}");
 }
 
 #[test]
 fn images_added_by_patches_are_listed() {
-    let listed = run(&["images"], VALUES).success();
+    let listed = run_with_values(&["images"], VALUES).success();
     assert!(listed.contains("example.com/agent:1"), "{listed}");
-    assert!(!run(&["images"], "broker: {groups: 2}\n").success().contains("agent"));
+    assert!(!run_with_values(&["images"], "broker: {groups: 2}\n").success().contains("agent"));
 }
 
 #[test]
@@ -93,8 +95,9 @@ fn an_invalid_patch_prints_no_manifests_and_reports_its_location() {
     ] {
         let values = VALUES.replacen(old, new, 1);
         assert_ne!(values, VALUES, "{old}");
+        // The `name: b` case patches the smoke test, which is rendered only on request.
         let args: &[&str] = if new.contains("name: b") { &["render", "--only", "smoke-test"] } else { &["render"] };
-        let stderr = run(args, &values).failure();
+        let stderr = run_with_values(args, &values).failure();
         assert!(stderr.contains(code) && stderr.contains(location), "{new}: {stderr}");
     }
 }
@@ -103,9 +106,9 @@ fn an_invalid_patch_prints_no_manifests_and_reports_its_location() {
 fn a_secret_in_a_patch_appears_only_in_the_manifests() {
     let broken = VALUES.replace("{op: add, path: /metadata", "{op: add, path: /metadatum");
     for format in ["text", "concise", "json"] {
-        let shown = run(&["render", "--show-values", "--message-format", format], VALUES);
+        let shown = run_with_values(&["render", "--show-values", "--message-format", format], VALUES);
         assert!(!shown.transcript().contains("m4rk3r-s3cr3t") && shown.code == 0, "{}", shown.transcript());
-        let failed = run(&["render", "--message-format", format], &broken);
+        let failed = run_with_values(&["render", "--message-format", format], &broken);
         assert!(!failed.transcript().contains("m4rk3r-s3cr3t") && failed.code == 2, "{}", failed.transcript());
     }
 }

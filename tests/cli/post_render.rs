@@ -69,6 +69,7 @@ fn expanding_a_cluster_leaves_other_documents_unchanged() {
     assert_eq!(actual, expected);
 }
 
+/// The sentinel is an object of an unknown kind. It makes Helm fail if the post-renderer does not run.
 #[test]
 fn the_sentinel_document_is_removed() {
     let sentinel = "apiVersion: rmq.dev/v1alpha1\nkind: InstallWithRmqPostRenderer\nmetadata: {name: x}\n";
@@ -148,6 +149,7 @@ fn persistent_volumes_get_the_helm_keep_policy() {
     let count = |text: &str, needle: &str| text.matches(needle).count();
     let kept = rmq(["post-render"]).stdin(cluster.as_str()).run().success();
     let policies = count(&kept, "\n    helm.sh/resource-policy: keep\n");
+    // One volume for each of the three replicas in two broker groups.
     assert_eq!((count(&kept, "kind: PersistentVolume\n"), policies), (6, 6), "{kept}");
     let without_helm = rmq(["post-render"]).stdin(cluster.replace(": Helm", ": rmq")).run().success();
     assert_eq!(count(&without_helm, "resource-policy"), 0);
@@ -269,11 +271,11 @@ fn two_clusters_cannot_share_a_name_or_a_node_port() {
     let node = |number: u8| format!("{{name: node{number}, address: 10.0.0.{number}}}");
     let nodes = [1, 2, 3].map(node).join(", ");
     let ports = format!("{CLUSTER_DOCUMENT}  nodes: [{nodes}]\n  external: {{type: nodePort}}\n");
-    let other = |text: &str| text.replace("name: mq", "name: b");
+    let renamed = |text: &str| text.replace("name: mq", "name: b");
     for (first, second, message) in [
         (CLUSTER_DOCUMENT.to_owned(), CLUSTER_DOCUMENT.to_owned(), "renders ServiceAccount `mq`"),
-        (ports.clone(), other(&ports), "uses node port 3"),
-        (ports.clone(), other(&ports).replace("prod", "test"), "`namesrv.nodePort`"),
+        (ports.clone(), renamed(&ports), "uses node port 3"),
+        (ports.clone(), renamed(&ports).replace("prod", "test"), "`namesrv.nodePort`"),
     ] {
         let stderr = rmq(["post-render"])
             .stdin(from_template("a.yaml", &first) + &from_template("b.yaml", &second))
@@ -284,7 +286,7 @@ fn two_clusters_cannot_share_a_name_or_a_node_port() {
         }
     }
     rmq(["post-render"])
-        .stdin(from_template("a.yaml", CLUSTER_DOCUMENT) + &from_template("b.yaml", &other(CLUSTER_DOCUMENT)))
+        .stdin(from_template("a.yaml", CLUSTER_DOCUMENT) + &from_template("b.yaml", &renamed(CLUSTER_DOCUMENT)))
         .run()
         .success();
     rmq(["post-render"])

@@ -36,6 +36,7 @@ const CLUSTER_ITEM: &str = "\
       example.com/team: a
   spec: {console: {enabled: false}}
 ";
+/// An object of an unknown kind that `post-render` removes. It makes the installation fail if `rmq` does not run.
 const SENTINEL_ITEM: &str =
     "- apiVersion: rmq.dev/v1alpha1\n  kind: InstallWithRmqPostRenderer\n  metadata: {name: rmq-is-missing}\n";
 const LAST_ITEM: &str = "- {kind: ConfigMap, apiVersion: v1, metadata: {name: last}}   # end\n";
@@ -145,11 +146,11 @@ fn hardening_treats_list_items_like_documents() {
         let expected = rmq(["post-render", "--harden"]).stdin(stream.as_str()).run().success();
         let hardened = rmq(["post-render", "--harden"]).stdin(input.as_str()).run().success();
         assert_eq!(sorted_objects(&hardened), sorted_objects(&expected), "{name}");
-        let reports =
+        let check_mentions =
             |text: &str| hardened.contains(text).then_some(()).ok_or_else(|| format!("{name}: {text}: {hardened}"));
-        reports("changed by pass security").unwrap();
-        reports("skipped by pass").unwrap();
-        reports("PodDisruptionBudget").unwrap();
+        check_mentions("changed by pass security").unwrap();
+        check_mentions("skipped by pass").unwrap();
+        check_mentions("PodDisruptionBudget").unwrap();
         let config = FUNCTION_CONFIG.replace("{images: {registry: mirror.local}}", "{harden: true}");
         let configured = rmq(["post-render"]).stdin(input.clone() + &config).run().success();
         assert_eq!(configured.replace(&config, ""), hardened, "{name}");
@@ -168,6 +169,7 @@ fn json_input_gives_json_output() {
         serde_yaml::from_str(&resource_list(&[WEB_ITEM, CLUSTER_ITEM, LAST_ITEM, FUNCTION_CONFIG])).unwrap();
     let printed = rmq(["post-render"]).stdin(yaml.to_string()).run().success();
     let read: serde_json::Value = serde_json::from_str(&printed).expect("JSON");
+    // The cluster expands to 16 objects, and the two other items are kept.
     assert_eq!(read["items"].as_array().map(Vec::len), Some(18), "{printed}");
     assert_eq!(read["results"][0]["severity"], "info");
 }
@@ -199,6 +201,7 @@ fn a_local_config_cluster_is_kept_and_its_objects_are_updated() {
 #[test]
 fn a_cluster_as_function_config_is_expanded_once() {
     let function_config = CLUSTER_ITEM.replace("# about mq\n- ", "functionConfig:\n  ");
+    // One expansion has three StatefulSets: the name servers, the controllers and the brokers.
     for (before, kept) in [(String::new(), ""), (LAST_ITEM.to_owned(), LAST_ITEM)] {
         let (text, _) = post_render(&resource_list(&[&before, &function_config]));
         assert!(text.starts_with(&resource_list(&[kept, "- apiVersion: v1\n  kind: ServiceAccount\n"])), "{text}");
@@ -216,6 +219,7 @@ fn a_failure_returns_the_items_with_an_error_result() {
     let (misspelt, other) =
         (FUNCTION_CONFIG.replace("registry", "registri"), FUNCTION_CONFIG.replace("PostRenderConfig", "Foo"));
     let data = "functionConfig: {apiVersion: v1, kind: ConfigMap, data: {harden: 'true'}}\n";
+    // An empty `field` means that the field path of the result is not checked.
     for (parts, code, field) in [
         (&[WEB_ITEM, &wrong, LAST_ITEM][..], "RMQ010", "spec.konsole"),
         (&[&nested], "RMQ008", ""),

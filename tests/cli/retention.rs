@@ -10,6 +10,8 @@ fn lines_with<'a>(text: &'a str, part: &str) -> Vec<&'a str> {
     text.lines().map(str::trim).filter(|line| line.contains(part)).collect()
 }
 
+/// The batch is counted in commit log files, of 1 GiB by default. `None` means that `rmq` does not set
+/// `deleteFileBatchMax`: the default of 10 is small enough, or RocketMQ ignores the key.
 #[test]
 fn the_deletion_batch_is_a_tenth_of_the_volume() {
     for (settings, expected) in [
@@ -23,6 +25,7 @@ fn the_deletion_batch_is_a_tenth_of_the_volume() {
         ("mode=dledger,version=5.1.4", None),
         ("mode=standalone,version=4.9.7", None),
     ] {
+        // Each of the three brokers has its own config file.
         let expected = expected.map(|files| vec![format!("deleteFileBatchMax={files}"); 3]).unwrap_or_default();
         assert_eq!(lines_with(&render(settings), "deleteFileBatchMax"), expected, "{settings}");
     }
@@ -41,8 +44,10 @@ fn traffic_does_not_change_the_manifests() {
     assert_eq!(render("traffic.perSecond=100000,traffic.size=4Ki"), render("mode=controller"));
 }
 
+/// The next steps after `rmq render` state that the default volume sustains 52 messages per second for each broker
+/// group. The retention warning RMQ608 must use the same threshold.
 #[test]
-fn the_warning_starts_above_the_rate_in_the_next_steps() {
+fn retention_warning_starts_above_the_rate_stated_in_the_next_steps() {
     let is_warned = |settings| rmq(["render", "--set", settings]).run().stderr.contains("RMQ608");
     assert!(!is_warned("traffic.perSecond=52"));
     assert!(is_warned("traffic.perSecond=53"));

@@ -131,6 +131,7 @@ fn is_secret_hidden(output: &CommandOutput) -> bool {
     !output.transcript().contains(SECRET)
 }
 
+/// Appends the flags that read values from stdin and select a message format.
 fn with_stdin_args<'a>(args: &[&'a str], format: &'a str) -> Vec<&'a str> {
     [args, &["-f", "-", "--message-format", format]].concat()
 }
@@ -194,7 +195,9 @@ fn no_error_message_leaks_a_secret() {
             for args in [vec!["render"], vec!["render", "--show-values"], vec!["images"]] {
                 let output = rmq(with_stdin_args(&args, format)).stdin(format!("{VALUES}{suffix}")).run();
                 assert!(is_secret_hidden(&output), "{suffix}{}", output.transcript());
-                assert!(output.code == 2 || args != ["render"], "{suffix}{}", output.transcript());
+                // The other commands need not detect every error.
+                let must_fail = args == ["render"];
+                assert!(output.code == 2 || !must_fail, "{suffix}{}", output.transcript());
             }
         }
     }

@@ -1,5 +1,6 @@
 use crate::rmq;
 
+/// Returns the JSON report of `rmq survives` for a file, whether the verdict passes (exit code 0) or fails (1).
 fn json_report(file: &str) -> String {
     let output = rmq(["survives", "-q", "-o", "json", "-f", file]).run();
     assert!([0, 1].contains(&output.code), "{file}: {}", output.stderr);
@@ -15,9 +16,11 @@ fn manifests_get_the_same_verdict_as_their_values() {
         assert_eq!(json_report(&manifests), json_report(&values.to_string_lossy()), "{manifests}");
         count += 1;
     }
+    // Guards against a directory scan that finds no examples.
     assert!(count > 10);
 }
 
+/// This input gets two verdicts, each starting with "If any". RMQ307 applies to both, but is printed once.
 #[test]
 fn a_warning_is_printed_once_for_both_verdicts() {
     let output = rmq(["survives", "-f", "src/analysis/lint/rules/page_cache_starved/bad.yaml"]).run();
@@ -43,6 +46,7 @@ fn survives_verdict(input: &str, failed: &str) -> (i32, String) {
 }
 
 pub(crate) const RESUME_VERDICT: &str = "producers resume within 20 s, and no acknowledged message is lost.";
+/// The sentence that follows a verdict if the name servers have only preferred anti-affinity.
 const SPREAD_CONDITION: &str = " This holds only if the name servers run on different nodes.";
 pub(crate) const OUTAGE_VERDICT: &str = "producers cannot send until recovery, and no acknowledged message is lost.";
 const DATA_LOSS_VERDICT: &str = "producers cannot send until recovery, and acknowledged messages can be lost.";
@@ -56,6 +60,7 @@ fn a_verdict_that_depends_on_preferred_anti_affinity_states_the_condition() {
     let required = "namesrv: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: \
                     kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/component: namesrv}}}]}}}";
     assert_eq!(survives_verdict(required, ""), (0, RESUME_VERDICT.to_owned()));
+    // Producers resume within 15 s if only a Pod fails, and within 20 s if a node fails.
     assert_eq!(survives_verdict("{}", "rocketmq-broker-0"), (0, RESUME_VERDICT.replace("20", "15")));
     let colocated = required.replace("podAntiAffinity", "podAffinity");
     assert_eq!(survives_verdict(&colocated, ""), (1, OUTAGE_VERDICT.to_owned()));

@@ -43,6 +43,7 @@ fn property_schema(field: &Field, language: Language) -> Value {
     mapping(members)
 }
 
+/// Returns the JSON Schema keywords, such as `type` and `pattern`, that restrict a field of this kind.
 fn kind_constraints(kind: &Kind, language: Language) -> JsonMembers {
     match kind {
         Kind::Section(fields) => section_schema(fields, string_array(&["object", "null"]), language),

@@ -27,6 +27,7 @@ pub(crate) fn empty_key_warnings(base: &Mapping, overlay: &Mapping, path: &str) 
             (Value::Mapping(base), Value::Mapping(overlay)) => {
                 diagnostics.extend(empty_key_warnings(base, overlay, &path));
             }
+            // An empty mapping has no values to lose.
             (Value::Mapping(base), _) if base.is_empty() => {}
             (base, _) if *base != Value::Null && entry.value.is_omitted() => {
                 let message = msg!("`{}` is empty, which unsets the values from earlier files", path);

@@ -30,14 +30,14 @@ pub(crate) struct PathLookup<'a> {
 
 /// Follows a path as far as it exists in the tree.
 pub(crate) fn walk<'a>(root: &'a Node, path: &str) -> PathLookup<'a> {
-    let mut walk = PathLookup { node: root, entry: None, is_found: true };
+    let mut lookup = PathLookup { node: root, entry: None, is_found: true };
     for segment in split_segments(path) {
-        match child_at_segment(walk.node, segment) {
-            Some((node, entry)) => walk = PathLookup { node, entry, is_found: true },
-            None => return PathLookup { is_found: false, ..walk },
+        match child_at_segment(lookup.node, segment) {
+            Some((node, entry)) => lookup = PathLookup { node, entry, is_found: true },
+            None => return PathLookup { is_found: false, ..lookup },
         }
     }
-    walk
+    lookup
 }
 
 /// Returns the child that a key or list index selects. For a mapping, also returns the child's entry.

@@ -25,12 +25,14 @@ pub(crate) fn unquote(fields: Fields, mapping: &mut Node) {
             (Kind::Object(fragment) | Kind::Objects(fragment), _) => {
                 schema::unquote(&mut entry.value, fragment.as_str());
             }
+            // A value that cannot be converted is put back unchanged.
             (kind, value) => *value = coerce(kind, value).unwrap_or_else(|| std::mem::replace(value, Value::Null)),
         }
     }
 }
 
-/// Parses a string as the number or boolean that a field of this kind expects.
+/// Parses a string as the number or boolean that a field of this kind expects. Returns `None` if the value is not a
+/// string, does not parse, or the field has another kind.
 pub(super) fn coerce(kind: &Kind, value: &Value) -> Option<Value> {
     let Value::String(text) = value else { return None };
     match kind {

@@ -67,6 +67,7 @@ impl Masker {
         }
     }
 
+    /// Masks an item such as an `env` entry. Its `name` and the references in `valueFrom` stay visible.
     fn mask_name_value_pair(&mut self, node: &mut Node) {
         let Value::Mapping(mapping) = &mut node.value else { return self.mask_all(node) };
         for entry in mapping {
@@ -111,11 +112,13 @@ impl Masker {
         }
     }
 
+    /// Masks the value of a mapping entry that has no field definition. The key decides how much of it is secret.
     fn mask_untyped_entry(&mut self, key: &str, node: &mut Node) {
         let is_secret = is_secret_name(key);
         match &mut node.value {
             Value::Sequence(_) if NAME_VALUE_LIST_FIELDS.contains(&key) => self.mask_secret_field(node),
             Value::Sequence(items) if is_secret => items.iter_mut().for_each(|item| self.mask_untyped_entry(key, item)),
+            // A reference to a Secret holds names, not the secret itself.
             Value::Mapping(_) if is_secret && is_secret_reference_key(key) => self.mask_untyped(node),
             _ if is_secret => self.mask_all(node),
             _ if self.masks_commands && matches!(key, "args" | "command" | "data") => {

@@ -58,6 +58,7 @@ fn every_field_is_documented_in_both_languages() {
         assert!(field.doc.len() > 20 && field.doc.ends_with(['.', ')']), "{path}: {}", field.doc);
         assert!(field.doc_zh.ends_with('。'), "{path}: {}", field.doc_zh);
         assert!(!field.doc.contains("  ") && !field.doc_zh.contains("  "), "{path}");
+        // A `|` or a newline would break a Markdown table.
         assert!(!field.doc.contains(['|', '\n']) && !field.doc_zh.contains(['|', '\n']), "{path}");
     });
 }

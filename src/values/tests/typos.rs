@@ -125,7 +125,8 @@ fn two_jvm_options_in_one_item_are_reported() {
     ]);
 }
 
-const INVISIBLE_SPACE_MESSAGE: &str =
+/// The end of the message about a non-ASCII space, followed by ` | ` and its help.
+const INVISIBLE_SPACE_SUFFIX: &str =
     "instead of a space | replace it with an ASCII space; at the end of a line, remove it";
 const ENGLISH_KEYBOARD_HELP: &str = "retype the character with an English keyboard layout";
 
@@ -134,25 +135,19 @@ fn lookalike_characters_are_reported_with_their_location() {
     for (text, want) in [
         (
             "broker:\n  groups: 2\u{a0}",
-            format!("RMQ011 2:12 found invisible character U+00A0 {INVISIBLE_SPACE_MESSAGE}"),
+            format!("RMQ011 2:12 found invisible character U+00A0 {INVISIBLE_SPACE_SUFFIX}"),
         ),
-        (
-            "broker:\n  groups:\u{a0}2",
-            format!("RMQ011 2:10 found invisible character U+00A0 {INVISIBLE_SPACE_MESSAGE}"),
-        ),
+        ("broker:\n  groups:\u{a0}2", format!("RMQ011 2:10 found invisible character U+00A0 {INVISIBLE_SPACE_SUFFIX}")),
         (
             "broker:\n  groups:\u{a0}2\n  replicas: 3",
-            format!("RMQ001 2:10 found invisible character U+00A0 {INVISIBLE_SPACE_MESSAGE}"),
+            format!("RMQ001 2:10 found invisible character U+00A0 {INVISIBLE_SPACE_SUFFIX}"),
         ),
         (
             "timezone:\u{a0}UTC\nbroker:\n  groups: 2",
-            format!("RMQ001 1:10 found invisible character U+00A0 {INVISIBLE_SPACE_MESSAGE}"),
+            format!("RMQ001 1:10 found invisible character U+00A0 {INVISIBLE_SPACE_SUFFIX}"),
         ),
-        ("timezone:\u{3000}UTC", format!("RMQ004 1:10 found invisible character U+3000 {INVISIBLE_SPACE_MESSAGE}")),
-        (
-            "broker:\n\u{3000}groups: 2",
-            format!("RMQ010 2:1 found invisible character U+3000 {INVISIBLE_SPACE_MESSAGE}"),
-        ),
+        ("timezone:\u{3000}UTC", format!("RMQ004 1:10 found invisible character U+3000 {INVISIBLE_SPACE_SUFFIX}")),
+        ("broker:\n\u{3000}groups: 2", format!("RMQ010 2:1 found invisible character U+3000 {INVISIBLE_SPACE_SUFFIX}")),
         ("timezone: UTC\u{200b}", "RMQ013 1:14 unexpected invisible character U+200B | remove it".to_owned()),
         ("mode: \u{feff}controller", "RMQ013 1:7 unexpected invisible character U+FEFF | remove it".to_owned()),
         ("broker:\n  \u{200b}groups: 2", "RMQ010 2:3 unexpected invisible character U+200B | remove it".to_owned()),
@@ -180,7 +175,7 @@ fn lookalike_characters_are_reported_with_their_location() {
         ),
         (
             "broker:\n  groups: 2\u{a0}# two",
-            format!("RMQ011 2:12 found invisible character U+00A0 {INVISIBLE_SPACE_MESSAGE}"),
+            format!("RMQ011 2:12 found invisible character U+00A0 {INVISIBLE_SPACE_SUFFIX}"),
         ),
         ("nodes:\n– name: a", format!("RMQ010 2:1 found `–` (U+2013) instead of `-` | {ENGLISH_KEYBOARD_HELP}")),
         (
@@ -194,11 +189,11 @@ fn lookalike_characters_are_reported_with_their_location() {
 
 #[test]
 fn missing_space_after_dash_or_colon_is_reported() {
-    const DASH: &str = "start each item with `- ` (a dash and a space)";
+    const DASH_HELP: &str = "start each item with `- ` (a dash and a space)";
     for (text, want) in [
-        ("image:\n  pullSecrets:\n  -a\n  -b", format!("RMQ001 3:3 missing space after this dash | {DASH}")),
-        ("nodes:\n  -name: a\n   address: b", format!("RMQ001 2:3 missing space after this dash | {DASH}")),
-        ("nodes:\n-name: a", format!("RMQ010 2:1 unknown key `-name` | {DASH}")),
+        ("image:\n  pullSecrets:\n  -a\n  -b", format!("RMQ001 3:3 missing space after this dash | {DASH_HELP}")),
+        ("nodes:\n  -name: a\n   address: b", format!("RMQ001 2:3 missing space after this dash | {DASH_HELP}")),
+        ("nodes:\n-name: a", format!("RMQ010 2:1 unknown key `-name` | {DASH_HELP}")),
         (
             "broker:\n  groups:2\n  replicas: 3",
             "RMQ001 2:9 missing space after this colon | add a space after the colon: `key: value`".to_owned(),
@@ -217,7 +212,7 @@ fn strings_may_contain_lookalike_characters() {
     }
     assert_findings(&[(
         "broker: {annotations: {a: \"x\u{a0}\"}}",
-        &format!("RMQ013 1:29 found invisible character U+00A0 {INVISIBLE_SPACE_MESSAGE}"),
+        &format!("RMQ013 1:29 found invisible character U+00A0 {INVISIBLE_SPACE_SUFFIX}"),
     )]);
     assert_eq!(
         load_valid_values("broker: {annotations: {a: \"x\u{a0}\"}}").values.broker.workload.annotations["a"],

@@ -7,18 +7,19 @@ use crate::values::{Input, Loaded, load};
 /// Builds an input from `text`: an expression if it starts with an option, as in `--set a=b`, otherwise a file.
 fn input_from(text: &str) -> (Sources, [Input; 1]) {
     let mut sources = Sources::new();
-    let mut option = |name: &str, make: fn(SourceId) -> Input| {
+    let mut parse_option = |name: &str, make: fn(SourceId) -> Input| {
         let expression = text.strip_prefix(name)?.strip_prefix(' ')?;
         Some(make(sources.add(format!("{name}[0]"), expression)))
     };
-    let input = option("--set", Input::Set)
-        .or_else(|| option("--set-string", Input::SetString))
-        .or_else(|| option("--set-json", Input::SetJson))
+    let input = parse_option("--set", Input::Set)
+        .or_else(|| parse_option("--set-string", Input::SetString))
+        .or_else(|| parse_option("--set-json", Input::SetJson))
         .unwrap_or_else(|| Input::File(sources.add("values.yaml", text)));
     (sources, [input])
 }
 
-/// Loads `text` as values and returns one line per diagnostic: `CODE line:col message | help`.
+/// Loads `text` as values and returns one line per diagnostic: `CODE line:col message | help`. Panics unless every
+/// diagnostic has help, and loading fails exactly when there is an error.
 pub(super) fn formatted_findings(text: &str) -> Vec<String> {
     let (sources, inputs) = input_from(text);
     let report = load(&sources, &inputs);
@@ -221,12 +222,12 @@ fn invalid_ranges_choices_and_formats_are_reported() {
 #[test]
 fn invalid_documents_are_rejected() {
     assert_findings(&[("- a", "RMQ004 1:1 the values are a list, but a mapping is expected | use `key: value` lines")]);
-    let two = formatted_findings("mode: dledger\n---\nmode: dledger\n");
-    assert!(two[0].starts_with("RMQ003 3:1"), "{two:?}");
+    let two_documents = formatted_findings("mode: dledger\n---\nmode: dledger\n");
+    assert!(two_documents[0].starts_with("RMQ003 3:1"), "{two_documents:?}");
     let kind = formatted_findings("apiVersion: v1\nkind: ConfigMap\n");
     assert!(kind[0].starts_with("RMQ008 1:13 `apiVersion` is `v1`"), "{kind:?}");
-    let twice = formatted_findings("mode: dledger\nmode: dledger\n");
-    assert!(twice[0].starts_with("RMQ002"), "{twice:?}");
+    let duplicate_key = formatted_findings("mode: dledger\nmode: dledger\n");
+    assert!(duplicate_key[0].starts_with("RMQ002"), "{duplicate_key:?}");
     let large = formatted_findings(&" ".repeat(crate::values::load::MAX_INPUT_BYTES + 1));
     assert!(large[0].starts_with("RMQ005"), "{large:?}");
 }
@@ -251,8 +252,9 @@ fn rocketmq_cluster_document_yields_metadata_and_values() {
 #[test]
 fn all_problems_are_reported_in_order() {
     let diagnostics = formatted_findings("version: 5\nbrokr: 1\nbroker:\n  groups: x\n  port: -1\n");
-    let codes: Vec<&str> = diagnostics.iter().map(|line| line.get(..10).unwrap_or_default()).collect();
-    assert_eq!(codes, ["RMQ011 1:1", "RMQ010 2:1", "RMQ011 4:1", "RMQ012 5:9"]);
+    // Compare the first 10 characters: the code, the line and the first digit of the column.
+    let prefixes: Vec<&str> = diagnostics.iter().map(|line| line.get(..10).unwrap_or_default()).collect();
+    assert_eq!(prefixes, ["RMQ011 1:1", "RMQ010 2:1", "RMQ011 4:1", "RMQ012 5:9"]);
 }
 
 #[test]
@@ -331,6 +333,7 @@ fn kubernetes_fragments_are_validated_against_their_schema() {
 
 #[test]
 fn number_of_findings_is_capped() {
+    // Each of the 5,000 items has the wrong type. The validator stops at `MAX_DIAGNOSTICS`, which is 1,000.
     assert_eq!(formatted_findings(&format!("nodes: [{}]", "1,".repeat(5000))).len(), 1000);
 }
 

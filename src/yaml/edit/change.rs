@@ -127,6 +127,7 @@ fn splice(node: &mut Node, path: &FieldPath, replaced: Range<usize>, items: &[No
     }
 }
 
+/// Removes the value at `path`, if it exists. The root cannot be removed, so it becomes null.
 fn remove(node: &mut Node, path: &FieldPath) {
     let mut parent = path.clone();
     let step = parent.pop();

@@ -14,7 +14,9 @@ pub(super) fn plan_insertion(
     let (step, parent_steps) = steps.split_last().ok_or(CannotEdit::NoSuchPlace)?;
     let target = tree.resolve(parent_steps)?;
     let parent = target.node;
-    if parent.children.is_empty() && !target.is_in_flow && !(parent.is_flow && parent_steps.is_empty()) {
+    let is_flow_root = parent.is_flow && parent_steps.is_empty();
+    // An empty parent is rewritten in block style, unless the surrounding document uses flow style.
+    if parent.children.is_empty() && !target.is_in_flow && !is_flow_root {
         return set::replace_value(tree, &target, &change::wrap_in_collection(step.clone(), value.clone()));
     }
     // Lists have no keys, and scanning a long one for every appended item would take quadratic time.
@@ -35,10 +37,10 @@ pub(super) fn plan_insertion(
         Step::Key(name) => write::push_entry(&mut entry, name, value, first.column),
         Step::Index(_) => write::push_items(&mut entry, std::slice::from_ref(value), first.column),
     }
-    let Some(before) = index.checked_sub(1) else {
+    let Some(previous_index) = index.checked_sub(1) else {
         return Ok(vec![tree.build_edit(first.start..first.start, &format!("{entry}\n{indent}"))]);
     };
-    let (_, end) = tree.entry_position_and_end(parent, before)?;
+    let (_, end) = tree.entry_position_and_end(parent, previous_index)?;
     Ok(vec![tree.build_edit(end..end, &format!("\n{indent}{entry}"))])
 }
 
@@ -49,11 +51,11 @@ fn flow_insertion_edit(parent: &SyntaxNode, step: &Step, value: &Node, index: us
         write::push_flow_key(&mut text, name);
     }
     text.push_str(&write::flow(value));
-    let inside = parent.range.start + 1;
-    match index.checked_sub(1).and_then(|before| parent.children.get(before)) {
-        Some(before) => (before.range.end..before.range.end, format!(", {text}")),
-        None if parent.children.is_empty() => (inside..parent.range.end.saturating_sub(1), text),
-        None => (inside..inside, format!("{text}, ")),
+    let after_bracket = parent.range.start + 1;
+    match index.checked_sub(1).and_then(|previous_index| parent.children.get(previous_index)) {
+        Some(previous) => (previous.range.end..previous.range.end, format!(", {text}")),
+        None if parent.children.is_empty() => (after_bracket..parent.range.end.saturating_sub(1), text),
+        None => (after_bracket..after_bracket, format!("{text}, ")),
     }
 }
 

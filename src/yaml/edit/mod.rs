@@ -161,7 +161,8 @@ fn coalesce_changes(before: &Node, changes: &[Change], expected: &Node) -> Vec<C
     merged
 }
 
-/// Turns an append into an insertion at the list's original end, so that it does not depend on earlier appends.
+/// Turns an append into an insertion at the list's original end, so that it does not depend on earlier appends. Returns
+/// `None` if setting `path` does not append to a list in `before`.
 fn append_as_insert(before: &Node, path: &FieldPath, value: &Node) -> Option<Change> {
     let mut list = path.clone();
     let Some(Step::Index(index)) = list.pop() else { return None };
@@ -172,14 +173,14 @@ fn append_as_insert(before: &Node, path: &FieldPath, value: &Node) -> Option<Cha
 /// Plans all changes against the same text. Returns `None` if that fails or the result does not parse to `expected`.
 fn plan_batch(text: &str, before: &Node, changes: &[Change], expected: &Node) -> Option<Vec<Edit>> {
     let tree = SyntaxTree::read(text).ok()?;
-    let mut all: Vec<(Edit, usize)> = Vec::new();
-    let is_new = |change: &Change| match change {
+    let mut edits_with_depth: Vec<(Edit, usize)> = Vec::new();
+    let has_effect = |change: &Change| match change {
         Change::Set(path, value) => !before.at(path).is_some_and(|old| old.is_same(value)),
         _ => true,
     };
-    for change in coalesce_changes(before, changes, expected).into_iter().filter(is_new) {
+    for change in coalesce_changes(before, changes, expected).into_iter().filter(has_effect) {
         let depth = change.path().steps().len();
-        all.extend(
+        edits_with_depth.extend(
             edits_for_change(&tree, &change, before, EditStrategy::Preferred)
                 .ok()?
                 .into_iter()
@@ -187,18 +188,18 @@ fn plan_batch(text: &str, before: &Node, changes: &[Change], expected: &Node) ->
         );
     }
     // At the same offset, an insertion into an inner collection precedes an insertion into an outer one.
-    let sort_keys = all.iter().map(|((range, _), depth)| [range.start, range.end, usize::MAX - depth]);
-    let all: Vec<Edit> = sorted_indexes(sort_keys)
+    let sort_keys = edits_with_depth.iter().map(|((range, _), depth)| [range.start, range.end, usize::MAX - depth]);
+    let edits: Vec<Edit> = sorted_indexes(sort_keys)
         .into_iter()
-        .filter_map(|index| all.get(index))
+        .filter_map(|index| edits_with_depth.get(index))
         .map(|(edit, _)| edit.clone())
         .collect();
     let is_disjoint = |pair: &[Edit]| match pair {
         [(left, _), (right, _)] => left.end <= right.start && (left != right || left.is_empty()),
         _ => true,
     };
-    let round_trips = || parse_document(&apply(text, &all)).is_ok_and(|after| after.is_same(expected));
-    (all.windows(2).all(is_disjoint) && round_trips()).then_some(all)
+    let round_trips = || parse_document(&apply(text, &edits)).is_ok_and(|after| after.is_same(expected));
+    (edits.windows(2).all(is_disjoint) && round_trips()).then_some(edits)
 }
 
 /// Returns a single edit that turns `before` into `after`.
@@ -241,6 +242,7 @@ fn parse_document(text: &str) -> Result<Node, CannotEdit> {
     parse(source, text, Span::new(0, text.len()), Duplicates::LastWins).map_err(|_| CannotEdit::Unreadable)
 }
 
+/// Translates one change into text edits, without verifying them. `before` is the parsed value of the document.
 fn edits_for_change(
     tree: &SyntaxTree<'_>,
     change: &Change,
@@ -251,8 +253,8 @@ fn edits_for_change(
     match change {
         Change::Set(path, value) => {
             let (path, value) = hoist_to_missing_step(before, path, value);
-            let edits = if before.at(&path).is_some() { set::plan_replacement } else { insert::plan_insertion };
-            edits(tree, path.steps(), &value, strategy)
+            let planner = if before.at(&path).is_some() { set::plan_replacement } else { insert::plan_insertion };
+            planner(tree, path.steps(), &value, strategy)
         }
         Change::Insert(_, value) => insert::plan_insertion(tree, steps, value, strategy),
         Change::Replace(_, items) if !items.is_empty() => insert::plan_splice(tree, steps, items, SpliceMode::Replace),

@@ -4,6 +4,7 @@ use super::tree::SyntaxTree;
 use super::{CannotEdit, Edit, set};
 use crate::yaml::{Mapping, Node, Step};
 
+/// Returns the edits that remove the key or list item at the path `steps`, and the comments attached to it.
 pub(super) fn plan_removal(tree: &SyntaxTree<'_>, steps: &[Step]) -> Result<Vec<Edit>, CannotEdit> {
     let target = tree.resolve(steps)?;
     let ((parent, index), (_, parent_steps)) = target.parent.zip(steps.split_last()).ok_or(CannotEdit::NoSuchPlace)?;

@@ -24,7 +24,8 @@ pub(super) fn plan_replacement(
 
 /// Edits only the changed lines of a literal (`|`) block scalar.
 ///
-/// Trailing blank lines are left unchanged, so the caller must verify the result.
+/// Trailing blank lines are left unchanged, so the caller must verify the result. Returns `None` if the old value is
+/// not a literal block scalar, or if no line differs.
 fn edit_literal_block(tree: &SyntaxTree<'_>, old_range: Range<usize>, text: &str) -> Option<Edit> {
     // Trailing whitespace on the last line is part of the value.
     let ends_with_newline = tree.text.get(..old_range.end)?.ends_with('\n');
@@ -37,14 +38,16 @@ fn edit_literal_block(tree: &SyntaxTree<'_>, old_range: Range<usize>, text: &str
     let indent = first.get(..first.len() - first.trim_start_matches(' ').len())?;
     let indented = |line: &str| if line.is_empty() { String::new() } else { indent.to_owned() + line };
     let new_lines: Vec<String> = text.trim_end_matches('\n').split('\n').map(indented).collect();
-    let is_same = |((line, _), new_lines): &(&(&str, usize), &String)| {
+    let is_same = |((line, _), new_line): &(&(&str, usize), &String)| {
         let is_empty = line.trim_start_matches(' ').is_empty() && line.len() <= indent.len();
-        *line == new_lines.as_str() || (new_lines.is_empty() && is_empty)
+        *line == new_line.as_str() || (new_line.is_empty() && is_empty)
     };
+    // `head` and `tail` count the unchanged lines at the start and at the end.
     let head = lines.iter().zip(&new_lines).take_while(is_same).count();
     let (removed, new) = (lines.get(head..)?, new_lines.get(head..)?);
     let tail = removed.iter().rev().zip(new.iter().rev()).take_while(is_same).count();
     let (removed, new) = (removed.get(..removed.len() - tail)?, new.get(..new.len() - tail)?);
+    // Match on the first and last removed lines, the line after them, and the index of the line before them.
     let edit = match (removed.first().zip(removed.last()), lines.get(head + removed.len()), head.checked_sub(1)) {
         (Some((from, to)), _, _) if !new.is_empty() => {
             return Some(replace_lines(tree, from.1, to, &join_lines(tree, removed, new)));
@@ -151,6 +154,7 @@ fn replace_in_flow(tree: &SyntaxTree<'_>, old_range: Range<usize>, value: &Node)
     }
 }
 
+/// Replaces the whole document value. If the document is empty, appends the value after any comments.
 fn replace_root(tree: &SyntaxTree<'_>, node: &SyntaxNode, value: &Node) -> Result<Vec<Edit>, CannotEdit> {
     if node.range.is_empty() {
         let (end, line_end) =
@@ -180,20 +184,22 @@ fn replace_in_block(
     } else {
         write::push_value(&mut rendered, value, entry.column);
     }
-    let (first, rest) = rendered.split_at(rendered.find('\n').unwrap_or(rendered.len()));
-    let head_end = tree.line_end(entry.indicator_end);
-    if old_range.start > head_end {
+    let (first_line, other_lines) = rendered.split_at(rendered.find('\n').unwrap_or(rendered.len()));
+    let indicator_line_end = tree.line_end(entry.indicator_end);
+    // The old value starts on a later line than the `:` or `-`.
+    if old_range.start > indicator_line_end {
         tree.line_end_after_value(entry.indicator_end)?;
         let end = tree.line_end_after_value(old_range.end)?;
         return Ok(vec![
-            tree.build_edit(entry.indicator_end..entry.indicator_end, first),
-            tree.build_edit(head_end..end, rest),
+            tree.build_edit(entry.indicator_end..entry.indicator_end, first_line),
+            tree.build_edit(indicator_line_end..end, other_lines),
         ]);
     }
     let end = tree.line_end_after_value(old_range.end.max(entry.indicator_end))?;
-    if let (Some(text), false, "") = (first.strip_prefix(' '), old_range.is_empty(), rest) {
+    // If the new value is one line and the old value is not omitted, keep the spacing before it.
+    if let (Some(text), false, "") = (first_line.strip_prefix(' '), old_range.is_empty(), other_lines) {
         return Ok(vec![tree.build_edit(old_range, text)]);
     }
     let old_end = old_range.end.max(entry.indicator_end);
-    Ok(vec![tree.build_edit(entry.indicator_end..old_end, first), tree.build_edit(end..end, rest)])
+    Ok(vec![tree.build_edit(entry.indicator_end..old_end, first_line), tree.build_edit(end..end, other_lines)])
 }

@@ -21,6 +21,7 @@ pub(super) struct SyntaxNode {
     edit_error: Option<CannotEdit>,
 }
 
+/// A mapping key as it appears in the source text.
 pub(super) struct Key {
     pub(super) range: Range<usize>,
     /// The text of the key; `None` for an alias, and for a key with a tag or an anchor.
@@ -29,6 +30,7 @@ pub(super) struct Key {
     pub(super) is_merge: bool,
 }
 
+/// The source text of a document, and the byte ranges of its keys and values.
 pub(super) struct SyntaxTree<'a> {
     pub(super) text: &'a str,
     root: SyntaxNode,
@@ -89,6 +91,8 @@ impl SyntaxNode {
         self.edit_error.map_or(Ok(self), Err)
     }
 
+    /// Returns the index of the child at `step`. Fails if the key is missing or duplicated, or if a merge key or a key
+    /// with an unknown name could override it.
     fn child_index(&self, step: &Step) -> Result<usize, CannotEdit> {
         let name = match step {
             Step::Index(_) if self.is_mapping => return Err(CannotEdit::NoSuchPlace),
@@ -113,6 +117,7 @@ struct Builder {
 
 impl Builder {
     fn handle_event(&mut self, spanned: &SpannedEvent<'_>) {
+        // Anchor ID 0 means that the node has no anchor.
         let is_aliased = spanned.anchor != 0 || matches!(spanned.event, Event::Alias(_));
         let edit_error =
             if spanned.tag.is_some() { Some(CannotEdit::Tagged) } else { is_aliased.then_some(CannotEdit::Aliased) };

@@ -27,6 +27,8 @@ pub fn read(dir: &Path) -> Result<Vec<Fault>> {
     fs::read_to_string(dir.join("kinds.txt"))?.split("\n== ").skip(1).map(|case| parse_fault(dir, case)).collect()
 }
 
+/// Parses a case: a `FILE: description` header, followed by edits to that file in `dir`. A `-` line is text to replace
+/// with the `+` lines after it. A `!` line adds an expected finding, and a `?` line removes one.
 fn parse_fault(dir: &Path, case: &str) -> Result<Fault> {
     let mut lines = case.lines().take_while(|line| !line.is_empty() && !line.starts_with('#')).peekable();
     let header = lines.next().unwrap_or_default();
@@ -55,17 +57,17 @@ fn parse_fault(dir: &Path, case: &str) -> Result<Fault> {
 
 /// Replaces the only occurrence of `old`. If `old` is `OLD | ANCHOR`, replaces the last `OLD` before `ANCHOR`.
 ///
-/// Removes the line if the replacement leaves it blank.
+/// Removes the line if the replacement leaves it blank. Returns `None` if `old` is missing or ambiguous.
 fn replace_once(text: &mut String, old: &str, new: &str) -> Option<()> {
     let (old, start) = match old.split_once(" | ") {
         Some((old, anchor)) => (old, text.get(..text.rfind(anchor)?)?.rfind(old)?),
         None => (old, text.find(old).filter(|first| text.rfind(old) == Some(*first))?),
     };
     text.replace_range(start..start + old.len(), new);
-    let before = text.get(..start)?.rfind('\n').map_or(0, |end| end + 1);
-    let after = text.get(start..)?.find('\n').map_or(text.len(), |end| start + end + 1);
-    if new.trim_matches('\n').is_empty() && text.get(before..after)?.trim().is_empty() {
-        text.replace_range(before..after, "");
+    let line_start = text.get(..start)?.rfind('\n').map_or(0, |end| end + 1);
+    let line_end = text.get(start..)?.find('\n').map_or(text.len(), |end| start + end + 1);
+    if new.trim_matches('\n').is_empty() && text.get(line_start..line_end)?.trim().is_empty() {
+        text.replace_range(line_start..line_end, "");
     }
     Some(())
 }

@@ -113,6 +113,7 @@ fn escape(line: &str) -> String {
     escaped + end
 }
 
+/// Returns true if Rust escapes the character in debug output, unless it is a quote or a backslash.
 fn is_invisible(ch: char) -> bool {
     !"\"'\\".contains(ch) && ch.escape_debug().len() > 1
 }

@@ -77,8 +77,8 @@ fn check_dns_name(text: &str) -> Result<(), FormatError> {
 }
 
 fn has_alphanumeric_ends(text: &str) -> bool {
-    let is_end = |byte: Option<&u8>| byte.is_some_and(u8::is_ascii_alphanumeric);
-    is_end(text.as_bytes().first()) && is_end(text.as_bytes().last())
+    let is_alphanumeric = |byte: Option<&u8>| byte.is_some_and(u8::is_ascii_alphanumeric);
+    is_alphanumeric(text.as_bytes().first()) && is_alphanumeric(text.as_bytes().last())
 }
 
 fn has_no_control_chars(text: &str) -> bool {

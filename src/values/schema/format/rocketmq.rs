@@ -177,7 +177,7 @@ pub const INTERVAL: Format = Format {
     check: |text| require(seconds(text).is_some_and(|seconds| seconds <= 120)),
 };
 
-/// Converts a [`DURATION`] to seconds.
+/// Converts a [`DURATION`], such as `10m`, to seconds. Returns `None` if the text is not a valid duration.
 pub fn seconds(text: &str) -> Option<u32> {
     let (number, unit) = text.split_at_checked(text.len().checked_sub(1)?)?;
 
@@ -218,10 +218,12 @@ pub(super) fn is_port(text: &str) -> bool {
     text.bytes().all(|byte| byte.is_ascii_digit()) && text.parse::<u16>().is_ok_and(|port| port > 0)
 }
 
+/// Returns true for an absolute path of at most 4,096 bytes without `..`, `:`, backslashes, control characters or
+/// surrounding whitespace.
 fn is_absolute_path(text: &str) -> bool {
-    let is_valid =
+    let is_well_formed =
         has_no_control_chars(text) && !text.contains([':', '\\']) && text.trim() == text && text.len() <= 4096;
-    is_valid && text.starts_with('/') && !text.split('/').any(|part| part == "..")
+    is_well_formed && text.starts_with('/') && !text.split('/').any(|part| part == "..")
 }
 
 fn is_config_key(text: &str) -> bool {
@@ -229,14 +231,17 @@ fn is_config_key(text: &str) -> bool {
     is_valid && text.bytes().all(|byte| is_name_char(byte) || byte == b'.')
 }
 
+/// Returns true for a number from 0 to 9999 without leading zeros.
 fn is_group_index(text: &str) -> bool {
     is_number(text, 4) && (text == "0" || !text.starts_with('0'))
 }
 
+/// Returns true for `ID-HOST:PORT`, where the ID is a lower-case letter and a number, such as `n0`.
 fn is_dledger_peer(text: &str) -> bool {
     let Some((id, address)) = text.split_once('-') else { return false };
     let Some((host, port)) = address.split_once(':') else { return false };
     let number = id.strip_prefix(|c: char| c.is_ascii_lowercase()).unwrap_or_default();
+    // The number in a peer ID has the same syntax as a broker group index.
     is_group_index(number) && is_dns_name(host) && is_port(port)
 }
 
@@ -245,7 +250,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn invalid_names_and_settings_are_rejected() {
+    fn formats_accept_only_valid_names_and_settings() {
         for (format, text, want) in [
             (&VERSION, "4.9.7", true),
             (&VERSION, "5.5.0", true),

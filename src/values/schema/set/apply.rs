@@ -46,7 +46,7 @@ fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result
     let mut previous: Option<&Segment> = None;
     for (position, segment @ (step, step_location)) in path.iter().enumerate() {
         // Errors point at the key of the parent collection, or at this step if the parent has no key.
-        let (is_item, location) = match previous.replace(segment) {
+        let (is_list_item, location) = match previous.replace(segment) {
             Some((Step::Key(_), key)) => (false, *key),
             other => (other.is_some(), *step_location),
         };
@@ -55,7 +55,7 @@ fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result
             Step::Index(_) => (Value::Sequence(Vec::new()), "a list"),
         };
         // As in Helm, `a[0].b=1` replaces the item `a[0]` with a mapping if the item has another type.
-        if node.value == Value::Null || (is_item && matches!(step, Step::Key(_)) && node.as_mapping().is_none()) {
+        if node.value == Value::Null || (is_list_item && matches!(step, Step::Key(_)) && node.as_mapping().is_none()) {
             *node = Node { value: empty, location };
         }
         let actual = node.value.type_name();

@@ -65,6 +65,7 @@ fn parse(text: &str, source: Option<SourceId>, syntax: &ValueSyntax) -> Result<V
     Ok(assignments)
 }
 
+/// Parses one `--set` expression. Without a `source`, its values and errors have no location.
 struct Parser<'a> {
     scanner: Scanner<'a>,
     source: Option<SourceId>,
@@ -92,6 +93,7 @@ impl Parser<'_> {
         }
     }
 
+    /// Rejects a key that is empty or has no value. `path` holds the steps before the key.
     fn check_key(&self, token: &scan::Token, path: &[Segment]) -> Result<(), Diagnostics> {
         if matches!(token.delimiter, None | Some(',')) {
             let help = "use `key=value`, or `key={a,b}` for a list; escape a comma in a value as `\\,`";
@@ -106,6 +108,7 @@ impl Parser<'_> {
 
     fn check_depth(&self, path: &[Segment]) -> Result<(), Diagnostics> {
         let indexes = path.iter().filter(|(step, _)| matches!(step, Step::Index(_))).count();
+        // The limit applies to dots, and a path has one more key than dots.
         if indexes <= MAX_DEPTH && path.len() - indexes <= MAX_DEPTH + 1 {
             return Ok(());
         }

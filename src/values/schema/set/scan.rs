@@ -41,7 +41,7 @@ impl<'a> Scanner<'a> {
         self.position += bytes;
     }
 
-    /// Consumes the next character if it is `expected`.
+    /// Consumes the next character if it is `expected`. Returns true if it was consumed.
     pub(super) fn consume(&mut self, expected: char) -> bool {
         self.rest().starts_with(expected) && self.next().is_some()
     }

@@ -125,8 +125,8 @@ fn paths_create_nested_mappings_and_lists() {
 
 #[test]
 fn invalid_expressions_are_rejected() {
-    let deep = format!("{}a=1", "a.".repeat(31));
-    let deep_list = format!("a{}=1", "[0]".repeat(31));
+    let deep = format!("{}a=1", "a.".repeat(MAX_DEPTH + 1));
+    let deep_list = format!("a{}=1", "[0]".repeat(MAX_DEPTH + 1));
     assert_set_results(
         &[
             ("{}", "a", None),
@@ -142,6 +142,7 @@ fn invalid_expressions_are_rejected() {
             ("{}", "a={b}c", None),
             ("{}", "a[-30].b=c", None),
             ("{}", "a[0]=b,a[-20]=c", None),
+            // The index is one above `MAX_INDEX`.
             ("{}", "a[65537]=b", None),
             ("{}", "a[x]=b", None),
             ("{}", "a[]=b", None),
@@ -168,7 +169,7 @@ fn invalid_expressions_are_rejected() {
 
 #[test]
 fn path_at_max_depth_is_accepted() {
-    let text = format!("{}a=1", "a.".repeat(30));
+    let text = format!("{}a=1", "a.".repeat(MAX_DEPTH));
     assert!(apply_set_expression("{}", &text, &ValueSyntax::Inferred).is_ok());
 }
 
@@ -242,8 +243,8 @@ fn every_leaf_has_its_source_span() {
 
 proptest! {
     #[test]
-    fn no_expression_panics(text in r#"([ab.=\[\]{},"\\019 -]|\PC){0,40}"#, base in 0..3_usize) {
-        let base = [r#"{"a":[{"b":1}]}"#, r#"{"a":{"b":[0]}}"#, r#"{"a":1}"#][base];
+    fn no_expression_panics(text in r#"([ab.=\[\]{},"\\019 -]|\PC){0,40}"#, base_index in 0..3_usize) {
+        let base = [r#"{"a":[{"b":1}]}"#, r#"{"a":{"b":[0]}}"#, r#"{"a":1}"#][base_index];
         for syntax in [ValueSyntax::Inferred, ValueSyntax::Text, ValueSyntax::Json, ValueSyntax::File(&[])] {
             let _ = apply_set_expression(base, &text, &syntax);
         }

@@ -79,8 +79,9 @@ impl Validator<'_> {
 
     fn report_unknown_key(&mut self, fields: Fields, entry: &Entry, path: &str) {
         let diagnostic = unknown::unknown_key_error(self.root_fields, fields, entry, path);
-        self.report_invalid(&entry.key, diagnostic, |key| {
-            let key = key.trim_start_matches(['-', ' ']).split(':').next().unwrap_or_default();
+        self.report_invalid(&entry.key, diagnostic, |corrected| {
+            // A look-alike dash or colon becomes part of the key, so strip the list and mapping syntax around it.
+            let key = corrected.trim_start_matches(['-', ' ']).split(':').next().unwrap_or_default();
             entry.key.starts_with(is_lookalike) || find(fields, key).is_some()
         });
     }
@@ -101,9 +102,11 @@ impl Validator<'_> {
         let path = join(parent_path, &entry.key);
         let target = FieldValue { node: &entry.value, path: &path, is_secret: field.secret };
         match &field.kind {
+            // `null` means unset, which is valid for every type.
             _ if target.node.value == Value::Null => {}
             kind if !kind.matches_type(&target.node.value) => self.report_type_mismatch(target, kind),
             Kind::Section(fields) => self.check_section(fields, target.node, target.path),
+            // These kinds have no constraint other than their type.
             Kind::Switch(_) | Kind::Tree | Kind::Any => {}
             Kind::Number { min, max, .. } => self.check_number_range(target, *min, *max),
             Kind::Text { default, format } => self.check_string(target, format, *default),
@@ -133,9 +136,10 @@ impl Validator<'_> {
     fn report_type_mismatch(&mut self, target: FieldValue, kind: &Kind) {
         let diagnostic = wrong_type::wrong_type_error(self.sources, target, kind);
         let Some(text) = target.node.as_str() else { return self.report(diagnostic) };
-        self.report_invalid(text, diagnostic, |text| {
+        self.report_invalid(text, diagnostic, |corrected| {
+            // If a collection was parsed as a string, assume that the look-alike character broke its syntax.
             let is_collection = !matches!(kind, Kind::Number { .. } | Kind::Switch(_));
-            is_collection || coerce(kind, &text.into()).is_some()
+            is_collection || coerce(kind, &corrected.into()).is_some()
         });
     }
 
@@ -159,6 +163,7 @@ impl Validator<'_> {
         }
     }
 
+    /// Validates a list of Kubernetes structures. The schema is checked only if every item is a mapping.
     fn check_k8s_objects(&mut self, target: FieldValue, fragment: Fragment) {
         self.check_items(target, |validator, target| {
             if target.node.as_mapping().is_none() {

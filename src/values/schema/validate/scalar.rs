@@ -137,6 +137,8 @@ impl Validator<'_> {
         self.report_invalid(text, diagnostic, |text| choices.contains(&text));
     }
 
+    /// Reports `text` if it does not match `format`. The message omits a value that may be secret. The help suggests
+    /// `default` if `text` is a prefix of it.
     fn check_format(&mut self, target: FieldValue, format: &Format, text: &str, default: Option<&str>) {
         let Err(error) = (format.check)(text) else { return self.warn_if_invisible_ends(target, text) };
         // An invalid Secret name may be the secret itself, pasted by mistake.
@@ -150,7 +152,8 @@ impl Validator<'_> {
         let help_text =
             default.and_then(|default| suggest_default(default, text)).unwrap_or_else(|| format_help(format, error));
         let diagnostic = Diagnostic { secret: may_be_secret, ..diagnostic.help(help_text) };
-        self.report_invalid(text, diagnostic, |text| text.split(',').all(|text| format.accepts(text.trim())));
+        // A full-width comma joins several list items into one string, so check each corrected item.
+        self.report_invalid(text, diagnostic, |corrected| corrected.split(',').all(|item| format.accepts(item.trim())));
     }
 }
 

@@ -6,7 +6,8 @@ use crate::values::schema::path::join;
 use crate::values::schema::{Field, Fields, Kind, find, iter_fields};
 use crate::yaml::{Entry, Node, typo};
 
-/// Returns the diagnostic for an unknown key.
+/// Returns the diagnostic for an unknown key. `fields` are the valid fields at `parent_path`. `root_fields` are
+/// searched for a section in which the key would be valid.
 pub(super) fn unknown_key_error(root_fields: Fields, fields: Fields, entry: &Entry, parent_path: &str) -> Diagnostic {
     let path = join(parent_path, &entry.key);
     let suffix = if parent_path.is_empty() { Message::default() } else { msg!(" in `{}`", parent_path) };
@@ -28,7 +29,8 @@ pub(super) fn other_chart_diagnostic(root_fields: Fields, tree: &Node) -> Option
             && nearest(&entry.key, iter_fields(root_fields).map(|field| field.name)).is_none()
     };
     let unrelated: Vec<&Entry> = entries.iter().filter(is_unrelated).collect();
-    if unrelated.len() < MIN_UNRELATED_KEYS || unrelated.len() * 2 <= entries.iter().count() {
+    let is_majority = unrelated.len() * 2 > entries.iter().count();
+    if unrelated.len() < MIN_UNRELATED_KEYS || !is_majority {
         return None;
     }
     let first = unrelated.first()?;

@@ -35,6 +35,7 @@ pub(super) fn wrong_type_error(sources: &Sources, target: FieldValue, kind: &Kin
 
 fn wrong_type_help(sources: &Sources, target: FieldValue, kind: &Kind) -> Message {
     match (&target.node.value, kind) {
+        // Only list items are reported as null: `--set a[2]=x` fills the skipped indexes with nulls.
         (Value::Null, _) => "set every list item, starting at index `[0]`".into(),
         (Value::String(text), Kind::Number { .. }) if !target.is_secret => match extract_number(text) {
             Some(number) => msg!("use `{}`", number),
@@ -87,7 +88,8 @@ fn general_help(kind: &Kind) -> &'static str {
     }
 }
 
-/// Returns a scalar as written in the source. The parsed value may differ: `4.90` parses as 4.9.
+/// Returns a scalar as written in the source. The parsed value may differ: `4.90` parses as 4.9. Returns the
+/// placeholder `VALUE` if the text is unavailable or would need escaping in double quotes.
 fn source_text(sources: &Sources, node: &Node) -> String {
     let literal = node.location.and_then(|location| sources.slice(location));
     literal.filter(|text| !text.contains(['"', '\\'])).map_or_else(|| "VALUE".to_owned(), clip)
