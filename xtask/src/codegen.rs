@@ -82,6 +82,7 @@ fn orphaned_pages(root: &Path, files: &GeneratedFiles) -> Result<Vec<String>> {
     Ok(orphans)
 }
 
+/// Returns the content of every generated file, without writing any. `root` is the repository root.
 fn generate(root: &Path) -> Result<GeneratedFiles> {
     let mut files = chart::generate(root)?;
     files.extend(rules::generate(root)?);
@@ -110,6 +111,6 @@ fn cluster_diagram(root: &Path, language: Language) -> Result<String> {
 /// Helm installs a checkout unmodified, so the version must be committed.
 fn with_version(manifest: &str) -> String {
     let version = concat!("version: ", env!("CARGO_PKG_VERSION"));
-    let line = |line: &str| if line.starts_with("version:") { version.to_owned() } else { line.to_owned() };
-    manifest.lines().map(|text| line(text) + "\n").collect()
+    let update_line = |line: &str| if line.starts_with("version:") { version.to_owned() } else { line.to_owned() };
+    manifest.lines().map(|line| update_line(line) + "\n").collect()
 }

@@ -103,11 +103,11 @@ fn build_tools(optional_tools: &str) -> Result<serde_json::Value> {
         prerequisites::require(REAL_NODE_PREREQUISITES)?;
     }
     let versions = optional_tools.lines().filter_map(|line| line.strip_prefix("rocketmq "));
-    let mut servers = BTreeMap::new();
-    let mut drivers = BTreeMap::new();
+    let mut server_jars = BTreeMap::new();
+    let mut test_clients = BTreeMap::new();
     for version in versions.chain([DEFAULT_ROCKETMQ_VERSION]) {
-        servers.insert(version, rocketmq::fetch_server_jars(version)?);
-        drivers.insert(version, rocketmq::compile_e2e_client(version)?);
+        server_jars.insert(version, rocketmq::fetch_server_jars(version)?);
+        test_clients.insert(version, rocketmq::compile_e2e_client(version)?);
     }
     Ok(json!({
         "project": process::project_root(),
@@ -117,8 +117,8 @@ fn build_tools(optional_tools: &str) -> Result<serde_json::Value> {
         "prometheus": if is_needed("prometheus") { Some(prometheus::find_bin_dir()?) } else { None },
         "helm": if is_needed("helm") { helm_paths()? } else { Value::Null },
         "javaHome": java_home()?,
-        "rocketmq": servers,
-        "driver": drivers,
+        "rocketmq": server_jars,
+        "driver": test_clients,
         "clients": if is_needed("clients") { build_client_programs(&rmq)? } else { BTreeMap::new() },
         "rmq": rmq,
     }))

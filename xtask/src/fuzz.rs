@@ -90,6 +90,7 @@ impl Target {
         Ok(Self { name: name.to_owned(), program, oracle, corpus: sources.join(format!("corpus/{name}.txt")), dir })
     }
 
+    /// Returns a command that runs the fuzz target, with libFuzzer's time and memory limits.
     fn command(&self) -> Command {
         let mut command = Command::new(&self.program);
         command.args(["-timeout=20", "-rss_limit_mb=2048", "-print_funcs=0"]);
@@ -106,6 +107,7 @@ impl Target {
         Ok(dir)
     }
 
+    /// Fuzzes for `seconds`, starting from the committed corpus. If a property is violated, the error names the input.
     fn fuzz_for(&self, seconds: u32) -> Result<()> {
         let failing_input = self.dir.join("broken");
         let _ = std::fs::remove_file(&failing_input);
@@ -126,6 +128,7 @@ impl Target {
         process::run(self.command().arg(input))
     }
 
+    /// Replaces the committed corpus with a minimal subset of the committed and new inputs that has the same coverage.
     fn update_corpus(&self) -> Result<()> {
         let kept = recreate_empty_dir(self.dir.join("kept"))?;
         let mut merge = self.command();

@@ -146,6 +146,7 @@ fn dump_keys_in_environment(
     let mut java = release.java_command("KeyDump", &[jvm_options, &[user_home.as_str()]].concat())?;
     java.env("ROCKETMQ_HOME", format!("/{dummy_home}/rocketmq")).env("NAMESRV_ADDR", format!("{dummy_home}:1"));
     for class in CONFIG_CLASSES.iter().filter(|class| release.has_published(class.artifact)) {
+        // The proxy's config file is JSON. The prefix `json:` tells `KeyDump` so.
         let json = if class.artifact == "proxy" { "json:" } else { "" };
         java.args(class.java_names.iter().map(|java| format!("{json}org.apache.rocketmq.{java}")));
     }
@@ -155,11 +156,11 @@ fn dump_keys_in_environment(
 /// Parses a line of `KeyDump` output into `((config class, key), definition)`.
 fn parse_dump_line(line: &str) -> Result<((&'static str, String), KeyDefinition)> {
     let fields: Vec<&str> = line.split('\t').collect();
-    let [java, key, kind, default] = fields[..] else { bail!("the key dump printed: {line}") };
-    let java = java.trim_start_matches("org.apache.rocketmq.");
+    let [java_class, key, kind, default] = fields[..] else { bail!("the key dump printed: {line}") };
+    let java_class = java_class.trim_start_matches("org.apache.rocketmq.");
     let class = CONFIG_CLASSES
         .iter()
-        .find(|class| class.java_names.contains(&java))
+        .find(|class| class.java_names.contains(&java_class))
         .context("the key dump names an unknown class")?;
     Ok(((class.name, key.to_owned()), (kind.to_owned(), default.to_owned())))
 }
@@ -210,6 +211,8 @@ fn format_key_table(releases: &[Release], table: &KeyTable) -> String {
     lines.concat()
 }
 
+/// Formats the releases at indexes `first` to `last` as `VERSION` or `FIRST..LAST`.
+/// Omits an end of the range if it is the oldest or the newest release.
 fn format_version_range(releases: &[Release], first: usize, last: usize) -> String {
     let (oldest, newest) = (0, releases.len() - 1);
     if first == last && first != oldest && last != newest {

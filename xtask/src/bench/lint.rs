@@ -15,7 +15,9 @@ use crate::tools::go::{self, BuildMode, KUBECONFORM};
 
 /// The manifests of one cluster. The benchmark input repeats them, each time in a different namespace.
 const CLUSTER_MANIFESTS: &str = include_str!("../../../tests/data/lint/healthy.yaml");
+/// The number of copies of `CLUSTER_MANIFESTS` in the large input.
 const CLUSTER_COUNT: usize = 2000;
+/// How many times each program is measured.
 const RUN_COUNT: usize = 5;
 /// The maximum factor by which CPU time may grow when the input is four times as large.
 const MAX_GROWTH_RATIO: f64 = 4.4;
@@ -38,8 +40,8 @@ pub fn run_benchmark() -> Result<bool> {
             .replace("namespace: shop", &format!("namespace: shop{number}"))
             .replace(".shop.", &format!(".shop{number}."))
     };
-    let quarter = dir.join("quarter.yaml");
-    for (file, count) in [(&file, CLUSTER_COUNT), (&quarter, CLUSTER_COUNT / 4)] {
+    let quarter_file = dir.join("quarter.yaml");
+    for (file, count) in [(&file, CLUSTER_COUNT), (&quarter_file, CLUSTER_COUNT / 4)] {
         fs::write(file, (0..count).map(in_namespace).collect::<Vec<_>>().join("---\n"))?;
     }
     let (rmq, kubeconform) = (
@@ -49,20 +51,21 @@ pub fn run_benchmark() -> Result<bool> {
     let schemas = format!("{}/{{{{.ResourceKind}}}}{{{{.KindSuffix}}}}.json", write_json_schemas(&dir)?.display());
     let subjects = [
         benchmark_subject("rmq lint", rmq.clone(), vec!["lint".to_owned()], &file),
-        benchmark_subject("a quarter", rmq, vec!["lint".to_owned()], &quarter),
+        benchmark_subject("a quarter", rmq, vec!["lint".to_owned()], &quarter_file),
         benchmark_subject("kubeconform", kubeconform, vec!["-schema-location".to_owned(), schemas], &file),
     ];
     let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
-    let [rmq_ms, quarter, kubeconform_ms] =
+    let [rmq_ms, quarter_ms, kubeconform_ms] =
         [0, 1, 2].map(|index: usize| samples.get(index).map_or(0.0, |samples| millis(samples.median())));
     println!(
         "\nCPU in ms for 5 MB of manifests: rmq lint {rmq_ms:.0}, kubeconform {kubeconform_ms:.0}, ratio {:.2}",
         rmq_ms / kubeconform_ms
     );
-    println!("four times the clusters take {:.2} times as long, at most {MAX_GROWTH_RATIO}", rmq_ms / quarter);
-    Ok(rmq_ms < kubeconform_ms && rmq_ms / quarter <= MAX_GROWTH_RATIO)
+    println!("four times the clusters take {:.2} times as long, at most {MAX_GROWTH_RATIO}", rmq_ms / quarter_ms);
+    Ok(rmq_ms < kubeconform_ms && rmq_ms / quarter_ms <= MAX_GROWTH_RATIO)
 }
 
+/// Returns a subject that runs `program` with `arguments`, followed by the manifest file `file`.
 fn benchmark_subject(name: &str, program: PathBuf, arguments: Vec<String>, file: &Path) -> BenchmarkSubject {
     let file = file.to_owned();
     let make_command = move || {
@@ -70,10 +73,12 @@ fn benchmark_subject(name: &str, program: PathBuf, arguments: Vec<String>, file:
         command.args(&arguments).arg(&file);
         command
     };
-    BenchmarkSubject { name: name.to_owned(), object_count: CLUSTER_COUNT * 5, make_command: Box::new(make_command) }
+    let objects_per_cluster = 5;
+    let object_count = CLUSTER_COUNT * objects_per_cluster;
+    BenchmarkSubject { name: name.to_owned(), object_count, make_command: Box::new(make_command) }
 }
 
-/// Writes a JSON Schema for each kind, including all definitions that it references.
+/// Writes a JSON Schema for each kind to `dir`, including all definitions that it references. Returns `dir`.
 fn write_json_schemas(dir: &Path) -> Result<PathBuf> {
     let file = go::download_module(KUBERNETES_GO_MODULE)?.join("api/openapi-spec/swagger.json");
     let spec: Value = serde_json::from_str(&fs::read_to_string(&file).with_context(|| file.display().to_string())?)?;

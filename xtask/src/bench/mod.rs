@@ -34,7 +34,7 @@ const MAX_EMPTY_PROCESS_RATIO: f64 = 2.2;
 /// Builds the programs and prints the measurements. Fails if a budget is missed.
 pub fn run(args: &[String]) -> Result<()> {
     let run_count = match args {
-        [status, rest @ ..] if status == measure::PEAK_MEMORY_FLAG => return measure::print_peak_memory(rest),
+        [flag, rest @ ..] if flag == measure::PEAK_MEMORY_FLAG => return measure::print_peak_memory(rest),
         [flag] if flag == "--page" => return page::run_benchmark().and_then(ensure_budgets_met),
         [flag] if flag == "--lint" => return lint::run_benchmark().and_then(ensure_budgets_met),
         [flag] if flag == "--growth" => return growth::run_benchmark().and_then(ensure_budgets_met),
@@ -77,6 +77,7 @@ fn benchmark_render_cpu(run_count: usize) -> Result<bool> {
         println!("{name:<26} {object_count:>8} {median:>9.2} {low:>9.2} {high:>9.2}");
     }
     println!();
+    // The first two subjects are the empty processes, which print no objects.
     let is_comparable = subjects.iter().skip(2).all(|subject| subject.object_count == subjects[2].object_count);
     if !is_comparable {
         println!("rmq and Helm render different numbers of objects, so the ratios are not comparable\n");
@@ -93,6 +94,7 @@ struct Programs {
     helm: [PathBuf; 2],
 }
 
+/// The cargo profiles in which the empty process and `rmq` are benchmarked.
 const PROFILES: [Profile; 2] = [Profile::Release, Profile::Dist];
 
 impl Programs {
@@ -147,6 +149,7 @@ fn render_command(rmq: &Path) -> Command {
 }
 
 /// Prints each ratio with its budget, and returns whether all budgets are met.
+/// `samples` must be in the order of `Programs::subjects`.
 fn report_cpu_budgets(samples: &[CpuTimeSamples]) -> bool {
     let medians: Vec<f64> = samples.iter().map(|samples| millis(samples.median())).collect();
     // The baseline is the dynamically linked empty process. The statically linked one uses a quarter as much CPU time.
@@ -168,7 +171,7 @@ fn report_cpu_budgets(samples: &[CpuTimeSamples]) -> bool {
     for (name, ratio, bound, budget, within_budget) in rows {
         println!("{name:<26} {ratio:>10.2}   {bound:<8} {budget:>5}  {}", if within_budget { "met" } else { "MISSED" });
     }
-    rows.iter().all(|row| row.4)
+    rows.iter().all(|(.., within_budget)| *within_budget)
 }
 
 /// Returns a row of the budget table: name, measured ratio, `at least`, budget, and whether the budget is met.

@@ -32,8 +32,8 @@ pub fn run_benchmark() -> Result<bool> {
     for (number, (name, generate_pair)) in CASES.into_iter().enumerate() {
         const SAMPLE_BROKER_COUNT: usize = 100;
         let [sample, _] = generate_pair(&rmq, SAMPLE_BROKER_COUNT)?;
-        let quarter = LARGE_INPUT_BYTES / 4 * SAMPLE_BROKER_COUNT / sample.len();
-        let subject = |object_count: usize| -> Result<(BenchmarkSubject, usize)> {
+        let small_broker_count = LARGE_INPUT_BYTES / 4 * SAMPLE_BROKER_COUNT / sample.len();
+        let subject_and_input_bytes = |object_count: usize| -> Result<(BenchmarkSubject, usize)> {
             let [old, new] = generate_pair(&rmq, object_count)?;
             let files = [
                 write_input(&format!("plan-{number}-{object_count}-old"), &old)?,
@@ -50,8 +50,9 @@ pub fn run_benchmark() -> Result<bool> {
                 old.len() + new.len(),
             ))
         };
-        let ((small, _), (large, bytes)) = (subject(quarter)?, subject(quarter * 4)?);
-        let memory = measure::measure_peak_memory(&(large.make_command)())?;
+        let ((small, _), (large, input_bytes)) =
+            (subject_and_input_bytes(small_broker_count)?, subject_and_input_bytes(small_broker_count * 4)?);
+        let peak_bytes = measure::measure_peak_memory(&(large.make_command)())?;
         let samples = measure::measure_interleaved(&[small, large], RUN_COUNT)?;
         let [small_value, large_value] =
             [0, 1].map(|index: usize| samples.get(index).map_or(0.0, |samples| millis(samples.median())));
@@ -62,10 +63,10 @@ pub fn run_benchmark() -> Result<bool> {
             MAX_GROWTH_RATIO,
         );
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
-        let ratio = memory as f64 / bytes as f64;
+        let ratio = peak_bytes as f64 / input_bytes as f64;
         within_budget &= report_budget_row(
             "  peak memory / input",
-            &format!("{:>14} MB", memory / 1_000_000),
+            &format!("{:>14} MB", peak_bytes / 1_000_000),
             ratio,
             MAX_MEMORY_RATIO,
         );

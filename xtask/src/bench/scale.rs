@@ -15,6 +15,7 @@ use crate::support::build::{self, Profile};
 const OBJECT_COUNTS: [usize; 2] = [500, 2000];
 /// The maximum cost ratio of two inputs that differ fourfold in size: linear growth, plus 10 % tolerance.
 pub(super) const MAX_GROWTH_RATIO: f64 = 4.4;
+/// How many times each input is measured.
 pub(super) const RUN_COUNT: usize = 5;
 
 /// The size in bytes of the YAML list in the memory benchmark.
@@ -38,9 +39,9 @@ pub fn run_benchmark() -> Result<bool> {
     let rmq = build::native_binary("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, medians", OBJECT_COUNTS[0], OBJECT_COUNTS[1], "ratio");
     let mut within_budget = true;
-    for (number, (name, input, arguments)) in CASES.into_iter().enumerate() {
-        let make_command = |object_count: usize| -> Result<BenchmarkSubject> {
-            let file = write_input(&format!("{number}-{object_count}"), &input(object_count))?;
+    for (number, (name, generate_input, arguments)) in CASES.into_iter().enumerate() {
+        let make_subject = |object_count: usize| -> Result<BenchmarkSubject> {
+            let file = write_input(&format!("{number}-{object_count}"), &generate_input(object_count))?;
             let rmq = rmq.clone();
             let make_command = move || {
                 let mut command = Command::new(&rmq);
@@ -50,7 +51,7 @@ pub fn run_benchmark() -> Result<bool> {
             Ok(BenchmarkSubject { name: name.to_owned(), object_count, make_command: Box::new(make_command) })
         };
         let samples = measure::measure_interleaved(
-            &[make_command(OBJECT_COUNTS[0])?, make_command(OBJECT_COUNTS[1])?],
+            &[make_subject(OBJECT_COUNTS[0])?, make_subject(OBJECT_COUNTS[1])?],
             RUN_COUNT,
         )?;
         let [small_value, large_value] =
@@ -84,6 +85,7 @@ pub(super) fn report_budget_row(name: &str, measured: &str, ratio: f64, budget: 
     ratio <= budget
 }
 
+/// Writes a benchmark input to the file `name` in `target/bench/scale`, and returns its path.
 pub(super) fn write_input(name: &str, text: &str) -> Result<PathBuf> {
     let dir = build::target().join("bench").join("scale");
     std::fs::create_dir_all(&dir)?;
@@ -92,7 +94,7 @@ pub(super) fn write_input(name: &str, text: &str) -> Result<PathBuf> {
     Ok(path)
 }
 
-/// Returns manifests in which every broker has its own StatefulSet, Service and ConfigMap.
+/// Returns manifests for `count` brokers, two per broker group. Each has its own StatefulSet, Service and ConfigMap.
 fn broker_manifests(count: usize) -> String {
     grouped_broker_manifests(count, |index| (index / 2, index % 2))
 }
@@ -126,6 +128,7 @@ fn grouped_broker_manifests(count: usize, group_and_id: fn(usize) -> (usize, usi
     out
 }
 
+/// Returns the StatefulSet of the broker with this index, as JSON. Each pair of brokers shares an `app` label.
 fn broker_stateful_set(index: usize) -> String {
     let labels = format!("{{\"app\": \"b{}\"}}", index / 2);
     format!(

@@ -18,6 +18,7 @@ const DOCUMENT_COUNT: usize = 1280;
 const WORKLOAD_INTERVAL: usize = 20;
 /// kustomize runs fewer times, because each run takes seconds.
 const KUSTOMIZE_RUN_COUNT: usize = 3;
+/// How many times each program is measured in the comparisons with `cat`.
 const RUN_COUNT: usize = 21;
 
 const POST_RENDER_CONFIG: &str = "images: {registry: mirror.example}\n";
@@ -31,6 +32,7 @@ struct Case {
     budget: Budget,
 }
 
+/// The CPU budget of `rmq post-render`, relative to another program on the same input.
 enum Budget {
     /// The maximum ratio of the CPU time of `rmq` to that of `cat`.
     MaxRatioToCat(f64),
@@ -88,6 +90,8 @@ impl Case {
         out
     }
 
+    /// Returns the `rmq post-render` command for the input in `dir`.
+    /// It rewrites images only in the cases that are compared with kustomize. The other cases edit nothing.
     fn post_render_command(&self, rmq: &Path, dir: &Path) -> Command {
         let mut command = Command::new(rmq);
         command.arg("post-render").arg(dir.join("in.yaml"));
@@ -131,9 +135,9 @@ impl Case {
     fn benchmark_memory(&self, rmq: &Path, empty_program: &Path, dir: &Path) -> Result<bool> {
         let size = std::fs::metadata(dir.join("in.yaml"))?.len();
         let rmq_bytes = measure::measure_peak_memory(&self.post_render_command(rmq, dir))?;
-        let base = measure::measure_peak_memory(&Command::new(empty_program))?;
+        let empty_process_bytes = measure::measure_peak_memory(&Command::new(empty_program))?;
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]
-        let ratio = rmq_bytes.saturating_sub(base) as f64 / size as f64;
+        let ratio = rmq_bytes.saturating_sub(empty_process_bytes) as f64 / size as f64;
         let within_budget = ratio <= MAX_MEMORY_RATIO;
         let status = if within_budget { "met" } else { "MISSED" };
         println!("{:<30} {:>9} {:>9} {ratio:>9.2}  {:>8} {status:>7}", "  memory / input", "", "", "<= 2");
@@ -141,6 +145,7 @@ impl Case {
     }
 }
 
+/// Returns an unnamed subject that runs a copy of `command`, with the same program and arguments.
 fn benchmark_subject(command: &Command) -> BenchmarkSubject {
     let arguments: Vec<_> = std::iter::once(command.get_program()).chain(command.get_args()).map(Into::into).collect();
     let make_command = move || -> Command {
@@ -176,6 +181,7 @@ fn push_crd(out: &mut String, index: usize) {
     }
 }
 
+/// Appends a Deployment with five containers, each with an image that the benchmark rewrites.
 fn push_workload(out: &mut String, index: usize) {
     let _ = write!(
         out,
@@ -213,12 +219,17 @@ fn push_config_map(out: &mut String, index: usize) {
 
 /// Fails unless `rmq` does the same work as kustomize: it must rewrite every image of every workload.
 pub fn check_all_images_rewritten() -> Result<()> {
-    let case = &CASES[3];
-    let dir = case.write_input_files()?;
+    let all_edited_case = &CASES[3];
+    let dir = all_edited_case.write_input_files()?;
     let rmq = build::native_binary("rmq", Profile::Dist)?;
-    let rmq_bytes = process::output(&mut case.post_render_command(&rmq, &dir))?;
-    let text = String::from_utf8(rmq_bytes).context("not text")?;
+    let stdout = process::output(&mut all_edited_case.post_render_command(&rmq, &dir))?;
+    let text = String::from_utf8(stdout).context("not text")?;
     let changed = text.matches("image: mirror.example/nginx:1.27").count();
-    ensure!(changed == DOCUMENT_COUNT * 5, "rmq changed {changed} images of {}", DOCUMENT_COUNT * 5);
+    let containers_per_workload = 5;
+    ensure!(
+        changed == DOCUMENT_COUNT * containers_per_workload,
+        "rmq changed {changed} images of {}",
+        DOCUMENT_COUNT * containers_per_workload
+    );
     Ok(())
 }

@@ -64,15 +64,17 @@ fn values_file() -> String {
     });
     // The first two lines show an `rmq render` command, which does not apply to a chart.
     let lines: Vec<&str> = starter.lines().skip(2).collect();
-    let pinned = lines.iter().position(|line| line.starts_with("version:")).map_or(0, |line| line + 1);
-    let (head, rest) = lines.split_at(pinned);
+    let after_version = lines.iter().position(|line| line.starts_with("version:")).map_or(0, |line| line + 1);
+    let (head, rest) = lines.split_at(after_version);
     let commented = rest.iter().map(|line| if line.is_empty() { String::new() } else { format!("# {line}") });
     // Leave `mode` unset, because its default depends on `version`. Users who pin an old version then keep their mode.
-    let kept = head.iter().map(|line| if line.starts_with("mode:") { format!("# {line}") } else { (*line).to_owned() });
-    let lines: Vec<String> = kept.chain(commented).collect();
+    let active_head =
+        head.iter().map(|line| if line.starts_with("mode:") { format!("# {line}") } else { (*line).to_owned() });
+    let lines: Vec<String> = active_head.chain(commented).collect();
     format!("{VALUES_HEADER}{}\n", lines.join("\n"))
 }
 
+/// The comment at the top of the chart's values.yaml.
 const VALUES_HEADER: &str = "\
 # This file accepts every value in docs/values.md. After `version`, the most common keys are commented out, with
 # their defaults. Uncomment a block to set it. The chart adds one key:
@@ -103,6 +105,7 @@ fn chart_values_schema() -> Result<String> {
     to_pretty_json(&schema)
 }
 
+/// Returns the entries of a JSON object, or an empty map if `value` is not an object.
 fn into_json_object(value: Value) -> Map<String, Value> {
     if let Value::Object(map) = value { map } else { Map::new() }
 }
@@ -115,14 +118,14 @@ fn smoke_test_defaults() -> Result<String> {
     let span = Span::new(0, text.len());
     let source = sources.add("defaults", text.as_str());
     let node = yaml::parse(source, &text, span, Duplicates::Refuse).ok().context("cannot parse the default values")?;
-    let all = serde_json::to_value(&node)?;
-    let mut chosen = json!({});
+    let all_defaults = serde_json::to_value(&node)?;
+    let mut selected_defaults = json!({});
     for pointer in SMOKE_TEST_VALUE_POINTERS {
-        let value = all.pointer(pointer).with_context(|| format!("no default value at {pointer}"))?;
+        let value = all_defaults.pointer(pointer).with_context(|| format!("no default value at {pointer}"))?;
         let keys = pointer.split('/').skip(1);
-        *keys.fold(&mut chosen, |node, key| &mut node[key]) = value.clone();
+        *keys.fold(&mut selected_defaults, |node, key| &mut node[key]) = value.clone();
     }
-    to_pretty_json(&chosen)
+    to_pretty_json(&selected_defaults)
 }
 
 fn to_pretty_json(value: &Value) -> Result<String> {

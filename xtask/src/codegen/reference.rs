@@ -28,6 +28,7 @@ pub fn render_values_reference(language: Language) -> String {
     let (before, after) = (language.pick("These fields apply to ", "以下字段可用于 "), language.pick(".", "。"));
     page.write_line(&format!("{before}{others}{comma}{last}{after}"));
     page.write_table(&[COMMON], "");
+    // Remove the blank line after the table, so that the rows of the shared sections extend it.
     page.out.pop();
     for path in [&["broker", "resources"], &["broker", "probes"], &["broker", "jvm"]] {
         let Some(field) = find_path(ROOT, path) else { continue };
@@ -36,12 +37,14 @@ pub fn render_values_reference(language: Language) -> String {
     page.out
 }
 
+/// The first paragraph of the English values reference.
 const INTRO: &str = "\
 Every value is optional: `rmq init values.yaml` writes a file with the values that most clusters need.
 Set a value to `null` to restore its default.
 `rmq schema` prints a JSON schema for completion and validation in editors.
 Every component also accepts the [common fields](#common-fields).
 ";
+/// The first paragraph of the Chinese values reference.
 const INTRO_ZH: &str = "\
 所有值均可省略：`rmq init values.yaml` 会生成包含常用配置的文件。
 设为 `null` 可恢复默认值。
@@ -65,6 +68,7 @@ fn collect_common_sections(fields: Fields, path: &str, paths: &mut Vec<String>) 
     }
 }
 
+/// The Markdown page of the values reference, while it is being written.
 struct ReferencePage {
     language: Language,
     out: String,
@@ -88,14 +92,14 @@ impl ReferencePage {
 
     /// Writes the table of `fields`. Writes only a blank line if the table would have no rows.
     fn write_table(&mut self, fields: Fields, path: &str) {
-        let before = self.out.len();
+        let table_start = self.out.len();
         self.write_line("");
         self.write_line(self.language.pick("| Field | Default | Description |", "| 字段 | 默认值 | 说明 |"));
         self.write_line("|---|---|---|");
-        let head = self.out.len();
+        let header_end = self.out.len();
         self.write_rows(fields, path);
-        if self.out.len() == head {
-            self.out.truncate(before);
+        if self.out.len() == header_end {
+            self.out.truncate(table_start);
         }
         self.write_line("");
     }
@@ -130,7 +134,8 @@ impl ReferencePage {
         let _ = writeln!(self.out, "| `{path}` | {default} | {}{choices} |", link_doc_paths(doc));
     }
 
-    /// Writes a component's defaults for one of the [`SHARED_SECTIONS`] sections.
+    /// Writes a component's defaults for one of the [`SHARED_SECTIONS`].
+    /// Skips fields without a default, and defaults of at most two characters, such as `{}` and `[]`.
     fn write_component_defaults(&mut self, section: &Field, path: &str) {
         for field in section.kind.nested_fields().into_iter().flatten().copied().flatten() {
             let Some(default) = formatted_default(field).filter(|default| default.len() > "`{}`".len()) else {
@@ -141,7 +146,8 @@ impl ReferencePage {
         }
     }
 
-    /// Documents one of the [`SHARED_SECTIONS`] sections.
+    /// Writes the table rows for one of the [`SHARED_SECTIONS`], without defaults.
+    /// `section` is the broker's variant. Its `jvm.direct` field is omitted, because not every component has it.
     fn write_shared_section(&mut self, section: &Field) {
         let doc = self.language.doc(section);
         if section.name == "probes" {
@@ -190,6 +196,7 @@ fn child_path_prefix(kind: &Kind, path: &str) -> String {
     }
 }
 
+/// Returns whether `field_set` is `COMMON`, the fields that all components share. Compares the field names.
 fn is_common_field_set(field_set: &[Field]) -> bool {
     let names = |field_set: &[Field]| field_set.iter().map(|field| field.name).collect::<Vec<_>>();
     names(field_set) == names(COMMON)
@@ -203,14 +210,15 @@ mod tests {
     fn both_pages_have_the_same_sections_and_rows() {
         let (english, chinese) =
             (render_values_reference(Language::English), render_values_reference(Language::Chinese));
-        let shape = |page: &str| -> Vec<String> {
-            let first = |line: &str| line.split('|').nth(1).unwrap_or_default().trim().to_owned();
-            page.lines().filter(|line| line.starts_with("| `")).map(first).collect()
+        let field_paths = |page: &str| -> Vec<String> {
+            let first_cell = |line: &str| line.split('|').nth(1).unwrap_or_default().trim().to_owned();
+            page.lines().filter(|line| line.starts_with("| `")).map(first_cell).collect()
         };
-        assert_eq!(shape(&english), shape(&chinese));
+        assert_eq!(field_paths(&english), field_paths(&chinese));
         for path in ["`nodes[].address`", "`broker.groupOverrides.N.uid`", "`metrics.exporter.image`", "`sidecars`"] {
             assert!(english.contains(path), "{path}\n{english}");
         }
+        // A common field is documented once, not for each component.
         assert_eq!(english.matches("`priorityClassName`").count(), 1);
     }
 }

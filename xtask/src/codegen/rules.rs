@@ -17,7 +17,9 @@ use rmq::values::Input;
 use super::{GeneratedFiles, index};
 
 const RULES_DIR: &str = "src/analysis/lint/rules";
+/// The source file whose `pages!` call lists the rules that have a documentation page.
 const EMBEDDED_PAGES_PATH: &str = "src/cli/pages.rs";
+/// The generated file that declares every rule module, so that rustfmt finds them.
 const RUSTFMT_MODULES_PATH: &str = "src/analysis/lint/rustfmt_modules.rs";
 
 pub fn generate(root: &Path) -> Result<GeneratedFiles> {
@@ -80,6 +82,7 @@ const RUSTFMT_HEADER: &str = "\
 #[path = \"rules\"]
 ";
 
+/// Returns the directory of the rule pages in this language, relative to the repository root.
 pub fn docs_directory(language: Language) -> &'static str {
     language.pick("docs/rules", "docs/zh/rules")
 }
@@ -98,13 +101,19 @@ struct RuleDocs {
 impl RuleDocs {
     fn read(root: &Path, code: Code) -> Result<Self> {
         let directory = root.join(RULES_DIR).join(module_name(code));
-        let read = |name: &str| read(&directory.join(name));
+        let read_rule_file = |name: &str| read(&directory.join(name));
         let mut names: Vec<String> = fs::read_dir(&directory)?
             .map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()))
             .collect::<Result<_>>()?;
         names.retain(|name| Path::new(name).extension().is_some_and(|extension| extension == "snap"));
-        let findings = names.iter().map(|name| read(name)).collect::<Result<_>>()?;
-        Ok(Self { code, doc: read("doc.md")?, doc_zh: read("doc.zh.md")?, example: read("bad.yaml")?, findings })
+        let findings = names.iter().map(|name| read_rule_file(name)).collect::<Result<_>>()?;
+        Ok(Self {
+            code,
+            doc: read_rule_file("doc.md")?,
+            doc_zh: read_rule_file("doc.zh.md")?,
+            example: read_rule_file("bad.yaml")?,
+            findings,
+        })
     }
 
     /// Returns the severities that occur in the snapshots, highest first.

@@ -20,6 +20,7 @@ use crate::tools::rocketmq::{self, KeyReadResult, KeyVerdict};
 /// The versions to test: three widely used ones and the newest. The newest needs `acceptKnownDataLoss` for DLedger.
 const ROCKETMQ_VERSIONS: [&str; 4] = ["4.9.3", "4.9.7", "5.1.4", "5.5.0"];
 
+/// The file stem of `tests/tools/rocketmq/stress.yaml`, a values file that stress-tests `broker.config`.
 const STRESS_CASE_NAME: &str = "stress";
 
 /// A test case: the text of a values file and its `broker.config` settings. RocketMQ must read them back unchanged.
@@ -63,6 +64,7 @@ pub fn run() -> Result<()> {
 
 /// Renders every case for one RocketMQ version, and checks that this version reads each config file as written.
 fn check_version_configs(program: &Path, dir: &Path, version: &str, cases: &[Case]) -> Result<CheckedCounts> {
+    // By role and path: the case that each config file belongs to, and the number of lines in the file.
     let mut written: BTreeMap<&str, BTreeMap<PathBuf, (&Case, usize)>> = BTreeMap::new();
     for case in cases {
         let roles = render_configs(program, version, case).with_context(|| case.name.clone())?;
@@ -146,7 +148,7 @@ fn read_example_cases() -> Result<Vec<Case>> {
 fn parse_broker_config(values: &str) -> Result<BTreeMap<String, String>> {
     let source = Sources::new().add("values.yaml", values);
     let node = parse(source, values, Span::new(0, values.len()), Duplicates::Refuse).map_err(|diagnostics| {
-        anyhow!("{:?}", diagnostics.iter().map(|diagnostics| diagnostics.message.clone()).collect::<Vec<_>>())
+        anyhow!("{:?}", diagnostics.iter().map(|diagnostic| diagnostic.message.clone()).collect::<Vec<_>>())
     })?;
     let path = FieldPath::root().key("broker").key("config");
     let entries = node.at(&path).and_then(|config| config.as_mapping()).map(Mapping::iter).into_iter().flatten();
@@ -167,6 +169,7 @@ fn scalar_to_string(value: &Value) -> Result<String> {
 const ROLES: [&str; 3] = ["broker", "controller", "namesrv"];
 
 /// Renders one case and returns its config files by role.
+/// Fails unless the ConfigMaps hold exactly the config files that the StatefulSets read.
 fn render_configs(program: &Path, version: &str, case: &Case) -> Result<BTreeMap<&'static str, ConfigFiles>> {
     let mut rmq = Command::new(program);
     rmq.args(["render", "-q", "-f", "-", "-o", "json", "--set", "acceptKnownDataLoss=true"]);
@@ -202,6 +205,7 @@ fn render_configs(program: &Path, version: &str, case: &Case) -> Result<BTreeMap
     Ok(roles)
 }
 
+/// Returns the object's `app.kubernetes.io/component` label, if it is one of `ROLES`.
 fn component_role(object: &serde_json::Value) -> Option<&'static str> {
     let component = object["metadata"]["labels"]["app.kubernetes.io/component"].as_str()?;
     ROLES.into_iter().find(|role| *role == component)
@@ -247,6 +251,7 @@ mod tests {
 
     #[test]
     fn keeps_only_the_keys_of_the_version() {
+        // RocketMQ 5.1.4 has the key `metricsLabel`, but 4.9.3 does not.
         let old = case().without_unsupported_settings("4.9.3").unwrap();
         assert_eq!(old.settings.keys().collect::<Vec<_>>(), ["fileReservedTime", "regionId"]);
         assert_eq!(old.values, VALUES.replace("    metricsLabel: x\n", ""));

@@ -19,6 +19,7 @@ use crate::tools::rocketmq::{self, Release};
 
 /// The RocketMQ versions that test ACL 1.0. Only 4.9.7 has the untyped YAML loader and restricts administrators.
 const ACL_1_VERSIONS: [&str; 2] = ["4.9.7", "5.2.0"];
+/// The RocketMQ versions that test ACL 2.0, with the imported accounts.
 const ACL_2_VERSIONS: [&str; 2] = ["5.3.3", "5.5.0"];
 const BROKER_POD_NAME: &str = "rocketmq-broker-0";
 
@@ -36,6 +37,7 @@ const KNOWN_PERMISSION_GAINS: [&str; 3] = [
 /// Lines of the form `ACCOUNT PASSWORD ACTION RESOURCE`.
 type Requests = BTreeSet<String>;
 
+/// Imports generated ACL 1.0 accounts, and compares the requests that RocketMQ allows before and after the import.
 pub fn run() -> Result<()> {
     let rmq = build::native_binary("rmq", Profile::Dev)?;
     let work_dir = build::recreate_target_subdir("import-acl")?;
@@ -70,6 +72,7 @@ pub fn run() -> Result<()> {
             ensure!(is_gap, "`{gap}` is no gap in {version}: update docs/accounts.md");
         }
         let names: BTreeSet<&str> = requests.lines().filter_map(|request| request.split(' ').next()).collect();
+        // The number of accounts that no warning names. These must keep all their permissions, so enough must exist.
         let exact = names.iter().filter(|name| !warnings.contains(&format!("`{name}`"))).count();
         ensure!(exact >= 40, "only {exact} accounts are imported without a warning");
         println!("    {exact} of {} accounts are imported without a warning", names.len());
@@ -89,14 +92,17 @@ pub fn run() -> Result<()> {
 /// The generated accounts cover every combination of default permission, rule and `admin`.
 fn generate_plain_acl() -> Result<String> {
     let mut text = fs::read_to_string(process::project_root().join("tests/tools/acl/plain_acl.yml"))?;
+    // Each kind has: YAML that ends in the key of the varied default permission, the rule list, the resource.
     let kinds = [
         ("defaultGroupPerm: SUB, defaultTopicPerm", "topicPerms", "orders"),
         ("defaultTopicPerm: SUB, defaultGroupPerm", "groupPerms", "billing"),
         ("defaultTopicPerm: SUB, defaultGroupPerm", "topicPerms", "%RETRY%billing"),
     ];
     let permissions = ["", "DENY", "PUB", "SUB", "PUB|SUB", "ANY"];
-    let pairs = permissions.iter().flat_map(|default| permissions.iter().map(move |named| (default, named)));
-    let cases = pairs.flat_map(|pair| kinds.iter().flat_map(move |kind| [(pair, kind, false), (pair, kind, true)]));
+    let default_and_rule_permissions =
+        permissions.iter().flat_map(|default| permissions.iter().map(move |named| (default, named)));
+    let cases = default_and_rule_permissions
+        .flat_map(|pair| kinds.iter().flat_map(move |kind| [(pair, kind, false), (pair, kind, true)]));
     for (number, ((default, named), (key, list, resource), admin)) in cases.enumerate() {
         let rule = if named.is_empty() { String::new() } else { format!("'{resource}={named}'") };
         let credentials = format!("accessKey: account-{number}, secretKey: pw-account-{number}");
@@ -187,6 +193,7 @@ fn mount_secrets(pod: &Value, broker_home: &Path) -> Result<()> {
     Ok(())
 }
 
+/// Writes a file, and creates its parent directories if they are missing.
 fn write(path: &Path, text: &str) -> Result<()> {
     fs::create_dir_all(path.parent().context("no directory")?)?;
     Ok(fs::write(path, text)?)

@@ -69,6 +69,7 @@ fn check_missing_module(native: &Path, package: &Path) -> Result<()> {
     Ok(())
 }
 
+/// Checks rendering, errors and completion through kubectl. Removes the fixture's plugin files at the end.
 fn check(fixture: &Fixture) -> Result<()> {
     check_examples(fixture)?;
     check_errors_and_help(fixture)?;
@@ -93,6 +94,7 @@ struct Fixture {
 }
 
 impl Fixture {
+    /// Creates the directory with links to kubectl and to `plugin`, the program to run as `kubectl-rmq`.
     fn new(native: &Path, plugin: &Path) -> Result<Self> {
         let dir = build::target().join("kubectl-plugin");
         build::recreate_dir(&dir)?;

@@ -61,6 +61,7 @@ impl Fixture {
         Ok(Self { dir })
     }
 
+    /// Returns a command that runs `program` in the fixture's directory, with the fixture's `bin` first on the PATH.
     fn command(&self, program: &Path) -> Result<Command> {
         let mut command = Command::new(program);
         let path = std::env::join_paths([self.dir.join("bin"), "/usr/bin".into(), "/bin".into()])?;
@@ -188,6 +189,7 @@ fn check_kustomize_fn_run(fixture: &Fixture) -> Result<()> {
     fixture.write_files("results", &[])?;
     successful_stdout(&run("results")?, "fn run")?;
     let after_first_run = fixture.read_all_files("files")?;
+    // A lower bound: besides the two input files, there must be one file for each object of the cluster.
     ensure!(after_first_run.len() > 12, "kustomize wrote {} files", after_first_run.len());
     ensure!(fixture.read("files/cluster.yaml")? == cluster, "the file of the cluster was changed");
     ensure!(fixture.read("files/other.yaml")? == unrelated, "the unrelated file was changed");
@@ -223,23 +225,23 @@ fn check_harden(fixture: &Fixture) -> Result<()> {
     let config = fixture.read("transformer/post-render.yaml")?;
     let (head, _) = config.split_once("spec:").context("no spec in post-render.yaml")?;
     let config = format!("{head}spec: {{harden: true}}\n");
-    let function = "resources: [chart.yaml]\ntransformers: [post-render.yaml]\n";
+    let kustomization = "resources: [chart.yaml]\ntransformers: [post-render.yaml]\n";
     fixture.write_files(
         "harden",
-        &[("chart.yaml", &chart), ("post-render.yaml", &config), ("kustomization.yaml", function)],
+        &[("chart.yaml", &chart), ("post-render.yaml", &config), ("kustomization.yaml", kustomization)],
     )?;
     let piped = fixture.run_rmq(&["post-render", "--harden", "-q", "harden/chart.yaml"])?;
     fixture.write_files("piped", &[("chart.yaml", &piped), ("kustomization.yaml", "resources: [chart.yaml]\n")])?;
-    let objects = |dir: &str| -> Result<Vec<String>> {
+    let sorted_objects = |dir: &str| -> Result<Vec<String>> {
         let mut objects: Vec<String> =
             fixture.kustomize_build(dir)?.split("---\n").map(|object| object.trim().to_owned()).collect();
         // New objects come last in a ResourceList, but directly after their workload in multi-document YAML.
         objects.sort();
         Ok(objects)
     };
-    let built = objects("harden")?;
+    let built = sorted_objects("harden")?;
     ensure!(
-        built == objects("piped")?,
+        built == sorted_objects("piped")?,
         "the function and --harden produce different objects: {}",
         fixture.dir.display()
     );
@@ -250,6 +252,7 @@ fn check_harden(fixture: &Fixture) -> Result<()> {
 /// An invalid cluster must produce an error on stderr, and nothing on stdout.
 fn check_invalid_cluster_fails(fixture: &Fixture) -> Result<()> {
     for example in ["transformer", "generator"] {
+        // Copy the example, with the key `groups` misspelt.
         let dir = format!("{example}-wrong");
         for (path, text) in fixture.read_all_files(example)? {
             let name = path.file_name().and_then(|name| name.to_str()).context("no name")?;

@@ -60,7 +60,10 @@ pub fn run() -> Result<()> {
             case.name,
             case_dir.display()
         );
-        if (rmq_result == kubectl_result) == case.planted {
+        let results_differ = rmq_result != kubectl_result;
+        // A `planted` case tests the comparison itself: `rmq` gets a different patch than kubectl.
+        let must_differ = case.planted;
+        if results_differ != must_differ {
             failures.push(format!("{} ({})", case.name, case_dir.display()));
         }
     }
@@ -84,6 +87,7 @@ fn read_cases() -> Result<Vec<Case>> {
     Ok(serde_json::from_value(serde_json::to_value(&tree)?)?)
 }
 
+/// The paths of the two programs whose patch results are compared.
 struct Programs {
     rmq: PathBuf,
     kubectl: PathBuf,
@@ -105,6 +109,7 @@ impl Programs {
     }
 
     /// Returns the object as `rmq` patches it, or `None` if `rmq` rejects the patch.
+    /// A `planted` case is a self-test: it gets a different patch, so that the result must differ from that of kubectl.
     fn patch_with_rmq(&self, case: &Case, case_dir: &Path) -> Result<Option<Value>> {
         let patch =
             if case.planted { &serde_json::json!({"metadata": {"labels": {"planted": "x"}}}) } else { &case.patch };

@@ -12,6 +12,7 @@ use serde_json::Value;
 
 use crate::tools::go_oracle::ParsedYaml;
 
+/// The annotation in which Helm 4 records an object's template file while the post-renderer runs.
 const HELM_FILENAME_ANNOTATION: &str = "postrenderer.helm.sh/postrender-filename";
 
 /// The result of post-rendering one input.
@@ -81,7 +82,7 @@ fn planned_objects(document_index: usize, node: &Node, config: &Config, result: 
     let checksums = Checksums::default();
     let context =
         Context { config, found: &result.found, checksums: &checksums, document: document_index, namespace: None };
-    let (mut after, mut new, mut appended) = (node.clone(), Vec::new(), Vec::new());
+    let (mut after, mut new, mut new_list_items) = (node.clone(), Vec::new(), Vec::new());
     for object in documents::objects(node) {
         let plan = post_render::plan(&enabled_passes, &context, &object);
         for change in plan.in_document(&object.path) {
@@ -91,10 +92,11 @@ fn planned_objects(document_index: usize, node: &Node, config: &Config, result: 
         if object.path.steps().is_empty() {
             new.extend(plan.new_objects().iter().map(node_to_json));
         } else {
-            appended.extend(plan.new_objects().iter().map(|new| (object.path.clone(), new.clone())));
+            new_list_items.extend(plan.new_objects().iter().map(|new| (object.path.clone(), new.clone())));
         }
     }
-    for (mut list, node) in appended {
+    // An object inside a `List` gets its new objects appended to that list. Dropping its index gives the list's path.
+    for (mut list, node) in new_list_items {
         if let Some(Step::Index(_)) = list.pop() {
             let length = after.at(&list).and_then(Node::as_sequence).map_or(0, <[Node]>::len);
             let _ = Change::Set(list.index(length), node).apply(&mut after);
@@ -151,6 +153,7 @@ pub(super) fn assess_output(
 }
 
 /// Compares two JSON values. Ignores number formatting, and the file name annotation that Helm 4 needs on new objects.
+/// Returns false if `right` is `None`.
 fn is_equivalent_json(left: &Value, right: Option<&Value>) -> bool {
     match (left, right) {
         (Value::Number(left), Some(Value::Number(right))) => left == right || left.as_f64() == right.as_f64(),

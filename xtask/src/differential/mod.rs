@@ -34,6 +34,8 @@ pub fn run_all() -> Result<()> {
     test_mutated_inputs(20_000)
 }
 
+/// Post-renders the seed manifests and `count` mutations of them, with image mirroring and with hardening.
+/// Fails if any output is wrong, and prints a minimised input for each kind of failure.
 fn test_mutated_inputs(count: usize) -> Result<()> {
     let oracle = go_oracle::build()?;
     let seeds = read_seed_manifests()?;
@@ -102,15 +104,15 @@ fn minimise_failing_input(oracle: &Path, config: &Config, input: &str, reason: &
     let mut smallest = input.to_owned();
     loop {
         let lines: Vec<&str> = smallest.split_inclusive('\n').collect();
-        let without =
+        let without_line =
             |index: usize| [lines.get(..index), lines.get(index + 1..)].into_iter().flatten().flatten().copied();
-        let smaller: Vec<String> = (0..lines.len()).map(|index| without(index).collect()).collect();
+        let smaller: Vec<String> = (0..lines.len()).map(|index| without_line(index).collect()).collect();
         let verdicts = post_render_and_assess(oracle, config, &smaller)?;
-        let failures = smaller
+        let still_failing = smaller
             .iter()
             .zip(verdicts)
             .find(|(_, verdict)| matches!(verdict, Verdict::Failed(cause) if *cause == reason));
-        let Some((next, _)) = failures else { return Ok(smallest) };
+        let Some((next, _)) = still_failing else { return Ok(smallest) };
         smallest.clone_from(next);
     }
 }

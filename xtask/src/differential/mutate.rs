@@ -47,17 +47,18 @@ fn random_document(seeds: &[String], rng: &mut Rng) -> String {
     if text.is_empty() || text.ends_with('\n') { text } else { text + "\n" }
 }
 
+/// Applies one random mutation: uses CRLF, drops the final newline, or deletes, duplicates or changes a line.
 fn mutate(input: &str, rng: &mut Rng) -> String {
     let mut lines: Vec<String> = input.split_inclusive('\n').map(str::to_owned).collect();
-    let offset = rng.next_below(lines.len());
+    let line_index = rng.next_below(lines.len());
     let fragment = rng.choose(&MUTATION_FRAGMENTS).copied().unwrap_or_default();
     match rng.next_below(8) {
         0 => return input.replace('\n', "\r\n"),
         1 => return input.trim_end_matches('\n').to_owned(),
-        2 => drop(lines.splice(offset..lines.len().min(offset + 1), [])),
-        3 => lines.insert(offset, rng.choose(&lines.clone()).cloned().unwrap_or_default()),
+        2 => drop(lines.splice(line_index..lines.len().min(line_index + 1), [])),
+        3 => lines.insert(line_index, rng.choose(&lines.clone()).cloned().unwrap_or_default()),
         mutation_kind => {
-            if let Some(line) = lines.get_mut(offset) {
+            if let Some(line) = lines.get_mut(line_index) {
                 *line = mutate_line(line, mutation_kind, fragment, rng);
             }
         }

@@ -31,6 +31,7 @@ pub const PREREQUISITES: &[Prerequisite] = &[
 /// The subdirectory of cargo's target directory into which archives are extracted.
 const WORK_DIR: &str = "shipped";
 const PLACEHOLDER_DOWNLOAD_URL: &str = "https://packages.example/rmq";
+/// The arguments with which every released program is run, to compare its output with that of the native build.
 const RENDER_ARGS: [&str; 3] = ["render", "-n", "mq"];
 
 /// Builds and tests all release artifacts.
@@ -60,6 +61,7 @@ fn check_programs(artifacts: &Artifacts, platform: Platform, expected: &[u8]) ->
         build::unpack(&artifacts.dir.join(&archive), &dir)?;
         let mut command =
             native_or_emulated_command(platform, &dir.join(format!("{program}{}", platform.exe_suffix())))?;
+        // The post-renderer must pass already rendered manifests through unchanged.
         let stdout = if program.ends_with("post-renderer") {
             process::output_with_input(&mut command, expected.to_vec())?
         } else {
@@ -126,6 +128,7 @@ fn check_image(artifacts: &Artifacts, expected: &[u8]) -> Result<()> {
     check_render_in_image(&format!("docker-archive:{archive}:rmq:{VERSION}-{arch}"), expected)
 }
 
+/// Extracts `image`, a skopeo image reference, and runs `rmq render` in it with `chroot` as the image's non-root user.
 fn check_render_in_image(image: &str, expected: &[u8]) -> Result<()> {
     let dir = build::recreate_target_subdir(&format!("{WORK_DIR}/image"))?;
     let mut skopeo = Command::new("skopeo");

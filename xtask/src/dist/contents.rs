@@ -74,6 +74,7 @@ fn add_web_ui(package: &mut Package, profile: Profile, _: Platform) -> Result<()
     add_dir(package, "site/", &page.site)
 }
 
+/// Adds all files below `dir`, recursively. `prefix` is prepended to their paths in the package.
 fn add_dir(package: &mut Package, prefix: &str, dir: &Path) -> Result<()> {
     for entry in std::fs::read_dir(dir).with_context(|| format!("cannot read {}", dir.display()))? {
         let path = entry?.path();

@@ -52,11 +52,11 @@ pub fn build_image_archive(profile: Profile, platforms: &[Platform], notices: &s
         docker_entries.push(docker);
     }
     let index = json!({"schemaVersion": 2, "mediaType": INDEX_MEDIA_TYPE, "manifests": manifests});
-    let mut top = layout.add_blob(INDEX_MEDIA_TYPE, index.to_string().into());
-    top["annotations"] =
+    let mut index_descriptor = layout.add_blob(INDEX_MEDIA_TYPE, index.to_string().into());
+    index_descriptor["annotations"] =
         json!({"org.opencontainers.image.ref.name": VERSION, "io.containerd.image.name": format!("rmq:{VERSION}")});
-    let top = json!({"schemaVersion": 2, "mediaType": INDEX_MEDIA_TYPE, "manifests": [top]});
-    layout.0.insert("index.json".into(), top.to_string().into());
+    let root_index = json!({"schemaVersion": 2, "mediaType": INDEX_MEDIA_TYPE, "manifests": [index_descriptor]});
+    layout.0.insert("index.json".into(), root_index.to_string().into());
     layout.0.insert("manifest.json".into(), Value::from(docker_entries).to_string().into());
     layout.0.insert("oci-layout".into(), json!({"imageLayoutVersion": "1.0.0"}).to_string().into());
     write_tar(layout.0.iter().map(|(path, bytes)| (path.clone(), FileMode::Regular, bytes.as_slice())), Vec::new())

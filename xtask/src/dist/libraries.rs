@@ -76,6 +76,8 @@ fn list_shipped_npm_packages(lock: &Value, web_ui_dir: &Path) -> Result<Vec<Libr
     Ok(packages.iter().filter(is_shipped).map(to_library).collect())
 }
 
+/// Converts cargo's or npm's metadata of a package whose files are in `dir`.
+/// `purl_type` is the type in the package URL: `cargo` or `npm`.
 fn library_from_metadata(purl_type: &str, package: &Value, dir: &Path) -> Library {
     let (name, version) = (string_field(package, "name"), string_field(package, "version"));
     let purl = format!("pkg:{purl_type}/{}@{version}", name.replace('@', "%40"));

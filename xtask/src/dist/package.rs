@@ -75,7 +75,8 @@ impl Package {
 
     /// Returns a gzipped tar archive that depends only on the files, not on the time, host or user.
     pub fn to_tar_gz(&self, root: ArchiveRoot) -> Result<Vec<u8>> {
-        let gzip = GzBuilder::new().mtime(0).operating_system(255).write(Vec::new(), Compression::best());
+        let unknown_os = 255;
+        let gzip = GzBuilder::new().mtime(0).operating_system(unknown_os).write(Vec::new(), Compression::best());
         let prefix = match root {
             ArchiveRoot::Directory => format!("{}/", self.name),
             ArchiveRoot::TopLevel => String::new(),
@@ -145,7 +146,7 @@ mod tests {
     #[test]
     fn archive_contains_no_host_metadata() {
         let bytes = package(&["plugin.yaml", "bin/rmq"]).to_tar_gz(ArchiveRoot::Directory).unwrap();
-        // The timestamp and operating system fields of the gzip header.
+        // The timestamp and operating system fields of the gzip header. 255 means an unknown system.
         assert_eq!((&bytes[4..8], bytes[9]), (&[0; 4][..], 255));
         let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(&bytes[..]));
         let mut entries_read = Vec::new();

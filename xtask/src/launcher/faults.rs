@@ -55,7 +55,7 @@ const FAULT_SCRIPTS: &[(&str, &[&str])] = &[
     ("touch a; chown 7:8 a; chmod 640 a; rmq init -q --force a; stat -c '%u %g %a' a", &["7 8 640"]),
 ];
 
-/// Runs every script with both programs.
+/// Runs each of `FAULT_SCRIPTS` with the native program and the launcher. Both must print the same, expected output.
 pub fn check() -> Result<()> {
     let launcher = super::build(Profile::Dev)?.join(PROGRAM_NAMES[0]);
     let native = build::native_binary("rmq", Profile::Dev)?;

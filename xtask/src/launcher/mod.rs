@@ -43,6 +43,7 @@ pub fn build_for(platform: Platform, profile: Profile) -> Result<PathBuf> {
     Ok(dir)
 }
 
+/// Builds the launcher for `platform`, copies it to `dir` under each of `PROGRAM_NAMES`, and compiles its module there.
 fn build_into(dir: &Path, profile: Profile, platform: Platform) -> Result<()> {
     let program = build::binary_for_platform("rmq-launcher", PROGRAM_NAMES[0], profile, platform)?;
     let wasm = build::wasi_module(profile.for_guest())?;
@@ -61,7 +62,8 @@ fn build_into(dir: &Path, profile: Profile, platform: Platform) -> Result<()> {
     })
 }
 
-/// Compares the launcher with the native program, and tests it with a hostile guest and invalid modules.
+/// Compares the launcher with the native program. Also tests that it rejects invalid modules, and that its sandbox
+/// confines a hostile guest: a WebAssembly program that tries to escape.
 pub fn check() -> Result<()> {
     let (native, dir) = (build::native_binary("rmq", Profile::Dev)?, build(Profile::Dev)?);
     let launcher = dir.join(PROGRAM_NAMES[0]);

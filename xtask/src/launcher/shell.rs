@@ -55,6 +55,7 @@ pub fn check(native: &Path, launcher: &Path) -> Result<()> {
     Ok(())
 }
 
+/// Describes the first difference in the scripts' output, or lists the resulting files if the output is the same.
 fn describe_difference(native: &ScriptResult, launcher: &ScriptResult) -> String {
     if native.0 == launcher.0 {
         return format!("leaves {:?}, and in the launcher {:?}", native.1.keys(), launcher.1.keys());
@@ -90,6 +91,7 @@ impl Fixture {
         Ok(Self { root })
     }
 
+    /// Runs `script` in a new working directory. `program` is the file name of the program under test in the fixture.
     fn run(&self, script: &str, program: &str) -> Result<ScriptResult> {
         let dir = self.recreate_working_dir()?;
         let mut bash = bash_command();
@@ -104,7 +106,7 @@ impl Fixture {
         Ok((String::from_utf8_lossy(&output.stdout).into_owned(), files))
     }
 
-    /// Recreates the working directory, and returns its path.
+    /// Recreates the working directory with the files and links that the scripts use, and returns its path.
     fn recreate_working_dir(&self) -> Result<PathBuf> {
         let dir = self.root.join("place");
         let outside = self.root.join("outside");
@@ -138,6 +140,7 @@ impl Fixture {
         for (name, text) in files {
             fs::write(dir.join(name), text)?;
         }
+        // 9 MiB, which exceeds the 8 MiB limit for a values file.
         fs::write(dir.join("big.yaml"), vec![b'#'; 9 << 20])?;
         for (name, to) in
             [("link.yaml", "conf/../values.yaml"), ("loop.yaml", "loop.yaml"), ("dangling.yaml", "nowhere")]
@@ -172,15 +175,15 @@ fn snapshot_directory(root: &Path, dir: &Path, files: &mut BTreeMap<PathBuf, Str
     for entry in fs::read_dir(dir)? {
         let path = entry?.path();
         let name = path.strip_prefix(root)?.to_path_buf();
-        let kind = path.symlink_metadata()?;
-        if kind.is_symlink() {
+        let metadata = path.symlink_metadata()?;
+        if metadata.is_symlink() {
             files.insert(name, format!("-> {}", fs::read_link(&path)?.display()));
-        } else if kind.is_dir() {
+        } else if metadata.is_dir() {
             files.insert(name, "folder".to_owned());
-            if kind.permissions().mode() & 0o700 != 0 {
+            if metadata.permissions().mode() & 0o700 != 0 {
                 snapshot_directory(root, &path, files)?;
             }
-        } else if kind.is_file() {
+        } else if metadata.is_file() {
             files.insert(name, fs::read(&path).map_or_else(|_| "closed".to_owned(), |text| contents_or_size(&text)));
         }
     }

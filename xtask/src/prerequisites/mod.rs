@@ -105,11 +105,12 @@ impl PrerequisiteChecker {
         prerequisites.iter().try_for_each(|prerequisite| self.ensure_one(*prerequisite))
     }
 
+    /// Checks one prerequisite, and installs it if possible. Later calls return the cached result.
     fn ensure_one(&self, prerequisite: Prerequisite) -> Result<(), UnmetPrerequisite> {
-        if let Some(results) = self.results.borrow().get(&prerequisite) {
-            return results.clone();
+        if let Some(cached) = self.results.borrow().get(&prerequisite) {
+            return cached.clone();
         }
-        let detected = match prerequisite {
+        let result = match prerequisite {
             Prerequisite::RustToolchain => rust::ensure_installed(),
             Prerequisite::Namespaces => namespaces::ensure_available(&self.packages),
             Prerequisite::RealNodes => real_nodes::check_host_support(&self.packages),
@@ -117,10 +118,10 @@ impl PrerequisiteChecker {
             _ => REQUIRED_PROGRAMS
                 .iter()
                 .filter(|program| program.prerequisite == prerequisite)
-                .try_for_each(|item| item.ensure_installed(&self.packages)),
+                .try_for_each(|requirement| requirement.ensure_installed(&self.packages)),
         };
-        self.results.borrow_mut().insert(prerequisite, detected.clone());
-        detected
+        self.results.borrow_mut().insert(prerequisite, result.clone());
+        result
     }
 }
 
@@ -186,6 +187,7 @@ impl Requirement {
     }
 
     fn describe_unmet(&self, detected: Option<Version>, packages: &PackageManager) -> UnmetPrerequisite {
+        // A minimum version of 0.0 means that any version is accepted.
         let required = match self.min_version {
             Version(0, 0) => self.name.to_owned(),
             min_version => format!("{} {min_version} or later", self.name),

@@ -14,9 +14,12 @@ pub struct Requirement {
     /// Commands that print a version. Each printed version must be `min_version` or newer.
     pub version_commands: &'static [&'static [&'static str]],
     pub min_version: Version,
+    /// The Debian packages that provide the program. The version of the first one stands for the program's version.
     pub packages: &'static [&'static str],
 }
 
+/// The programs behind each prerequisite. The columns are the prerequisite, the display name, the version commands,
+/// the minimum version (0.0 accepts any) and the Debian packages.
 #[rustfmt::skip]
 pub const REQUIRED_PROGRAMS: &[Requirement] = &[
     requirement(CCompiler, "C compiler", &[&["cc", "--version"]], Version(0, 0), &["gcc", "libc6-dev"]),

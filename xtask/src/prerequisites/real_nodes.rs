@@ -12,6 +12,7 @@ use crate::process;
 const OVERLAY_PROBE_SCRIPT: &str = "mount -t tmpfs tmpfs /run && cd /run && mkdir l u w m && \
                      mount -t overlay -o lowerdir=l,upperdir=u,workdir=w overlay m";
 
+/// Checks that the host can download and run a real kubelet and containerd.
 pub fn check_host_support(packages: &PackageManager) -> Result<(), UnmetPrerequisite> {
     let unmet =
         |reason: &str, remedy: &str| Err(UnmetPrerequisite { reason: reason.to_owned(), remedy: remedy.to_owned() });
@@ -36,6 +37,8 @@ pub fn check_host_support(packages: &PackageManager) -> Result<(), UnmetPrerequi
     unmet("the kernel allows no cgroup namespace or overlay mount", privileged)
 }
 
+/// Returns whether this process can create cgroups with the controllers that the kubelet needs.
+/// cgroup v2 lists the controllers in `cgroup.subtree_control`. cgroup v1 has a directory for each controller.
 fn can_create_cgroups(cgroup_root: &Path) -> bool {
     let is_writable = |path: &Path| nix::unistd::access(path, nix::unistd::AccessFlags::W_OK).is_ok();
     let delegated = std::fs::read_to_string(cgroup_root.join("cgroup.subtree_control"));

@@ -186,6 +186,7 @@ fn build_tool_command(package: &str, options: &[&str]) -> Result<Command> {
     Ok(Command::new(target().join("debug").join(package)))
 }
 
+/// Runs `cargo build` with these arguments and this profile.
 fn build(args: &[&str], profile: Profile) -> Result<()> {
     run_cargo_build(cargo(), args, profile)
 }

@@ -21,7 +21,8 @@ pub fn run_test_suite(args: &[String]) -> Result<()> {
     run(&[Suite::Test], args)
 }
 
-/// Runs the steps of `cargo xtask prove`, or those that the arguments name.
+/// Runs the steps of `cargo xtask prove`, the extended test suite, or those that the arguments name.
+/// `--all` selects the most thorough variant of the suite.
 pub fn run_prove_suite(args: &[String]) -> Result<()> {
     let (flags, rest): (Vec<String>, Vec<String>) = args.iter().cloned().partition(|arg| arg == "--all");
     let variant = if flags.is_empty() { Suite::ProveQuick } else { Suite::ProveAll };
@@ -60,13 +61,13 @@ fn run(suites: &[Suite], args: &[String]) -> Result<()> {
 
 /// Runs a step, then prints and returns its outcome and duration.
 fn run_timed(name: &'static str, run: impl FnOnce() -> Outcome) -> Result<StepResult> {
-    let (start, cpu_seconds) = (Instant::now(), child_cpu_time()?);
+    let (start, cpu_time_before) = (Instant::now(), child_cpu_time()?);
     let outcome = run();
     let (seconds, cpu_seconds) =
-        (start.elapsed().as_secs_f64(), child_cpu_time()?.saturating_sub(cpu_seconds).as_secs_f64());
-    let line = StepResult { name, seconds, cpu_seconds, outcome };
-    println!("    {}", line.format_row());
-    Ok(line)
+        (start.elapsed().as_secs_f64(), child_cpu_time()?.saturating_sub(cpu_time_before).as_secs_f64());
+    let result = StepResult { name, seconds, cpu_seconds, outcome };
+    println!("    {}", result.format_row());
+    Ok(result)
 }
 
 /// Builds the tools of later steps in the background. Errors are ignored: each step retries and reports its own.
@@ -130,15 +131,19 @@ mod tests {
 
     #[test]
     fn every_step_belongs_to_a_suite() {
-        let (test, short, long) = (
+        let (test, quick_prove, full_prove) = (
             selected_step_names(&[Suite::Test], &[]).unwrap(),
             selected_step_names(&QUICK_PROVE_SUITES, &[]).unwrap(),
             selected_step_names(&FULL_PROVE_SUITES, &[]).unwrap(),
         );
-        assert!(short.contains(&"e2e") && !short.contains(&"e2e-all"));
-        assert!(long.contains(&"e2e-all") && !long.contains(&"e2e"));
+        assert!(quick_prove.contains(&"e2e") && !quick_prove.contains(&"e2e-all"));
+        assert!(full_prove.contains(&"e2e-all") && !full_prove.contains(&"e2e"));
         for step in STEPS {
-            assert!([&test, &short, &long].into_iter().any(|run| run.contains(&step.name)), "{}", step.name);
+            assert!(
+                [&test, &quick_prove, &full_prove].into_iter().any(|run| run.contains(&step.name)),
+                "{}",
+                step.name
+            );
         }
     }
 

@@ -45,8 +45,10 @@ pub enum Suite {
 
 use Suite::{Prove, ProveAll, ProveQuick, Test};
 
+/// The prerequisites of a step that only builds Rust code. The C compiler is the linker.
 const RUST: &[Prerequisite] = &[RustToolchain, CCompiler];
 const RUST_AND_GO: &[Prerequisite] = &[RustToolchain, CCompiler, Go];
+/// The prerequisites of the steps that build, sign and test the Helm plugin packages.
 const PLUGIN_PREREQUISITES: &[Prerequisite] = &[RustToolchain, CCompiler, Go, Node, Npm, Gpg];
 
 /// The steps in execution order, fastest feedback first. To add a step, add a line.

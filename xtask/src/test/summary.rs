@@ -52,18 +52,18 @@ impl Summary {
     }
 
     fn failed_count(&self) -> usize {
-        self.steps.iter().filter(|line| matches!(line.outcome, Outcome::Failed(_))).count()
+        self.steps.iter().filter(|step_result| matches!(step_result.outcome, Outcome::Failed(_))).count()
     }
 
     fn skipped_count(&self) -> usize {
-        self.steps.iter().filter(|line| matches!(line.outcome, Outcome::Skipped(_))).count()
+        self.steps.iter().filter(|step_result| matches!(step_result.outcome, Outcome::Skipped(_))).count()
     }
 }
 
 impl fmt::Display for Summary {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for line in &self.steps {
-            writeln!(out, "{}", line.format_row())?;
+        for step_result in &self.steps {
+            writeln!(out, "{}", step_result.format_row())?;
         }
         let (failed, skipped) = (self.failed_count(), self.skipped_count());
         write!(out, "{} passed, {failed} failed, {skipped} skipped", self.steps.len() - failed - skipped)
@@ -79,9 +79,9 @@ mod tests {
     use super::*;
 
     fn summary(outcomes: &[Outcome]) -> Summary {
-        let line =
+        let step_result =
             |outcome: &Outcome| StepResult { name: "step", seconds: 1.25, cpu_seconds: 2.0, outcome: outcome.clone() };
-        Summary { steps: outcomes.iter().map(line).collect() }
+        Summary { steps: outcomes.iter().map(step_result).collect() }
     }
 
     fn skipped() -> Outcome {
@@ -91,7 +91,7 @@ mod tests {
     #[test]
     fn failures_always_fail_and_skips_fail_in_ci() {
         let failed = Outcome::Failed("broken".into());
-        for (outcomes, locally, in_ci) in [
+        for (outcomes, succeeds_locally, succeeds_in_ci) in [
             (vec![], true, true),
             (vec![Outcome::Passed], true, true),
             (vec![Outcome::Passed, skipped()], true, false),
@@ -99,7 +99,11 @@ mod tests {
             (vec![Outcome::Passed, failed], false, false),
         ] {
             let summary = summary(&outcomes);
-            assert_eq!((summary.is_success(false), summary.is_success(true)), (locally, in_ci), "{outcomes:?}");
+            assert_eq!(
+                (summary.is_success(false), summary.is_success(true)),
+                (succeeds_locally, succeeds_in_ci),
+                "{outcomes:?}"
+            );
         }
     }
 

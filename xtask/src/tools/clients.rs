@@ -17,7 +17,7 @@ pub const REMOTING_LANGUAGES: &[&str] = &["java", "spring", "go"];
 pub const CLIENT_LOCATIONS: [&str; 3] = ["same-namespace", "other-namespace", "outside"];
 
 /// The Kubernetes namespace of the cluster that the clients connect to.
-const NAMESPACE: &str = "mq";
+const CLUSTER_NAMESPACE: &str = "mq";
 
 /// A built client, serialised for tests/e2e/src/tools.rs.
 #[derive(Clone, Debug, Serialize)]
@@ -75,7 +75,7 @@ fn script_program(dir: &Path, name: &str, (interpreter, libraries): (PathBuf, Pa
 fn generate_files(rmq: &Path, cluster_args: &str, location: &str, language: &str) -> Result<Vec<(String, String)>> {
     let dir = std::env::temp_dir().join(format!("rmq-client-{}-{location}-{language}", std::process::id()));
     let mut command = Command::new(rmq);
-    command.current_dir(process::project_root()).args(["client", "-q", "-n", NAMESPACE]);
+    command.current_dir(process::project_root()).args(["client", "-q", "-n", CLUSTER_NAMESPACE]);
     command.args(["--lang", language, "--from", location]).args(cluster_args.split(' '));
     process::output(command.arg("--output-dir").arg(&dir))?;
     let files = read_files(&dir);
@@ -85,6 +85,7 @@ fn generate_files(rmq: &Path, cluster_args: &str, location: &str, language: &str
     Ok(files)
 }
 
+/// Returns the name and contents of each file in `dir`, sorted by name.
 fn read_files(dir: &Path) -> Result<Vec<(String, String)>> {
     let mut files = Vec::new();
     for entry in std::fs::read_dir(dir)? {
@@ -95,6 +96,7 @@ fn read_files(dir: &Path) -> Result<Vec<(String, String)>> {
     Ok(files)
 }
 
+/// Compiles the generated client in `dir`. For Python and Node.js, checks that the script starts instead.
 fn compile(language: &str, dir: &Path) -> Result<()> {
     match language {
         "go" | "go-grpc" => compile_go(dir),
@@ -104,9 +106,10 @@ fn compile(language: &str, dir: &Path) -> Result<()> {
     }
 }
 
+/// Checks the Go client in `dir` with `gofmt` and `go vet`, then builds it as the executable `client`.
 fn compile_go(dir: &Path) -> Result<()> {
-    let formatted = process::output(Command::new("gofmt").arg("-l").arg(dir))?;
-    ensure!(formatted.is_empty(), "gofmt would change {}", String::from_utf8_lossy(&formatted));
+    let unformatted_files = process::output(Command::new("gofmt").arg("-l").arg(dir))?;
+    ensure!(unformatted_files.is_empty(), "gofmt would change {}", String::from_utf8_lossy(&unformatted_files));
     process::output(go::reproducible_command("vet").arg("./...").current_dir(dir))?;
     process::output(go::reproducible_command("build").args(["-o", "client", "."]).current_dir(dir)).map(drop)
 }

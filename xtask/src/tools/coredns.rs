@@ -63,6 +63,7 @@ fn extract_quoted_strings(text: &str, prefix: &str) -> BTreeSet<String> {
 /// Compares `known_options`, a space-separated list, with a plugin's source code.
 /// Fails if setup.go has an unlisted option, or if a listed option appears nowhere in the plugin's code.
 fn check_plugin_options(sources: &Path, plugin: &str, known_options: &str) -> Result<()> {
+    // The sources of the `prometheus` plugin are in the directory `metrics`.
     let dir = sources.join("plugin").join(if plugin == "prometheus" { "metrics" } else { plugin });
     let setup = read(&dir.join("setup.go"))?;
     let setup: String = setup.lines().flat_map(|line| [line.trim_start(), "\n"]).collect();

@@ -9,9 +9,13 @@ use crate::{cache, process};
 
 /// The pinned Go packages of Helm 3 and Helm 4.
 pub const HELM_PACKAGES: [&str; 2] = ["helm.sh/helm/v3/cmd/helm@v3.22.0", "helm.sh/helm/v4/cmd/helm@v4.3.1"];
+/// The pinned Go package of kustomize.
 pub const KUSTOMIZE: &str = "sigs.k8s.io/kustomize/kustomize/v5@v5.8.2";
+/// The pinned Go package of actionlint, the linter for GitHub workflows.
 pub const ACTIONLINT: &str = "github.com/rhysd/actionlint/cmd/actionlint@v1.7.12";
+/// The pinned Go package of krew, the plugin manager for kubectl.
 pub const KREW: &str = "sigs.k8s.io/krew/cmd/krew@v0.4.3";
+/// The pinned Go package of kubeconform, which validates manifests against schemas.
 pub const KUBECONFORM: &str = "github.com/yannh/kubeconform/cmd/kubeconform@v0.8.0";
 
 /// Disables optimisation and debug information, which saves a third of the compile time.

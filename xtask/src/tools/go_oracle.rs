@@ -45,13 +45,14 @@ pub fn build() -> Result<PathBuf> {
 /// Checks or updates the golden files. Runs the oracle on all test cases and on the output of the YAML writer.
 pub fn check_golden_files(mode: GoldenMode) -> Result<()> {
     let (oracle, tests) = (build()?, process::project_root().join("tests"));
-    let streams = |texts: &[&str]| raw_yaml_results(&oracle, texts);
-    let corefiles = |texts: &[&str]| Ok(parse_corefiles(&oracle, texts)?.iter().map(server_block_lines).collect());
+    let query_yaml_parser = |texts: &[&str]| raw_yaml_results(&oracle, texts);
+    let query_corefile_parser =
+        |texts: &[&str]| Ok(parse_corefiles(&oracle, texts)?.iter().map(server_block_lines).collect());
     let stale = [
-        check_cases(&tests.join("yaml/reading.txt"), streams, mode)?,
+        check_cases(&tests.join("yaml/reading.txt"), query_yaml_parser, mode)?,
         check_writer_output(&oracle, &tests.join("yaml/written"), mode)?,
-        check_cases(&tests.join("fuzz/corpus/reader.txt"), streams, mode)?,
-        check_cases(&tests.join("corefile/cases.txt"), corefiles, mode)?,
+        check_cases(&tests.join("fuzz/corpus/reader.txt"), query_yaml_parser, mode)?,
+        check_cases(&tests.join("corefile/cases.txt"), query_corefile_parser, mode)?,
     ];
     let stale: Vec<String> = stale.concat();
     if !stale.is_empty() {
@@ -114,6 +115,7 @@ fn raw_yaml_results(oracle: &Path, inputs: &[&str]) -> Result<Vec<Vec<String>>> 
     Ok(results.iter().map(|result| result.split_terminator('\n').map(str::to_owned).collect()).collect())
 }
 
+/// Parses the oracle's output for one YAML text. Each line is `document JSON`, or else an error.
 fn parse_result(lines: &[String]) -> Result<ParsedYaml> {
     let mut parsed = ParsedYaml::default();
     for line in lines {

@@ -82,6 +82,7 @@ impl Release {
         fetch_artifact_jars(&self.version, &self.artifacts)
     }
 
+    /// Returns the class path with the test classes and this version's jars. Downloads and compiles them if needed.
     fn class_path(&self) -> Result<OsString> {
         let jars = self.fetch_jars()?;
         let classes = compile_java_classes("rocketmq-judge", "tests/tools/rocketmq", &self.version, &jars)?;
@@ -223,6 +224,7 @@ fn parse_reader_line(line: &str) -> Result<KeyReadResult> {
 const INJECTED_FAULTS: &str =
     "listenPort=12345\nlistenPorts=12345\nserverWorkerThreads=16 \nuseEpollNativeSelector=flase\n";
 
+/// Fails unless `results`, the config reader's output for `INJECTED_FAULTS`, has the right verdict for each key.
 fn check_injected_faults_detected(results: Vec<KeyReadResult>) -> Result<()> {
     let mut verdicts: Vec<(String, KeyVerdict)> =
         results.into_iter().map(|result| (result.key, result.verdict)).collect();

@@ -26,10 +26,10 @@ pub fn install_python_dependencies(dir: &Path) -> Result<(PathBuf, PathBuf)> {
 
 /// Installs a directory's `package-lock.json` into the cache. Returns the interpreter and the cache directory.
 pub fn install_node_dependencies(dir: &Path) -> Result<(PathBuf, PathBuf)> {
-    let lists = ["package.json", "package-lock.json"];
-    let [package, lock] = lists.map(|name| std::fs::read_to_string(dir.join(name)));
+    let npm_files = ["package.json", "package-lock.json"];
+    let [package, lock] = npm_files.map(|name| std::fs::read_to_string(dir.join(name)));
     let libraries = cache::get_or_build("client-node-lib", &[&package?, &lock?], |libraries| {
-        for name in lists {
+        for name in npm_files {
             std::fs::copy(dir.join(name), libraries.join(name))?;
         }
         let mut npm = Command::new("npm");

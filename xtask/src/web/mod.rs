@@ -50,14 +50,14 @@ pub fn run(args: &[String]) -> Result<()> {
 ///
 /// Concurrent steps share the output, so a lock lets one of them build it while the others wait.
 pub fn build(profile: Profile) -> Result<WebUiPaths> {
-    let built = build::target().join("page");
-    let paths = WebUiPaths { site: built.join("site"), file: built.join("rmq-page.html") };
-    std::fs::create_dir_all(&built)?;
-    let _guard = cache::lock_exclusive(&built.join(".lock"), "the web UI")?;
+    let output_dir = build::target().join("page");
+    let paths = WebUiPaths { site: output_dir.join("site"), file: output_dir.join("rmq-page.html") };
+    std::fs::create_dir_all(&output_dir)?;
+    let _guard = cache::lock_exclusive(&output_dir.join(".lock"), "the web UI")?;
     npm::install()?;
     let modules = build_modules(profile)?;
-    let (stamp, sources) = (built.join(".sources"), input_digest(profile, &modules)?);
-    if std::fs::read_to_string(&stamp).is_ok_and(|recorded| recorded == sources) {
+    let (stamp, digest) = (output_dir.join(".sources"), input_digest(profile, &modules)?);
+    if std::fs::read_to_string(&stamp).is_ok_and(|recorded| recorded == digest) {
         return Ok(paths);
     }
     let _ = std::fs::remove_file(&stamp);
@@ -72,7 +72,7 @@ pub fn build(profile: Profile) -> Result<WebUiPaths> {
     process::timed_step("build the single-file page", || {
         process::output(&mut npm::node_command(&["build/one-file.mjs"])).map(drop)
     })?;
-    std::fs::write(stamp, sources)?;
+    std::fs::write(stamp, digest)?;
     Ok(paths)
 }
 

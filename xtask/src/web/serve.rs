@@ -19,7 +19,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Serves until the process is interrupted or Vite exits.
 pub fn run(port: &str) -> Result<()> {
-    let mut built = last_modified()?;
+    let mut built_mtime = last_modified()?;
     npm::install()?;
     rebuild_web_modules()?;
     let mut vite =
@@ -31,9 +31,9 @@ pub fn run(port: &str) -> Result<()> {
         if let Some(status) = vite.try_wait()? {
             bail!("Vite exited: {status}");
         }
-        let now = last_modified()?;
-        if now != built {
-            built = now;
+        let current_mtime = last_modified()?;
+        if current_mtime != built_mtime {
+            built_mtime = current_mtime;
             // Report a compile error and keep serving: the next change triggers another build.
             if let Err(error) = rebuild_web_modules() {
                 eprintln!("    {error:#}");

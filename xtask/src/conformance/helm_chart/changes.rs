@@ -16,6 +16,7 @@ struct ValueChange {
 /// Checks every value change with these Helm versions, in parallel. Returns the number of changes.
 pub fn run(fixture: &Fixture, helms: &[Helm]) -> Result<usize> {
     let changes = read_value_changes()?;
+    // A lower bound, so that the test cannot pass because most of the table was not read.
     ensure!(changes.len() > 150, "the table has {} rows", changes.len());
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let check_shard = |first: usize| -> Result<()> {
@@ -36,6 +37,7 @@ fn check_change(fixture: &Fixture, helms: &[Helm], change: &ValueChange) -> Resu
     Ok(())
 }
 
+/// Checks that Helm rejects the change if `rmq` does, and otherwise renders the same objects as `rmq render`.
 fn check_change_with_helm(fixture: &Fixture, helm: &Helm, change: &ValueChange) -> Result<()> {
     if change.is_rejected || helm.render_with_rmq(super::RELEASE_AND_NAMESPACE, &change.args).is_err() {
         let args: Vec<&str> = change.args.iter().map(String::as_str).collect();

@@ -61,6 +61,7 @@ pub fn ensure_test_hook_matches(smoke_test: &[Value], hooks: &[Value]) -> Result
     ensure_equal(&expected, &actual).context("the test of the chart")
 }
 
+/// Returns the objects by `NAMESPACE/KIND/NAME`. Fails on duplicates.
 fn index_by_name(objects: &[Value]) -> Result<BTreeMap<String, Value>> {
     let mut named = BTreeMap::new();
     for object in objects {
@@ -71,13 +72,15 @@ fn index_by_name(objects: &[Value]) -> Result<BTreeMap<String, Value>> {
     Ok(named)
 }
 
+/// Fails unless the object has Helm's labels. Only a `PersistentVolume` may have the `keep` policy, and it must.
 fn ensure_helm_metadata(object: &Value) -> Result<()> {
     let labels = &object["metadata"]["labels"];
     ensure!(labels[HELM_LABELS[0]] == "Helm", "the managed-by label is not Helm: {labels}");
     ensure!(labels[HELM_LABELS[1]].is_string(), "the helm.sh/chart label is missing: {labels}");
     let (policy, is_volume) =
         (&object["metadata"]["annotations"][RESOURCE_POLICY_ANNOTATION], object["kind"] == "PersistentVolume");
-    ensure!((policy == "keep") == is_volume, "its {RESOURCE_POLICY_ANNOTATION} is {policy}");
+    let is_kept_on_uninstall = policy == "keep";
+    ensure!(is_kept_on_uninstall == is_volume, "its {RESOURCE_POLICY_ANNOTATION} is {policy}");
     Ok(())
 }
 

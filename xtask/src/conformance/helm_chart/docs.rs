@@ -33,7 +33,11 @@ pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
 fn applies_to_helm_version(helm: &Helm, command: &str) -> bool {
     match command.split_once("--post-renderer ") {
         None => true,
-        Some((_, rest)) => rest.starts_with("rmq ") == (helm.name == "helm-3"),
+        Some((_, rest)) => {
+            let is_helm_3_command = rest.starts_with("rmq ");
+            let is_helm_3 = helm.name == "helm-3";
+            is_helm_3_command == is_helm_3
+        }
     }
 }
 

@@ -80,8 +80,8 @@ fn write_native_plugin(dir: &Path, rmq: &Path) -> Result<PathBuf> {
 pub fn copy_dir(from: &Path, to: &Path) -> Result<()> {
     build::recreate_dir(to)?;
     for entry in std::fs::read_dir(from)? {
-        let (source, target) = (entry?.path(), to);
-        let target = target.join(source.file_name().context("an entry without a name")?);
+        let source = entry?.path();
+        let target = to.join(source.file_name().context("an entry without a name")?);
         if source.is_dir() {
             copy_dir(&source, &target)?;
         } else {
@@ -202,6 +202,7 @@ impl Helm {
         helm_args
     }
 
+    /// Runs Helm in its isolated home. If `report_file` is given, the post-renderer writes its report there.
     fn run(&self, args: &[String], report_file: Option<&Path>) -> Result<Output> {
         let mut helm = Command::new(&self.program);
         helm.args(args).env_clear();

@@ -85,6 +85,7 @@ fn check_examples(helm: &Helm, chart: &Path) -> Result<()> {
     Ok(())
 }
 
+/// Returns the values files to test the chart with: all examples, and the values for the chart's smoke test.
 fn example_files() -> Result<Vec<PathBuf>> {
     let root = process::project_root();
     let entries = std::fs::read_dir(root.join("examples"))?;
@@ -140,6 +141,7 @@ const INJECTED_CHART_FAULTS: &[(&str, &str, &str)] = &[
     ("files/defaults.json", "\"port\": 9876", "\"port\": 9875"),
 ];
 
+/// Tests the comparison itself: each of `INJECTED_CHART_FAULTS` must make it fail for at least one values file.
 fn check_injected_faults(fixture: &Fixture) -> Result<()> {
     let root = process::project_root();
     let values = ["tests/tools/helm/smoke-test.yaml", "examples/minimal.yaml"].map(|file| root.join(file));

@@ -40,10 +40,10 @@ pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
     let both = compare::parse_objects(&helm.template(&chart, RELEASE_AND_NAMESPACE, &[])?)?;
     let names = unique_object_names(&both)?;
     let clusters = [("orders-events", 1), ("audit-log", 2)];
-    for (name, groups) in clusters {
-        let brokers = |entry: &&String| entry.starts_with(&format!("StatefulSet/{name}-broker"));
+    for (name, broker_group_count) in clusters {
+        let is_broker_stateful_set = |entry: &&String| entry.starts_with(&format!("StatefulSet/{name}-broker"));
         ensure!(
-            names.iter().filter(brokers).count() == groups,
+            names.iter().filter(is_broker_stateful_set).count() == broker_group_count,
             "{name} has the wrong number of broker groups: {names:?}"
         );
         ensure!(names.contains(&format!("Job/{name}-smoke-test")), "{name} has no test: {names:?}");

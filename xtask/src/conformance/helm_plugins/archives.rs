@@ -14,6 +14,7 @@ use crate::{dist, process};
 /// The names of the Helm plugin packages.
 pub const PLUGIN_NAMES: [&str; 3] = ["rmq", "rmq-post-renderer", "rmq-wasm"];
 
+/// Checks the contents of the release archives, and installs them for Helm 4, Helm 3 and kubectl.
 pub fn check(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(HelmVersion::Four, "archives")?;
     for name in PLUGIN_NAMES {
@@ -50,6 +51,7 @@ fn check_contents(fixture: &Fixture) -> Result<()> {
         let listing = process::output(tar.arg("-tf").arg(fixture.artifacts.archive_path(name)?))?;
         let listing = String::from_utf8(listing)?;
         let count = |file: &str| listing.lines().filter(|line| line.rsplit('/').next() == Some(file)).count();
+        // The expected number of plugin.yaml files: one in a Helm plugin, and none in the kubectl plugin.
         let metadata = usize::from(*name != "kubectl-rmq");
         let is_complete = count("LICENSE") == 1 && count("plugin.yaml") == metadata;
         ensure!(is_complete, "expected one LICENSE and {metadata} plugin.yaml in {name}, found\n{listing}");
@@ -89,6 +91,7 @@ fn check_krew(fixture: &Fixture) -> Result<()> {
     Ok(())
 }
 
+/// Extracts an archive into the directory `name` next to the Helm homes, and returns that directory.
 fn unpack_archive(archive: &Path, name: &str) -> Result<PathBuf> {
     let dir = helm_homes_dir().join(name);
     build::unpack(archive, &dir)?;

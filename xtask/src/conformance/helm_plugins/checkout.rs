@@ -53,6 +53,7 @@ struct GitRepository<'a> {
 }
 
 impl<'a> GitRepository<'a> {
+    /// Commits the files of the work tree to a new repository in `scratch_dir`.
     fn new(scratch_dir: &'a Path) -> Result<Self> {
         let repository = scratch_dir.join("rmq");
         let git = |args: &str| {
@@ -102,6 +103,7 @@ impl<'a> GitRepository<'a> {
         Ok(())
     }
 
+    /// Runs the documented install command `line`, then checks that the plugin renders and can be uninstalled.
     fn check_helm_install(&self, version: HelmVersion, line: &str) -> Result<()> {
         let helm = Helm::new(version, "from-git")?;
         // Both Helm versions use the same data directory, so that the second installation reuses the cargo build.

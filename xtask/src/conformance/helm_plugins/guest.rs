@@ -4,6 +4,8 @@ use std::fmt::Write as _;
 
 use anyhow::Result;
 
+/// The start of a module in WebAssembly text format: Extism's imports, and the opening of the plugin's entry point.
+/// `assemble_wasm_module` appends the function body and the closing parentheses.
 const WAT_MODULE_HEADER: &str = r#"(module
   (import "extism:host/env" "input_length" (func $input_length (result i64)))
   (import "extism:host/env" "input_load_u8" (func $input_load_u8 (param i64) (result i32)))

@@ -18,6 +18,7 @@ struct UserEnvironment {
     helm3: Helm,
     helm4: Helm,
     home: PathBuf,
+    /// The directory that contains kubectl.
     kubectl: PathBuf,
 }
 
@@ -106,6 +107,7 @@ fn check_keeps_other_programs(user: &UserEnvironment) -> Result<()> {
     Ok(fs::remove_file(other)?)
 }
 
+/// Runs the README's commands after the installation. The user's own Helm plugin, `neighbour`, must still work.
 fn check_readme_commands(user: &UserEnvironment) -> Result<()> {
     let readme = fs::read_to_string(process::project_root().join("README.md"))?;
     ensure!(readme.contains("```sh\ncargo xtask install\nkubectl rmq version\n```"), "the README installs differently");
@@ -149,6 +151,7 @@ fn check_keeps_native_binary(user: &UserEnvironment) -> Result<()> {
     let native = user.cargo_bin_dir().join("rmq");
     fs::write(&native, "the native program")?;
     symlink(&native, user.cargo_bin_dir().join("kubectl-rmq"))?;
+    // The first run replaces the link. The second run installs over the first installation.
     for _ in 0..2 {
         user.run_shell(&user.helm3, "cargo xtask install")?.expect_success("install")?;
         user.check_webassembly_runtime("kubectl rmq version")?;

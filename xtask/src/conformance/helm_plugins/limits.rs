@@ -44,6 +44,7 @@ fn check_wasm_post_renderer() -> Result<()> {
 /// Checks that a plugin in the Helm 4 format disables all Helm 3 plugins, even if its installation fails.
 fn check_helm_3_incompatibility(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(HelmVersion::Three, "new-form")?;
+    // The unrelated plugin provides the command `helm neighbour`.
     native::install_unrelated_plugin(&helm)?;
     let package = fixture.artifacts.package_dir("rmq-wasm");
     let failed = helm.install_plugin(&package, &[])?;

@@ -43,6 +43,7 @@ pub fn run_on_release_build() -> Result<()> {
     check(Profile::Dist)
 }
 
+/// Builds the plugin packages with this profile, and runs the plugin checks against them.
 fn check(profile: Profile) -> Result<()> {
     let artifacts = build_packages(profile)?;
     // A sample is enough: Helm passes every example the same way, and the `wasm` test step compares all examples.

@@ -122,6 +122,7 @@ fn check_namespaces(fixture: &Fixture, helm: &Helm) -> Result<()> {
     Ok(())
 }
 
+/// Checks the completions that Helm offers for partly typed `helm rmq` arguments.
 fn check_completion(helm: &Helm) -> Result<()> {
     for (helm_args, expected) in [
         (&["ren"][..], &["render"][..]),

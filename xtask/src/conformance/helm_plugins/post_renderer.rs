@@ -10,6 +10,7 @@ use super::home::{CommandResult, Helm, HelmVersion};
 /// The Helm arguments that render a chart with a cluster, an unrelated object and a hook.
 pub const HELM_TEMPLATE_ARGS: [&str; 5] = ["template", "mq", "tests/tools/helm/cluster", "-n", "prod"];
 
+/// Checks that the post-renderer expands a cluster and rejects invalid values, in Helm 4 and then in Helm 3.
 pub fn check(fixture: &Fixture) -> Result<()> {
     let package = fixture.artifacts.package_dir("rmq-post-renderer");
     let helm4 = Helm::new(HelmVersion::Four, "post-renderer")?;
@@ -43,6 +44,7 @@ fn check_cluster_expanded(fixture: &Fixture, helm: &Helm, flags: &[&str]) -> Res
     expected.extend(["ConfigMap/note", "Secret/hook"].map(str::to_owned));
     let (tests, objects): (BTreeSet<_>, BTreeSet<_>) =
         object_names(&actual).into_iter().partition(|object| object.starts_with("Job/mq-smoke-test-"));
+    // The lower bound ensures that the comparison covers a whole cluster.
     ensure!(expected.len() > 10 && objects == expected, "expected {expected:?}, found {objects:?}");
     ensure!(tests.len() == usize::from(helm.supports_injected_test_hooks()), "tests of the release: {tests:?}");
     let policies = actual.matches("helm.sh/hook-delete-policy: \"before-hook-creation,hook-succeeded\"").count();
@@ -57,11 +59,13 @@ fn check_cluster_expanded(fixture: &Fixture, helm: &Helm, flags: &[&str]) -> Res
 /// Returns every object as `Kind/name`.
 fn object_names(manifests: &str) -> BTreeSet<String> {
     let documents = manifests.split("\n---\n");
-    let line = |document: &str, key: &str| {
+    let field_value = |document: &str, key: &str| {
         let line = document.lines().find_map(|line| line.strip_prefix(key));
         line.map(|rest| rest.split(" #").next().unwrap_or_default().trim().trim_matches('"').to_owned())
     };
-    documents.filter_map(|text| Some(format!("{}/{}", line(text, "kind: ")?, line(text, "  name: ")?))).collect()
+    documents
+        .filter_map(|text| Some(format!("{}/{}", field_value(text, "kind: ")?, field_value(text, "  name: ")?)))
+        .collect()
 }
 
 /// With invalid values, Helm must fail and the report file must give the reason.

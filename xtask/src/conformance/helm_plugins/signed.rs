@@ -46,14 +46,15 @@ pub fn check(fixture: &Fixture) -> Result<()> {
         std::fs::copy(&archive, release.join(archive.file_name().unwrap_or_default()))?;
     }
     let gpg = TempGpgHome::new()?;
-    let key = ["--batch", "--quiet", "--passphrase", "", "--quick-generate-key", "rmq of a test", "rsa3072", "sign"];
-    process::output(&mut gpg.command("gpg", &key))?;
+    let generate_key_args =
+        ["--batch", "--quiet", "--passphrase", "", "--quick-generate-key", "rmq of a test", "rsa3072", "sign"];
+    process::output(&mut gpg.command("gpg", &generate_key_args))?;
     let release_path = release.display().to_string();
     process::output(
         &mut gpg.command(std::env::current_exe()?, &["release", &release_path, PLACEHOLDER_DOWNLOAD_URL, "rmq"]),
     )?;
-    let sums = format!("{}.asc", dist::CHECKSUMS_FILE);
-    process::output(gpg.command("gpg", &["--verify", &sums, dist::CHECKSUMS_FILE]).current_dir(&release))?;
+    let signature_file = format!("{}.asc", dist::CHECKSUMS_FILE);
+    process::output(gpg.command("gpg", &["--verify", &signature_file, dist::CHECKSUMS_FILE]).current_dir(&release))?;
 
     let keyring = release.join("rmq.gpg").display().to_string();
     for name in PLUGIN_NAMES {

@@ -11,6 +11,7 @@ use super::{Fixture, native};
 /// The line that Helm prints after the plugin's own error output.
 const HELM_ERROR_LINE: &str = "Error: plugin error: rmq exited with code 2; see the output above\n";
 
+/// Installs all three plugins in Helm 4, and checks that `helm rmq-wasm` behaves like the native `rmq`.
 pub fn check(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(HelmVersion::Four, "all")?;
     helm.run(&["rmq-wasm", "render"])?.expect_failure(
@@ -111,9 +112,9 @@ fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
     ] {
         let actual = helm.run(&[&["rmq-wasm"], args].concat())?;
         actual.expect_failure(1, message, &format!("helm rmq-wasm {}", args.join(" ")))?;
-        let is_complete =
+        let is_clean_failure =
             actual.stdout.is_empty() && actual.stderr.ends_with(HELM_ERROR_LINE) && !actual.stderr.contains("panic");
-        ensure!(is_complete, "helm rmq-wasm {}:\n{}", args.join(" "), actual.stderr);
+        ensure!(is_clean_failure, "helm rmq-wasm {}:\n{}", args.join(" "), actual.stderr);
     }
     Ok(())
 }

@@ -140,15 +140,18 @@ mod tests {
 
     #[test]
     fn each_program_has_its_own_expectation() {
-        let default_expectation = case(r#"{"case": "a", "args": [], "values": {"a": null, "b": 1}}"#);
+        let without_override = case(r#"{"case": "a", "args": [], "values": {"a": null, "b": 1}}"#);
         assert_eq!(
-            default_expectation.expected(Program::Helm3).unwrap(),
+            without_override.expected(Program::Helm3).unwrap(),
             Expected::Values(serde_json::json!({"a": null, "b": 1}))
         );
-        assert_eq!(default_expectation.expected(Program::Rmq).unwrap(), Expected::Values(serde_json::json!({"b": 1})));
-        let newer = case(r#"{"case": "a", "args": [], "refused": true, "helm4": {"values": {}}}"#);
-        assert_eq!(newer.expected(Program::Helm3).unwrap(), Expected::Rejected(None));
-        assert_eq!(newer.expected(Program::Rmq).unwrap(), newer.expected(Program::Helm4).unwrap());
+        assert_eq!(without_override.expected(Program::Rmq).unwrap(), Expected::Values(serde_json::json!({"b": 1})));
+        let with_helm4_override = case(r#"{"case": "a", "args": [], "refused": true, "helm4": {"values": {}}}"#);
+        assert_eq!(with_helm4_override.expected(Program::Helm3).unwrap(), Expected::Rejected(None));
+        assert_eq!(
+            with_helm4_override.expected(Program::Rmq).unwrap(),
+            with_helm4_override.expected(Program::Helm4).unwrap()
+        );
     }
 
     #[test]

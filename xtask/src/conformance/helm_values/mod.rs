@@ -17,6 +17,7 @@ use crate::tools::go::{self, BuildMode};
 use case::{Case, Program};
 use outcome::Outcome;
 
+/// The minimum number of regular cases in cases.yaml, so that the test cannot pass with a truncated file.
 const MIN_CASES: usize = 60;
 
 /// Helm 3 and 4, `rmq`, and the chart that prints its merged values.
@@ -38,6 +39,7 @@ pub fn run() -> Result<()> {
     for line in &failures {
         eprintln!("    {line}");
     }
+    // A `planted` case has a deliberately wrong expectation: an injected fault that tests the comparison.
     let planted = cases.iter().filter(|case| case.planted).count();
     let deviating = cases.iter().filter(|case| case.rmq.is_some()).count();
     let count = cases.len() - planted;
@@ -76,7 +78,8 @@ fn check_case(programs: &Programs, case: &Case, case_dir: &Path) -> Result<Vec<S
     for program in Program::ALL {
         let outcome = programs.run_case(program, case, case_dir).with_context(|| program.name())?;
         let difference = case.expected(program)?.describe_mismatch(&outcome);
-        failures.extend(match (difference, case.planted) {
+        let must_mismatch = case.planted;
+        failures.extend(match (difference, must_mismatch) {
             (None, true) => {
                 Some(format!("the injected fault is not detected in the result of {}: {outcome}", program.name()))
             }

@@ -84,8 +84,8 @@ pub fn from_rmq(output: &Output) -> Result<Outcome> {
     let source = sources.add("shown", values_yaml);
     let tree = parse(source, values_yaml, Span::new(0, values_yaml.len()), Duplicates::Refuse);
     let tree = tree.map_err(|errors| anyhow!("the output of --show-values is invalid YAML: {errors:?}"))?;
-    let explicit_values = explicit_values(&tree, values_yaml)?.unwrap_or_else(|| Value::Object(Map::new()));
-    Ok(Outcome::Values(strip_empty_fields(explicit_values)))
+    let user_values = explicit_values(&tree, values_yaml)?.unwrap_or_else(|| Value::Object(Map::new()));
+    Ok(Outcome::Values(strip_empty_fields(user_values)))
 }
 
 fn rejected_outcome(output: &Output, codes: Vec<String>) -> Outcome {
@@ -132,14 +132,14 @@ fn strip_empty_fields(value: Value) -> Value {
     match value {
         Value::Object(object) => {
             let kept = object.into_iter().map(|(key, value)| (key, strip_empty_fields(value)));
-            Value::Object(kept.filter(|(_, value)| !is_empty(value)).collect())
+            Value::Object(kept.filter(|(_, value)| !is_null_or_empty_mapping(value)).collect())
         }
         Value::Array(items) => Value::Array(items.into_iter().map(strip_empty_fields).collect()),
         other => other,
     }
 }
 
-fn is_empty(value: &Value) -> bool {
+fn is_null_or_empty_mapping(value: &Value) -> bool {
     value.is_null() || value.as_object().is_some_and(Map::is_empty)
 }
 

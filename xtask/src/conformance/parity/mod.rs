@@ -71,19 +71,20 @@ impl Frontend {
     }
 }
 
+/// Builds `frontends`, and checks that their `post-render` and `render` output equals that of the native program.
 fn compare_with_native(profile: Profile, frontends: &[Frontend]) -> Result<()> {
     let native = build::native_binary("rmq", profile)?;
     let builds =
         frontends.iter().map(|frontend| Ok((*frontend, frontend.build(profile)?))).collect::<Result<Vec<_>>>()?;
     let dir = build::target().join("parity").join(profile.name());
-    let streams = ParityRun { dir: dir.join("streams"), cases: streams::post_render_cases()? };
+    let post_render_run = ParityRun { dir: dir.join("streams"), cases: streams::post_render_cases()? };
     // The web module's `postRender` returns a preview for the web UI, not the output of the command.
     let post_render_builds: Vec<_> =
         builds.iter().filter(|(frontend, _)| *frontend != Frontend::Web).cloned().collect();
-    process::timed_step("third-party manifests", || streams.compare(&native, &post_render_builds))?;
+    process::timed_step("third-party manifests", || post_render_run.compare(&native, &post_render_builds))?;
     let seed = seed_from_env()?;
-    let run = ParityRun { dir: dir.join("values"), cases: all_cases(seed)? };
-    process::timed_step("values", || run.compare(&native, &builds))
+    let render_run = ParityRun { dir: dir.join("values"), cases: all_cases(seed)? };
+    process::timed_step("values", || render_run.compare(&native, &builds))
         .with_context(|| format!("random cases of RMQ_PARITY_SEED={seed}"))
 }
 
@@ -107,6 +108,7 @@ fn all_cases(seed: u64) -> Result<Vec<Case>> {
     Ok(cases)
 }
 
+/// Returns a case for each `.yaml` file in `dir`, or no cases if `dir` cannot be read.
 fn read_example_cases(dir: &Path) -> Result<Vec<Case>> {
     let mut paths: Vec<PathBuf> = match std::fs::read_dir(dir) {
         Ok(entries) => entries.map(|entry| Ok(entry?.path())).collect::<Result<_>>()?,
@@ -192,6 +194,7 @@ impl ParityRun {
         Ok(Output { stdout: output.stdout, stderr: output.stderr, code: code.into_bytes() })
     }
 
+    /// Runs all cases in one Node.js process. `build` is the file to run for `frontend`, which is `wasi` or `web`.
     fn run_in_node(&self, frontend: &str, build: &Path) -> Result<Outputs> {
         let dir = self.dir.join(frontend);
         std::fs::create_dir_all(&dir)?;
@@ -226,6 +229,7 @@ impl ParityRun {
     }
 }
 
+/// Describes how `output` contradicts the case's expected outcome, or returns `None` if it does not.
 fn describe_unexpected_outcome(case: &Case, output: Option<&Output>) -> Option<String> {
     let Some(output) = output else { return Some(format!("{}: no output", case.id)) };
     let code = String::from_utf8_lossy(&output.code);

@@ -23,23 +23,26 @@ const STRATEGIES: [Strategy; 3] = [Strategy::Hosts, Strategy::Zone, Strategy::Re
 /// The number of Corefiles to merge into.
 const COREFILE_COUNT: usize = 2_000;
 
-/// Merges with every strategy, and compares the parsed Corefile before and after.
+/// Merges a test cluster into Corefiles with every strategy, and compares how CoreDNS parses them before and after.
+/// `oracle` is the Go program that wraps the CoreDNS parser. `seeds` are the original Corefiles, and `inputs` are
+/// mutated ones.
 pub(super) fn run(oracle: &Path, seeds: &[String], inputs: &[String]) -> Result<()> {
     let cluster = test_cluster_endpoints().context("the test cluster is invalid")?;
-    let mut pairs = Vec::new();
+    let mut successful_merges = Vec::new();
     for text in seeds.iter().chain(inputs).take(COREFILE_COUNT) {
         for strategy in STRATEGIES {
             let source_map = SourceMap::from_plain_text(Sources::new().add("Corefile", text.as_str()));
             let merged = merge::merge(&cluster, text, &source_map, MergeAction::Put(strategy), None).value;
-            pairs.extend(merged.map(|merged| (text.as_str(), merged, strategy)));
+            successful_merges.extend(merged.map(|merged| (text.as_str(), merged, strategy)));
         }
     }
-    let before: Vec<&str> = pairs.iter().map(|(before, ..)| *before).collect();
-    let after: Vec<&str> = pairs.iter().map(|(_, after, _)| after.as_str()).collect();
+    let before: Vec<&str> = successful_merges.iter().map(|(before, ..)| *before).collect();
+    let after: Vec<&str> = successful_merges.iter().map(|(_, after, _)| after.as_str()).collect();
     let parsed =
         go_oracle::parse_corefiles(oracle, &before)?.into_iter().zip(go_oracle::parse_corefiles(oracle, &after)?);
     let mut failures = 0;
-    for ((text, merged, strategy), (before, after)) in pairs.iter().zip(parsed) {
+    for ((text, merged, strategy), (before, after)) in successful_merges.iter().zip(parsed) {
+        // Skip Corefiles that import other files: the parser cannot read those files here.
         if before.as_str() != Some(NEEDS_IMPORTS_RESULT) && !is_expected_merge(&before, &after, *strategy) {
             if failures < 3 {
                 eprintln!("    {strategy:?} of {text:?}\n      is {merged:?}\n      read as {after}");
@@ -47,9 +50,9 @@ pub(super) fn run(oracle: &Path, seeds: &[String], inputs: &[String]) -> Result<
             failures += 1;
         }
     }
-    println!("    {} merged: {failures} wrong", pairs.len());
+    println!("    {} merged: {failures} wrong", successful_merges.len());
     ensure!(failures == 0, "{failures} merged Corefiles are not parsed as planned");
-    ensure!(pairs.len() * 5 > COREFILE_COUNT, "only {} merges succeeded", pairs.len());
+    ensure!(successful_merges.len() * 5 > COREFILE_COUNT, "only {} merges succeeded", successful_merges.len());
     Ok(())
 }
 
@@ -72,24 +75,28 @@ fn is_expected_merge(before: &Value, after: &Value, strategy: Strategy) -> bool 
     let changed = before.iter().zip(after).filter(|(before, after)| block_tokens(before) != block_tokens(after));
     let changed: Vec<(&Value, &Value)> = changed.collect();
     let [(old_block, new_block)] = changed.as_slice() else { return false };
-    let name = strategy.as_str();
+    let directive = strategy.as_str();
     let (mut old_block, mut new_block) = (block_tokens(old_block), block_tokens(new_block));
-    let old_tokens = old_block.remove(name).unwrap_or_default();
-    let Some(new_tokens) = new_block.remove(name) else { return false };
-    let new = token_count(&new_tokens) - token_count(&old_tokens);
+    let old_tokens = old_block.remove(directive).unwrap_or_default();
+    let Some(new_tokens) = new_block.remove(directive) else { return false };
+    let added_count = token_count(&new_tokens) - token_count(&old_tokens);
     before.len() == after.len()
         && old_block == new_block
         && is_subsequence(&old_tokens, &new_tokens)
-        && new == added_token_count(strategy, token_count(&old_tokens))
+        && added_count == added_token_count(strategy, token_count(&old_tokens))
 }
 
 /// Returns how many tokens a merge adds for six host names.
 /// If `existing_tokens` is 0, the count includes a new `hosts` block, except with the `Rewrite` strategy.
 fn added_token_count(strategy: Strategy, existing_tokens: usize) -> usize {
+    let host_names = 6;
+    let (tokens_per_rewrite_rule, tokens_per_hosts_entry) = (7, 2);
     match strategy {
-        Strategy::Rewrite => 6 * 7,
-        _ if existing_tokens == 0 => 6 * 2 + "hosts { ttl 60 fallthrough }".split(' ').count(),
-        _ => 6 * 2,
+        Strategy::Rewrite => host_names * tokens_per_rewrite_rule,
+        _ if existing_tokens == 0 => {
+            host_names * tokens_per_hosts_entry + "hosts { ttl 60 fallthrough }".split(' ').count()
+        }
+        _ => host_names * tokens_per_hosts_entry,
     }
 }
 

@@ -112,6 +112,7 @@ fn random_offset(text: &str, rng: &mut Rng) -> usize {
     rng.choose(&offsets).copied().unwrap_or_default()
 }
 
+/// Mutates at random: CRLF line endings, truncation, a deletion, a line or whitespace change, or an insertion.
 fn mutate(text: &str, rng: &mut Rng) -> String {
     let start = random_offset(text, rng);
     let fragment = rng.choose(&MUTATION_FRAGMENTS).copied().unwrap_or_default();

@@ -4,6 +4,8 @@
 /// A script, and a substring of its output.
 pub type Script = (&'static str, &'static str);
 
+/// The bash scripts to run with the launcher and with the native program, each with a substring of its output.
+/// They use the files that `Fixture::recreate_working_dir` creates. The output ends with `code N`, the exit code.
 pub const ALL: &[Script] = &[
     (
         "mkdir -p k/l; printf 'brokerName=a\\nbrokerId=0\\nstorePathIndex=b\\n' > k/l/broker.conf; ln -s l k/linked; ln -s l/broker.conf k/b.conf; rmq lint k",

@@ -57,6 +57,7 @@ fn go_mod_requirements() -> [String; 3] {
     ]
 }
 
+/// Builds the combined Go binary `kubernetes` in `dir`, and links each of `PROGRAMS` to it.
 fn compile(sources: &Path, dir: &Path) -> Result<()> {
     let mut go = go::reproducible_command("build");
     go.args([go::UNOPTIMISED_GCFLAGS, "-ldflags", &link_flags(), "-o"]).arg(dir.join("kubernetes")).arg(".");

@@ -39,6 +39,8 @@ fn fetch_upstream_go_mod() -> Result<String> {
     std::fs::read_to_string(&go_mod).with_context(|| format!("cannot read {}", go_mod.display()))
 }
 
+/// Returns a go.mod that requires the pinned versions. It replaces each library in Kubernetes' `staging` directory
+/// with its published version.
 fn generate_go_mod(upstream_go_mod: &str) -> Result<String> {
     let version = upstream_go_mod.lines().find(|line| line.starts_with("go ")).context("no line `go VERSION`")?;
     let libraries: Vec<&str> = upstream_go_mod.lines().filter_map(parse_staging_module).collect();

@@ -38,6 +38,7 @@ const DLOPENED_LIBRARIES: [&str; 8] = [
     "libz.so.1",
 ];
 
+/// The image's `bin/mqadmin`, which starts RocketMQ's admin tool from the jars.
 const MQADMIN_SCRIPT: &str = r#"#!/bin/sh
 java -Xmx1g "-Drmq.logback.configurationFile=$ROCKETMQ_HOME/conf/rmq.tools.logback.xml" \
   -cp "$ROCKETMQ_HOME/conf:$ROCKETMQ_HOME/lib/*" org.apache.rocketmq.tools.command.MQAdminStartup "$@"
@@ -53,6 +54,7 @@ pub fn build_archive(jdk: &Path) -> Result<PathBuf> {
     Ok(directory.join("images.tar"))
 }
 
+/// Writes `images.tar` to `directory`: an OCI archive with the RocketMQ image and the Pod sandbox image.
 fn write_archive(directory: &Path, jdk: &Path, jars: &Path) -> Result<()> {
     let [system, application, layout] = ["system", "application", "layout"].map(|name| directory.join(name));
     let home = format!("/home/rocketmq/rocketmq-{ROCKETMQ_VERSION}");

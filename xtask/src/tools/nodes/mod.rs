@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 use super::kubernetes;
 use crate::{cache, process};
 
+/// The conda-forge packages for e2e nodes with a real kubelet: Kubernetes, runc and the CNI plugins.
 const RUNTIME_CONDA_PACKAGES: [&str; 5] = [
     "kubernetes-server=1.34.3",
     "kubernetes-node=1.34.3",
@@ -43,15 +44,20 @@ pub fn fetch_node_tools() -> Result<Value> {
 
 /// Returns a directory with links to control plane programs that match the kubelet's Kubernetes version.
 pub fn link_control_plane() -> Result<PathBuf> {
-    let (released, built) =
+    let (conda_bin_dir, source_build_dir) =
         (create_conda_env("node-runtime", &RUNTIME_CONDA_PACKAGES)?.join("bin"), kubernetes::build()?);
-    cache::get_or_build("node-control-plane", &[&released.to_string_lossy(), &built.to_string_lossy()], |directory| {
-        for program in kubernetes::PROGRAMS {
-            let source = if program.starts_with("kube") { &released } else { &built };
-            std::os::unix::fs::symlink(source.join(program), directory.join(program))?;
-        }
-        Ok(())
-    })
+    cache::get_or_build(
+        "node-control-plane",
+        &[&conda_bin_dir.to_string_lossy(), &source_build_dir.to_string_lossy()],
+        |directory| {
+            for program in kubernetes::PROGRAMS {
+                // Kubernetes comes from conda-forge, like the kubelet. etcd and CoreDNS are built from source.
+                let source = if program.starts_with("kube") { &conda_bin_dir } else { &source_build_dir };
+                std::os::unix::fs::symlink(source.join(program), directory.join(program))?;
+            }
+            Ok(())
+        },
+    )
 }
 
 /// Returns a conda environment with these packages.
@@ -67,9 +73,10 @@ fn create_conda_env(name: &str, packages: &[&str]) -> Result<PathBuf> {
     Ok(directory.join("env"))
 }
 
+/// Extracts Debian's containerd package into the cache unless it is there, and returns the directory.
 fn download_containerd() -> Result<PathBuf> {
-    let release = std::fs::read_to_string("/etc/os-release")?;
-    cache::get_or_build("containerd", &[&release], |directory| {
+    let os_release = std::fs::read_to_string("/etc/os-release")?;
+    cache::get_or_build("containerd", &[&os_release], |directory| {
         process::output(Command::new("apt-get").args(["download", "containerd"]).current_dir(directory))?;
         let package = downloaded_deb(directory)?;
         process::output(Command::new("dpkg-deb").arg("--extract").arg(&package).arg(directory))?;

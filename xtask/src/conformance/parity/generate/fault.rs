@@ -57,6 +57,7 @@ fn invalid_value_faults() -> Vec<Fault> {
     .to_vec()
 }
 
+/// Returns lines that make a values file invalid when appended: a duplicate key, and YAML syntax errors.
 fn invalid_line_faults() -> Vec<Fault> {
     ["namesrv: {}", "- not: a mapping", "x: [1, 2", "\tindented: by a tab", "y: \"open", "z: *nobody"]
         .map(Fault::Line)
@@ -69,6 +70,7 @@ fn invalid_set_faults() -> Vec<Fault> {
         .to_vec()
 }
 
+/// Generates a release name that is invalid: it has uppercase letters and underscores, or over 52 characters.
 fn invalid_name_fault() -> impl Strategy<Value = Fault> {
     prop_oneof!["[A-Z][a-z_]{1,8}_", "[a-z]{53,60}"].prop_map(Fault::Name)
 }
@@ -83,6 +85,7 @@ impl Fault {
         }
         case.files[0].text = yaml::to_yaml(&values, Style::Block);
         match self {
+            // Already applied above, before the values were serialised.
             Self::Value(..) => {}
             Self::Line(line) => case.files[0].text.extend([line, "\n"]),
             Self::Set(set) => case.set.push(set.clone()),

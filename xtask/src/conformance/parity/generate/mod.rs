@@ -38,7 +38,7 @@ pub fn random_cases(seed: u64) -> Result<Vec<Case>> {
 
 /// Generates values that render successfully.
 fn valid_values() -> impl Strategy<Value = Value> {
-    shape::arbitrary_topology().prop_flat_map(|shape| values::arbitrary_values(&shape))
+    shape::arbitrary_topology().prop_flat_map(|topology| values::arbitrary_values(&topology))
 }
 
 fn seeded_runner(seed: u64) -> TestRunner {
@@ -70,6 +70,7 @@ mod tests {
         assert_eq!((count(ExpectedOutcome::Renders), count(ExpectedOutcome::Fails)), (200, 50));
         let calls: std::collections::BTreeSet<String> =
             cases.iter().map(|case| case.web_request().to_string()).collect();
+        // A few of the 250 random cases may be identical.
         assert!(calls.len() > 240, "only {} different calls", calls.len());
     }
 }

@@ -50,12 +50,12 @@ fn write_block(value: &Value, indent: usize, text: &mut String) {
 
 /// Writes the value after a key or a list dash. Only a non-empty mapping or list starts on a new line.
 fn write_nested(value: &Value, indent: usize, text: &mut String) {
-    let is_empty = match value {
+    let fits_on_same_line = match value {
         Value::Object(map) => map.is_empty(),
         Value::Array(list) => list.is_empty(),
         _ => true,
     };
-    if is_empty {
+    if fits_on_same_line {
         text.extend([" ", &format_scalar(value), "\n"]);
     } else {
         text.push('\n');
