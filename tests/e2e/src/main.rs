@@ -73,9 +73,13 @@ fn list_or_enter_sandbox(args: &[String]) -> Result<ExitCode> {
             }
         }
         Some(ListMode::Tools) => {
-            let real = (options.nodes == NodeMode::Real).then_some(&Tool::RealNodes);
-            let needed: BTreeSet<String> =
-                scenarios.iter().flat_map(|scenario| scenario.tools).chain(real).map(Tool::to_string).collect();
+            let real_nodes_tool = (options.nodes == NodeMode::Real).then_some(&Tool::RealNodes);
+            let needed: BTreeSet<String> = scenarios
+                .iter()
+                .flat_map(|scenario| scenario.tools)
+                .chain(real_nodes_tool)
+                .map(Tool::to_string)
+                .collect();
             for tool in needed {
                 println!("{tool}");
             }

@@ -6,6 +6,7 @@ use anyhow::{Context, Result, bail};
 
 use crate::node::NodeMode;
 
+/// The end of the usage message, which follows `e2e [SCENARIO…]`: the flags, and the form of the `change` scenario.
 const USAGE_FLAGS: &str =
     "[--all] [--real] [--keep] [--list] [--logs DIR] [--json FILE] [--manifests FILE]… [--commands DIR]
 or:    e2e change OLD NEW [--orphan]";

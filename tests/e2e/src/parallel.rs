@@ -23,7 +23,7 @@ pub fn try_map<T: Send, R: Send>(
     };
     let mut results: Vec<(usize, Result<R>)> = thread::scope(|scope| {
         let threads: Vec<_> = (0..MAX_PARALLEL).map(|_| scope.spawn(work)).collect();
-        threads.into_iter().flat_map(|task| task.join().unwrap_or_default()).collect()
+        threads.into_iter().flat_map(|worker| worker.join().unwrap_or_default()).collect()
     });
     results.sort_by_key(|(index, _)| *index);
     results.into_iter().map(|(_, result)| result).collect()

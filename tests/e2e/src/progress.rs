@@ -3,6 +3,7 @@
 use std::sync::OnceLock;
 use std::time::Instant;
 
+/// The time of the first progress message.
 static START: OnceLock<Instant> = OnceLock::new();
 
 /// Prints a progress message to stderr, prefixed with the seconds since the first message.

@@ -162,7 +162,7 @@ impl Release {
         pods
     }
 
-    /// Calls the closure with a RocketMQ admin client for the running name servers.
+    /// Calls `query` with a RocketMQ admin client for the name servers that are running and reachable.
     pub fn with_admin_client<T>(&self, query: impl FnOnce(&Cluster) -> Result<T>) -> Result<T> {
         let mut name_servers = Vec::new();
         for pod in self.pods("namesrv") {

@@ -31,9 +31,10 @@ pub fn enter(args: &[String]) -> Result<ExitCode> {
     command.arg(this).arg(SANDBOX_SUBCOMMAND).args(args).env(cgroup::RUN_PID_ENV_VAR, std::process::id().to_string());
     let status = command.status().context("cannot run setpriv and unshare of util-linux")?;
     cgroup::clean_up();
-    let signalled = status.signal().map(|signal| u8::try_from(signal).unwrap_or(u8::MAX).saturating_add(128));
+    // As in a shell, a process that a signal has killed exits with 128 plus the signal number.
+    let signal_exit_code = status.signal().map(|signal| u8::try_from(signal).unwrap_or(u8::MAX).saturating_add(128));
     let code = status.code().and_then(|code| u8::try_from(code).ok());
-    Ok(ExitCode::from(code.or(signalled).unwrap_or(1)))
+    Ok(ExitCode::from(code.or(signal_exit_code).unwrap_or(1)))
 }
 
 /// The scratch directory on a tmpfs, which holds every file that the run writes.

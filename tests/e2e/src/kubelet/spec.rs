@@ -174,6 +174,7 @@ pub enum EnvSource {
     SecretKey(KeyRef),
 }
 
+/// A `configMapKeyRef` or `secretKeyRef`: one key of the ConfigMap or Secret `name`.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct KeyRef {
@@ -311,6 +312,7 @@ pub struct ProjectedVolume {
     pub default_mode: u32,
 }
 
+/// One source of a projected volume. `secret` is `None` for every other kind of source.
 #[derive(Debug, Deserialize)]
 pub struct Projection {
     pub secret: Option<ProjectedSecret>,

@@ -53,17 +53,17 @@ impl ContainerState {
     /// Returns the container's status. With `is_finished`, an exited container is reported as terminated, not waiting.
     fn status_json(&self, is_finished: bool) -> Value {
         let started = self.running.as_ref().is_some_and(|(_, prober)| prober.results().started.load(Ordering::Relaxed));
-        let last = self.terminated.as_ref().map(|(code, at)| {
+        let terminated_state = self.terminated.as_ref().map(|(code, at)| {
             let reason = if *code == 0 { "Completed" } else { "Error" };
             json!({"terminated": {
                 "exitCode": code, "reason": reason, "message": self.message,
                 "startedAt": self.started_at, "finishedAt": at,
             }})
         });
-        let (state, last) = match (&self.running, last) {
-            (Some(_), last) => (json!({"running": {"startedAt": self.started_at}}), last),
-            (None, Some(last)) if is_finished => (last, None),
-            (None, last) => (self.waiting_state(), last),
+        let (state, last_state) = match (&self.running, terminated_state) {
+            (Some(_), terminated) => (json!({"running": {"startedAt": self.started_at}}), terminated),
+            (None, Some(terminated)) if is_finished => (terminated, None),
+            (None, terminated) => (self.waiting_state(), terminated),
         };
         json!({
             "name": self.spec.name,
@@ -73,7 +73,7 @@ impl ContainerState {
             "started": started,
             "restartCount": self.restarts,
             "state": state,
-            "lastState": last.unwrap_or_else(|| json!({})),
+            "lastState": last_state.unwrap_or_else(|| json!({})),
         })
     }
 

@@ -61,6 +61,7 @@ fn config_map_data(object: &Value) -> Result<DataByKey> {
     Ok(data)
 }
 
+/// Returns the entries of a JSON object. A value that is not a string becomes an empty string.
 fn string_entries(map: &Value) -> impl Iterator<Item = (String, &str)> {
     map.as_object().into_iter().flatten().map(|(key, value)| (key.clone(), value.as_str().unwrap_or_default()))
 }
@@ -138,8 +139,9 @@ impl VolumeBuilder {
     /// Returns the host directory of a PVC's volume. The inner `Err` says that the directory does not exist.
     fn pvc_directory(&self, pvc: &str, fs_group: Option<u32>) -> Result<Result<PathBuf, String>> {
         let path = format!("/api/v1/namespaces/{}/persistentvolumeclaims/{pvc}", self.namespace);
-        let pvc = self.client.find(&path)?.with_context(|| format!("a scheduled Pod without its claim {pvc}"))?;
-        let name = pvc["spec"]["volumeName"].as_str().context("a scheduled Pod whose claim is not bound")?;
+        let pvc_object =
+            self.client.find(&path)?.with_context(|| format!("a scheduled Pod without its claim {pvc}"))?;
+        let name = pvc_object["spec"]["volumeName"].as_str().context("a scheduled Pod whose claim is not bound")?;
         let volume = self.client.get("v1", "PersistentVolume", None, name)?;
         let text = |pointer: &str| volume.pointer(pointer).and_then(Value::as_str);
         let path = match (text("/spec/local/path"), text("/spec/nfs/path")) {
@@ -162,6 +164,7 @@ fn create_directory(path: &Path) -> Result<PathBuf> {
     Ok(path.to_owned())
 }
 
+/// Returns `path` if it is a directory. The `Err` is the reason why the Pod must wait for its volume.
 fn require_directory(path: PathBuf) -> Result<PathBuf, String> {
     if path.is_dir() { Ok(path) } else { Err(format!("path {} does not exist", path.display())) }
 }

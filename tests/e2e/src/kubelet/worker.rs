@@ -26,6 +26,7 @@ const MAX_BACK_OFF: Duration = Duration::from_secs(30);
 /// The back-off is reset after a container has run for this long.
 const BACK_OFF_RESET: Duration = Duration::from_mins(1);
 
+/// The simulated kubelet's state for one Pod. It starts, restarts and stops the containers, and reports the status.
 pub(super) struct PodWorker {
     shared: Arc<SharedState>,
     handle: Arc<PodHandle>,
@@ -119,6 +120,7 @@ impl PodWorker {
         for state in self.init.iter_mut().chain(&mut self.containers) {
             if let Some((container, _)) = state.running.take() {
                 drop(container);
+                // 137 is the exit code of a process that SIGKILL has killed.
                 state.terminated = Some((137, now_rfc3339()));
                 state.restarts += 1;
             }
@@ -247,6 +249,7 @@ impl PodWorker {
         self.report_status()?;
         let options = json!({"gracePeriodSeconds": 0, "preconditions": {"uid": self.handle.uid}});
         match self.shared.client.delete(&self.handle.object_reference(), &options) {
+            // 409 Conflict: the UID precondition failed, so a new Pod of the same name has replaced this one.
             Err(error) if crate::control_plane::client::has_status(&error, 409) => Ok(()),
             result => result,
         }
@@ -273,14 +276,16 @@ impl PodWorker {
         self.init.iter().chain(&self.containers).any(|state| state.running.is_some())
     }
 
+    /// Copies the Pod IP and the container states to the `PodHandle`, from which scenarios read them.
     fn update_handle(&self) {
         self.handle.record_container_states(self.sandbox.as_ref().map(PodSandbox::address), &self.containers);
     }
 
+    /// Sends the Pod status to the API server if it has changed, or if the Pod is wrongly marked unready there.
     fn report_status(&mut self) -> Result<()> {
         let now = now_rfc3339();
         let node_address = self.shared.node_address(&self.handle.node)?;
-        let report = StatusInputs {
+        let inputs = StatusInputs {
             policy: self.pod.spec.restart_policy,
             pod_address: self.sandbox.as_ref().map(|sandbox| sandbox.address().to_string()),
             node_address: &node_address,
@@ -291,7 +296,7 @@ impl PodWorker {
             now: &now,
             is_terminating: self.is_terminating,
         };
-        let status = report.pod_status_json();
+        let status = inputs.pod_status_json();
         // If a node lease is renewed late, the node controller marks the node's Pods unready. They are removed from
         // Service endpoints until the kubelet reports their status again.
         let is_wrongly_unready = self.handle.is_marked_unready() && !is_unready(&status);

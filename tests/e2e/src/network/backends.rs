@@ -126,6 +126,7 @@ mod tests {
 
     use super::*;
 
+    /// The `conditions` of an endpoint as JSON, each with the state that kube-proxy derives from them.
     const CONDITION_CASES: [(&str, EndpointState); 6] = [
         (r#"{"ready": true, "serving": true, "terminating": false}"#, EndpointState::Ready),
         // A terminating, unready Pod that is selected by a Service with `publishNotReadyAddresses`.
@@ -158,6 +159,7 @@ mod tests {
         })
     }
 
+    /// Returns the only port, `p`, of a sample Service `mq/a`, with its endpoints from `slices`.
     fn first_service_port(slices: &[Value]) -> ServicePort {
         let ports = json!([{"name": "p", "port": 8080, "targetPort": "http", "protocol": "TCP"}]);
         let spec = json!({"type": "ClusterIP", "clusterIP": "10.96.1.1", "ports": ports});
@@ -173,8 +175,11 @@ mod tests {
         endpoints.iter().map(|endpoint| format!("{}:{}", endpoint.address, endpoint.port)).collect()
     }
 
+    /// The `conditions` JSON of a ready endpoint.
     const READY: &str = CONDITION_CASES[0].0;
+    /// The `conditions` JSON of an endpoint that is terminating but still serving.
     const TERMINATING: &str = CONDITION_CASES[2].0;
+    /// The `conditions` JSON of a terminating endpoint that no longer serves.
     const UNUSABLE: &str = CONDITION_CASES[3].0;
 
     #[test]

@@ -21,7 +21,7 @@ const FIRST_OCTET: u8 = 200;
 /// The number of addresses that are available for load balancers.
 const POOL_SIZE: u8 = 50;
 
-/// The thread that assigns load balancer addresses. Dropping this stops it.
+/// A handle to the thread that assigns load balancer addresses. Dropping it sets the flag that stops the thread.
 #[derive(Debug)]
 pub struct LoadBalancerController(Arc<AtomicBool>);
 
@@ -29,10 +29,10 @@ impl LoadBalancerController {
     /// Starts assigning an address to every `LoadBalancer` Service that has none.
     pub fn start(client: &Client, network: &Arc<Network>) -> Self {
         let shutdown = Arc::new(AtomicBool::default());
-        let (client, network, flag) = (client.clone(), Arc::clone(network), Arc::clone(&shutdown));
+        let (client, network, should_stop) = (client.clone(), Arc::clone(network), Arc::clone(&shutdown));
         thread::spawn(move || {
             let mut assigned = BTreeMap::new();
-            while !flag.load(Ordering::Relaxed) {
+            while !should_stop.load(Ordering::Relaxed) {
                 // A failed assignment is retried in the next iteration.
                 let _ = assign_pending_addresses(&client, &network, &mut assigned);
                 thread::sleep(Duration::from_millis(500));
@@ -79,10 +79,10 @@ fn assign_pending_addresses(
 /// Returns all load balancer addresses, in the order in which to try them for the Service `name`.
 /// The order depends only on `name`, so that examples can hard-code a Service's address.
 fn candidate_addresses(name: &str) -> impl Iterator<Item = Ipv4Addr> {
-    let start = name.bytes().fold(0_u32, |sum, byte| (sum * 37 + u32::from(byte)) % u32::from(POOL_SIZE));
+    let name_hash = name.bytes().fold(0_u32, |sum, byte| (sum * 37 + u32::from(byte)) % u32::from(POOL_SIZE));
     (FIRST_OCTET..FIRST_OCTET + POOL_SIZE)
         .cycle()
-        .skip(start as usize)
+        .skip(name_hash as usize)
         .take(POOL_SIZE.into())
-        .map(|last| Ipv4Addr::new(192, 168, 1, last))
+        .map(|last_octet| Ipv4Addr::new(192, 168, 1, last_octet))
 }

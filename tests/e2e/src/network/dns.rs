@@ -64,7 +64,7 @@ impl ClusterDns {
 
     /// Replaces the Corefile and waits for the reload. Fails with CoreDNS's error if the reload fails.
     pub fn replace_corefile(&mut self, corefile: &str) -> Result<()> {
-        let before = self.count_log_lines("Reloading complete");
+        let completed_reloads = self.count_log_lines("Reloading complete");
         let failed_reloads = self.count_log_lines("Corefile changed but reload failed");
         write_corefile(&self.corefile, corefile)?;
         wait_for("reload of CoreDNS", Duration::from_secs(15), || {
@@ -72,7 +72,7 @@ impl ClusterDns {
             if self.count_log_lines("Corefile changed but reload failed") > failed_reloads {
                 bail!("CoreDNS refuses the Corefile:\n{}", process::tail(&self.log, 3));
             }
-            Ok((self.count_log_lines("Reloading complete") > before).then_some(()))
+            Ok((self.count_log_lines("Reloading complete") > completed_reloads).then_some(()))
         })
     }
 

@@ -112,11 +112,19 @@ impl ClusterRouter {
 /// Returns the router's nftables rules, which decide which hosts can reach each other.
 ///
 /// The chains `arriving` and `leaving` see packets as they are on the wire, before and after NAT.
+///
+/// The sets and maps start empty:
+/// - `nodes`: the addresses of the nodes and load balancers that are up.
+/// - `machines`: the interfaces of real nodes.
+/// - `cut`: the interfaces of disconnected hosts.
+/// - `apart`: the pairs of source and destination address that a partition separates.
+/// - `behind`: maps a simulated node's address to the address of its `hostNetwork` namespace.
+/// - `before`: the reverse of `behind`.
 fn router_nft_rules() -> String {
-    let unknown = |field: &str| {
+    let drop_unknown_address = |field: &str| {
         format!("ip {field} {NODE_CIDR} ip {field} != @nodes ip {field} != {EXTERNAL_CLIENT_IP} counter drop")
     };
-    let (unknown_destination, unknown_source) = (unknown("daddr"), unknown("saddr"));
+    let (unknown_destination, unknown_source) = (drop_unknown_address("daddr"), drop_unknown_address("saddr"));
     format!(
         r#"table ip fabric {{
     set nodes {{ type ipv4_addr; }}

@@ -110,6 +110,7 @@ impl Host {
 
     /// Undoes [`Self::disconnect`]. It has no effect on a connected host.
     pub fn reconnect(&self) -> Result<()> {
+        // Add the interface to the set of disconnected interfaces first: `nft` fails to delete a missing element.
         let Self { veth_name, .. } = self;
         run_nft(&format!(
             "add element ip fabric cut {{ \"{veth_name}\" }}\ndelete element ip fabric cut {{ \"{veth_name}\" }}"

@@ -84,8 +84,8 @@ impl Service {
         let key = namespaced_name(object);
         let load_balancer_ips = object["status"]["loadBalancer"]["ingress"].as_array().into_iter().flatten();
         let load_balancer_ips = load_balancer_ips.filter_map(|ingress| ingress["ip"].as_str()?.parse().ok()).collect();
-        let checked = || Self::from_spec(&key, deserialize_object(&object["spec"])?, load_balancer_ips);
-        checked().with_context(|| format!("the network of e2e: Service {key}"))
+        let parse_and_validate = || Self::from_spec(&key, deserialize_object(&object["spec"])?, load_balancer_ips);
+        parse_and_validate().with_context(|| format!("the network of e2e: Service {key}"))
     }
 
     fn from_spec(key: &str, spec: ServiceSpec, load_balancer_ips: Vec<Ipv4Addr>) -> Result<Option<Self>> {
@@ -107,6 +107,7 @@ impl Service {
             ensure_supported("spec.ports[].protocol", Some(&port.protocol), &["TCP"])?;
         }
         let timeout = spec.session_affinity_config.as_ref().map(|config| &config["clientIP"]["timeoutSeconds"]);
+        // Kubernetes defaults the session affinity timeout to three hours.
         let timeout = timeout.and_then(Value::as_u64).map_or(Ok(10_800), u32::try_from)?;
         Ok(Some(Self {
             key: key.to_owned(),
@@ -152,6 +153,7 @@ pub struct Conditions {
     pub terminating: Option<bool>,
 }
 
+/// An entry of `ports` in an `EndpointSlice`. `port` is the target port on the Pods.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct SlicePort {
@@ -172,7 +174,7 @@ impl EndpointSlice {
 
     /// Parses an `EndpointSlice`.
     pub fn parse(object: &Value) -> Result<Self> {
-        let checked = || {
+        let parse_and_validate = || {
             let slice: Self = deserialize_object(object)?;
             ensure_supported("addressType", Some(&slice.address_type), &["IPv4"])?;
             for port in slice.ports.iter().flatten() {
@@ -183,7 +185,7 @@ impl EndpointSlice {
             }
             Ok(slice)
         };
-        checked().with_context(|| format!("the network of e2e: EndpointSlice {}", namespaced_name(object)))
+        parse_and_validate().with_context(|| format!("the network of e2e: EndpointSlice {}", namespaced_name(object)))
     }
 
     /// Returns (endpoint, its first address, target port) for each endpoint of the Service port `port_name`.

@@ -46,6 +46,7 @@ pub fn nft_chains(policies: &[Value], pods: &[Value]) -> Result<BTreeMap<String,
     Ok(chains)
 }
 
+/// Returns the nftables `accept` rules for the ingress rules of one NetworkPolicy.
 fn policy_nft_rules(policy: &Value, pods: &[Value]) -> Result<Vec<String>> {
     ensure!(policy["spec"]["policyTypes"] == serde_json::json!(["Ingress"]), "only `Ingress` is supported");
     let mut rules = Vec::new();
@@ -80,6 +81,7 @@ fn peer_addresses(policy: &Value, peer: &Value, pods: &[Value]) -> Result<Option
     Ok((!addresses.is_empty()).then(|| format!("{{ {} }}", addresses.join(", "))))
 }
 
+/// Returns true if the Pod has all `matchLabels` of the selector. `matchExpressions` are not evaluated.
 fn selects_pod(selector: &Value, pod: &Value) -> bool {
     let labels = selector["matchLabels"].as_object().into_iter().flatten();
     labels.into_iter().all(|(key, value)| pod["metadata"]["labels"][key] == *value)

@@ -8,7 +8,8 @@ use anyhow::{Result, ensure};
 /// The start of the Pod IP range, 10.244.1.0, as its last two octets. Lower addresses are reserved for the router.
 const FIRST_ADDRESS: u16 = 0x0100;
 
-/// The Pod IP allocator. It never reuses an address, so that a packet for a deleted Pod cannot reach another Pod.
+/// The Pod IP allocator, which holds the last two octets of the next address.
+/// It never reuses an address, so that a packet for a deleted Pod cannot reach another Pod.
 #[derive(Debug)]
 pub struct PodIpPool(AtomicU16);
 

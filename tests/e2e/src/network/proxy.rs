@@ -15,7 +15,7 @@ use super::policies;
 use super::ruleset::Ruleset;
 use crate::control_plane::client::{Client, WatchEvent};
 
-/// The API versions and kinds to watch.
+/// The API versions and kinds to watch, in the order in which `ServiceProxy::sync` takes their objects.
 const WATCHED_KINDS: [(&str, &str); 5] = [
     ("v1", "Service"),
     ("discovery.k8s.io/v1", "EndpointSlice"),
@@ -51,11 +51,11 @@ impl ServiceProxy {
         let handle = ProxyHandle::default();
         let (sender, receiver) = channel();
         for kind in WATCHED_KINDS {
-            let (client, sender, failure) = (client.clone(), sender.clone(), handle.clone());
-            thread::spawn(move || failure.record_failure(watch(&client, kind, &sender)));
+            let (client, sender, watch_handle) = (client.clone(), sender.clone(), handle.clone());
+            thread::spawn(move || watch_handle.record_failure(watch(&client, kind, &sender)));
         }
-        let failure = handle.clone();
-        thread::spawn(move || failure.record_failure(self.process_updates(&receiver)));
+        let sync_handle = handle.clone();
+        thread::spawn(move || sync_handle.record_failure(self.process_updates(&receiver)));
         handle
     }
 
@@ -64,8 +64,8 @@ impl ServiceProxy {
         let mut cache: BTreeMap<&'static str, BTreeMap<String, Value>> = BTreeMap::new();
         while let Ok(first) = updates.recv() {
             // Batch all pending updates into one transaction.
-            for (kind, updates) in std::iter::once(first).chain(updates.try_iter()) {
-                apply_update(cache.entry(kind).or_default(), updates);
+            for (kind, update) in std::iter::once(first).chain(updates.try_iter()) {
+                apply_update(cache.entry(kind).or_default(), update);
             }
             self.sync(&WATCHED_KINDS.map(|(_, kind)| {
                 cache.get(kind).map(|objects| objects.values().cloned().collect::<Vec<_>>()).unwrap_or_default()
@@ -78,6 +78,7 @@ impl ServiceProxy {
 /// A Kubernetes kind, and an update to the cached objects of that kind.
 type KindUpdate = (&'static str, Update);
 
+/// A change to the cached objects of one Kubernetes kind.
 enum Update {
     /// The complete list of objects.
     Relist(Vec<Value>),

@@ -59,6 +59,7 @@ impl Ruleset {
         self
     }
 
+    /// Adds the rules for the cluster IP, the load balancer addresses and the node port of one Service port.
     fn add_service_port(&mut self, port: &ServicePort, nodes: &[Node]) {
         let cluster_ip = format!("ip daddr {} tcp dport {}", port.address, port.port);
         let endpoints = port.cluster_endpoints();
@@ -200,6 +201,7 @@ fn affinity_set_name(endpoint_chain: &str, seconds: u32) -> String {
     format!("clients/{seconds}/{endpoint_chain}")
 }
 
+/// Formats the items as an anonymous nftables set: `{ a, b }`.
 fn nft_set(items: impl IntoIterator<Item: ToString>) -> String {
     let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
     format!("{{ {} }}", items.join(", "))

@@ -50,8 +50,8 @@ fn parent_cgroups(proc_self_cgroup: &str, cgroup_root: &Path) -> Result<Vec<Cgro
                 .iter()
                 .all(|required| enabled.split_whitespace().any(|controller| controller == *required))
         };
-        let proc_self_cgroup = join_relative(cgroup_root, path);
-        let parent = proc_self_cgroup.ancestors().take_while(|group| group.starts_with(cgroup_root)).find(delegates);
+        let own_cgroup = join_relative(cgroup_root, path);
+        let parent = own_cgroup.ancestors().take_while(|group| group.starts_with(cgroup_root)).find(delegates);
         let parent = parent
             .with_context(|| format!("no cgroup above this process delegates {}", REQUIRED_CONTROLLERS.join(", ")))?;
         return Ok(vec![Cgroup { controllers: String::new(), path: parent.to_owned() }]);
@@ -113,15 +113,16 @@ impl Cgroup {
 pub fn enter(cgroups: &[Cgroup]) -> Result<()> {
     cgroups.iter().try_for_each(Cgroup::join)?;
     unshare(CloneFlags::CLONE_NEWCGROUP).context("cannot create a cgroup namespace")?;
-    let mounted = |kind: &str, target: &Path, flags: MsFlags, options: &str| {
+    let mount_fs = |kind: &str, target: &Path, flags: MsFlags, options: &str| {
         mount(Some(kind), target, Some(kind), flags, Some(options))
             .with_context(|| format!("cannot mount {kind} at {}", target.display()))
     };
-    mounted("sysfs", Path::new("/sys"), MsFlags::MS_RDONLY, "")?;
+    mount_fs("sysfs", Path::new("/sys"), MsFlags::MS_RDONLY, "")?;
     let cgroup_root = Path::new(CGROUP_ROOT);
     if cgroups.iter().all(|group| group.controllers.is_empty()) {
-        mounted("cgroup2", cgroup_root, MsFlags::empty(), "")?;
+        mount_fs("cgroup2", cgroup_root, MsFlags::empty(), "")?;
         let root = Cgroup { controllers: String::new(), path: cgroup_root.to_owned() };
+        // With v2, a cgroup that has processes cannot delegate controllers, so move this process into a child.
         root.create_child("init")?.join()?;
         return root.delegate_controllers().map(drop);
     }
@@ -129,8 +130,9 @@ pub fn enter(cgroups: &[Cgroup]) -> Result<()> {
     for Cgroup { controllers, .. } in cgroups {
         let name = controllers.trim_start_matches("name=");
         fs::create_dir(cgroup_root.join(name))?;
+        // A named hierarchy, such as `name=systemd`, has no controller and is mounted with `none`.
         let options = if name == controllers { name.to_owned() } else { format!("none,{controllers}") };
-        mounted("cgroup", &cgroup_root.join(name), MsFlags::empty(), &options)?;
+        mount_fs("cgroup", &cgroup_root.join(name), MsFlags::empty(), &options)?;
         for alias in name.split(',').filter(|alias| *alias != name) {
             std::os::unix::fs::symlink(name, cgroup_root.join(alias))?;
         }
@@ -138,7 +140,7 @@ pub fn enter(cgroups: &[Cgroup]) -> Result<()> {
     Ok(())
 }
 
-/// The CPU controller of one container on a real node.
+/// The cgroup directory that holds the CPU controller files of one container on a real node.
 pub struct CpuCgroup(PathBuf);
 
 impl CpuCgroup {
@@ -212,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn v1_uses_the_own_cgroup_of_each_mounted_hierarchy() {
+    fn v1_uses_the_current_cgroup_in_each_mounted_hierarchy() {
         let proc_self_cgroup = "4:name=systemd:/\n3:rdma:/\n2:cpu,cpuacct:/a\n0::/\n";
         let files = [("systemd/tasks", ""), ("cpu,cpuacct/a/tasks", "")];
         assert_eq!(

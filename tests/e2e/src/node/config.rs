@@ -13,6 +13,7 @@ use crate::network::dns::CLUSTER_DOMAIN;
 /// The Pod CIDR of all real nodes. Test clients are outside this CIDR, so kube-proxy masquerades their connections.
 const CLUSTER_CIDR: &str = "10.244.128.0/17";
 
+/// Returns the Pod CIDR of one real node, which is a /24 within `CLUSTER_CIDR`.
 pub(super) fn pod_range(node_index: u8) -> String {
     format!("10.244.{}.0/24", 128 + node_index)
 }

@@ -83,6 +83,7 @@ pub fn run(file: &Path) -> Result<()> {
     }
 }
 
+/// Gives the node its own host name, cgroups, sysctls and state directories, so that it cannot change the host's.
 fn isolate_from_host(spec: &NodeSpec) -> Result<()> {
     sethostname(&spec.name)?;
     cgroup::enter(&spec.cgroups)?;

@@ -11,6 +11,7 @@ pub fn scrape_targets(client: &Client, namespace: &str) -> Result<Value> {
     Ok(pods.iter().filter(|pod| pod["status"]["podIP"].is_string()).flat_map(pod_targets).collect())
 }
 
+/// Returns a scrape target for each container port of a Pod, with the `__meta_kubernetes_*` labels of Pod discovery.
 fn pod_targets(pod: &Value) -> Vec<Value> {
     let (metadata, status) = (&pod["metadata"], &pod["status"]);
     let conditions = status["conditions"].as_array().into_iter().flatten();

@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 
 use super::discovery::sanitize_label_name;
 
+/// The supported fields of a `PodMonitor`'s `spec`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct PodMonitor {
@@ -24,6 +25,7 @@ struct Selector {
     match_labels: BTreeMap<String, String>,
 }
 
+/// An entry of `podMetricsEndpoints`. `port` is the name of a container port.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct Endpoint {
@@ -66,6 +68,8 @@ pub fn scrape_configs(objects: &[Value], discovery_address: SocketAddr) -> Resul
     Ok(jobs)
 }
 
+/// Returns the relabeling rules that keep only the selected Pods and port, and that set the standard target labels.
+/// The endpoint's own `relabelings` come last.
 fn relabel_configs(selector: &Selector, endpoint: &Endpoint, job: &str) -> Vec<Value> {
     let keep = |labels: &[String], regex: &str| json!({"action": "keep", "source_labels": labels, "regex": regex});
     let copy = |from: &str, to: &str| json!({"source_labels": [from], "target_label": to});

@@ -20,10 +20,10 @@ impl Server {
         let listener = TcpListener::bind("127.0.0.1:0").context("no port for a web server")?;
         let address = listener.local_addr()?;
         let shutdown = Arc::new(AtomicBool::default());
-        let flag = Arc::clone(&shutdown);
+        let should_stop = Arc::clone(&shutdown);
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
-                if flag.load(Ordering::Relaxed) {
+                if should_stop.load(Ordering::Relaxed) {
                     return;
                 }
                 // Ignore errors: Prometheus reports a failed request and retries it.
@@ -37,18 +37,20 @@ impl Server {
 impl Drop for Server {
     fn drop(&mut self) {
         self.shutdown.store(true, Ordering::Relaxed);
+        // Wake the server thread from `accept`, so that it sees the shutdown flag.
         let _ = TcpStream::connect(self.address);
     }
 }
 
 fn respond(mut stream: TcpStream, handler: &impl Fn(&str) -> Result<(&'static str, String)>) -> Result<()> {
     let mut request = BufReader::new(stream.try_clone()?);
-    let (mut first, mut line) = (String::new(), String::new());
-    request.read_line(&mut first)?;
+    let (mut request_line, mut line) = (String::new(), String::new());
+    request.read_line(&mut request_line)?;
+    // Skip the headers. They end with an empty line, which is the two bytes CR LF.
     while request.read_line(&mut line)? > 2 {
         line.clear();
     }
-    let path = first.split(' ').nth(1).context("a request without a path")?;
+    let path = request_line.split(' ').nth(1).context("a request without a path")?;
     let (content_type, text) = handler(path)?;
     let head = format!(
         "HTTP/1.1 200 OK\r\nContent-Type: {content_type}\r\nConnection: close\r\nContent-Length: {}",

@@ -11,6 +11,7 @@ use crate::kubelet::volumes::{node_disk_path, shared_storage_path};
 use crate::sandbox::ScratchDir;
 
 /// Returns the `kubelet_volume_stats_*` metrics of every PVC.
+/// Omits volumes that are neither local nor NFS, that are unbound, or whose directory is unreadable.
 pub fn metrics(client: &Client, scratch: &ScratchDir) -> Result<String> {
     let mut text = String::new();
     for volume in client.list("v1", "PersistentVolume", None)? {

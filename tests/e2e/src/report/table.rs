@@ -5,6 +5,8 @@ use std::fmt::{Display, Write};
 use super::measured::{Measurements, Seconds};
 use super::{Outcome, Report, ScenarioResult};
 
+/// The column titles. `leader` is the time until a master is registered, `twice` counts the queue offsets that were
+/// acknowledged for several messages, and `gap` is the longest pause in acknowledgements.
 const HEADER: [&str; 11] =
     ["scenario", "outcome", "boot", "leader", "msg/s", "acked", "read", "lost", "twice", "gap", "took"];
 

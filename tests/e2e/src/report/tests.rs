@@ -34,6 +34,7 @@ fn a_plain_error_is_attributed_to_the_assertion() {
     assert_eq!(error.to_string(), "one-leader: the leader: refused");
 }
 
+/// Returns a report of three scenarios: one passes, one fails an assertion, and one fails with a plain error.
 fn sample_report() -> Report {
     let mut report = Report::default();
     report.run_and_record("failover", |measured| {

@@ -14,7 +14,7 @@ use super::ledger::{self, AckedMessage};
 use crate::deadline::Deadline;
 
 /// How long one read of the whole topic keeps retrying a failing broker.
-const DRAIN_TIMEOUT: Duration = Duration::from_secs(20);
+const TOPIC_READ_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The result of reading a topic back and comparing it with the acknowledged messages.
 pub struct DeliveryAudit {
@@ -33,7 +33,7 @@ pub fn audit_topic(driver: &Driver, topic: &str, journals: &[PathBuf], timeout: 
     let acknowledged = acknowledged.concat();
     let mut deadline = Deadline::new(timeout);
     loop {
-        let audit = audit_once(driver, topic, &acknowledged, DRAIN_TIMEOUT.min(timeout));
+        let audit = audit_once(driver, topic, &acknowledged, TOPIC_READ_TIMEOUT.min(timeout));
         let is_complete = audit.as_ref().is_ok_and(|audit| audit.reconciliation.lost.is_empty());
         if is_complete || deadline.has_expired() {
             return audit;

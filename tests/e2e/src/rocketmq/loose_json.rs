@@ -23,8 +23,8 @@ fn quote_numeric_keys(text: &str) -> String {
             _ => first.len_utf8(),
         };
         let (token, after) = rest.split_at(length);
-        let is_key = first != '"' && after.trim_start().starts_with(':');
-        if is_key && length > 0 && token.starts_with(|start: char| start == '-' || start.is_ascii_digit()) {
+        let precedes_colon = first != '"' && after.trim_start().starts_with(':');
+        if precedes_colon && length > 0 && token.starts_with(|start: char| start == '-' || start.is_ascii_digit()) {
             out.extend(["\"", token, "\""]);
         } else {
             out.push_str(token);

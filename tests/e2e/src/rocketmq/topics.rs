@@ -38,6 +38,7 @@ impl MetadataEntry {
     pub fn topic(name: &str, queues: u32) -> Self {
         let request = Request::new(RequestCode::UpdateTopic)
             .with_field("topic", name)
+            // `TBW102` is RocketMQ's built-in template topic.
             .with_field("defaultTopic", "TBW102")
             .with_field("readQueueNums", queues)
             .with_field("writeQueueNums", queues)
@@ -100,11 +101,10 @@ pub fn create_and_await_sync(
     let begin = Instant::now();
     loop {
         // Write all entries before waiting, so that one sync replicates all of them.
-        let results: Vec<Result<()>> =
-            entries.iter().map(|entries| entries.ensure_replicated(cluster, group)).collect();
+        let results: Vec<Result<()>> = entries.iter().map(|entry| entry.ensure_replicated(cluster, group)).collect();
         let Err(error) = results.into_iter().collect::<Result<()>>() else { return Ok(()) };
         if begin.elapsed() > timeout {
-            let names: Vec<&str> = entries.iter().map(|entries| entries.name.as_str()).collect();
+            let names: Vec<&str> = entries.iter().map(|entry| entry.name.as_str()).collect();
             let description = format!("{} not known to all of {group} after {timeout:?}", names.join(", "));
             return Err(error).context(description);
         }

@@ -86,19 +86,19 @@ pub(super) fn install_and_check_access(
     let certificate = render_certificate(&release)?;
     topics::await_topics_created(&release)?;
     run_clients(&release, &authority, "orders-first", "0rders")?;
-    let samples = |secret_key| SampleClientRun {
-        run_name: "orders-refused",
-        ..new_sample_run(&release, &authority, "", secret_key)
-    };
-    let rejected = samples("0rder")
+    let samples =
+        |password| SampleClientRun { run_name: "orders-refused", ..new_sample_run(&release, &authority, "", password) };
+    let (valid_password, wrong_password) = ("0rders", "0rder");
+    // The user has no ACL rule for the topic `payments`.
+    let rejected = samples(wrong_password)
         .expect_rejection("java", TOPIC)
-        .and_then(|()| samples("0rders").expect_rejection("java", "payments"));
+        .and_then(|()| samples(valid_password).expect_rejection("java", "payments"));
     Assertion::Accounts
-        .attribute_error(rejected.and_then(|()| samples("0rder").expect_rejection("java-grpc", TOPIC)))?;
+        .attribute_error(rejected.and_then(|()| samples(wrong_password).expect_rejection("java-grpc", TOPIC)))?;
     Assertion::Accounts.attribute_error(check_anonymous_rejected(&release))?;
     Assertion::NetworkPolicy.attribute_error(check_exposed_ports(&release))?;
     let other_ca = CertificateAuthority::new(&harness.testbed.scratch, "foreign")?;
-    let wrong_ca = SampleClientRun { run_name: "fooled", authority: Some(&other_ca), ..samples("0rders") };
+    let wrong_ca = SampleClientRun { run_name: "fooled", authority: Some(&other_ca), ..samples(valid_password) };
     let rejected = parallel::try_map(["java", "python"], |language| wrong_ca.expect_rejection(language, TOPIC));
     Assertion::Tls.attribute_error(rejected.map(drop))?;
     Assertion::Tls.attribute_error(check_certificate_renewal(&release, &authority.sign(&certificate)?))?;
@@ -133,14 +133,14 @@ pub(super) fn render_certificate(release: &Release) -> Result<Value> {
     objects.into_iter().find(|object| object["kind"] == "Certificate").context("no Certificate")
 }
 
-/// Returns the settings for sample clients that authenticate as the ACL user `orders`, with the password `secret_key`.
+/// Returns the settings for sample clients that authenticate as the ACL user `orders`, with this `password`.
 pub(super) fn new_sample_run<'a>(
     release: &'a Release,
     authority: &'a CertificateAuthority,
     run_name: &'static str,
-    secret_key: &'static str,
+    password: &'static str,
 ) -> SampleClientRun<'a> {
-    let credentials = Some(("orders", secret_key));
+    let credentials = Some(("orders", password));
     SampleClientRun {
         release,
         example: "accounts",
@@ -151,15 +151,15 @@ pub(super) fn new_sample_run<'a>(
     }
 }
 
-/// Checks that the Java and Python sample clients work as the ACL user `orders`, with the password `secret_key`.
+/// Checks that the Java and Python sample clients work as the ACL user `orders`, with this `password`.
 fn run_clients(
     release: &Release,
     authority: &CertificateAuthority,
     run_name: &'static str,
-    secret_key: &'static str,
+    password: &'static str,
 ) -> Result<()> {
     let languages = ["java", "java-grpc", "python"];
-    let samples = new_sample_run(release, authority, run_name, secret_key);
+    let samples = new_sample_run(release, authority, run_name, password);
     let results =
         parallel::try_map(languages, |language| samples.expect_success(language, Location::OtherNamespace, TOPIC));
     Assertion::InsideSends.attribute_error(results.map(drop))
@@ -178,13 +178,14 @@ fn check_anonymous_rejected(release: &Release) -> Result<()> {
 /// This matters because ACL does not protect name servers, controllers or replication.
 fn check_exposed_ports(release: &Release) -> Result<()> {
     let unrelated_pod = release.testbed.network.add_pod("stranger")?;
-    for (component, port, is_open) in
+    // Port 10912 is the brokers' replication port.
+    for (component, port, should_connect) in
         [("broker", 10911, true), ("broker", 10912, false), ("controller", 9878, false), ("namesrv", 9876, true)]
     {
         let pod = release.pods(component).into_iter().next().with_context(|| format!("no {component}"))?;
         let address = SocketAddr::new(pod.snapshot().address.context("a Pod without an address")?.into(), port);
         let response = unrelated_pod.in_namespace(|| TcpStream::connect_timeout(&address, Duration::from_secs(2)))?;
-        ensure!(response.is_ok() == is_open, "a stranger who dials {port} of {}: {response:?}", pod.name);
+        ensure!(response.is_ok() == should_connect, "a stranger who dials {port} of {}: {response:?}", pod.name);
     }
     Ok(())
 }
@@ -248,17 +249,18 @@ fn check_acl_after_wipe(release: &Release, authority: &CertificateAuthority) -> 
     faults::await_healthy(release, BROKER_GROUP, 3)?;
     // Replicas sync topics every ten seconds, separately from messages. A broker elected earlier has no topics.
     std::thread::sleep(Duration::from_secs(25));
-    let mut others = Vec::new();
+    // Kill masters until the emptied broker is elected. The group has only two other brokers.
+    let mut killed_masters = Vec::new();
     while faults::await_master(release, BROKER_GROUP)?.1.name != pod.name {
-        ensure!(others.len() < 2, "{} is not elected", pod.name);
-        others.push(faults::kill_master(release, BROKER_GROUP)?);
-        if others.len() == 1 {
+        ensure!(killed_masters.len() < 2, "{} is not elected", pod.name);
+        killed_masters.push(faults::kill_master(release, BROKER_GROUP)?);
+        if killed_masters.len() == 1 {
             // Only an in-sync replica can be elected.
             faults::await_healthy(release, BROKER_GROUP, 2)?;
         }
     }
-    for other in &others {
-        other.allow_restart();
+    for killed in &killed_masters {
+        killed.allow_restart();
     }
     faults::await_healthy(release, BROKER_GROUP, 3)?;
     run_clients(release, authority, "orders-second", "0rders")

@@ -52,6 +52,7 @@ fn install_misplaced_brokers(harness: &Harness) -> Result<Release> {
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
     let class = format!("broker.persistence.storageClass={}", storage::SHARED_CLASS);
     let release = Release::install(testbed, "unpinned", &["-f", "examples/three-nodes.yaml", "--set", &class])?;
+    // Broker `i` advertises `NODES[i]`, so open the nodes to the scheduler in a rotated order.
     for index in [1, 2, 0] {
         let (node, _) = NODES[index];
         testbed.cordon(node, false)?;
@@ -63,11 +64,13 @@ fn install_misplaced_brokers(harness: &Harness) -> Result<Release> {
 }
 
 /// Forces failovers until the master advertises a node other than its own. Returns the advertised node.
+/// Fails after four attempts.
 fn elect_misplaced_master(release: &Release) -> Result<&'static str> {
     for _ in 0..4 {
         let (address, pod) = faults::await_master(release, BROKER_GROUP)?;
         let ordinal: usize =
             pod.name.rsplit('-').next().and_then(|number| number.parse().ok()).context("no ordinal")?;
+        // A broker advertises the node whose index is its StatefulSet ordinal.
         let (node, _) = NODES[ordinal];
         if node != pod.node {
             log_progress(&format!("{} leads on {} and is advertised at {node}", pod.name, pod.node));

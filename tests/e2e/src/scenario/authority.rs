@@ -30,11 +30,11 @@ impl CertificateAuthority {
 
     /// Returns the Secret data for a `Certificate`, with a new key on each call.
     pub fn sign(&self, certificate: &Value) -> Result<Value> {
-        let hosts = |key: &str, kind: &str| {
+        let alt_names = |key: &str, kind: &str| {
             let list = certificate["spec"][key].as_array().into_iter().flatten();
             list.filter_map(Value::as_str).map(|host| format!("{kind}:{host}")).collect::<Vec<_>>()
         };
-        let hosts = [hosts("dnsNames", "DNS"), hosts("ipAddresses", "IP")].concat().join(",");
+        let hosts = [alt_names("dnsNames", "DNS"), alt_names("ipAddresses", "IP")].concat().join(",");
         let settings = self.0.join("settings");
         fs::write(&settings, format!("[req]\ndistinguished_name=none\n[none]\n[leaf]\nsubjectAltName={hosts}\n"))?;
         let file = |name: &str| self.0.join(name).display().to_string();
@@ -45,6 +45,7 @@ impl CertificateAuthority {
         Ok(json!({"tls.crt": read("server.crt")?, "tls.key": read("server.key")?}))
     }
 
+    /// Writes a new key to `NAME.key` and its certificate to `NAME.crt`. `extra_args` are passed to `openssl req`.
     fn generate_certificate(&self, name: &str, extra_args: &[&str]) -> Result<()> {
         let mut openssl = Command::new("openssl");
         openssl.current_dir(&self.0).args(["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2"]);

@@ -58,6 +58,7 @@ pub(super) const CLIENT_LOCATIONS: [Location; 2] = [Location::OtherNamespace, Lo
 pub(super) const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
 /// The time limit, in seconds, of a sample client that is expected to succeed.
 const TIME_LIMIT_SECONDS: u32 = 90;
+/// The time limit of a sample client that is expected to fail.
 const EXPECTED_FAILURE_TIMEOUT_SECONDS: u32 = 8;
 /// The number of attempts for a client that must succeed. On a busy machine, a first request can exceed the 3 s timeout
 /// of RocketMQ's client. A wrong address fails on every attempt.
@@ -149,6 +150,7 @@ fn run_with_node_addresses(harness: &mut Harness, measured: &mut Measurements) -
     harness.delete_release(&release)
 }
 
+/// Installs RocketMQ 5.5.0 in each mode, and checks the smoke test, the toolbox and the sample clients.
 fn run_in_each_mode(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     for (mode, broker_count) in BROKERS_PER_MODE {
@@ -212,8 +214,8 @@ fn run_all_clients(clients: &SampleClientRun) -> Result<()> {
     let topic = create_topic(clients.release, BROKER_GROUP, TOPIC_TIMEOUT)?;
     let runs = CLIENT_LOCATIONS.into_iter().flat_map(|location| LANGUAGES.map(|language| (language, location)));
     let results = parallel::try_map(runs, |(language, location)| {
-        let sends = if location == Location::External { Assertion::OutsideSends } else { Assertion::InsideSends };
-        sends.attribute_error(clients.expect_success(language, location, &topic))
+        let assertion = if location == Location::External { Assertion::OutsideSends } else { Assertion::InsideSends };
+        assertion.attribute_error(clients.expect_success(language, location, &topic))
     });
     results.map(drop)
 }
@@ -224,7 +226,7 @@ fn check_wrong_port_fails(clients: &SampleClientRun) -> Result<()> {
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     let client = release.testbed.client();
     let service = client.get("v1", "Service", Some(&release.namespace), &master.name)?;
-    let ports = |offset: i64| -> Result<serde_json::Value> {
+    let shift_node_ports = |offset: i64| -> Result<serde_json::Value> {
         let ports = service["spec"]["ports"].as_array().context("a Service without ports")?;
         let moved = ports.iter().map(|port| {
             let mut port = port.clone();
@@ -233,9 +235,9 @@ fn check_wrong_port_fails(clients: &SampleClientRun) -> Result<()> {
         });
         Ok(json!({"spec": {"ports": moved.collect::<Vec<_>>()}}))
     };
-    client.patch(&service, "", &ports(1000)?)?;
+    client.patch(&service, "", &shift_node_ports(1000)?)?;
     let failed = clients.expect_failure("go", Location::External);
-    client.patch(&service, "", &ports(0)?)?;
+    client.patch(&service, "", &shift_node_ports(0)?)?;
     Assertion::OutsideSends.attribute_error(failed)
 }
 
@@ -247,16 +249,17 @@ fn is_client_error(error: &anyhow::Error) -> bool {
 impl SampleClientRun<'_> {
     /// Runs a sample client, which must consume the messages that it produced.
     pub(super) fn expect_success(&self, language: &str, location: Location, topic: &str) -> Result<()> {
-        let mut number = 1;
+        let mut attempt = 1;
         let printed = loop {
-            match self.run(&format!("{}{number}", self.run_name), language, location, topic, TIME_LIMIT_SECONDS) {
-                Err(error) if number < MAX_ATTEMPTS && is_client_error(&error) => {
+            match self.run(&format!("{}{attempt}", self.run_name), language, location, topic, TIME_LIMIT_SECONDS) {
+                Err(error) if attempt < MAX_ATTEMPTS && is_client_error(&error) => {
                     log_progress(&format!("{language} {}: once more, after {error}", location.as_str()));
                 }
                 result => break result?,
             }
-            number += 1;
+            attempt += 1;
         };
+        // Each sample client sends 100 messages.
         ensure!(printed.contains("received 100"), "the {language} client {} printed:\n{printed}", location.as_str());
         log_progress(&format!("{language} {}: 100 of 100 ({})", location.as_str(), self.run_name));
         Ok(())
@@ -315,9 +318,9 @@ impl SampleClientRun<'_> {
         let name = format!("{run_name}-{language}-{}", if location == Location::External { "out" } else { "in" });
         let home = testbed.scratch.dir(&format!("clients/{name}"))?;
         chown(&home, Some(client_container::CLIENT_UID), Some(client_container::CLIENT_UID))?;
-        let authority = home.join("authority.crt").display().to_string();
+        let ca_file = home.join("authority.crt").display().to_string();
         if let Some(ca) = self.authority {
-            std::fs::write(&authority, ca.certificate_pem()?)?;
+            std::fs::write(&ca_file, ca.certificate_pem()?)?;
         }
         let (netns_path, host) = match location {
             Location::External => (testbed.network.external_client().netns_path(), None),
@@ -338,8 +341,8 @@ impl SampleClientRun<'_> {
                 variable("RMQ_LIMIT", &timeout_seconds.to_string()),
                 variable("RMQ_ACCESS_KEY", self.credentials.map_or("", |(name, _)| name)),
                 variable("RMQ_SECRET_KEY", self.credentials.map_or("", |(_, password)| password)),
-                variable("RMQ_CA", &authority),
-                variable("GRPC_DEFAULT_SSL_ROOTS_FILE_PATH", if self.authority.is_some() { &authority } else { "" }),
+                variable("RMQ_CA", &ca_file),
+                variable("GRPC_DEFAULT_SSL_ROOTS_FILE_PATH", if self.authority.is_some() { &ca_file } else { "" }),
                 variable("HOME", &home.display().to_string()),
                 variable("JAVA_TOOL_OPTIONS", &format!("-Duser.home={} -XX:TieredStopAtLevel=1", home.display())),
             ],

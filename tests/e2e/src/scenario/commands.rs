@@ -42,6 +42,7 @@ struct InstallInstructions {
     ways: Vec<InstallMethod>,
 }
 
+/// One install method on the web UI's Install tab, such as Helm 4, with its commands in `steps`.
 #[derive(Debug, Deserialize)]
 struct InstallMethod {
     /// The method's ID: `kubectl`, `helm3`, `helm4` or `argocd`.
@@ -82,6 +83,7 @@ struct InstallTest<'a> {
 }
 
 impl<'a> InstallTest<'a> {
+    /// Prepares a shell with the method's Helm version, the web UI's files, and links to the files in `inputs`.
     fn new(
         testbed: &'a Testbed,
         inputs: &Path,
@@ -117,6 +119,7 @@ impl<'a> InstallTest<'a> {
         self.check_objects_exist()
     }
 
+    /// Runs the `kubectl` steps. The `kubectl diff` step must show changes at first, and none after all steps.
     fn run_kubectl_steps(&self) -> Result<()> {
         let diffs: Vec<&String> = self.method.steps.iter().filter(|step| step.contains("kubectl diff")).collect();
         ensure!(diffs.len() == 1, "{} steps show what changes", diffs.len());
@@ -184,6 +187,7 @@ impl<'a> InstallTest<'a> {
             &self.method.namespace,
             &["-f", values],
         )?;
+        // A sanity check: with an almost empty list, the loop below would prove nothing.
         ensure!(objects.len() > 10, "{} objects", objects.len());
         for object in &objects {
             self.shell.testbed.client().get_live(object).with_context(|| format!("{}", object["metadata"]["name"]))?;

@@ -60,16 +60,16 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Assertion::Ready.attribute_error(ready)?;
     traffic.await_acknowledgements()?;
     // Kill the leader controller too, so that the controller with the emptied store is needed for the quorum.
-    let (_, next) = leader_controller(release)?;
+    let (_, next_leader) = leader_controller(release)?;
     let (master_address, master) = faults::await_master(release, BROKER_GROUP)?;
-    traffic.record_fault(&format!("kill -9 {} and {}", next.name, master.name))?;
-    for pod in [&next, &master] {
+    traffic.record_fault(&format!("kill -9 {} and {}", next_leader.name, master.name))?;
+    for pod in [&next_leader, &master] {
         pod.block_restart();
         pod.kill();
     }
     faults::await_failover(release, BROKER_GROUP, &master_address)?;
     traffic.await_acknowledgements()?;
-    next.allow_restart();
+    next_leader.allow_restart();
     master.allow_restart();
     faults::await_healthy(release, BROKER_GROUP, 3)?;
     traffic.verify(measured)
@@ -83,6 +83,10 @@ const CATCH_UP_TIMEOUT: Duration = Duration::from_mins(6);
 /// The time within which a failing liveness probe restarts a controller.
 const LIVENESS_WINDOW: Duration = Duration::from_secs(12);
 
+/// Advances the brokers' master epoch beyond the controllers' epoch, and checks that the group recovers.
+///
+/// Also tests the controllers' liveness probe, which searches the error log `/tmp/miscounted`. A harmless snapshot
+/// error there must not restart the controller, but `Apply task exception` must.
 fn run_with_stale_epoch(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
@@ -105,9 +109,9 @@ fn run_with_stale_epoch(harness: &mut Harness, measured: &mut Measurements) -> R
     let restarts = controller.snapshot().restarts;
     std::fs::write(tmp.join("miscounted"), "Unable to load data from snapshot into state machine\n")?;
     std::thread::sleep(LIVENESS_WINDOW);
-    let is_running = controller.snapshot().restarts == restarts;
+    let has_not_restarted = controller.snapshot().restarts == restarts;
     Assertion::OneLeader
-        .check(is_running, || "a controller ends because of a snapshot that is never there".to_owned())?;
+        .check(has_not_restarted, || "a controller ends because of a snapshot that is never there".to_owned())?;
     std::fs::write(tmp.join("miscounted"), "Apply task exception\n")?;
     wait_for("the controller that has counted wrong", ELECTION_TIMEOUT, || {
         let snapshot = controller.snapshot();

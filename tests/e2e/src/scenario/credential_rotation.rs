@@ -40,49 +40,50 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     let guide = GuideSession::open(testbed, "docs/guides/renew.md")?;
-    let [company, successor] = ["company", "successor"].map(|name| CertificateAuthority::new(&testbed.scratch, name));
+    let [old_ca, new_ca] = ["company", "successor"].map(|name| CertificateAuthority::new(&testbed.scratch, name));
     let runner =
         GuideRunner { testbed, guide, small_values: fs::read_to_string(manifest::small_values_path(&testbed.tools))? };
-    let (company, successor) = (company?, successor?);
-    runner.write_file("old-ca.crt", &company.certificate_pem()?)?;
-    runner.write_file("new-ca.crt", &successor.certificate_pem()?)?;
-    let release = runner.install(&company, measured)?;
+    let (old_ca, new_ca) = (old_ca?, new_ca?);
+    runner.write_file("old-ca.crt", &old_ca.certificate_pem()?)?;
+    runner.write_file("new-ca.crt", &new_ca.certificate_pem()?)?;
+    let release = runner.install(&old_ca, measured)?;
     runner.guide.run_steps(&["authorities"])?;
     let ca_bundle = fs::read_to_string(runner.guide.shell.dir.join("ca.crt"))?;
     let client = |topic, credentials| {
         Traffic::connect_to_topic(&release, topic, &ClientKind::Secured { credentials, ca_bundle: ca_bundle.clone() })
     };
 
-    let mut old = start_traffic(client("orders", OLD_CREDENTIALS)?)?;
-    old.await_acknowledgements()?;
-    old.record_fault("a certificate of another authority")?;
-    runner.renew_certificate(&release, &successor)?;
-    old.await_acknowledgements()?;
-    old.record_fault("another account and another administrator beside the old ones")?;
+    let mut old_traffic = start_traffic(client("orders", OLD_CREDENTIALS)?)?;
+    old_traffic.await_acknowledgements()?;
+    old_traffic.record_fault("a certificate of another authority")?;
+    runner.renew_certificate(&release, &new_ca)?;
+    old_traffic.await_acknowledgements()?;
+    old_traffic.record_fault("another account and another administrator beside the old ones")?;
     runner.guide.run_steps(&["account"])?;
     let printed = runner.guide.step_output("administrator")?;
+    // The step must succeed on each of the three brokers.
     Assertion::Accounts.check(printed.matches("success").count() == 3, || printed)?;
     runner.write_acl_values("rocketmq-admin-2", &["orders", "orders-2"])?;
     runner.guide.run_steps(&["apply"])?;
-    let mut new = start_traffic(client("payments", NEW_CREDENTIALS)?)?;
-    new.await_acknowledgements()?;
-    old.await_acknowledgements()?;
+    let mut new_traffic = start_traffic(client("payments", NEW_CREDENTIALS)?)?;
+    new_traffic.await_acknowledgements()?;
+    old_traffic.await_acknowledgements()?;
     let mut old_measurements = Measurements::default();
-    old.verify(&mut old_measurements)?;
+    old_traffic.verify(&mut old_measurements)?;
     measured
         .notes
         .push(format!("{} messages of the old account, none lost", old_measurements.acknowledged.unwrap_or_default()));
     measured.faults.append(&mut old_measurements.faults);
 
-    new.record_fault("the old account and the old administrator go")?;
+    new_traffic.record_fault("the old account and the old administrator go")?;
     runner.guide.run_steps(&["old-account", "old-administrator"])?;
-    new.await_acknowledgements()?;
+    new_traffic.await_acknowledgements()?;
     let late_client = client("orders", OLD_CREDENTIALS)?;
     let rejected = wait_for("refusal of the old account", TIMEOUT, || {
         Ok(send_one(&late_client)?.summary().contains("User:orders is not found").then_some(()))
     });
     Assertion::Accounts.attribute_error(rejected)?;
-    new.verify(measured)?;
+    new_traffic.verify(measured)?;
     harness.delete_release(&release)
 }
 
@@ -141,6 +142,8 @@ impl GuideRunner<'_> {
         Ok(release)
     }
 
+    /// Installs a new certificate from `authority`, which must be the CA named `successor`. Waits until the guide's
+    /// `dates` step shows that issuer.
     fn renew_certificate(&self, release: &Release, authority: &CertificateAuthority) -> Result<()> {
         let data = self.issue_certificate(release, authority)?;
         self.guide.run_steps(&["certificate"])?;

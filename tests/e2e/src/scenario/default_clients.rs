@@ -42,6 +42,7 @@ const SEND_INTERVAL: Duration = Duration::from_millis(20);
 /// The clients' route refresh interval. The pause in sending depends on when in this interval a fault occurs.
 /// Each fault is therefore injected at three evenly spaced offsets in the interval.
 const ROUTE_REFRESH_SECONDS: u64 = 30;
+/// The points within the clients' route refresh interval at which each fault is injected.
 const FAULT_OFFSETS_SECONDS: [u64; 3] = [5, 15, 25];
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -103,9 +104,9 @@ fn inject_faults(release: &Release, journals: &[PathBuf], measured: &mut Measure
     };
     await_all_producers()?;
     for (name, inject) in MASTER_FAULTS {
-        for phase in FAULT_OFFSETS_SECONDS {
-            let now = begin.elapsed().as_secs() % ROUTE_REFRESH_SECONDS;
-            sleep(Duration::from_secs((ROUTE_REFRESH_SECONDS + phase - now) % ROUTE_REFRESH_SECONDS));
+        for fault_offset in FAULT_OFFSETS_SECONDS {
+            let current_offset = begin.elapsed().as_secs() % ROUTE_REFRESH_SECONDS;
+            sleep(Duration::from_secs((ROUTE_REFRESH_SECONDS + fault_offset - current_offset) % ROUTE_REFRESH_SECONDS));
             log_progress(name);
             injected.push(Fault { name: name.to_owned(), injected_at_ms: unix_millis(SystemTime::now())? });
             inject(release, measured)?;
@@ -119,7 +120,8 @@ fn inject_faults(release: &Release, journals: &[PathBuf], measured: &mut Measure
 
 /// Waits until a producer has appended about a hundred more acknowledged messages to its journal file.
 fn await_more_acknowledgements(journal: &Path) -> Result<()> {
-    let expected = journal.metadata()?.len() + 5000;
+    let bytes_per_hundred_messages = 5000;
+    let expected = journal.metadata()?.len() + bytes_per_hundred_messages;
     let grown =
         wait_for(
             "acknowledgements",

@@ -23,9 +23,9 @@ pub fn print_summary(testbed: &Testbed) {
     for (node, _) in NODES.into_iter().chain([SPARE_NODE]) {
         let node_state = if testbed.kubelet.is_unreachable(node) { ", which is lost" } else { "" };
         for pod in testbed.kubelet.pods_on(node) {
-            let ready = if pod.snapshot().is_ready { "ready" } else { "not ready" };
-            let condition = if pod.is_marked_unready() { "not ready" } else { "ready" };
-            log_progress(&format!("{} on {node}{node_state}: {ready}, {condition} for the API server", pod.name));
+            let kubelet_view = if pod.snapshot().is_ready { "ready" } else { "not ready" };
+            let api_view = if pod.is_marked_unready() { "not ready" } else { "ready" };
+            log_progress(&format!("{} on {node}{node_state}: {kubelet_view}, {api_view} for the API server", pod.name));
         }
     }
     for client in client_directories(testbed) {
@@ -53,14 +53,14 @@ fn last_warnings(log: &[u8]) -> Vec<String> {
 
 /// Copies the container logs, the client logs and the clients' lists of acknowledged messages to `target`.
 pub fn save_logs(testbed: &Testbed, target: &Path) {
-    let containers = copy_files(&testbed.kubelet.log_dir(), target, "");
-    let all = containers.and_then(|()| {
+    let container_logs_copied = copy_files(&testbed.kubelet.log_dir(), target, "");
+    let all_copied = container_logs_copied.and_then(|()| {
         client_directories(testbed).iter().try_for_each(|client| {
             let name = client.file_name().unwrap_or_default().to_string_lossy();
             copy_files(client, target, &format!("{name}_"))
         })
     });
-    match all {
+    match all_copied {
         Ok(()) => log_progress(&format!("logs: {}", target.display())),
         Err(error) => log_progress(&format!("no logs were kept: {error:#}")),
     }

@@ -25,6 +25,7 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
+/// The `--set` values for one standalone broker whose store is an `emptyDir`.
 const VALUES: &str = "mode=standalone,broker.groups=1,namesrv.replicas=1,console.enabled=false,\
     broker.persistence.type=emptyDir,acceptKnownDataLoss=true";
 
@@ -64,6 +65,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
+/// Sends one message, and returns true if the broker acknowledges it.
 fn is_writable(clients: &Traffic) -> Result<bool> {
     // Send to the topic named after the broker group, which every broker creates automatically.
     let sent = clients.driver().send(BROKER_GROUP, 1, Duration::ZERO, Duration::from_secs(30))?;

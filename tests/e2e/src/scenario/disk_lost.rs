@@ -38,8 +38,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     fs::remove_dir_all(broker.snapshot().volumes.get("store").context("a broker without a store")?)?;
     traffic.record_fault(&format!("{FAILED_BROKER} gets a new disk"))?;
+    // Step `anew` deletes the broker's PVC and Pod, and step `over` waits for the rollout.
     guide.run_steps(&["anew", "over"])?;
     traffic.record_fault("the two others end, one after the other")?;
+    // Kill up to two masters, so that the resynced broker is elected.
     let mut others = vec![faults::kill_master(&release, BROKER_GROUP)?];
     if faults::await_master(&release, BROKER_GROUP)?.1.name != FAILED_BROKER {
         traffic.await_acknowledgements()?;

@@ -32,20 +32,22 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let values = fs::read_to_string(small_values_path(&harness.testbed.tools))?;
     let release = guide.install_cluster(&values)?;
     await_cluster_ready(&release, measured)?;
-    let (restart_counts, old) = (faults::pod_restart_counts(&release), broker_store_dirs(&release));
+    let (restart_counts, old_dirs) = (faults::pod_restart_counts(&release), broker_store_dirs(&release));
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     traffic.record_fault("the disks grow")?;
     guide.write_values(&values.replacen("broker:\n", &guide.shell.read_code_block(GUIDE_PATH, "step: size")?, 1))?;
+    // Step `grow` expands the PVCs, and step `over` waits until they have the new size.
     guide.run_steps(&["grow", "over"])?;
     traffic.await_acknowledgements()?;
     faults::ensure_no_restart(&release, &restart_counts)?;
     traffic.record_fault("each broker gets a new disk")?;
+    // Step `anew` replaces the PVCs.
     guide.run_steps(&["anew", "over"])?;
-    let new = broker_store_dirs(&release);
-    let is_new = new.len() == 3 && new.is_disjoint(&old);
-    Assertion::Commands.check(is_new, || format!("the disks were {old:?} and are {new:?}"))?;
+    let new_dirs = broker_store_dirs(&release);
+    let all_replaced = new_dirs.len() == 3 && new_dirs.is_disjoint(&old_dirs);
+    Assertion::Commands.check(all_replaced, || format!("the disks were {old_dirs:?} and are {new_dirs:?}"))?;
     traffic.await_acknowledgements()?;
     faults::await_healthy(&release, BROKER_GROUP, 3)?;
     traffic.verify(measured)?;

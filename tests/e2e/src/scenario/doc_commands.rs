@@ -108,6 +108,7 @@ fn run_documented_commands(
 }
 
 /// Runs one command, with the manual steps that its page describes.
+/// The output of a `kubectl logs` command must match the smoke test log in the README.
 fn run_command(testbed: &Arc<Testbed>, shell: &Shell, command: &str) -> Result<()> {
     let values = shell.dir.join("values.yaml");
     if command.contains("kubectl apply") && values.is_file() {

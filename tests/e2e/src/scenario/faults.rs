@@ -56,13 +56,13 @@ pub fn await_healthy(release: &Release, group: &str, broker_count: usize) -> Res
         return Ok(());
     }
     let in_sync = wait_for("members in sync", REJOIN_TIMEOUT, || {
-        let group = group_state(release, group).unwrap_or_default();
-        Ok((group.in_sync_replicas.len() >= broker_count).then_some(()))
+        let state = group_state(release, group).unwrap_or_default();
+        Ok((state.in_sync_replicas.len() >= broker_count).then_some(()))
     });
     Assertion::OneLeader.attribute_error(in_sync)
 }
 
-/// Waits until every broker has reached the master's current commit log offset.
+/// Waits until all three brokers of a group have reached the master's current commit log offset.
 pub fn await_catch_up(release: &Release, group: &str) -> Result<()> {
     let result = release.with_admin_client(|cluster| {
         let brokers = cluster.wait_for_brokers(group, 3, REJOIN_TIMEOUT)?;
@@ -74,7 +74,7 @@ pub fn await_catch_up(release: &Release, group: &str) -> Result<()> {
         let master_offset = max_offset(brokers.master().unwrap_or_default())?;
         wait_for(&format!("members at {master_offset}"), REJOIN_TIMEOUT, || {
             let offsets = brokers.brokers.values().map(|address| max_offset(address)).collect::<Result<Vec<_>>>()?;
-            Ok(offsets.iter().all(|max_offset| *max_offset >= master_offset).then_some(()))
+            Ok(offsets.iter().all(|offset| *offset >= master_offset).then_some(()))
         })
     });
     Assertion::OneLeader.attribute_error(result)
@@ -182,6 +182,7 @@ fn check_and_record_shutdown(termination: &Termination, took: Duration, measured
         took: Seconds::from(took),
         has_abort_file: Some(termination.has_abort_file),
     });
+    // The JVM exits with 143 after SIGTERM. The broker removes its `abort` file when it has closed its store.
     let is_clean = termination.exit_code == 143 && !termination.has_abort_file;
     Assertion::CleanStop.check(is_clean, || {
         let abort = if termination.has_abort_file { "left" } else { "did not leave" };

@@ -45,6 +45,8 @@ const MESSAGE_COUNT: u32 = 7_000;
 /// How far the test backdates commit log files, so that retention deletes them.
 const FILE_AGE: Duration = Duration::from_hours(5);
 
+/// Lets retention delete the oldest commit log files, empties a replica's store, and waits until the replica has
+/// resynced. Then kills the master, and verifies the acknowledged messages.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mode: &[_] = if harness.uses_controllers { &[] } else { &["--set", "mode=dledger"] };
     let release = harness.install_dedicated_cluster("deleted", &[&SHORT_RETENTION_ARGS, mode].concat(), measured)?;
@@ -104,6 +106,7 @@ fn expire_oldest_files(release: &Release, pod: &PodHandle) -> Result<()> {
     Ok(())
 }
 
+/// Returns the commit log files in `dir`, oldest first. Each file is named after its start offset.
 fn data_files(dir: &Path) -> Result<Vec<PathBuf>> {
     let entries = std::fs::read_dir(dir).with_context(|| format!("no log in {}", dir.display()))?;
     let mut files = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;

@@ -36,9 +36,9 @@ pub const SCENARIO: Scenario = Scenario {
 const ACL_TLS_VALUES: &str = "acl.enabled=true,acl.adminSecret=rocketmq-admin,tls.enabled=true,tls.issuer=company";
 
 /// The peak RSS budget of one coordinator sidecar.
-const MAX_MEBIBYTES: u64 = 96;
+const MAX_SIDECAR_MEBIBYTES: u64 = 96;
 /// The average CPU budget of one coordinator sidecar.
-const MAX_MILLICORES: f64 = 15.0;
+const MAX_SIDECAR_MILLICORES: f64 = 15.0;
 /// The CPU limit of each sidecar during the starvation phase.
 const STARVED_MILLICORES: u32 = 1;
 
@@ -59,10 +59,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         accounts::install(harness, &["--set", ACL_TLS_VALUES, "--set-json", &declared], measured)?;
     topics::await_topics_created(&release)?;
     faults::await_healthy(&release, BROKER_GROUP, 3)?;
-    let (steady, load) = names.split_first().context("no topics")?;
+    let (steady_topic, load_topics) = names.split_first().context("no topics")?;
     let traffic = Traffic::connect_to_topic(
         &release,
-        steady,
+        steady_topic,
         &ClientKind::Secured { credentials: ADMIN_CREDENTIALS, ca_bundle: authority.certificate_pem()? },
     )?;
     traffic.await_first_message()?;
@@ -71,18 +71,18 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         (group_state(&release, BROKER_GROUP)?.master_epoch, faults::pod_restart_counts(&release));
     let sidecars = container_processes(&release, "coordinator")?;
     sleep(PHASE_DURATION);
-    let cpu = check_cpu_budget(&sidecars, measured);
+    let cpu_result = check_cpu_budget(&sidecars, measured);
 
-    load.iter().try_for_each(|topic| traffic.driver().start_producing(topic, Duration::ZERO, None).map(drop))?;
+    load_topics.iter().try_for_each(|topic| traffic.driver().start_producing(topic, Duration::ZERO, None).map(drop))?;
     sleep(PHASE_DURATION);
     ensure_no_election(&release, epoch, "under full load")?;
     throttle_cpu(&sidecars)?;
     sleep(RECOVERY_TIME);
     ensure_no_election(&release, epoch, "with coordinators starved of CPU")?;
     faults::ensure_no_restart(&release, &restart_counts)?;
-    traffic.stop_and_verify_load(load)?;
+    traffic.stop_and_verify_load(load_topics)?;
     traffic.verify(measured)?;
-    assertion::combine_checks([cpu, check_memory_budget(&sidecars, measured), check_no_zombies(&release)])?;
+    assertion::combine_checks([cpu_result, check_memory_budget(&sidecars, measured), check_no_zombies(&release)])?;
     harness.delete_release(&release)
 }
 
@@ -91,7 +91,8 @@ fn container_processes(release: &Release, name: &str) -> Result<Vec<Vec<Pid>>> {
     let pids = release.pods("broker").into_iter().map(|pod| {
         let object = release.testbed.client().get_live(&pod.object_reference())?;
         let mut containers = object["status"]["containerStatuses"].as_array().into_iter().flatten();
-        let id = containers.find(|container| container["name"] == name).and_then(|pids| pids["containerID"].as_str());
+        let id =
+            containers.find(|container| container["name"] == name).and_then(|status| status["containerID"].as_str());
         let id = id.and_then(|id| id.rsplit('/').next()).with_context(|| format!("{} has no {name}", pod.name))?;
         let pids = container_pids(&[id.to_owned()]);
         ensure!(!pids.is_empty(), "container {name} of {} has no process", pod.name);
@@ -110,6 +111,7 @@ fn read_proc_stat(process: Pid) -> Result<Vec<String>> {
 fn cpu_time(processes: &[Pid]) -> Result<Duration> {
     let mut ticks = 0;
     for process in processes {
+        // Sum `utime`, `stime`, `cutime` and `cstime`: fields 14 to 17 of the file, or 11 to 14 of this list.
         ticks += read_proc_stat(*process)?
             .iter()
             .skip(11)
@@ -120,33 +122,37 @@ fn cpu_time(processes: &[Pid]) -> Result<Duration> {
     Ok(CPU_CLOCK_TICK * ticks)
 }
 
+/// Measures each sidecar's average CPU use for one phase, and fails if one exceeds the budget.
+/// Each element of `sidecars` lists the processes of one sidecar.
 fn check_cpu_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Result<()> {
     let times = || sidecars.iter().map(|sidecar| cpu_time(sidecar)).collect::<Result<Vec<_>>>();
     let (begin, before) = (Instant::now(), times()?);
     sleep(PHASE_DURATION);
     let used = times()?.into_iter().zip(before).map(|(after, before)| after.saturating_sub(before));
     let millicores: Vec<f64> = used.map(|used| 1000.0 * used.div_duration_f64(begin.elapsed())).collect();
-    let text = format!("coordinators use {millicores:.1?} millicores; the budget is {MAX_MILLICORES}");
+    let text = format!("coordinators use {millicores:.1?} millicores; the budget is {MAX_SIDECAR_MILLICORES}");
     log_note(measured, text.clone());
-    Assertion::Footprint.check(millicores.iter().all(|used| *used <= MAX_MILLICORES), || text)
+    Assertion::Footprint.check(millicores.iter().all(|used| *used <= MAX_SIDECAR_MILLICORES), || text)
 }
 
+/// Fails if the summed peak RSS of a sidecar's processes exceeds the budget.
+/// Each element of `sidecars` lists the processes of one sidecar.
 fn check_memory_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Result<()> {
     let peak = |process: &Pid| peak_memory(*process).with_context(|| format!("{process} has exited"));
     let peaks = sidecars.iter().map(|sidecar| Ok(sidecar.iter().map(peak).sum::<Result<u64>>()?.div_ceil(1024)));
     let peaks = peaks.collect::<Result<Vec<u64>>>()?;
-    let text = format!("coordinators have a peak RSS of {peaks:?} MiB; the budget is {MAX_MEBIBYTES}");
+    let text = format!("coordinators have a peak RSS of {peaks:?} MiB; the budget is {MAX_SIDECAR_MEBIBYTES}");
     log_note(measured, text.clone());
-    Assertion::Footprint.check(peaks.iter().all(|peak| *peak <= MAX_MEBIBYTES), || text)
+    Assertion::Footprint.check(peaks.iter().all(|peak| *peak <= MAX_SIDECAR_MEBIBYTES), || text)
 }
 
 /// Limits each sidecar to `STARVED_MILLICORES` for one phase. Fails if no sidecar was throttled.
 fn throttle_cpu(sidecars: &[Vec<Pid>]) -> Result<()> {
-    let controllers = sidecars.iter().map(|sidecar| CpuCgroup::from_process(sidecar[0])).collect::<Result<Vec<_>>>()?;
-    controllers.iter().try_for_each(|cpu| cpu.set_limit(Some(STARVED_MILLICORES)))?;
+    let cgroups = sidecars.iter().map(|sidecar| CpuCgroup::from_process(sidecar[0])).collect::<Result<Vec<_>>>()?;
+    cgroups.iter().try_for_each(|cpu| cpu.set_limit(Some(STARVED_MILLICORES)))?;
     sleep(PHASE_DURATION);
-    controllers.iter().try_for_each(|cpu| cpu.set_limit(None))?;
-    let throttled = controllers.iter().map(CpuCgroup::throttled_periods).sum::<Result<u64>>()?;
+    cgroups.iter().try_for_each(|cpu| cpu.set_limit(None))?;
+    let throttled = cgroups.iter().map(CpuCgroup::throttled_periods).sum::<Result<u64>>()?;
     ensure!(throttled > 0, "a limit of {STARVED_MILLICORES} millicore throttled no coordinator");
     Ok(())
 }
@@ -157,6 +163,7 @@ fn check_no_zombies(release: &Release) -> Result<()> {
     let parents: Vec<String> = parents.iter().flatten().map(Pid::to_string).collect();
     let zombies = || -> Result<BTreeSet<Pid>> {
         let all = fs::read_dir("/proc")?.flatten().filter_map(|entry| entry.file_name().to_str()?.parse().ok());
+        // The first two fields are the process state and the parent's PID.
         let is_zombie =
             |process: &Pid| read_proc_stat(*process).is_ok_and(|stat| stat[0] == "Z" && parents.contains(&stat[1]));
         Ok(all.map(Pid::from_raw).filter(is_zombie).collect())

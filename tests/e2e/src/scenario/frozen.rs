@@ -27,6 +27,7 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
+/// The `rmq render` arguments that enable TLS and make the brokers read-only (`brokerPermission=4`).
 const RENDER_ARGS: [&str; 2] = ["--set", "tls.enabled=true,tls.issuer=company,broker.config.brokerPermission=4"];
 
 /// The time until a frozen broker restarts. The coordinator sidecar waits 300 s, then the liveness probe must fail
@@ -53,7 +54,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_release(&release)
 }
 
-/// Fails unless every broker still has the configured `brokerPermission`.
+/// Fails unless every broker still has the configured `brokerPermission` of 4, which means read-only.
 fn check_brokers_read_only(release: &Release) -> Result<()> {
     sleep(COORDINATOR_REACTION_TIME);
     release.pods("broker").iter().try_for_each(|pod| {

@@ -34,11 +34,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
-    let before = group_state(release, BROKER_GROUP)?.master_epoch;
+    let initial_epoch = group_state(release, BROKER_GROUP)?.master_epoch;
     let load = traffic.start_load(BROKER_GROUP, PRODUCER_COUNT)?;
     log_progress(&format!("{PRODUCER_COUNT} more senders without a pause"));
     let is_busy = AtomicBool::new(true);
     let result = thread::scope(|scope| {
+        // Keep half of the CPUs busy with spinning threads.
         for _ in 0..thread::available_parallelism().map_or(1, |cores| cores.get().div_ceil(2)) {
             scope.spawn(|| {
                 while is_busy.load(Ordering::Relaxed) {
@@ -47,8 +48,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
             });
         }
         thread::sleep(LOAD_TIME);
-        let result =
-            ensure_no_election(release, before, "under full load").and_then(|()| stop_masters(release, &mut traffic));
+        let result = ensure_no_election(release, initial_epoch, "under full load")
+            .and_then(|()| stop_masters(release, &mut traffic));
         is_busy.store(false, Ordering::Relaxed);
         result
     });

@@ -75,10 +75,14 @@ pub(super) const DNS_CACHE_TTL: Duration = Duration::from_secs(30);
 /// Injects a master failure, and then lets the failed broker recover.
 pub(super) type MasterFault = fn(&Release, &mut Measurements) -> Result<()>;
 
+/// Deleting the master's Pod gracefully, as (name in the report, injecting function).
 const SIGTERM_FAULT: (&str, MasterFault) = ("SIGTERM", stop_master);
+/// Disconnecting the master from the network, as (name in the report, injecting function).
 const MASTER_PARTITION_FAULT: (&str, MasterFault) = ("cut off", disconnect_master);
+/// Disconnecting the master and the leader controller, as (name in the report, injecting function).
 const MASTER_CONTROLLER_PARTITION_FAULT: (&str, MasterFault) =
     ("cut off with the leading controller", disconnect_master_and_controller);
+/// Killing the master's containers, as (name in the report, injecting function).
 const SIGKILL_FAULT: (&str, MasterFault) = ("kill -9", kill_and_restart_master);
 
 /// The master failures to measure, each with its name for the report.
@@ -92,6 +96,8 @@ fn run(harness: &mut Harness, arguments: &[&str], measured: &mut Measurements) -
     harness.delete_release(&release)
 }
 
+/// Measures throughput and pauses in sending with and without `rmq`'s failover tuning.
+/// Fails if the tuning lowers the throughput below `MIN_THROUGHPUT_RATIO`.
 fn compare_with_untuned(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let tuned = harness.install_dedicated_cluster("rmq", &[], measured)?;
     let untuned = Release::install_modified(&harness.testbed, "stock", &[], |objects| remove_failover_tuning(objects))?;
@@ -112,10 +118,12 @@ fn compare_with_untuned(harness: &mut Harness, measured: &mut Measurements) -> R
 fn remove_failover_tuning(objects: &mut [Value]) -> Result<()> {
     for (_, text) in objects.iter_mut().filter_map(|object| object.get_mut("data")?.as_object_mut()).flatten() {
         if let Some(old) = text.as_str() {
-            let is_stock = |line: &&str| FAILOVER_TUNING_KEYS.iter().all(|key| line.split('=').next() != Some(key));
-            *text = old.lines().filter(is_stock).flat_map(|line| [line, "\n"]).collect::<String>().into();
+            let is_not_tuning =
+                |line: &&str| FAILOVER_TUNING_KEYS.iter().all(|key| line.split('=').next() != Some(key));
+            *text = old.lines().filter(is_not_tuning).flat_map(|line| [line, "\n"]).collect::<String>().into();
         }
     }
+    // Keep only the broker container, which removes the coordinator sidecar.
     value_at(broker_pod_spec(objects)?, "/containers")?.as_array_mut().context("no containers")?.truncate(1);
     let container = value_at(broker_pod_spec(objects)?, "/containers/0")?;
     remove_argument(container, "-javaagent:")?;

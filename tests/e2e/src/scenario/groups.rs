@@ -42,6 +42,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     faults::ensure_no_restart(&grown, &before)?;
     traffic.record_fault("the new group is closed")?;
+    // Step `close` makes the second group read-only, and waits until it is drained.
     guide.run_steps(&["close"])?;
     traffic.await_acknowledgements()?;
     let acknowledged = count_new_group_acks(&traffic, 0)?;
@@ -54,6 +55,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     guide.run_steps(&["add"])?;
     faults::await_healthy(&restored, BROKER_GROUPS[1], 3)?;
     traffic.await_acknowledgements()?;
+    // This fails unless the restored group has acknowledged new messages.
     count_new_group_acks(&traffic, acknowledged)?;
     traffic.verify(measured)?;
     measured.notes.push(format!("{acknowledged} messages were in the group that went"));

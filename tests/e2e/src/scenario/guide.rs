@@ -80,6 +80,7 @@ impl<'a> GuideSession<'a> {
 
     /// Installs a `kubectl` wrapper that runs commands in the toolbox, because the simulated kubelet does not serve
     /// `kubectl exec`.
+    /// Does nothing on real nodes, or if the release has no toolbox Pod.
     fn install_kubectl_wrapper(&self) -> Result<()> {
         let kubelet = &self.testbed.kubelet;
         let toolboxes = || kubelet.pods(NAMESPACE).into_iter().filter(|pod| pod.name.starts_with("rocketmq-toolbox-"));

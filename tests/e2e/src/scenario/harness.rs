@@ -106,7 +106,8 @@ impl Harness {
         Assertion::Kubelet.attribute_error(self.testbed.ensure_healthy())
     }
 
-    /// Records the kubelet's events and memory measurements for a scenario.
+    /// Records the kubelet's events and each Pod's peak memory for a scenario. The kubelet measures in KiB, and the
+    /// report uses MiB. A peak of 0 was not measured, and is omitted.
     pub fn record_kubelet_data(&self, measured: &mut Measurements) {
         measured.notes.extend(self.testbed.kubelet.take_events());
         for termination in

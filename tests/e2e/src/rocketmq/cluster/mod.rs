@@ -35,6 +35,7 @@ pub struct BrokerGroup {
 }
 
 impl BrokerGroup {
+    /// Builds a group from a name server's addresses by broker ID. A negative ID marks an unassigned broker.
     fn from_brokers(brokers: BTreeMap<i64, String>) -> Self {
         let mut group = Self::default();
         for (id, address) in brokers {
@@ -81,7 +82,7 @@ impl fmt::Display for ClusterInfoSnapshot {
     }
 }
 
-/// An admin client for a RocketMQ cluster.
+/// An admin client for a RocketMQ cluster. It queries the name servers, and the brokers that they list.
 pub struct Cluster<'a> {
     name_servers: Vec<SocketAddr>,
     /// Resolves the host names that brokers advertise.
@@ -193,8 +194,9 @@ impl<'a> Cluster<'a> {
                 self.name_servers.iter().map(|server| Self::query_name_server(*server)).collect();
             let views: Vec<ClusterInfoSnapshot> =
                 responses.iter().filter_map(|view| view.as_ref().ok().cloned()).collect();
-            if let Some(extract) = (views.len() == responses.len()).then(|| extract(&views)).flatten() {
-                return Ok(extract);
+            let all_responded = views.len() == responses.len();
+            if let Some(value) = all_responded.then(|| extract(&views)).flatten() {
+                return Ok(value);
             }
             if begin.elapsed() > timeout {
                 let last: Vec<String> =
@@ -209,6 +211,7 @@ impl<'a> Cluster<'a> {
         }
     }
 
+    /// Converts a broker's advertised `host:port` into a socket address.
     fn resolve_address(&self, text: &str) -> Result<SocketAddr> {
         let (host, port) = text.rsplit_once(':').with_context(|| format!("{text} is no address with a port"))?;
         let port = port.parse().with_context(|| format!("{text} ends in no port"))?;

@@ -6,6 +6,7 @@ use std::net::TcpListener;
 use super::*;
 
 /// Starts a mock name server that returns these broker tables in order, and then repeats the last one.
+/// Each table maps broker IDs to addresses for the broker group `b`. ID 0 is the master.
 fn start_mock_name_server(responses: &'static [&'static str]) -> SocketAddr {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();

@@ -43,8 +43,8 @@ const START_TIMEOUT: Duration = Duration::from_mins(1);
 /// The timeout for commands that do not contact the cluster.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// The timeout for stopping a producer or consumer. A producer first finishes its current send, and a consumer first
-/// unregisters from its brokers.
+/// The timeout for stopping a producer or consumer, and also for starting a consumer or a mixed workload.
+/// A stopping producer first finishes its current send, and a stopping consumer first unregisters from its brokers.
 const STOP_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The settings of a driver, the Java test client.
@@ -98,8 +98,8 @@ impl Driver {
         let input = child.stdin.take().context("the driver has no stdin")?;
         let output = child.stdout.take().context("the driver has no stdout")?;
         let reply_channels: ReplyChannels = Arc::new(Mutex::new(Some(BTreeMap::new())));
-        let readers = Arc::clone(&reply_channels);
-        thread::spawn(move || dispatch_replies(BufReader::new(output), &readers));
+        let dispatcher_channels = Arc::clone(&reply_channels);
+        thread::spawn(move || dispatch_replies(BufReader::new(output), &dispatcher_channels));
         let driver = Self { child, input: Mutex::new((0, input)), reply_channels, dir: options.dir.to_owned() };
         driver.run_command::<Status>("status", START_TIMEOUT).context("the driver does not start")?;
         Ok(driver)
@@ -274,6 +274,7 @@ impl PendingReply<'_> {
 /// Dispatches each reply to its waiting caller, until the driver closes its stdout.
 fn dispatch_replies(output: impl BufRead, reply_channels: &ReplyChannels) {
     for line in output.lines().map_while(Result::ok) {
+        // A line that is not JSON is not a reply.
         let Ok(reply) = serde_json::from_str::<Value>(&line) else { continue };
         let id = reply["id"].as_str().and_then(|id| id.parse().ok());
         let sender = id.and_then(|id: u64| lock(reply_channels).as_mut()?.remove(&id));
@@ -312,9 +313,9 @@ fn java_arguments(options: &DriverOptions) -> Result<Vec<OsString>> {
         "--poll-ms".into(),
         options.route_refresh.as_millis().to_string().into(),
     ]);
-    let [credentials, password] = options.credentials;
-    if !credentials.is_empty() {
-        arguments.extend(["--account", credentials, "--password", password].map(OsString::from));
+    let [user, password] = options.credentials;
+    if !user.is_empty() {
+        arguments.extend(["--account", user, "--password", password].map(OsString::from));
     }
     Ok(arguments)
 }

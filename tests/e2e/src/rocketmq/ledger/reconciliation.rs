@@ -38,8 +38,8 @@ impl Reconciliation {
         min_offsets: &BTreeMap<(String, u32), u64>,
     ) -> Self {
         let mut positions_by_id: BTreeMap<&str, BTreeSet<&QueuePosition>> = BTreeMap::new();
-        for read in read {
-            positions_by_id.entry(&read.id).or_default().insert(&read.position);
+        for message in read {
+            positions_by_id.entry(&message.id).or_default().insert(&message.position);
         }
         let mut reconciliation =
             Self { acknowledged: acknowledged.len(), read: positions_by_id.len(), ..Self::default() };
@@ -47,6 +47,7 @@ impl Reconciliation {
             let position = &message.position;
             let min_offset = min_offsets.get(&(position.broker.clone(), position.queue)).copied().unwrap_or(0);
             match positions_by_id.get(message.id.as_str()) {
+                // The message is stored at its acknowledged position, as it should be.
                 Some(positions) if positions.contains(position) => {}
                 Some(_) => reconciliation.misplaced.push(message.clone()),
                 None if position.offset < min_offset => reconciliation.deleted.push(message.clone()),
@@ -90,6 +91,7 @@ impl Reconciliation {
     }
 }
 
+/// Returns the queue positions that were acknowledged for more than one message, with the IDs of those messages.
 fn duplicate_positions(acknowledged: &[AckedMessage]) -> BTreeMap<QueuePosition, Vec<String>> {
     let mut ids: BTreeMap<QueuePosition, Vec<String>> = BTreeMap::new();
     for message in acknowledged {

@@ -10,6 +10,7 @@ fn position_at(queue: u32, offset: u64) -> QueuePosition {
     QueuePosition { broker: "b".to_owned(), queue, offset }
 }
 
+/// Returns a message of broker group `b` that was acknowledged at `1000 + offset` ms.
 fn acked_message(id: &str, queue: u32, offset: u64) -> AckedMessage {
     AckedMessage { id: id.to_owned(), position: position_at(queue, offset), at: 1000 + offset }
 }
@@ -48,8 +49,8 @@ fn a_message_that_cannot_be_read_is_lost() {
 
 #[test]
 fn a_message_below_the_minimum_offset_counts_as_deleted() {
-    let first = BTreeMap::from([(("b".to_owned(), 0), 2)]);
-    let reconciliation = Reconciliation::new(&[acked_message("x", 0, 1), acked_message("y", 0, 2)], &[], &first);
+    let min_offsets = BTreeMap::from([(("b".to_owned(), 0), 2)]);
+    let reconciliation = Reconciliation::new(&[acked_message("x", 0, 1), acked_message("y", 0, 2)], &[], &min_offsets);
     assert_eq!(
         (reconciliation.deleted, reconciliation.lost),
         (vec![acked_message("x", 0, 1)], vec![acked_message("y", 0, 2)])
@@ -58,8 +59,8 @@ fn a_message_below_the_minimum_offset_counts_as_deleted() {
 
 #[test]
 fn duplicate_and_unacknowledged_reads_are_not_losses() {
-    let drained = [read_message(0, 0, "x"), read_message(0, 1, "x"), read_message(0, 2, "z")];
-    let reconciliation = Reconciliation::new(&[acked_message("x", 0, 0)], &drained, &empty_min_offsets());
+    let read_back = [read_message(0, 0, "x"), read_message(0, 1, "x"), read_message(0, 2, "z")];
+    let reconciliation = Reconciliation::new(&[acked_message("x", 0, 0)], &read_back, &empty_min_offsets());
     assert_eq!(
         reconciliation,
         Reconciliation { acknowledged: 1, read: 2, read_again: 1, unacknowledged: 1, ..Reconciliation::default() }
@@ -89,6 +90,7 @@ fn equal_offsets_in_different_queues_are_not_duplicates() {
 
 #[test]
 fn longest_gap_includes_the_tail_but_not_the_startup() {
+    // Each case is (acknowledgement times, producer start, producer stop, longest gap), in milliseconds.
     let cases: [(&[u64], u64, u64, Gap); 5] = [
         (&[100, 110, 150, 160], 0, 165, Gap { begin: 110, end: 150 }),
         (&[160, 100, 150], 0, 165, Gap { begin: 100, end: 150 }),
@@ -125,19 +127,19 @@ fn gap_of_an_ongoing_outage_ends_when_the_producer_stops() {
 }
 
 #[test]
-fn an_incomplete_last_line_is_ignored() {
+fn parsers_ignore_an_incomplete_last_line_and_reject_a_malformed_line() {
     let dir = std::env::temp_dir().join(format!("rmq-ledger-{}", std::process::id()));
     std::fs::create_dir_all(&dir).unwrap();
-    let (journal, drain) = (dir.join("journal"), dir.join("drain"));
+    let (journal, read_file) = (dir.join("journal"), dir.join("drain"));
     std::fs::write(&journal, "x\tb\t0\t1\t1001\ny\tb\t1").unwrap();
-    std::fs::write(&drain, "b\t0\t1\tx\n").unwrap();
+    std::fs::write(&read_file, "b\t0\t1\tx\n").unwrap();
     assert_eq!(parse_acked_messages(&journal).unwrap(), [acked_message("x", 0, 1)]);
-    assert_eq!(parse_read_messages(&drain).unwrap(), [read_message(0, 1, "x")]);
-    std::fs::write(&drain, "x\n").unwrap();
+    assert_eq!(parse_read_messages(&read_file).unwrap(), [read_message(0, 1, "x")]);
+    std::fs::write(&read_file, "x\n").unwrap();
     let sent = [acked_message("x", 0, 1), acked_message("y", 0, 2)];
-    assert_eq!(never_received_ids(&sent, &drain).unwrap(), ["y"]);
-    std::fs::write(&drain, "b\tzero\t1\tx\n").unwrap();
-    let error = parse_read_messages(&drain).unwrap_err().to_string();
+    assert_eq!(never_received_ids(&sent, &read_file).unwrap(), ["y"]);
+    std::fs::write(&read_file, "b\tzero\t1\tx\n").unwrap();
+    let error = parse_read_messages(&read_file).unwrap_err().to_string();
     assert!(error.ends_with("has the line: b\tzero\t1\tx"), "{error}");
     std::fs::remove_dir_all(&dir).unwrap();
 }

@@ -120,7 +120,7 @@ impl Request {
         match stream.peek(&mut [0]) {
             Ok(0) => return Ok(None),
             Err(error) if error.kind() == ErrorKind::ConnectionReset => return Ok(None),
-            found => found?,
+            peeked => peeked?,
         };
         Response::read(&mut DeadlineStream { stream, deadline }).map(Some)
     }
@@ -135,6 +135,7 @@ impl Request {
             ext_fields: &self.fields,
         };
         let header = serde_json::to_vec(&header)?;
+        // The frame starts with two 4-byte lengths: that of the rest of the frame, and that of the header.
         let mut frame = Vec::with_capacity(8 + header.len() + self.body.len());
         frame.extend(u32::try_from(4 + header.len() + self.body.len())?.to_be_bytes());
         frame.extend(u32::try_from(header.len())?.to_be_bytes());
@@ -214,6 +215,7 @@ impl Response {
         std::str::from_utf8(&self.body).context("an answer that is no text")
     }
 
+    /// Reads one frame. Its total length counts the 4-byte header length field, the header and the body.
     fn read(stream: &mut impl Read) -> Result<Self> {
         let length = read_u32(stream)?;
         ensure!((4..=MAX_FRAME_BYTES).contains(&length), "an answer of {length} bytes is no answer");

@@ -27,6 +27,7 @@ fn send_to_mock_server(chunks: Vec<Vec<u8>>) -> (Result<Response>, String) {
             stream.write_all(&chunk).unwrap();
             thread::sleep(Duration::from_millis(20));
         }
+        // Skip the two 4-byte length fields at the start of the frame.
         String::from_utf8_lossy(request.get(8..count).unwrap()).into_owned()
     });
     let response =

@@ -13,11 +13,11 @@ use super::Response;
 pub(super) fn exchange(address: SocketAddr, frame: &[u8], timeout: Duration) -> Result<Response> {
     let mut client = openssl_client_command(address, timeout);
     let mut child = client.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
-    let mut request = child.stdin.take().context("a client without stdin")?;
-    let response = request.write_all(frame).map_err(Into::into);
+    let mut stdin = child.stdin.take().context("a client without stdin")?;
+    let response = stdin.write_all(frame).map_err(Into::into);
     let response = response.and_then(|()| Response::read(child.stdout.as_mut().context("a client without stdout")?));
     // `s_client` exits when its stdin is closed.
-    drop(request);
+    drop(stdin);
     child.wait()?;
     response
 }

@@ -50,11 +50,14 @@ const SINGLE_FAULT_ALERTS: &[ExpectedAlert] = &[
     ("RocketMQDiskAlmostFull", "critical"),
     ("RocketMQProxyFailing", "critical"),
 ];
+/// The additional alerts expected when both replicas are down and only the master runs.
 const REPLICAS_DOWN_ALERTS: &[ExpectedAlert] =
     &[("RocketMQCopyMissing", "critical"), ("RocketMQSendsRefused", "critical")];
 const NO_MASTER_ALERTS: &[ExpectedAlert] = &[("RocketMQNoMaster", "critical")];
+/// The additional alert expected when all brokers, controllers and proxies are down.
 const ALL_DOWN_ALERTS: &[ExpectedAlert] = &[("RocketMQNotScraped", "critical")];
 
+/// Checks that a healthy cluster fires no alert. Then adds faults in four stages, and awaits the alerts of each stage.
 pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let mut release = Release::prepare(&harness.testbed, "alerts", &MONITORED_VALUES_ARGS, |_| Ok(()))?;
@@ -77,18 +80,18 @@ pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     log_progress("consumers hang and leave, a disk fills, a proxy, a controller and a replica are down");
     let (_, master) = await_master(&release, BROKER_GROUP)?;
     let replicas: Vec<_> = release.pods("broker").into_iter().filter(|pod| pod.name != master.name).collect();
-    let [first, second] = replicas.as_slice() else { anyhow::bail!("{} replicas", replicas.len()) };
+    let [first_replica, second_replica] = replicas.as_slice() else { anyhow::bail!("{} replicas", replicas.len()) };
     driver.consume_and_hang(&topic, "hanging")?;
     driver.stop_consuming(&topic, "leaving")?;
-    fill_disk(&disks.iter().find(|(pod, _)| *pod == second.name).context("a broker without a disk")?.1)?;
+    fill_disk(&disks.iter().find(|(pod, _)| *pod == second_replica.name).context("a broker without a disk")?.1)?;
     for component in ["proxy", "controller"] {
         kill_without_restart(release.pods(component).first().with_context(|| format!("no {component} runs"))?);
     }
-    kill_without_restart(first);
+    kill_without_restart(first_replica);
     watch.await_firing(SINGLE_FAULT_ALERTS, measured)?;
 
     log_progress("the second replica is down");
-    kill_without_restart(second);
+    kill_without_restart(second_replica);
     watch.await_firing(REPLICAS_DOWN_ALERTS, measured)?;
 
     log_progress("the master is down");

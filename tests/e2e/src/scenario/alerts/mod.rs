@@ -52,9 +52,9 @@ fn run_series_scenario(harness: &mut Harness, measured: &mut Measurements) -> Re
     let prometheus = Assertion::Alerts.attribute_error(Prometheus::start(&release))?;
     let traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     // Render controller mode too: it has additional alert rules, which query the same series as standalone mode.
-    let all = release.render(&["--set", "mode=controller,broker.replicas=3"])?;
+    let controller_mode_objects = release.render(&["--set", "mode=controller,broker.replicas=3"])?;
     let mut queries = panel_queries(&release.objects)?;
-    queries.extend(alert_queries(&all)?);
+    queries.extend(alert_queries(&controller_mode_objects)?);
     await_all_series(&prometheus, &queries, SCRAPE_TIMEOUT)?;
     await_panel_data(&prometheus, &panel_queries(&release.objects)?)?;
     measured.notes.push(format!("{} series in {} queries", metric_names(&queries).len(), queries.len()));

@@ -31,6 +31,7 @@ fn collect_mismatches(rendered: &Value, live: &Value, path: &str, mismatches: &m
                 collect_mismatches(item, other, &format!("{path}[{index}]"), mismatches);
             }
         }
+        // Equal values are no mismatch.
         _ if rendered == live => {}
         _ => mismatches.push(format!("{path}: rendered {rendered}, live {live}")),
     }

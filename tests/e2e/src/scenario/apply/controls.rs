@@ -25,6 +25,7 @@ pub fn run_negative_controls(testbed: &Testbed) -> Result<()> {
     testbed.drain_namespace(NAMESPACE)
 }
 
+/// Changes one key of the live ConfigMap, and checks that exactly one difference from the rendered `config` is found.
 fn check_drift_detected(testbed: &Testbed, config: &Value) -> Result<()> {
     testbed.client().patch(config, "", &json!({"data": {"rocketmq-broker-0.conf": "listenPort=1\n"}}))?;
     let drift = differences(config, &testbed.client().get_live(config)?);

@@ -32,7 +32,10 @@ pub const SCENARIO: Scenario = Scenario {
             updated",
     tier: RunTier::Always,
     tools: &[],
-    run: |harness, measured| run(harness, measured, 5),
+    run: |harness, measured| {
+        let sample_interval = 5;
+        run(harness, measured, sample_interval)
+    },
 };
 
 pub const ALL_EXAMPLES_SCENARIO: Scenario = Scenario {
@@ -40,7 +43,10 @@ pub const ALL_EXAMPLES_SCENARIO: Scenario = Scenario {
     description: "`apply`, with every example applied twice to a non-empty namespace and updated",
     tier: RunTier::All,
     tools: &[],
-    run: |harness, measured| run(harness, measured, 1),
+    run: |harness, measured| {
+        let sample_interval = 1;
+        run(harness, measured, sample_interval)
+    },
 };
 
 /// Applies every example to an empty namespace. Also applies every `sample_interval`-th example to a non-empty one.

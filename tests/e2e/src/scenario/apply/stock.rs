@@ -25,6 +25,7 @@ pub const SCENARIO: Scenario = Scenario {
 const NAMESPACE: &str = "default";
 const PORT_RANGE_ERROR: &str = "The range of valid ports is 30000-32767";
 
+/// Starts a second control plane with the default node port range, and checks which Services it rejects.
 fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     let testbed = &harness.testbed;
     let settings = ControlPlaneSettings {

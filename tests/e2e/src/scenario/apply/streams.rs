@@ -55,6 +55,7 @@ fn without_operator_resources(yaml: &str) -> String {
     documents.into_iter().filter(|document| !is_custom_resource(document)).collect()
 }
 
+/// Returns the value of every `namespace` key in YAML or JSON text. It searches the text without parsing it.
 fn referenced_namespaces(yaml: &str) -> impl Iterator<Item = &str> {
     let suffixes = yaml.split("namespace: ").skip(1).chain(yaml.split("\"namespace\": \"").skip(1));
     suffixes.map(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').next().unwrap_or_default())

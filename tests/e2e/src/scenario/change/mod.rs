@@ -55,13 +55,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     let mut test = ValuesChangeTest { traffic, on_rejection: harness.inputs.on_rejection, notes: &mut measured.notes };
-    let changed = test.run(&old, &new);
-    let verified = test.traffic.verify(measured);
+    let change_result = test.run(&old, &new);
+    let verify_result = test.traffic.verify(measured);
     measured.notes.extend(measured.given_again.map(|count| format!("{count} messages were read twice")));
-    if let (Err(_), Err(error)) = (&changed, &verified) {
+    if let (Err(_), Err(error)) = (&change_result, &verify_result) {
         measured.notes.push(format!("also failed: {error:#}"));
     }
-    changed.and(verified)?;
+    change_result.and(verify_result)?;
     harness.delete_release(&old)
 }
 
@@ -87,6 +87,7 @@ impl ValuesChangeTest<'_, '_> {
     }
 
     /// Applies a release, and waits until its brokers are in sync and accept messages. Returns the number of brokers.
+    /// `step` is `change` or `rollback`, and labels the notes.
     fn roll_out(&mut self, release: &Release, step: &str) -> Result<usize> {
         self.traffic.record_fault(&format!("the {step} is applied"))?;
         self.apply(release)?;

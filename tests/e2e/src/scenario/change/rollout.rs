@@ -37,6 +37,7 @@ pub fn watch_rollout(release: &Release) -> Result<Result<Duration, String>> {
             if states.get(uid) != Some(state) {
                 log_progress(&format!("{:4} s  {state}", begin.elapsed().as_secs()));
             }
+            // Only the first time that a Pod is seen unready or ready counts as progress, so a crash loop stalls.
             if milestones.insert((uid.clone(), state.is_ready)) {
                 stall = Deadline::new(STALL_TIMEOUT);
             }
@@ -114,7 +115,8 @@ mod tests {
 
     use super::*;
 
-    /// Returns a workload of three replicas. The array is its status: the observed generation, then the replica counts.
+    /// Returns a workload of generation 2 with three desired replicas. The array is its status: the observed
+    /// generation, then the total, updated and available replicas.
     fn workload(partition: u64, [observed, all, updated, available]: [u64; 4]) -> Value {
         json!({
             "metadata": {"generation": 2},

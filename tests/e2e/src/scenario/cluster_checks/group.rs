@@ -61,6 +61,7 @@ pub(super) fn check_has_master(context: &mut CheckContext) -> Result<()> {
 ///
 /// A broker that has lost its identity file rejoins with a new ID.
 pub(super) fn check_broker_ids_kept(context: &mut CheckContext) -> Result<()> {
+    // Without controllers, no broker IDs were recorded.
     if context.broker_ids_before.is_empty() {
         return Ok(());
     }
@@ -77,6 +78,7 @@ pub(super) fn check_broker_ids_kept(context: &mut CheckContext) -> Result<()> {
 }
 
 /// Checks that each running broker reports the config settings of the values file.
+/// Checks nothing if no name server is running: earlier checks cover the name servers.
 pub(super) fn check_settings_applied(context: &mut CheckContext) -> Result<()> {
     context.release.with_admin_client(|cluster| {
         let server = cluster.name_servers().first().copied();

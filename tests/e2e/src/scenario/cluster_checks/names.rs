@@ -63,6 +63,7 @@ fn check_published_before_ready(context: &CheckContext, pod: &PodHandle) -> Resu
     })
 }
 
+/// Returns true if an `EndpointSlice` of a headless Service lists the Pod as ready, so that its DNS name is published.
 fn is_in_endpoint_slice(context: &CheckContext, pod: &PodHandle) -> Result<bool> {
     let address = pod.snapshot().address.with_context(|| format!("{} has no address", pod.name))?.to_string();
     for slice in context.list_live_objects("discovery.k8s.io/v1", "EndpointSlice")? {
@@ -76,19 +77,20 @@ fn is_in_endpoint_slice(context: &CheckContext, pod: &PodHandle) -> Result<bool>
     Ok(false)
 }
 
+/// Waits until `name` resolves to one address: the Pod's IP, or the cluster IP of the Service named after the Pod.
 fn await_name_resolves(context: &CheckContext, name: &str, pod: &PodHandle) -> Result<()> {
     let mut last = String::new();
-    let service = service_address(context, pod)?;
-    let records = wait_for("such answer", RESOLVE_TIMEOUT, || {
+    let service_ips = service_address(context, pod)?;
+    let resolved = wait_for("such answer", RESOLVE_TIMEOUT, || {
         let address = pod.snapshot().address.as_ref().map(Ipv4Addr::to_string);
         // On a busy machine, a single query may time out.
         let response = dns::query(&to_fqdn(context, name), "A");
         last = format!("{response:?}");
         let is_match =
-            |records: &[String]| records.len() == 1 && (records.first() == address.as_ref() || records == service);
+            |records: &[String]| records.len() == 1 && (records.first() == address.as_ref() || records == service_ips);
         Ok(response.is_ok_and(|records| is_match(&records)).then_some(()))
     });
-    records.with_context(|| format!("{name} must resolve to {}; the last answer is {last}", pod.name))
+    resolved.with_context(|| format!("{name} must resolve to {}; the last answer is {last}", pod.name))
 }
 
 /// Returns the cluster IP of the Service named after a Pod. The list is empty if there is no such Service.

@@ -60,14 +60,14 @@ fn can_write_store(pod: &PodHandle) -> Option<bool> {
 
 /// Checks that each name server and broker accepts TCP connections.
 pub(super) fn check_ports_open(context: &mut CheckContext) -> Result<()> {
-    let mut all = Vec::new();
+    let mut listeners = Vec::new();
     for pod in context.release.pods("namesrv") {
-        all.push((NAME_SERVER_PORT, pod));
+        listeners.push((NAME_SERVER_PORT, pod));
     }
     for pod in context.brokers() {
-        all.push((context.broker_setting(&pod.name, "listenPort")?.parse()?, pod));
+        listeners.push((context.broker_setting(&pod.name, "listenPort")?.parse()?, pod));
     }
-    for (port, pod) in all {
+    for (port, pod) in listeners {
         let address = pod.snapshot().address.with_context(|| format!("{} has no address", pod.name))?;
         let address = SocketAddr::new(address.into(), port);
         let what = format!("open port {port} of {}", pod.name);

@@ -28,6 +28,7 @@ const COREFILE_REPLACEMENT_CASES: [(&str, &str); 6] = [
 /// A check of one case. The two strings are the Kubernetes distribution and the `--strategy`.
 type Check = fn(&Fixture, &[BrokerName], &str, &str) -> Result<()>;
 
+/// Runs the output of `rmq coredns custom` on CoreDNS, for each listed distribution and `--strategy`.
 pub fn check_custom_manifests(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
     let cases = CONFIGMAP_IMPORT_CASES
         .map(|case| (case, check_imported_config as Check))

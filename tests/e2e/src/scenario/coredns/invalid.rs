@@ -5,6 +5,8 @@ use anyhow::{Result, ensure};
 use super::Fixture;
 use super::server::Server;
 
+/// Negative controls: CoreDNS must exit at startup with a second `hosts` block or with a `//` comment. Without
+/// `fallthrough`, it must stop resolving unrelated names.
 pub fn check_invalid_corefiles(fixture: &Fixture) -> Result<()> {
     let stock = fixture.read_stock_corefile("kubespray")?;
     let hosts = fixture.rmq_output(&["hosts"], "")?;

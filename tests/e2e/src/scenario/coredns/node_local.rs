@@ -23,17 +23,17 @@ fn check_forwarding(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
     ensure_resolution(&central_dns, names, ExpectedResolution::Nodes)?;
     let stock = fixture.read_stock_corefile("node-local-dns")?;
     let start_cache = |name: &str, text: &str| {
-        let central_dns = central_dns.address().to_string();
+        let central_address = central_dns.address().to_string();
         let files = |cache_address: Ipv4Addr| {
-            vec![("Corefile".to_owned(), fill_placeholders(text, &cache_address.to_string(), &central_dns))]
+            vec![("Corefile".to_owned(), fill_placeholders(text, &cache_address.to_string(), &central_address))]
         };
         Server::start_with_templates(fixture.testbed, name, &files, Some(fixture.upstream.address()))
     };
     let default_cache = start_cache("local", &stock)?;
     let before = unrelated_responses(&default_cache)?;
     ensure_dns_healthy(&before)?;
-    let query_line = |name: &str| format!("\"A IN {name}. ");
-    let query_text = names.first().map(|broker| query_line(&broker.name)).context("no name")?;
+    let query_log_text = |name: &str| format!("\"A IN {name}. ");
+    let query_text = names.first().map(|broker| query_log_text(&broker.name)).context("no name")?;
     let count_before = central_dns.count_log_lines(&query_text);
     // The central CoreDNS resolves the brokers' names, but the unmodified cache does not forward those queries to it.
     ensure_resolution(&default_cache, names, ExpectedResolution::NxDomain)

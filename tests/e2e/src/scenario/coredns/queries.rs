@@ -39,6 +39,7 @@ impl DnsResponse {
         let lines = output.lines().filter(|line| !line.starts_with(';') && !line.is_empty());
         // Omit the TTL, which counts down for a cached record.
         let record = |line: &str| {
+            // The fields are the name, the TTL, the class, the type and the data.
             let fields: Vec<&str> = line.split_whitespace().collect();
             let rest = fields.get(3..).unwrap_or_default().join(" ");
             format!("{} {rest}", fields.first().unwrap_or(&""))
@@ -112,12 +113,12 @@ pub fn ensure_resolution(server: &Server, names: &[BrokerName], resolution: Expe
     Ok(())
 }
 
-/// Does a reverse lookup of the broker's node address. `expected` says whether it must return the broker's name.
-pub fn check_reverse_lookup(server: &Server, broker: &BrokerName, expected: bool) -> Result<()> {
+/// Does a reverse lookup of the broker's node address. `should_resolve` says whether it must return the broker's name.
+pub fn check_reverse_lookup(server: &Server, broker: &BrokerName, should_resolve: bool) -> Result<()> {
     let reverse = reverse_dns_name(broker.node);
     let response = server.query(&reverse, "PTR")?;
     let has_broker_name = response.records.iter().any(|record| record.ends_with(&format!(" PTR {}.", broker.name)));
-    ensure!(has_broker_name == expected, "{reverse}: {response:?}");
+    ensure!(has_broker_name == should_resolve, "{reverse}: {response:?}");
     Ok(())
 }
 

@@ -25,10 +25,12 @@ struct StockCorefile {
     supports_reverse_lookup: bool,
 }
 
+/// Describes the stock Corefile `name`, for which every merge strategy works.
 const fn with_all_strategies(name: &'static str) -> StockCorefile {
     StockCorefile { name, strategies: STRATEGIES, rejected_strategies: &[], supports_reverse_lookup: true }
 }
 
+/// Describes the stock Corefile `name`, for which `rmq` rejects the `hosts` strategy because it reads other files.
 const fn without_hosts_strategy(name: &'static str) -> StockCorefile {
     StockCorefile {
         strategies: &["zone", "rewrite"],
@@ -39,6 +41,7 @@ const fn without_hosts_strategy(name: &'static str) -> StockCorefile {
 
 /// The error code for a merge whose result would depend on files that the Corefile imports or reads.
 const DEPENDS_ON_IMPORTS_CODE: &str = "RMQ034";
+/// The error code for a strategy that is incompatible with the Corefile.
 const UNSUPPORTED_STRATEGY_CODE: &str = "RMQ038";
 
 const STRATEGIES: &[&str] = &["hosts", "zone", "rewrite"];
@@ -54,6 +57,7 @@ const STOCK_COREFILES: [StockCorefile; 10] = [
     without_hosts_strategy("aks"),
     with_all_strategies("eks"),
     with_all_strategies("tke"),
+    // This Corefile already has a `hosts` block with `no_reverse`.
     StockCorefile { supports_reverse_lookup: false, ..with_all_strategies("private-hosts") },
     // An imported file may contain a `hosts` block. `rewrite` fails too: the server block cannot resolve Services.
     StockCorefile {
@@ -73,6 +77,7 @@ pub fn check_stock_corefiles(fixture: &Fixture, names: &[BrokerName]) -> Result<
     Assertion::DnsName.attribute_error(check_reload(fixture, names).context("while CoreDNS runs"))
 }
 
+/// Checks each strategy on one stock Corefile: `rmq` must either reject it with the listed code, or merge it correctly.
 fn check_merge_strategies(fixture: &Fixture, names: &[BrokerName], stock: &StockCorefile) -> Result<()> {
     let text = fixture.read_stock_corefile(stock.name)?;
     for (strategy, code) in stock.rejected_strategies {

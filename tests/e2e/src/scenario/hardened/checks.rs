@@ -41,7 +41,7 @@ const IMAGE_UID: u32 = 3000;
 pub struct HardenedChart {
     release: Release,
     /// The manifests to apply.
-    stream: String,
+    hardened_yaml: String,
     /// The hardened manifests with one broker setting changed, to test that a config change triggers a rollout.
     changed_yaml: String,
     /// The brokers' expected UID. Hardening keeps root brokers as root, so that they can access their existing files.
@@ -79,20 +79,26 @@ fn cordon_all_but_one(testbed: &Testbed) -> Result<()> {
 impl HardenedChart {
     /// Renders and hardens the chart, without applying it.
     ///
-    /// `user_value` is the chart's `broker.runAsRoot=…` setting.
-    pub fn new(testbed: &Arc<Testbed>, namespace: &str, user_value: &str, passes: PassSelection) -> Result<Self> {
+    /// `run_as_root_setting` is the chart's `broker.runAsRoot=…` setting.
+    pub fn new(
+        testbed: &Arc<Testbed>,
+        namespace: &str,
+        run_as_root_setting: &str,
+        passes: PassSelection,
+    ) -> Result<Self> {
         let helm = Helm::v4(testbed)?;
-        let original = stream::render_chart(&helm, namespace, user_value)?;
-        let stream = stream::run_post_render(testbed, &original, passes)?;
-        let again = stream::run_post_render(testbed, &stream, passes)?;
-        Assertion::Unchanged.check(stream == again, || "hardening twice is not the same as once".to_owned())?;
-        let other = stream::render_chart(&helm, namespace, &format!("{user_value},broker.fileReservedTime=97"))?;
+        let original = stream::render_chart(&helm, namespace, run_as_root_setting)?;
+        let hardened_yaml = stream::run_post_render(testbed, &original, passes)?;
+        let again = stream::run_post_render(testbed, &hardened_yaml, passes)?;
+        Assertion::Unchanged.check(hardened_yaml == again, || "hardening twice is not the same as once".to_owned())?;
+        let changed_chart =
+            stream::render_chart(&helm, namespace, &format!("{run_as_root_setting},broker.fileReservedTime=97"))?;
         testbed.create_privileged_namespace(namespace)?;
         Ok(Self {
-            changed_yaml: stream::run_post_render(testbed, &other, passes)?,
-            release: Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &stream)?),
-            broker_uid: if user_value.ends_with("=true") { 0 } else { IMAGE_UID },
-            stream,
+            changed_yaml: stream::run_post_render(testbed, &changed_chart, passes)?,
+            release: Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &hardened_yaml)?),
+            broker_uid: if run_as_root_setting.ends_with("=true") { 0 } else { IMAGE_UID },
+            hardened_yaml,
         })
     }
 
@@ -131,10 +137,10 @@ impl HardenedChart {
     fn check_apply_idempotent(&self) -> Result<()> {
         let (testbed, objects) = (&self.release.testbed, &self.release.objects);
         let live = || objects.iter().map(|object| testbed.client().get_live(object)).collect::<Result<Vec<Value>>>();
-        stream::apply(testbed, &self.stream)?;
+        stream::apply(testbed, &self.hardened_yaml)?;
         let after_first_apply = live()?;
         compare::ensure_fields_match(objects, &after_first_apply)?;
-        stream::apply(testbed, &self.stream)?;
+        stream::apply(testbed, &self.hardened_yaml)?;
         compare::ensure_same(&after_first_apply, &live()?)
     }
 
@@ -155,9 +161,9 @@ impl HardenedChart {
     /// Checks that a change in a mounted config file changes the Pod template, which restarts the brokers.
     fn check_config_triggers_rollout(&self) -> Result<()> {
         let dry_run = stream::dry_run_apply(&self.release.testbed, &self.changed_yaml)?;
-        let dry_run = &find(&dry_run, "StatefulSet", BROKER_GROUP)?["spec"]["template"];
-        let now = self.release.testbed.client().get_live(find(&self.release.objects, "StatefulSet", BROKER_GROUP)?)?;
-        ensure!(*dry_run != now["spec"]["template"], "the brokers would go on with the old file");
+        let changed_template = &find(&dry_run, "StatefulSet", BROKER_GROUP)?["spec"]["template"];
+        let live = self.release.testbed.client().get_live(find(&self.release.objects, "StatefulSet", BROKER_GROUP)?)?;
+        ensure!(*changed_template != live["spec"]["template"], "the brokers would go on with the old file");
         Ok(())
     }
 
@@ -200,12 +206,12 @@ impl HardenedChart {
             for address in Cluster::query_name_server(server)?.group(BROKER_GROUP).brokers.values() {
                 let response = cluster.request(address, &Request::new(RequestCode::BrokerConfig))?;
                 let text = response.text()?;
-                let has = |start: &&str| text.lines().any(|line| line.starts_with(*start));
+                let is_reported = |key: &&str| text.lines().any(|line| line.starts_with(*key));
                 let missing =
                     EXPECTED_BROKER_SETTINGS.into_iter().filter(|line| !text.lines().any(|found| found == *line));
                 let wrong: Vec<String> = missing
                     .map(|line| format!("has not {line}"))
-                    .chain(UNSUPPORTED_KEYS.into_iter().filter(has).map(|key| format!("was told {key}")))
+                    .chain(UNSUPPORTED_KEYS.into_iter().filter(is_reported).map(|key| format!("was told {key}")))
                     .collect();
                 ensure!(wrong.is_empty(), "{address} {}", wrong.join(", "));
             }
@@ -220,8 +226,8 @@ impl HardenedChart {
             writeln!(hosts, "{} {}", NODES[0].1, pod.name)?;
         }
         let port = &find(&self.release.objects, "Service", "rocketmq-namesrv-0")?["spec"]["ports"][0]["nodePort"];
-        let from = ClientKind::External { name_servers: format!("{}:{port}", NODES[0].1), hosts };
-        let client = Traffic::connect_to_topic(&self.release, topic, &from)?;
+        let client_kind = ClientKind::External { name_servers: format!("{}:{port}", NODES[0].1), hosts };
+        let client = Traffic::connect_to_topic(&self.release, topic, &client_kind)?;
         let sent = client.driver().send(topic, 20, Duration::ZERO, Duration::from_secs(30))?;
         ensure!(sent.acknowledged == 20, "{} of 20 were acknowledged: {}", sent.acknowledged, sent.summary());
         Ok(())

@@ -95,10 +95,11 @@ fn check_ephemeral_store(harness: &Harness) -> Result<String> {
 }
 
 /// Applies the hardened manifests, and waits until every server Pod is replaced.
+/// Fails if a broker has moved to another node.
 fn roll_out_hardened(release: &Release, hardened: &str, measured: &mut Measurements) -> Result<()> {
     let testbed = &release.testbed;
-    let all = || [release.pods("namesrv"), release.pods("broker")].concat();
-    let before = all();
+    let server_pods = || [release.pods("namesrv"), release.pods("broker")].concat();
+    let before = server_pods();
     let begin = Instant::now();
     Assertion::ApiServer.attribute_error(stream::apply(testbed, hardened))?;
     for set in ["statefulset/rocketmq-namesrv", "statefulset/rocketmq-broker"] {
@@ -107,7 +108,7 @@ fn roll_out_hardened(release: &Release, hardened: &str, measured: &mut Measureme
         Assertion::Ready.attribute_error(capture_stdout(&mut kubectl))?;
     }
     Assertion::Ready.attribute_error(wait_for("new servers", Duration::from_mins(1), || {
-        let now = all();
+        let now = server_pods();
         let is_new = now.iter().all(|pod| pod.snapshot().is_running && before.iter().all(|old| old.uid != pod.uid));
         Ok((now.len() == before.len() && is_new).then_some(()))
     }))?;

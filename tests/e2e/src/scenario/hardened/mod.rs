@@ -65,13 +65,15 @@ const PASS_FILTER_ENV_VAR: &str = "RMQ_E2E_WITHOUT";
 const RUN_AS_ROOT_VALUE: &str = "broker.runAsRoot=true";
 const RUN_AS_NON_ROOT_VALUE: &str = "broker.runAsRoot=false";
 
+/// Checks that `rmq post-render` changes nothing without `--harden`, and that only hardened brokers avoid sharing a
+/// node.
 fn run_placement_checks(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     for helm in Helm::all_versions(testbed)? {
         let original = stream::render_chart(&helm, "placed", RUN_AS_ROOT_VALUE)?;
-        let passed = stream::run_post_render(testbed, &original, PassSelection::None)?;
-        Assertion::Unchanged.check(original == passed, || format!("the stream of {} has changed", helm.name))?;
+        let post_rendered = stream::run_post_render(testbed, &original, PassSelection::None)?;
+        Assertion::Unchanged.check(original == post_rendered, || format!("the stream of {} has changed", helm.name))?;
     }
     checks::check_brokers_share_node(testbed)?;
     HardenedChart::new(testbed, "placed", RUN_AS_ROOT_VALUE, PassSelection::All)?.check_apply_and_placement()?;
@@ -84,6 +86,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.testbed.force_drain_namespace("classic")
 }
 
+/// Runs all checks with every hardening pass. Then omits each pass in turn, which must fail that pass's assertion.
 fn run_omitting_each_pass(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let only = std::env::var(PASS_FILTER_ENV_VAR).ok();
@@ -124,15 +127,15 @@ fn check_fails_without_pass(harness: &Harness, pass: &'static str, expected: Ass
 
 /// Hardens the chart and runs all checks.
 ///
-/// `user_value` is the chart's `broker.runAsRoot=…` setting.
+/// `run_as_root_setting` is the chart's `broker.runAsRoot=…` setting.
 fn check_all(
     harness: &Harness,
     namespace: &str,
-    user_value: &str,
+    run_as_root_setting: &str,
     passes: PassSelection,
     measured: &mut Measurements,
 ) -> Result<()> {
-    HardenedChart::new(&harness.testbed, namespace, user_value, passes)?.check_all(measured)
+    HardenedChart::new(&harness.testbed, namespace, run_as_root_setting, passes)?.check_all(measured)
 }
 
 #[cfg(test)]
