@@ -4,6 +4,7 @@ use rmq::analysis::plan::{Assessment, Severity};
 
 use super::{apply_replacements, assess, plan_text, read, render, worst_severity};
 
+/// Values with two broker groups, a proxy and a topics Job.
 const ALL_COMPONENTS_VALUES: &str = "broker: {groups: 2}\nproxy: {enabled: true}\ntopics: [{name: orders}]\n";
 
 /// Asserts that every change is assessed, that the worst effect is a restart, and that the printed plan is short.
@@ -45,6 +46,7 @@ fn the_upgrade_from_the_last_release_only_restarts_and_its_rollback_is_assessed(
 #[test]
 fn upgrading_a_script_launched_proxy_only_restarts_it() {
     let new = render("mode: standalone\nproxy: {enabled: true}\n");
+    // Derive the old manifests by removing the agent, and by starting the proxy through the old script.
     let volume =
         new.lines().skip_while(|line| *line != "      - name: rmq-agent").take(3).collect::<Vec<_>>().join("\n");
     let old = apply_replacements(
@@ -62,6 +64,7 @@ fn upgrading_a_script_launched_proxy_only_restarts_it() {
     let wrapper = "- bash\n        args:\n        - /etc/rocketmq/proxy.sh\n        - start\n        - java\n";
     let old = format!("{before}      - name: proxy\n{}", proxy.replacen("- java\n        args:\n", wrapper, 1));
     assert_only_restarts(&assess(&old, &new));
+    // A different main class is not part of this upgrade, so it must be reported as not assessed.
     assert!(!assess(&old, &apply_replacements(&new, &[("ProxyStartup", "Other")])).not_assessed.is_empty());
 }
 

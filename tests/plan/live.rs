@@ -4,6 +4,7 @@ use rmq::analysis::plan::Severity;
 
 use crate::{apply_replacements, assess, plan_text, read, render, worst_severity};
 
+/// The lines that identify the brokers' StatefulSet in the output of `render_as_live`.
 const BROKER_STATEFUL_SET_HEADER: &str = "kind: StatefulSet\nmetadata:\n  uid: abc\n  name: rocketmq-broker\n";
 /// Values that restart the brokers when they replace the defaults.
 const RESTARTING_VALUES: &str = "broker: {resources: {limits: {memory: 8Gi}}}";
@@ -20,6 +21,7 @@ fn render_as_live(values: &str, broker_fields: &str) -> String {
     )
 }
 
+/// Returns a YAML document for a live object of the `rocketmq` release. `extra_fields` is top-level YAML.
 fn live_object(kind: &str, name: &str, extra_fields: &str) -> String {
     format!(
         "---\napiVersion: v1\nkind: {kind}\nmetadata: {{uid: x, name: {name}, namespace: default, labels: {{app.kubernetes.io/instance: rocketmq}}}}\n{extra_fields}\n"
@@ -34,7 +36,7 @@ fn objects_from_a_real_api_server_equal_their_manifests() {
 
 #[test]
 fn live_objects_that_apply_would_not_touch_are_ignored() {
-    let other =
+    let other_release =
         render_as_live("", "").replace("rocketmq-", "orders-").replace("instance: rocketmq", "instance: orders");
     let pvc = live_object("PersistentVolumeClaim", "store-rocketmq-broker-0", "spec: {volumeName: pvc-1}");
     let by_helm = render_as_live("", "")
@@ -48,7 +50,7 @@ fn live_objects_that_apply_would_not_touch_are_ignored() {
             "        kubectl.kubernetes.io/restartedAt: now\n        rmq.dev/config-checksum",
         )],
     );
-    for old in [render_as_live("", "") + &pvc, other + &render_as_live("", ""), restarted] {
+    for old in [render_as_live("", "") + &pvc, other_release + &render_as_live("", ""), restarted] {
         assert_eq!(plan_text(&assess(&old, "")), "No changes.\n");
     }
     // The config checksums depend on the namespace, so the plan may report a restart. It must not add an object.
@@ -88,14 +90,14 @@ fn a_restart_with_unready_pods_is_an_outage() {
 
 #[test]
 fn a_restart_needs_schedulable_nodes_with_enough_memory() {
-    let nodes = |cordoned: bool, memory: &str| -> String {
+    let live_with_nodes = |is_one_cordoned: bool, memory: &str| -> String {
         let node = |name: &str| {
             live_object(
                 "Node",
                 name,
                 &format!(
                     "spec: {{unschedulable: {}}}\nstatus: {{allocatable: {{memory: {memory}}}}}",
-                    cordoned && name == "c"
+                    is_one_cordoned && name == "c"
                 ),
             )
         };
@@ -103,9 +105,9 @@ fn a_restart_needs_schedulable_nodes_with_enough_memory() {
     };
     let larger = "broker: {resources: {requests: {memory: 6Gi}, limits: {memory: 8Gi}}}";
     for (old, expected) in [
-        (nodes(false, "16Gi"), "Brokers restart one at a time"),
-        (nodes(true, "16Gi"), "cordoned"),
-        (nodes(false, "4Gi"), "no node can satisfy"),
+        (live_with_nodes(false, "16Gi"), "Brokers restart one at a time"),
+        (live_with_nodes(true, "16Gi"), "cordoned"),
+        (live_with_nodes(false, "4Gi"), "no node can satisfy"),
     ] {
         let text = plan_text(&assess(&old, larger));
         assert!(text.lines().next().unwrap().contains(expected), "{text}");

@@ -33,6 +33,7 @@ fn plan_text(assessment: &Assessment) -> String {
     rmq::output::assessment::text(assessment, Language::English)
 }
 
+/// Returns the severity of the first effect, because a plan lists its effects worst first.
 fn worst_severity(assessment: &Assessment) -> Option<Severity> {
     assessment.plan.effects.first().map(|effect| effect.severity)
 }
@@ -58,6 +59,7 @@ fn apply_replacements(text: &str, edits: &[(&str, &str)]) -> String {
     })
 }
 
+/// Reads a file by its path relative to the repository root.
 fn read(path: &str) -> String {
     std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }

@@ -23,8 +23,9 @@ fn messages_are_lost_when_the_store_moves_to_another_directory() {
     let (host_path, nfs) =
         (with_volume("hostPath: {path: /mnt/mq}"), with_volume("nfs: {server: nas.example, path: /mq}"));
     let by_script = HANDWRITTEN_MANIFESTS.replace("[sh, mqbroker, -c, /conf/broker.conf]", "[sh, /start.sh]");
-    let old = HANDWRITTEN_MANIFESTS.replace("5.3.0", "4.9.0").replace("mountPath: /data", "mountPath: /home/rocketmq");
-    let old = old.replace("/data/store", "/home/rocketmq/other");
+    let on_4_9_0 =
+        HANDWRITTEN_MANIFESTS.replace("5.3.0", "4.9.0").replace("mountPath: /data", "mountPath: /home/rocketmq");
+    let on_4_9_0 = on_4_9_0.replace("/data/store", "/home/rocketmq/other");
     for (before, edits, is_lost) in [
         (HANDWRITTEN_MANIFESTS, &[("claimName: one", "claimName: two")][..], true),
         (
@@ -39,7 +40,7 @@ fn messages_are_lost_when_the_store_moves_to_another_directory() {
         (&nfs, &[("nas.example", "other.example")], true),
         (&by_script, &[("claimName: one", "claimName: two")], true),
         // Before 4.9.2, `storePathRootDir` does not move the messages.
-        (&old, &[("4.9.0", "4.9.7")], true),
+        (&on_4_9_0, &[("4.9.0", "4.9.7")], true),
         (HANDWRITTEN_MANIFESTS, &[("name: data", "name: disk")], false),
         (HANDWRITTEN_MANIFESTS, &[("/data", "/var/mq")], false),
         (
@@ -60,7 +61,8 @@ fn messages_are_lost_when_the_store_moves_to_another_directory() {
     ] {
         let plan = assess_edits(before, edits);
         let text = plan_text(&plan);
-        assert_eq!(worst_severity(&plan) == Some(Severity::Loss), is_lost, "{edits:?}: {text}");
+        let reports_loss = worst_severity(&plan) == Some(Severity::Loss);
+        assert_eq!(reports_loss, is_lost, "{edits:?}: {text}");
     }
 }
 
@@ -80,10 +82,11 @@ type EditCase = (&'static [(&'static str, &'static str)], Option<Severity>, bool
 /// Assesses each case, and checks the worst severity, whether every change is assessed, and the plan's first line.
 fn check_edit_cases(before: &str, cases: &[EditCase]) {
     let mut failures = Vec::new();
-    for (edits, severity, is_assessed, expected) in cases {
+    for (edits, severity, must_be_assessed, expected) in cases {
         let result = assess(before, &apply_replacements(before, edits));
         let text = plan_text(&result);
-        let is_as_expected = worst_severity(&result) == *severity && (result.not_assessed.is_empty() || !is_assessed);
+        let is_as_expected =
+            worst_severity(&result) == *severity && (result.not_assessed.is_empty() || !must_be_assessed);
         if !is_as_expected || !text.lines().next().unwrap().contains(expected) {
             failures.push(format!("{edits:?}:\n{text}"));
         }
@@ -222,14 +225,15 @@ fn service_changes_are_assessed_by_the_pods_they_select() {
 #[test]
 fn rollout_impact_depends_on_the_update_strategy() {
     use Severity::{Behind, Restart, Stop};
-    const RESTART: (&str, &str) = ("chart: mq-1", "chart: mq-2");
+    // Changes the chart label in the Pod template, which restarts the master.
+    const RESTART_MASTER: (&str, &str) = ("chart: mq-1", "chart: mq-2");
     check_edit_cases(
         CHART_MANIFESTS,
         &[
             (&[("chart: slave-1", "chart: slave-2")], Some(Restart), true, "master keeps accepting"),
-            (&[RESTART], Some(Stop), true, "Producers cannot send while brokers restart"),
+            (&[RESTART_MASTER], Some(Stop), true, "Producers cannot send while brokers restart"),
             (
-                &[RESTART, ("# master spec", "updateStrategy: {type: OnDelete}")],
+                &[RESTART_MASTER, ("# master spec", "updateStrategy: {type: OnDelete}")],
                 Some(Behind),
                 true,
                 "no longer restart",
@@ -255,8 +259,8 @@ fn rollout_impact_depends_on_the_update_strategy() {
         "{}",
         plan_text(&assess_edits(&deployment, &[]))
     );
-    let unavailable = "patches: [{target: {kind: StatefulSet, component: broker}, strategic: {spec: {updateStrategy: {rollingUpdate: {maxUnavailable: 2}}}}}]";
-    let result = assess(unavailable, &format!("{unavailable}\ntimezone: Asia/Shanghai"));
+    let max_unavailable_patch = "patches: [{target: {kind: StatefulSet, component: broker}, strategic: {spec: {updateStrategy: {rollingUpdate: {maxUnavailable: 2}}}}}]";
+    let result = assess(max_unavailable_patch, &format!("{max_unavailable_patch}\ntimezone: Asia/Shanghai"));
     assert!(plan_text(&result).starts_with("Producers cannot send"), "{}", plan_text(&result));
 }
 

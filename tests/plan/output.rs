@@ -14,7 +14,7 @@ fn markdown_marks_an_unassessed_change_with_a_question_mark() {
 }
 
 #[test]
-fn free_text_is_never_printed() {
+fn free_form_values_that_may_hold_secrets_are_never_printed() {
     let values = |secret: &str| {
         format!(
             "broker: {{configUnchecked: {{audit: {secret}}}, extraEnv: [{{name: A, value: {secret}}}], podAnnotations: {{b: {secret}}}, jvm: {{options: [-Dc={secret}]}}}}"
@@ -46,6 +46,7 @@ fn fail_on_unknown_fails_only_for_changes_that_are_not_assessed() {
     assert_eq!(exit_code(unknown, &["--fail-on-unknown"]), Some(1));
     assert_eq!(exit_code(known, &["--fail-on", "stop", "--fail-on-unknown"]), Some(0));
     assert_eq!(exit_code(known, &["--fail-on", "restart"]), Some(1));
+    // The restart that `known` causes reaches the first group of levels, but not the second.
     for (levels, expected) in [("small minor behind orphaned", 1), ("outage refused rejected unread unreadable", 0)] {
         for level in levels.split(' ') {
             assert_eq!(exit_code(known, &["--fail-on", level]), Some(expected), "{level}");

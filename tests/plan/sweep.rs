@@ -11,6 +11,7 @@ use serde_json::Value;
 
 use crate::{assert_golden, read, render, try_render};
 
+/// The files in `examples/` whose rendered manifests are mutated.
 const EXAMPLES: [&str; 3] = ["minimal", "replicated", "three-nodes"];
 
 /// Returns why `plan` calls a mutation harmless, or `NO VERDICT` if `plan` did not notice it. Returns `None` if the
@@ -18,10 +19,13 @@ const EXAMPLES: [&str; 3] = ["minimal", "replicated", "three-nodes"];
 fn harmless_verdict(result: &Assessment) -> Option<String> {
     let reasons: BTreeSet<&str> = result.harmless.iter().filter_map(|change| change.reason.as_deref()).collect();
     let reasons = reasons.into_iter().collect::<Vec<_>>().join("; ");
-    match (result.plan.effects.is_empty(), result.restarts.is_empty()) {
+    let has_no_effects = result.plan.effects.is_empty();
+    let has_no_restarts = result.restarts.is_empty();
+    match (has_no_effects, has_no_restarts) {
         _ if !result.not_assessed.is_empty() => None,
         (true, _) if reasons.is_empty() => Some("NO VERDICT".to_owned()),
         (true, _) => Some(reasons),
+        // Every effect concerns only workloads that restart.
         (false, false)
             if !reasons.is_empty()
                 && result
@@ -84,6 +88,7 @@ fn every_field_of_the_values_gets_a_verdict() {
     let table = read("tests/rules/flips.txt");
     let mut cases = Vec::new();
     for line in table.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
+        // Each line has the form `PATHS BASE VALUE`, where `BASE` names a values file.
         let (paths, rest) = line.split_once(' ').unwrap();
         let (base, value) = rest.trim_start().split_once(' ').unwrap();
         let base_path = format!("tests/rules/bases/{base}.yaml");
@@ -93,10 +98,12 @@ fn every_field_of_the_values_gets_a_verdict() {
             expand_braces(paths).into_iter().map(|path| (base.clone(), format!("{path}={}", value.trim_start()))),
         );
     }
+    // A lower bound, so that the test cannot pass on a table that is mostly unparsed.
     assert!(cases.len() > 250, "{}", cases.len());
     cases.sort();
     let lines = collect_verdicts(&cases, |cases| {
         let compare_with_base = |cases: &[(String, String)]| {
+            // Values that do not render, and changes that leave the manifests equal, give `plan` nothing to assess.
             let Some(old) = try_render(&cases[0].0, None) else { return Vec::new() };
             let mutants = cases
                 .iter()
@@ -156,14 +163,16 @@ fn every_leaf_of_the_manifests_gets_a_verdict() {
         }
         assert!(cases.len() > 400, "{example}: {}", cases.len());
         let old = texts.join("\n---\n");
-        let mutant = |(index, leaf, mutant): &(usize, String, String)| {
+        let to_named_manifests = |(index, leaf, mutant): &(usize, String, String)| {
             let mut new = texts.clone();
             new[*index].clone_from(mutant);
             // Metadata (labels, sync waves) is the same for all kinds, so list those mutations once, under `*`.
             let kind = if leaf.starts_with("/metadata/") { "*" } else { objects[*index]["kind"].as_str().unwrap() };
             (format!("{kind} {}", leaf.replace("~1", "/")), new.join("\n---\n"))
         };
-        lines.extend(collect_verdicts(&cases, |cases| list_harmless_mutations(&old, cases.iter().map(mutant))));
+        lines.extend(collect_verdicts(&cases, |cases| {
+            list_harmless_mutations(&old, cases.iter().map(to_named_manifests))
+        }));
     }
     assert_golden("tests/data/plan/harmless-manifests.txt", &lines.into_iter().collect::<String>());
 }

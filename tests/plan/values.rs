@@ -10,6 +10,7 @@ use crate::{apply_replacements, assert_golden, assess, plan_text, read, render, 
 
 const CHANGES_PATH: &str = "tests/data/plan/changes.txt";
 
+/// Each case has a title, old values (`-`) and new values (`+`). The rest is the golden summary (`>`) and effects.
 #[test]
 fn changes_match_the_case_file() {
     let file = read(CHANGES_PATH);
@@ -22,6 +23,7 @@ fn changes_match_the_case_file() {
         let result = try_assess(old, new).unwrap_or_else(|error| panic!("{title}: {error}"));
         let chinese = output::assessment::text(&result, Language::Chinese);
         for effect in &result.plan.effects {
+            // The Chinese plan must translate every English message.
             assert!(!chinese.contains(effect.message.as_str()), "{title}: {chinese}");
             assert!(effect.commands.is_empty() && !plan_text(&result).contains("kubectl delete"), "{title}");
         }

@@ -3,8 +3,9 @@
 import NAMES from "virtual:presets";
 import type { Language } from "./state/state";
 
-const FILES = import.meta.glob<string>("../../examples/*.yaml", { query: "?raw", import: "default", eager: true });
+const EXAMPLE_TEXTS_BY_PATH = import.meta.glob<string>("../../examples/*.yaml", { query: "?raw", import: "default", eager: true });
 
+/** An example values file. `id` is its file stem, and `names` holds its title in each language. */
 export interface Preset {
   id: string;
   names: Record<Language, string>;
@@ -14,5 +15,5 @@ export interface Preset {
 export const PRESETS: readonly Preset[] = NAMES.map(([id, en, zh]) => ({
   id,
   names: { en, zh },
-  text: FILES[`../../examples/${id}.yaml`] ?? "",
+  text: EXAMPLE_TEXTS_BY_PATH[`../../examples/${id}.yaml`] ?? "",
 }));

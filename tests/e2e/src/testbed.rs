@@ -58,28 +58,29 @@ enum NodeBackend {
 impl Testbed {
     /// Starts the control plane, the nodes and DNS. The nodes are real if `tools.nodes` is set, else simulated.
     pub fn start(tools: &Tools, scratch: &ScratchDir, logs: PathBuf) -> Result<Self> {
-        let simulated =
+        let simulated_nodes =
             if tools.node_mode() == NodeMode::Real { Vec::new() } else { [NODES.as_slice(), &[SPARE_NODE]].concat() };
-        let network = Arc::new(Network::new(&simulated)?);
+        let network = Arc::new(Network::new(&simulated_nodes)?);
         let settings = ControlPlaneSettings { name: "plane", port: 6443, node_port_range: NODE_PORT_RANGE };
         let mut control_plane = ControlPlane::start(&tools.kubernetes, scratch, settings)?;
         control_plane.start_controllers(&tools.kubernetes, tools.node_mode())?;
         control_plane.install_crds(&tools.kubernetes, &tools.types)?;
         let kubelet = Arc::new(Kubelet::start(&control_plane.client, tools, scratch, &network, logs)?);
         let mut additions = CorefileAdditions::default();
-        let node_backend = if let Some(tools) = &tools.nodes {
+        let node_backend = if let Some(node_tools) = &tools.nodes {
             // Also listen on the gateway address, which is the endpoint of the `kube-dns` Service.
             additions.server_lines = format!("    bind {GATEWAY_IP}\n");
             NodeBackend::Real(RealNodes::start(
-                &NodeLauncher { tools, scratch, control_plane: &control_plane, logs: &kubelet.log_dir() },
+                &NodeLauncher { tools: node_tools, scratch, control_plane: &control_plane, logs: &kubelet.log_dir() },
                 &NODES,
             )?)
         } else {
-            for (name, address) in &simulated {
+            for (name, address) in &simulated_nodes {
                 kubelet.add_node(name, address);
             }
             NODES.into_iter().try_for_each(|node_entry| Node::from(node_entry).create(&control_plane.client))?;
-            let (nodes, heartbeat_kubelet) = (simulated.into_iter().map(Node::from).collect(), Arc::clone(&kubelet));
+            let (nodes, heartbeat_kubelet) =
+                (simulated_nodes.into_iter().map(Node::from).collect(), Arc::clone(&kubelet));
             NodeBackend::Simulated {
                 _heartbeats: Heartbeats::start(&control_plane.client, nodes, move |node| {
                     heartbeat_kubelet.is_unreachable(node)
@@ -190,8 +191,8 @@ impl Testbed {
         })?;
         for volume in self.client().list("v1", "PersistentVolume", None)? {
             if volume["spec"]["claimRef"]["namespace"] == name {
-                let metadata = &volume["metadata"]["name"];
-                let object = json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": metadata}});
+                let volume_name = &volume["metadata"]["name"];
+                let object = json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": volume_name}});
                 self.client().delete(&object, &json!({}))?;
             }
         }

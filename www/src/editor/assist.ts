@@ -15,6 +15,7 @@ export function completionAndHover(engine: Engine, language: () => Language): Ex
   ];
 }
 
+/** Returns the completions at the cursor, or null if there are none or the request fails. */
 async function fetchCompletions(engine: Engine, language: Language, context: CompletionContext): Promise<CompletionResult | null> {
   if (!context.explicit && context.matchBefore(/[\w.-]+$/) === null) return null;
   const request = { text: context.state.doc.toString(), offset: context.pos };
@@ -25,6 +26,7 @@ async function fetchCompletions(engine: Engine, language: Language, context: Com
     return {
       label: item.label,
       apply: item.insert,
+      // Keep the order in which the module returned the items.
       boost: -index / 1000,
       ...(item.detail === undefined ? {} : { detail: item.detail }),
       ...(info === undefined || info === "" ? {} : { info: () => h("span", {}, ...renderInlineCode(info)) }),

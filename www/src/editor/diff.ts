@@ -9,11 +9,12 @@ import { createShadowHost } from "./shadow";
 import { theme } from "./theme";
 import { MAX_HIGHLIGHT_LENGTH } from "./viewer";
 
+/** A read-only unified diff of two YAML texts. Attach `host` to the page to display it. */
 export class DiffView {
   readonly host: HTMLElement;
   #root: ShadowRoot;
   #view: EditorView | null = null;
-  #shown: [string, string, string] | null = null;
+  #shown: [before: string, after: string, label: string] | null = null;
 
   constructor() {
     const { host, root } = createShadowHost("viewer");

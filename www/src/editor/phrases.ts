@@ -2,7 +2,7 @@
 
 import { EditorState, type Extension } from "@codemirror/state";
 
-const ZH: Record<string, string> = {
+const CHINESE_PHRASES: Record<string, string> = {
   "$ unchanged lines": "$ 行未改动",
   "Completions": "补全",
   "Control character": "控制字符",
@@ -37,5 +37,5 @@ const ZH: Record<string, string> = {
 
 /** Returns the translations for the page's current language. */
 export function localizedPhrases(): Extension {
-  return document.documentElement.lang === "zh" ? EditorState.phrases.of(ZH) : [];
+  return document.documentElement.lang === "zh" ? EditorState.phrases.of(CHINESE_PHRASES) : [];
 }

@@ -3,6 +3,7 @@
 import { h } from "../dom";
 import { NOTES_STYLESHEET } from "../notes/stylesheet";
 
+/** The element to attach to the page (`host`), and its shadow root, which holds the editor. */
 export interface ShadowHost {
   host: HTMLElement;
   root: ShadowRoot;

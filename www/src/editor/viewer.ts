@@ -15,13 +15,14 @@ export const MAX_HIGHLIGHT_LENGTH = 400_000;
 
 export type Syntax = "yaml" | "plain";
 
+/** A read-only text viewer with highlighting, folding and search. Attach `host` to the page to display it. */
 export class Viewer {
   readonly host: HTMLElement;
   #view: EditorView;
   #labelCompartment = new Compartment();
   #languageCompartment = new Compartment();
   #syntax: Syntax = "plain";
-  #shown = { label: "", kind: "plain" as Syntax };
+  #shown = { label: "", syntax: "plain" as Syntax };
 
   constructor() {
     const { host, root } = createShadowHost("viewer");
@@ -49,9 +50,9 @@ export class Viewer {
     this.#syntax = text.length > MAX_HIGHLIGHT_LENGTH ? "plain" : syntax;
     const effects = [];
     if (this.#shown.label !== label) effects.push(this.#labelCompartment.reconfigure(ariaAttributes(label)));
-    if (this.#shown.kind !== this.#syntax) effects.push(this.#languageCompartment.reconfigure(this.#syntax === "yaml" ? yaml() : []));
+    if (this.#shown.syntax !== this.#syntax) effects.push(this.#languageCompartment.reconfigure(this.#syntax === "yaml" ? yaml() : []));
     const isNewDocument = this.#shown.label !== label;
-    this.#shown = { label, kind: this.#syntax };
+    this.#shown = { label, syntax: this.#syntax };
     const changes = minimalChange(this.#view.state.doc.toString(), text);
     if (changes !== null || effects.length > 0) {
       this.#view.dispatch({ effects, ...(changes === null ? {} : { changes }) });

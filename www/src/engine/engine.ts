@@ -39,13 +39,14 @@ const TIMEOUT_MS = 20_000;
 /** The WebAssembly calls that typing or hovering triggers. They do not show the loading indicator. */
 const BACKGROUND_CALLS: readonly Call[] = ["complete", "hover"];
 
+/** Runs calls of the `rmq` WebAssembly module in a web worker, one at a time, and restarts the worker if it fails. */
 export class Engine {
   #worker: Worker | null = null;
   /** The calls that the loaded module exports. */
   #exportedCalls = new Set<string>();
   #isFullModuleRequested = false;
   #queue: PendingCall[] = [];
-  #runningJob: PendingCall | null = null;
+  #runningCall: PendingCall | null = null;
   #lastRequestId = 0;
   #timeout: ReturnType<typeof setTimeout> | undefined;
   #statusListeners: ((status: EngineStatus) => void)[] = [];
@@ -77,8 +78,8 @@ export class Engine {
   /** Starts a worker, replacing the current one. A request in flight is queued again. */
   start(status: EngineStatus = { state: "loading" }): void {
     this.#worker?.terminate();
-    const job = this.#takeCurrent();
-    if (job !== null) this.#queue.unshift(job);
+    const pending = this.#takeRunningCall();
+    if (pending !== null) this.#queue.unshift(pending);
     this.#exportedCalls.clear();
     this.#isFullModuleRequested = false;
     this.#setStatus(status);
@@ -103,24 +104,24 @@ export class Engine {
   /** Rejects the queued requests that have this key. */
   #supersede(coalesceKey: string | null): void {
     if (coalesceKey === null) return;
-    const superseded = this.#queue.filter((job) => job.coalesceKey === coalesceKey);
-    this.#queue = this.#queue.filter((job) => job.coalesceKey !== coalesceKey);
-    for (const job of superseded) job.onError(new EngineError("superseded", "superseded by a later request"));
+    const superseded = this.#queue.filter((pending) => pending.coalesceKey === coalesceKey);
+    this.#queue = this.#queue.filter((pending) => pending.coalesceKey !== coalesceKey);
+    for (const pending of superseded) pending.onError(new EngineError("superseded", "superseded by a later request"));
   }
 
   /** If the worker is idle, sends it the first queued request that it can serve. Loads the full module if needed. */
   #dispatch(): void {
-    if (this.#exportedCalls.size === 0 || this.#runningJob !== null) return;
-    const job = this.#queue.find(({ call }) => this.#exportedCalls.has(call));
+    if (this.#exportedCalls.size === 0 || this.#runningCall !== null) return;
+    const pending = this.#queue.find(({ call }) => this.#exportedCalls.has(call));
     const waiting = this.#queue.filter(({ call }) => !this.#exportedCalls.has(call));
     if (waiting.length > 0) this.#loadFullModule();
     if (this.status.state === "ready" && waiting.some(({ call }) => !BACKGROUND_CALLS.includes(call))) this.#setStatus({ state: "loading" });
-    if (job === undefined) return;
-    this.#queue.splice(this.#queue.indexOf(job), 1);
-    this.#runningJob = job;
+    if (pending === undefined) return;
+    this.#queue.splice(this.#queue.indexOf(pending), 1);
+    this.#runningCall = pending;
     this.#lastRequestId += 1;
     this.#timeout = setTimeout(() => this.#restart("slow", `no response within ${TIMEOUT_MS / 1000} s`), TIMEOUT_MS);
-    this.#send({ id: this.#lastRequestId, call: job.call, request: job.request });
+    this.#send({ id: this.#lastRequestId, call: pending.call, request: pending.request });
   }
 
   #loadFullModule(): void {
@@ -150,34 +151,34 @@ export class Engine {
       this.#restart("crashed", message.failed);
       return;
     }
-    const job = this.#takeCurrent();
-    if ("response" in message) job?.onResponse(message.response);
-    else job?.onError(new EngineError("rejected", message.failed));
+    const pending = this.#takeRunningCall();
+    if ("response" in message) pending?.onResponse(message.response);
+    else pending?.onError(new EngineError("rejected", message.failed));
     this.#dispatch();
   }
 
   /** Returns the running request, marks the worker as idle, and cancels the timeout. */
-  #takeCurrent(): PendingCall | null {
+  #takeRunningCall(): PendingCall | null {
     clearTimeout(this.#timeout);
-    const job = this.#runningJob;
-    this.#runningJob = null;
-    return job;
+    const pending = this.#runningCall;
+    this.#runningCall = null;
+    return pending;
   }
 
   #restart(reason: "crashed" | "slow", detail: string): void {
-    const job = this.#takeCurrent();
+    const pending = this.#takeRunningCall();
     this.start({ state: "restarted", detail });
-    job?.onError(new EngineError(reason, detail));
+    pending?.onError(new EngineError(reason, detail));
   }
 
   /** Handles a WebAssembly load failure: rejects the requests that the startup module, if loaded, cannot serve. */
   #onLoadFailure(detail: string): void {
     const hasNoModule = this.#exportedCalls.size === 0;
     if (hasNoModule) this.#worker?.terminate();
-    const failed = hasNoModule ? [this.#takeCurrent(), ...this.#queue] : this.#queue.filter(({ call }) => !this.#exportedCalls.has(call));
-    this.#queue = this.#queue.filter((job) => !failed.includes(job));
+    const failed = hasNoModule ? [this.#takeRunningCall(), ...this.#queue] : this.#queue.filter(({ call }) => !this.#exportedCalls.has(call));
+    this.#queue = this.#queue.filter((pending) => !failed.includes(pending));
     this.#setStatus({ state: hasNoModule ? "unavailable" : "incomplete", detail });
-    for (const job of failed) job?.onError(new EngineError("unavailable", detail));
+    for (const pending of failed) pending?.onError(new EngineError("unavailable", detail));
   }
 
   #setStatus(status: EngineStatus): void {

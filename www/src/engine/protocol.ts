@@ -13,6 +13,7 @@ export interface ClusterInput {
   namespace?: string;
 }
 
+/** A diagnostic of `rmq`. `from` and `to` are offsets in `file`, and `path` names a field of the values. */
 export interface Finding {
   code: string;
   name: string;
@@ -40,6 +41,7 @@ export interface Message {
   gaps: (string | Message)[];
 }
 
+/** The fields that every call returns. `exitCode` is 2 if the call has no result or any finding is an error. */
 interface BaseResponse {
   diagnostics: Finding[];
   exitCode: 0 | 2;
@@ -92,6 +94,7 @@ export interface Reachability {
   grpc?: Connection | null;
 }
 
+/** An endpoint that a client connects to, with the role and the name of the Pod behind it. */
 interface Connection {
   role: string;
   pod: string;
@@ -117,6 +120,7 @@ export interface InstallMethod {
   steps: InstallStep[];
 }
 
+/** One step of an installation. Its `phase` is to prepare (`before`), to apply, or to test (`try`). */
 export interface InstallStep {
   phase: "before" | "apply" | "try";
   /** The description of the step. `text` holds its shell commands or file content. */
@@ -127,6 +131,7 @@ export interface InstallStep {
   machines?: { node: string | null; text: string }[];
 }
 
+/** Replaces the text between the offsets `from` and `to` with `insert`. */
 export interface TextChange {
   from: number;
   to: number;
@@ -162,6 +167,7 @@ export interface Completion {
   docZh?: string;
 }
 
+/** The documentation of the values field under the pointer. `from` and `to` delimit the hovered text. */
 export interface HoverHelp {
   from: number;
   to: number;
@@ -201,6 +207,7 @@ export type Effect = "none" | "rolling-restart" | "full-restart" | "immutable";
 export interface ReportSection {
   object: string;
   template: string | null;
+  /** The RocketMQ components found in the object, each with the evidence (`because`). */
   recognised: { role: string | null; container: string | null; because: string }[];
   /** The names of the objects that were generated from this object. */
   expanded: string[];

@@ -24,6 +24,7 @@ export async function moduleSource(module: ModuleVariant): Promise<string | Arra
   return new Response(decompressed).arrayBuffer();
 }
 
+/** Returns the content that the single-file build embeds in the element with this id. */
 function embeddedText(id: string): string {
   return document.getElementById(id)?.textContent ?? "";
 }

@@ -12,6 +12,7 @@ self.onmessage = (event: MessageEvent<ToWorker>) => {
   else handleCall(message.id, message.call, message.request);
 };
 
+/** Instantiates a WebAssembly module, and tells the main thread which calls it exports or why it failed to load. */
 async function load(module: ModuleVariant, wasm: string | ArrayBuffer): Promise<void> {
   try {
     const bindings = module === "start" ? start : await import("rmq-engine/whole/rmq_web.js");

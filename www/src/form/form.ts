@@ -144,6 +144,7 @@ export class Form {
   /** Shows only the fields whose name, path or help contains `input`. An empty input shows all fields. */
   #filterFields(input: string): void {
     const query = input.trim().toLowerCase();
+    // Hides the element unless it or a descendant matches. Returns whether it has a match.
     const visit = (element: HTMLElement): boolean => {
       const section = element instanceof HTMLDetailsElement ? SECTIONS_BY_ELEMENT.get(element) : undefined;
       if (section === undefined) {

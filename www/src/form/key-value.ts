@@ -42,6 +42,7 @@ export function keyValueControl(field: Field, binding: FieldBinding): Control {
   };
 }
 
+/** Creates the row that edits the map entry `name`, and registers its input in `inputs`. */
 function createRow(field: Field, binding: FieldBinding, name: string, inputs: Map<string, HTMLInputElement>): HTMLElement {
   const { t } = binding.context;
   const path = [...binding.path, name];

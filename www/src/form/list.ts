@@ -5,6 +5,7 @@ import type { Field } from "../engine/protocol";
 import { createControl, type Control, type FieldBinding } from "./control";
 import { createFrame } from "./frame";
 
+/** Creates the control for a list of objects. Each item has one control for each of its fields. */
 export function listControl(field: Field, binding: FieldBinding): Control {
   const { t } = binding.context;
   const list = h("div", { class: "rows" });
@@ -30,6 +31,7 @@ export function listControl(field: Field, binding: FieldBinding): Control {
   };
 }
 
+/** Groups the controls of the list item at `index` with a button that removes the item. */
 function createItem(field: Field, binding: FieldBinding, row: Control[], index: number): HTMLElement {
   const { t } = binding.context;
   const remove = button("✕", () => binding.edit([...binding.path, index]), { class: "remove", "aria-label": `${t("formRemove")}: ${field.name}[${index}]` });

@@ -47,7 +47,9 @@ function defaultText(field: Field, binding: FieldBinding): string {
 /** Sets an input's value only if it differs, because assigning it moves the cursor. */
 export function setInputValue(input: HTMLInputElement | HTMLTextAreaElement, value: unknown): void {
   const text = formatValue(value);
-  if (input.value !== text && !(input === document.activeElement && Number(input.value) === value)) input.value = text;
+  // Leave another spelling of the same number, such as `1.0`, alone while the user is typing it.
+  const isTypingSameNumber = input === document.activeElement && Number(input.value) === value;
+  if (input.value !== text && !isTypingSameNumber) input.value = text;
 }
 
 export function formatValue(value: unknown): string {

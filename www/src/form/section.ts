@@ -10,6 +10,7 @@ export interface Section extends Control {
   build(): void;
 }
 
+/** Maps each `<details>` element to its form section, so that the field search can build closed sections. */
 export const SECTIONS_BY_ELEMENT = new WeakMap<HTMLDetailsElement, Section>();
 
 export function sectionControl(field: Field, binding: FieldBinding): Section {

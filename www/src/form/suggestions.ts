@@ -11,6 +11,7 @@ export function suggestKeys(binding: FieldBinding, input: HTMLInputElement): HTM
   return list;
 }
 
+/** Fills `list` with config keys, by requesting completions in a minimal YAML text that ends at this field. */
 async function loadSuggestions(binding: FieldBinding, list: HTMLElement): Promise<void> {
   const { engine, editor } = binding.context;
   const { tree } = await engine.run("given", { text: editor.text }).catch(() => ({ tree: undefined }));

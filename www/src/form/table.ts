@@ -5,6 +5,7 @@ import type { Field } from "../engine/protocol";
 import { createControl, type Control, type FieldBinding } from "./control";
 import { createFrame } from "./frame";
 
+/** Creates the control for a map of objects. Each entry has one control for each of its fields. */
 export function tableControl(field: Field, binding: FieldBinding): Control {
   const { t } = binding.context;
   const list = h("div", { class: "rows" });
@@ -32,6 +33,7 @@ export function tableControl(field: Field, binding: FieldBinding): Control {
   };
 }
 
+/** Groups the controls of the map entry `name` with a button that removes the entry. */
 function createItem(field: Field, binding: FieldBinding, name: string, row: [Field, Control][]): HTMLElement {
   const { t } = binding.context;
   const remove = button("✕", () => binding.edit([...binding.path, name]), { class: "remove", "aria-label": `${t("formRemove")}: ${field.name}.${name}` });

@@ -49,10 +49,12 @@ svg[data-width="narrow"] { max-width: 400px; }
 
 /** Builds a map item from the `data-*` attributes of an SVG element. */
 function readItem({ dataset }: SVGElement, kind: MapItem["kind"]): MapItem {
+  // The attribute holds space-separated references, each `CODE` or `CODE:LINE`.
   const refs = (dataset["findings"] ?? dataset["finding"])?.split(" ").map((ref) => ref.split(":")) ?? [];
   return { kind, name: dataset[kind] ?? "", findings: refs.map(([code = "", line]) => ({ code, line: line === undefined ? null : Number(line) })) };
 }
 
+/** The clickable SVG map of a cluster. It can draw nodes and Pods as failed. */
 export class Diagram {
   readonly host = h("div", { class: "map" });
   readonly #root = this.host.attachShadow({ mode: "open" });

@@ -2,6 +2,7 @@
 
 import type { State } from "../state/state";
 
+/** A Kubernetes node, as the `nodes` list in the values describes it. */
 export interface Node {
   name: string;
   address: string;
@@ -12,6 +13,7 @@ export const EXAMPLE_DOMAIN = "mq.example.com";
 /** A key in `state.options`. It records that the user's real nodes match the placeholder names or addresses. */
 export const NODES_OPTION = "nodes";
 
+/** Returns the placeholder nodes that the examples use: `node1` at 192.168.1.176, and so on. */
 export function exampleNodes(count: number): Node[] {
   return Array.from({ length: count }, (_, index) => ({ name: `node${index + 1}`, address: `192.168.1.${176 + index}` }));
 }
@@ -29,7 +31,10 @@ export function exampleNodesSignature(text: string): string {
 
 /** Returns true if the values still contain the placeholder nodes of the examples. */
 export function hasExampleNodes({ mode, values, options }: State): boolean {
-  return mode === "cluster" && !["", options[NODES_OPTION]?.["own"]].includes(exampleNodesSignature(values));
+  if (mode !== "cluster") return false;
+  const signature = exampleNodesSignature(values);
+  const isConfirmedByUser = signature === options[NODES_OPTION]?.["own"];
+  return signature !== "" && !isConfirmedByUser;
 }
 
 export function hasExampleDomain({ mode, values }: State): boolean {

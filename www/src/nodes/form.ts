@@ -24,6 +24,7 @@ interface Values {
   proxy?: { address?: unknown } | null;
 }
 
+/** Replaces the placeholder nodes in the values with nodes from pasted `kubectl get nodes -o wide` output. */
 export class NodesForm {
   readonly element = h("section", { class: "todo", hidden: true });
   readonly #context: AppContext;

@@ -35,6 +35,7 @@ export function selectNodes(text: string, { count, needsAddress, allowsControlPl
   };
 }
 
+/** One line of `kubectl get nodes -o wide`. `status` is its STATUS column, split at the commas. */
 interface NodeRow extends Node {
   status: string[];
   isControlPlane: boolean;

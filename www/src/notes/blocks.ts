@@ -36,23 +36,25 @@ class BlockWidget extends WidgetType {
 
 const setBlocksEffect = StateEffect.define<readonly NoteBlock[]>();
 
-const field = StateField.define<DecorationSet>({
+/** Holds the note widgets. They move with edits until `setBlocksEffect` replaces them. */
+const noteBlocksField = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(current, transaction) {
     const update = transaction.effects.find((effect) => effect.is(setBlocksEffect));
-    return update === undefined ? current.map(transaction.changes) : decorations(update.value as readonly NoteBlock[], transaction.state.doc);
+    return update === undefined ? current.map(transaction.changes) : toDecorations(update.value as readonly NoteBlock[], transaction.state.doc);
   },
   provide: (field) => EditorView.decorations.from(field),
 });
 
-export const noteBlocks: Extension = field;
+export const noteBlocks: Extension = noteBlocksField;
 
 /** Replaces all block widgets that show notes in the editor. */
 export function setBlocks(view: EditorView, items: readonly NoteBlock[]): void {
   view.dispatch({ effects: setBlocksEffect.of(items) });
 }
 
-function decorations(items: readonly NoteBlock[], text: Text): DecorationSet {
+/** Places each note's widget at the end of the line that contains its offset. */
+function toDecorations(items: readonly NoteBlock[], text: Text): DecorationSet {
   const widgets = items.map((block) => {
     const line = text.lineAt(Math.min(block.offset, text.length));
     return Decoration.widget({ widget: new BlockWidget(block), block: true, side: 1 }).range(line.to);

@@ -19,14 +19,15 @@ export function toChinese(english: string, { sentences = [] }: Finding): string 
 function translate({ template, gaps }: Message): string | null {
   const translation = TRANSLATIONS.get(template);
   if (translation === undefined) return null;
-  let next = 0;
+  let nextArgIndex = 0;
   let text = "";
   for (const piece of translation.split(/(\{\d*\})/)) {
-    const number = /^\{(\d*)\}$/.exec(piece)?.[1];
-    const arg = number === undefined ? piece : (gaps[number === "" ? next++ : Number(number)] ?? "");
+    // A piece is literal text, `{}` for the next argument, or `{N}` for argument N.
+    const placeholderIndex = /^\{(\d*)\}$/.exec(piece)?.[1];
+    const arg = placeholderIndex === undefined ? piece : (gaps[placeholderIndex === "" ? nextArgIndex++ : Number(placeholderIndex)] ?? "");
     // Text between backticks is user input. Do not translate it, even if it matches a catalogue entry.
     const isCode = text.split("`").length % 2 === 0;
-    const added = typeof arg !== "string" ? (translate(arg) ?? arg.text) : number === undefined || isCode ? arg : (TRANSLATIONS.get(arg) ?? arg);
+    const added = typeof arg !== "string" ? (translate(arg) ?? arg.text) : placeholderIndex === undefined || isCode ? arg : (TRANSLATIONS.get(arg) ?? arg);
     text += (!isCode && needsSpace(text, added) ? " " : "") + added;
   }
   return text;

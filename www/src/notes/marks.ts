@@ -24,6 +24,7 @@ export function markFindings(view: EditorView, findings: readonly Finding[], fil
   view.dispatch(setDiagnostics(view.state, diagnostics));
   setBlocks(view, inFile.map((finding): NoteBlock => ({
     offset: Math.min(finding.from ?? 0, length),
+    // Leave the position out of the key, so that a note that only moves is not redrawn.
     key: `${document.documentElement.lang} ${JSON.stringify({ ...finding, from: 0, to: 0, line: 0, column: 0 })}`,
     create: () => renderNote(finding),
   })));

@@ -7,6 +7,7 @@ import type { Translate } from "../i18n/index";
 import type { Language, State } from "../state/state";
 import type { Store } from "../state/store";
 
+/** The dependencies of every UI component. `engine` runs `rmq` as WebAssembly, and `t` translates UI strings. */
 export interface AppContext {
   engine: Engine;
   store: Store;

@@ -13,6 +13,7 @@ export interface HeaderProps {
   onModeChange(mode: Mode): void;
 }
 
+/** Renders the page header. Without `hasResult`, it omits the skip link, the cluster's name and the Share button. */
 export function renderHeader(context: AppContext, props: HeaderProps, hasResult: boolean): HTMLElement {
   const { store, t } = context;
   const link = new ShareLink(context, "page");

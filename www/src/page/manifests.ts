@@ -7,6 +7,7 @@ import { FilePicker } from "./file-picker";
 import type { Preview } from "./preview";
 import { StatusBar } from "./status-bar";
 
+/** The input pane of post-render mode: an editor for third-party manifests, with their findings. */
 export class ManifestsPane {
   readonly element: HTMLElement;
   readonly #context: AppContext;

@@ -27,6 +27,7 @@ import { ValuesPane } from "./values";
 const WIZARD_SCREEN = "questions";
 const MAIN_SCREEN = "cluster";
 
+/** The root component of the web UI. It switches between the setup wizard and the main screen. */
 export class Page {
   readonly #root: HTMLElement;
   readonly #session: Session;

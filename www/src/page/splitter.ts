@@ -2,14 +2,14 @@
 
 import { h } from "../dom";
 
-const [MIN_WIDTH, MAX_WIDTH, STEP] = [320, 960, 24];
+const [MIN_PANE_WIDTH_PX, MAX_PANE_WIDTH_PX, ARROW_KEY_STEP_PX] = [320, 960, 24];
 
 /** Creates the divider, which sets the width of the left pane. */
 export function createSplitter(label: string): HTMLElement {
   let width = 472;
-  const splitter = h("div", { class: "grip", role: "separator", tabindex: 0, "aria-orientation": "vertical", "aria-label": label, "aria-valuemin": MIN_WIDTH, "aria-valuemax": MAX_WIDTH });
+  const splitter = h("div", { class: "grip", role: "separator", tabindex: 0, "aria-orientation": "vertical", "aria-label": label, "aria-valuemin": MIN_PANE_WIDTH_PX, "aria-valuemax": MAX_PANE_WIDTH_PX });
   const setWidth = (requested: number) => {
-    width = Math.min(Math.max(requested, MIN_WIDTH), MAX_WIDTH);
+    width = Math.min(Math.max(requested, MIN_PANE_WIDTH_PX), MAX_PANE_WIDTH_PX);
     splitter.setAttribute("aria-valuenow", String(width));
     splitter.parentElement?.style.setProperty("--left", `${width}px`);
   };
@@ -19,7 +19,7 @@ export function createSplitter(label: string): HTMLElement {
     if (splitter.hasPointerCapture(event.pointerId)) setWidth(event.clientX);
   });
   splitter.addEventListener("keydown", (event) => {
-    const delta = { ArrowLeft: -STEP, ArrowRight: STEP }[event.key];
+    const delta = { ArrowLeft: -ARROW_KEY_STEP_PX, ArrowRight: ARROW_KEY_STEP_PX }[event.key];
     if (delta === undefined) return;
     event.preventDefault();
     setWidth(width + delta);

@@ -14,6 +14,7 @@ import { VALUES_FILE, type AppContext } from "./context";
 import type { Preview } from "./preview";
 import { StatusBar } from "./status-bar";
 
+/** The actions of the paste box and of the `values.yaml` menu. */
 export interface FileActions extends InputActions {
   loadExample(text: string): void;
   resetToExample(): void;

@@ -35,6 +35,7 @@ export function decodeFragment(fragment: string): State | null {
   try {
     const text = atob(fragment.slice(fragment.indexOf("=") + 1).replaceAll("-", "+").replaceAll("_", "/"));
     const compressed = Uint8Array.from(text, (character) => character.charCodeAt(0));
+    // DEFLATE expands data by a factor of at most 1032, so a buffer of 1100 times the input is large enough.
     const state = inflateSync(compressed, { out: new Uint8Array(Math.min(MAX_STATE_BYTES, compressed.length * 1100)) });
     return parseState(JSON.parse(strFromU8(state)), "link");
   } catch {

@@ -8,8 +8,10 @@ import type { State } from "./state";
 import { loadBackup, loadState, saveBackup, saveState } from "./storage";
 import { Store } from "./store";
 
+/** The state is saved to local storage once it has not changed for this long. */
 const SAVE_DELAY_MS = 300;
 
+/** Loads the UI state from a share link or from local storage, and saves it when it changes. */
 export class Session {
   readonly store: Store;
   /** Whether the URL has a share link that cannot be decoded. Mail clients truncate long links. */

@@ -1,6 +1,8 @@
 /** The state of the web UI. A reload restores all of it; a share link carries everything except `baseline`. */
 
+/** What the user edits: the values of an `rmq` cluster, or third-party manifests to lint and post-render. */
 export type Mode = "cluster" | "post-render";
+/** How the values are edited: in the form or in the YAML editor. */
 export type View = "form" | "yaml";
 
 /** Where a baseline can come from. `questions` is the setup wizard, and `visit` is the user's previous visit. */

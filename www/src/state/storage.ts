@@ -9,32 +9,32 @@ const PREFERENCES_KEY = "rmq-page-preferences";
 const MAX_STATE_LENGTH = 2_000_000;
 
 export function loadState(): State | null {
-  return load(STATE_KEY);
+  return loadStateAt(STATE_KEY);
 }
 
 /** Returns the state that was backed up when a share link was opened. */
 export function loadBackup(): State | null {
-  return load(BACKUP_KEY);
+  return loadStateAt(BACKUP_KEY);
 }
 
 /** Saves the backup, or deletes it if `state` is null. */
 export function saveBackup(state: State | null): void {
-  if (state === null) remove(BACKUP_KEY);
-  else write(BACKUP_KEY, JSON.stringify(state));
+  if (state === null) removeItem(BACKUP_KEY);
+  else writeItem(BACKUP_KEY, JSON.stringify(state));
 }
 
 /** Saves the state. If it is too large, omits `baseline`; if it is still too large, deletes the stored state. */
 export function saveState(state: State): void {
   const json = JSON.stringify(state);
   const text = json.length > MAX_STATE_LENGTH ? JSON.stringify({ ...state, baseline: undefined }) : json;
-  if (text.length > MAX_STATE_LENGTH) remove(STATE_KEY);
-  else write(STATE_KEY, text);
+  if (text.length > MAX_STATE_LENGTH) removeItem(STATE_KEY);
+  else writeItem(STATE_KEY, text);
 }
 
 export function loadPreferences(): Preferences {
   let stored: Partial<Preferences> = {};
   try {
-    stored = JSON.parse(read(PREFERENCES_KEY) ?? "{}") as Partial<Preferences>;
+    stored = JSON.parse(readItem(PREFERENCES_KEY) ?? "{}") as Partial<Preferences>;
   } catch {
     // Invalid JSON: use the defaults.
   }
@@ -45,11 +45,12 @@ export function loadPreferences(): Preferences {
 }
 
 export function savePreferences(preferences: Preferences): void {
-  write(PREFERENCES_KEY, JSON.stringify(preferences));
+  writeItem(PREFERENCES_KEY, JSON.stringify(preferences));
 }
 
-function load(key: string): State | null {
-  const text = read(key);
+/** Returns the state stored under `key`, or null if it is missing or is not valid JSON. */
+function loadStateAt(key: string): State | null {
+  const text = readItem(key);
   try {
     return text === null ? null : parseState(JSON.parse(text), "visit");
   } catch {
@@ -57,7 +58,7 @@ function load(key: string): State | null {
   }
 }
 
-function remove(key: string): void {
+function removeItem(key: string): void {
   try {
     localStorage.removeItem(key);
   } catch {
@@ -65,7 +66,7 @@ function remove(key: string): void {
   }
 }
 
-function read(key: string): string | null {
+function readItem(key: string): string | null {
   try {
     return localStorage.getItem(key);
   } catch {
@@ -73,7 +74,7 @@ function read(key: string): string | null {
   }
 }
 
-function write(key: string, text: string): void {
+function writeItem(key: string, text: string): void {
   try {
     localStorage.setItem(key, text);
   } catch {

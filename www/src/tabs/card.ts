@@ -6,6 +6,7 @@ import type { MessageKey } from "../i18n/index";
 import type { AppContext } from "../page/context";
 import { commandBlock } from "./components";
 
+/** Renders what a client needs to connect: name servers, gRPC endpoint, hosts entries, ports and a port test. */
 export function connectionCard(context: AppContext, { nameServers, names, connections, grpc }: Reachability): HTMLElement[] {
   const all = grpc == null ? connections : [...connections, grpc];
   const endpoints = [...new Set(all.map(({ host, port }) => shellQuote(`${host}:${port}`)))];

@@ -2,11 +2,11 @@
 
 import { gzipSync, strToU8 } from "fflate";
 
-const FILES = import.meta.glob<string>("../../../charts/rocketmq/**", { query: "?raw", import: "default", eager: true });
+const CHART_TEXTS_BY_PATH = import.meta.glob<string>("../../../charts/rocketmq/**", { query: "?raw", import: "default", eager: true });
 const TAR_BLOCK_SIZE = 512;
 
 export function buildChartArchive(): Uint8Array<ArrayBuffer> {
-  const files = Object.entries(FILES).map(([path, text]) => ({ name: path.replace(/^.*?charts\//, ""), bytes: strToU8(text) }));
+  const files = Object.entries(CHART_TEXTS_BY_PATH).map(([path, text]) => ({ name: path.replace(/^.*?charts\//, ""), bytes: strToU8(text) }));
   const entrySize = (bytes: Uint8Array) => TAR_BLOCK_SIZE + Math.ceil(bytes.length / TAR_BLOCK_SIZE) * TAR_BLOCK_SIZE;
   // Two empty blocks end a tar file.
   const tar = new Uint8Array(files.reduce((sum, { bytes }) => sum + entrySize(bytes), 2 * TAR_BLOCK_SIZE));
@@ -24,9 +24,11 @@ function tarHeader(name: string, size: number): Uint8Array {
   const block = new Uint8Array(TAR_BLOCK_SIZE);
   const octal = (number: number, digits: number) => `${number.toString(8).padStart(digits, "0")}\0`;
   const [mode, owner, time, checksumPlaceholder] = [octal(0o644, 7), octal(0, 7), octal(0, 11), " ".repeat(8)];
+  const [modeOffset, checksumOffset, magicOffset] = [100, 148, 257];
   block.set(strToU8(name));
-  block.set(strToU8(`${mode}${owner}${owner}${octal(size, 11)}${time}${checksumPlaceholder}0`), 100);
-  block.set(strToU8("ustar\u000000"), 257);
-  block.set(strToU8(octal(block.reduce((sum, byte) => sum + byte, 0), 6)), 148);
+  // The fields from the mode to the type flag are adjacent. Type `0` is a regular file.
+  block.set(strToU8(`${mode}${owner}${owner}${octal(size, 11)}${time}${checksumPlaceholder}0`), modeOffset);
+  block.set(strToU8("ustar\u000000"), magicOffset);
+  block.set(strToU8(octal(block.reduce((sum, byte) => sum + byte, 0), 6)), checksumOffset);
   return block;
 }

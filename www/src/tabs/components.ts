@@ -49,9 +49,9 @@ export class OutputView {
    */
   show(text: string | undefined, label: string, file: string, findings: readonly Finding[] = [], syntax: Syntax = "yaml"): void {
     this.#fileName = file;
-    const notes = (isInfo: boolean) => findings.filter(({ severity }) => (severity === "info") === isInfo).map((finding) => renderNote(this.#context, finding));
-    setChildren(this.#findings, ...notes(false));
-    setChildren(this.#infoFindings, ...notes(true));
+    const toNote = (finding: Finding) => renderNote(this.#context, finding);
+    setChildren(this.#findings, ...findings.filter(({ severity }) => severity !== "info").map(toNote));
+    setChildren(this.#infoFindings, ...findings.filter(({ severity }) => severity === "info").map(toNote));
     this.#actions.hidden = text === undefined;
     this.#viewer.host.hidden = text === undefined;
     this.#viewer.show(text ?? "", label, syntax);

@@ -16,8 +16,9 @@ import { connectionCard } from "./card";
 import { additionalFindings, OutputView } from "./components";
 import type { Tab, TabView } from "./tab";
 
-const ID = "connect";
+const TAB_ID = "connect";
 const ADDRESS_FORMATS = ["table", "csv", "json", "firewalld"];
+/** The UI message for each reachability verdict. */
 const VERDICT_LABELS = { works: "reachWorks", "works-with-names": "reachWorksWithNames", fails: "reachFails" } as const;
 const LOCATION_LABELS: Record<string, MessageKey> = {
   "same-namespace": "fromSameNamespace",
@@ -26,7 +27,7 @@ const LOCATION_LABELS: Record<string, MessageKey> = {
   outside: "fromOutside",
 };
 
-export const connect: Tab = { id: ID, title: "tabConnect", mode: "both", create: (context) => new ConnectView(context) };
+export const connect: Tab = { id: TAB_ID, title: "tabConnect", mode: "both", create: (context) => new ConnectView(context) };
 
 class ConnectView implements TabView {
   readonly element = h("div", { class: "sheet" });
@@ -64,7 +65,7 @@ class ConnectView implements TabView {
   /** The state for a link to the connection card. It holds the values and this tab's options. */
   get #sharedState(): State {
     const { values, name, namespace, options } = this.#context.store.state;
-    return { ...DEFAULT_STATE, values, name, namespace, tab: ID, options: { nodes: options["nodes"] ?? {}, [ID]: { ...options[ID], from: this.#clientLocation } } };
+    return { ...DEFAULT_STATE, values, name, namespace, tab: TAB_ID, options: { nodes: options["nodes"] ?? {}, [TAB_ID]: { ...options[TAB_ID], from: this.#clientLocation } } };
   }
 
   async show(preview: Preview): Promise<void> {
@@ -97,18 +98,19 @@ class ConnectView implements TabView {
     const { t, store } = this.#context;
     const toOptions = (names: readonly string[]) => names.map((name) => ({ value: name, label: name }));
     const positions = choices.positions.map((name) => ({ value: name, label: t(LOCATION_LABELS[name] ?? "from") }));
-    setChildren(this.#locationChooser, toggleGroup(t("from"), positions, this.#clientLocation, (value) => store.setOption(ID, "from", value)));
+    setChildren(this.#locationChooser, toggleGroup(t("from"), positions, this.#clientLocation, (value) => store.setOption(TAB_ID, "from", value)));
     if (this.#sampleCodeControls.hasChildNodes()) return;
-    const languages = labelledSelect(t("languageOfProgram"), toOptions(choices.languages), store.option(ID, "language", "java"), (value) => store.setOption(ID, "language", value));
+    const languages = labelledSelect(t("languageOfProgram"), toOptions(choices.languages), store.option(TAB_ID, "language", "java"), (value) => store.setOption(TAB_ID, "language", value));
     setChildren(this.#sampleCodeControls, languages, h("span", { class: "files" }));
-    setChildren(this.#formatChooser, labelledSelect(t("format"), toOptions(ADDRESS_FORMATS), store.option(ID, "format", "table"), (value) => store.setOption(ID, "format", value)));
+    setChildren(this.#formatChooser, labelledSelect(t("format"), toOptions(ADDRESS_FORMATS), store.option(TAB_ID, "format", "table"), (value) => store.setOption(TAB_ID, "format", value)));
   }
 
   /** The client's location: the user's selection, or else a default that depends on whether the cluster is exposed. */
   get #clientLocation(): string {
-    return this.#context.store.option(ID, "from", this.#isExposed ? "outside" : "same-namespace");
+    return this.#context.store.option(TAB_ID, "from", this.#isExposed ? "outside" : "same-namespace");
   }
 
+  /** Shows whether a client at the selected location can connect. Returns that result, or undefined if unknown. */
   async #showReachability(preview: Preview): Promise<Reachability | undefined> {
     const { t, language, engine, store } = this.#context;
     const { reach, reasonZh, remedyZh, diagnostics } = await engine.run("reach", { cluster: toClusterInput(preview.state), from: this.#clientLocation }, "reach");
@@ -128,21 +130,21 @@ class ConnectView implements TabView {
 
   async #showSampleCode(preview: Preview, nameServerAddress: string | undefined): Promise<void> {
     const { engine, store, t } = this.#context;
-    const request = { cluster: toClusterInput(preview.state), language: store.option(ID, "language", "java"), from: this.#clientLocation };
+    const request = { cluster: toClusterInput(preview.state), language: store.option(TAB_ID, "language", "java"), from: this.#clientLocation };
     const response = await engine.run("client", request, "client");
     const files = response.files ?? [];
     // By default, show the file that contains the name server address.
-    const selected = files.find((file) => file.name === store.option(ID, "file", "")) ?? files.find(({ text }) => nameServerAddress !== undefined && text.includes(nameServerAddress)) ?? files[0];
+    const selected = files.find((file) => file.name === store.option(TAB_ID, "file", "")) ?? files.find(({ text }) => nameServerAddress !== undefined && text.includes(nameServerAddress)) ?? files[0];
     const names = files.map((file) => ({ value: file.name, label: file.name }));
     const chooser = this.#sampleCodeControls.querySelector(".files");
-    if (chooser !== null) setChildren(chooser, selected === undefined ? null : labelledSelect(t("file"), names, selected.name, (value) => store.setOption(ID, "file", value)));
+    if (chooser !== null) setChildren(chooser, selected === undefined ? null : labelledSelect(t("file"), names, selected.name, (value) => store.setOption(TAB_ID, "file", value)));
     const findings = preview.state.mode === "cluster" || selected === undefined ? additionalFindings(response.diagnostics, preview.findings) : [];
     this.#sampleCode.show(selected?.text, t("program"), selected?.name ?? "program", findings, "plain");
   }
 
   async #showAddresses(preview: Preview): Promise<void> {
     const { engine, language, store, t } = this.#context;
-    const format = store.option(ID, "format", "table");
+    const format = store.option(TAB_ID, "format", "table");
     const request = { cluster: toClusterInput(preview.state), format, language };
     const { addresses = [], purposes = [], output } = await engine.run("addresses", request, "addresses");
     setChildren(this.#addressTable, addressTable(addresses.map((row, index) => ({ ...row, purpose: purposes[index] ?? row.purpose })), t));

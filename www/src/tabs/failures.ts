@@ -7,7 +7,7 @@ import { hasExampleNodes } from "../nodes/examples";
 import { toSentence } from "../notes/note";
 import type { AppContext } from "../page/context";
 
-const ID = "map";
+const MAP_TAB_ID = "map";
 
 export class FailureSimulationPanel {
   /** The banner above the map. It shows the failures, their outcome and a reset button, or else a usage hint. */
@@ -28,7 +28,7 @@ export class FailureSimulationPanel {
 
   /** The names of the nodes and Pods whose failure is simulated. */
   get failedNames(): string[] {
-    return this.#context.store.option(ID, "without", "").split(",").filter((name) => name !== "");
+    return this.#context.store.option(MAP_TAB_ID, "without", "").split(",").filter((name) => name !== "");
   }
 
   /** Starts or ends the simulated failure of a node or a Pod. */
@@ -37,6 +37,7 @@ export class FailureSimulationPanel {
     this.#setFailed(failedNames.includes(name) ? failedNames.filter((other) => other !== name) : [...failedNames, name]);
   }
 
+  /** Shows the outcome of the simulated failures. The first line of `outcome` is a summary; the rest are reasons. */
   show({ outcome = "", isSurvived = null, without = [] }: MapResponse, diagram: Diagram): void {
     const { t, store, language } = this.#context;
     this.element.hidden = outcome === "";
@@ -59,7 +60,7 @@ export class FailureSimulationPanel {
   }
 
   #setFailed(failedNames: readonly string[]): void {
-    this.#context.store.setOption(ID, "without", failedNames.join(","));
+    this.#context.store.setOption(MAP_TAB_ID, "without", failedNames.join(","));
   }
 
   /** Renders a toggle for each node and each failed Pod, and a Pod selector. Returns the labels of what is down. */

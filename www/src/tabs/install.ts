@@ -12,9 +12,9 @@ import { toObjectFiles } from "./manifests";
 import { commandBlock } from "./components";
 import type { Tab, TabView } from "./tab";
 
-const ID = "install";
+const TAB_ID = "install";
 
-export const install: Tab = { id: ID, title: "tabInstall", mode: "cluster", isPrimary: true, create: (context) => new InstallView(context) };
+export const install: Tab = { id: TAB_ID, title: "tabInstall", mode: "cluster", isPrimary: true, create: (context) => new InstallView(context) };
 
 const SMOKE_TEST_FILE = "smoke-test.yaml";
 
@@ -23,6 +23,7 @@ const ARGOCD_APPLICATION_FILE = "application.yaml";
 /** Finds file names in an installation step. Matches only files that the web UI can generate for download. */
 const FILE_NAME_PATTERN = /(?<=[ /])(values|manifests|smoke-test|application)\.yaml|(?<= \.\/)rocketmq-[\w.-]+\.tgz/g;
 
+/** Each phase of an installation, in order, with the UI message for its heading. */
 const PHASE_TITLES: readonly (readonly [InstallStep["phase"], MessageKey])[] = [["before", "stepsBefore"], ["apply", "stepsApply"], ["try", "stepsTry"]];
 
 class InstallView implements TabView {
@@ -42,7 +43,7 @@ class InstallView implements TabView {
   async show(preview: Preview): Promise<void> {
     const { engine, store } = this.#context;
     const { ways = [] } = await engine.run("commands", { cluster: toClusterInput(preview.state) }, "commands");
-    const method = ways.find(({ word }) => word === store.option(ID, "way", "")) ?? ways[0];
+    const method = ways.find(({ word }) => word === store.option(TAB_ID, "way", "")) ?? ways[0];
     if (method === undefined) return;
     this.#nodesForm.show(store.state);
     this.#renderControls(ways, method, preview);
@@ -57,7 +58,7 @@ class InstallView implements TabView {
     const { t, store } = this.#context;
     const options = methods.map(({ word, title }) => ({ value: word, label: title }));
     const files = () => (result?.kind === "manifests" ? toObjectFiles(result) : []);
-    setChildren(this.#methodChooser, toggleGroup(t("tool"), options, method.word, (name) => store.setOption(ID, "way", name)),
+    setChildren(this.#methodChooser, toggleGroup(t("tool"), options, method.word, (name) => store.setOption(TAB_ID, "way", name)),
       button(t("downloadZip"), () => downloadZip("manifests.zip", files())));
   }
 

@@ -10,10 +10,10 @@ import { openRuleDialog } from "../rules/dialog";
 import { copyButton } from "./components";
 import type { Tab, TabView } from "./tab";
 
-const ID = "manifests";
+const TAB_ID = "manifests";
 
 export const manifests: Tab = {
-  id: ID,
+  id: TAB_ID,
   title: "tabManifests",
   mode: "cluster",
   count: ({ result }) => (result?.kind === "manifests" ? result.objects.length : null),
@@ -63,7 +63,7 @@ class ManifestsView implements TabView {
   }
 
   get #selectedKey(): string {
-    return this.#context.store.option(ID, "object", "");
+    return this.#context.store.option(TAB_ID, "object", "");
   }
 
   #renderList(): void {
@@ -90,7 +90,7 @@ class ManifestsView implements TabView {
   }
 
   #select(key: string): void {
-    this.#context.store.setOption(ID, "object", key);
+    this.#context.store.setOption(TAB_ID, "object", key);
     // Only highlight the row here. Changing the selection triggers `show`, which updates the YAML viewer.
     for (const row of this.#objectTree.querySelectorAll<HTMLElement>(".row")) {
       if (row.dataset["key"] === key) row.setAttribute("aria-current", "true");
@@ -111,7 +111,7 @@ class ManifestsView implements TabView {
     const { language, engine } = this.#context;
     const object = this.#result?.objects.find((candidate) => objectKey(candidate) === this.#selectedKey);
     if (this.#result === null || object === undefined) return this.#viewer.showNotes([]);
-    const { reasons = [] } = await engine.run("reasons", { cluster: toClusterInput(preview.state), object: objectKey(object) }, ID).catch(() => ({ reasons: [] }));
+    const { reasons = [] } = await engine.run("reasons", { cluster: toClusterInput(preview.state), object: objectKey(object) }, TAB_ID).catch(() => ({ reasons: [] }));
     // The selection may have changed during the request.
     if (objectKey(object) !== this.#selectedKey) return;
     // Skip the first two lines in the viewer: the document separator and the comment that names the template.
@@ -148,6 +148,7 @@ function objectFileName(object: RenderedObject): string {
   return `${object.kind.toLowerCase()}-${object.name}.yaml`;
 }
 
+/** Groups objects by component. Broker groups after the first get a suffix, as in `broker-g1`. */
 function groupByComponent(objects: readonly RenderedObject[]): Map<string, RenderedObject[]> {
   const groups = new Map<string, RenderedObject[]>();
   for (const object of objects) {

@@ -49,6 +49,7 @@ class ReportView implements TabView {
   }
 }
 
+/** Renders the report for one object: its RocketMQ roles, and what post-rendering changed, added and skipped. */
 function renderSection({ object, template, recognised, expanded, changes, added, skipped, isRewritten }: ReportSection, t: Translate): HTMLElement {
   const list = (title: MessageKey, items: HTMLElement[]) => (items.length === 0 ? [] : [h("h3", {}, t(title)), h("ul", {}, ...items)]);
   const effectLine = (effect: Effect, pass: string) => h("p", { class: "quiet" }, h("span", { class: `tag ${effect}` }, t(EFFECT_LABELS[effect])), " ", pass);

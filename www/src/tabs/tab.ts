@@ -5,6 +5,7 @@ import type { AppContext } from "../page/context";
 import type { Preview } from "../page/preview";
 import type { Mode } from "../state/state";
 
+/** Describes a result tab: the mode in which it appears, and how to create its view. */
 export interface Tab {
   id: string;
   title: MessageKey;

@@ -3,6 +3,7 @@
 import type { MessageKey } from "../i18n/index";
 import { EXAMPLE_DOMAIN } from "../nodes/examples";
 
+/** The answers to the setup wizard's multiple-choice questions. */
 export interface RadioAnswers {
   /** Whether a node failure may lose messages. `trial` is a minimal cluster for one machine. */
   loss: "no" | "yes" | "trial";

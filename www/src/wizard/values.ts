@@ -7,6 +7,7 @@ import { QUESTIONS, applyConstraints, type Answers } from "./questions";
 /** One line of YAML, or false to leave it out. */
 type YamlLine = string | false;
 
+/** The type of the proxy's Service, for each answer to the question of how clients connect. */
 const PROXY_SERVICES = { inside: "ClusterIP", nodes: "NodePort", balancers: "LoadBalancer" };
 
 /** Returns the text of the values, with the answers as a comment at the top. */
@@ -23,6 +24,7 @@ export function generateValues(selected: Answers, t: Translate): string {
   return blocks.filter((text) => text !== "").join("\n");
 }
 
+/** Returns the placeholder `nodes` for local disks: three if no message may be lost, and otherwise one. */
 function nodesSection({ loss, clients, data }: Answers, t: Translate): YamlLine[] {
   if (data !== "local") return [];
   const entries = exampleNodes(loss === "no" ? 3 : 1).flatMap(({ name, address }): YamlLine[] => [`- name: ${name}`, clients === "nodes" && `  address: ${address}`]);
@@ -33,10 +35,12 @@ function externalSection({ clients, domain }: Answers, t: Translate): YamlLine[]
   if (clients === "inside") return [];
   if (clients === "nodes") return ["external:", "  type: nodePort", "  advertise: address"];
   const name = domain.trim();
+  // Quote anything but a plain domain name, so that the input cannot break the YAML.
   const scalar = /^[a-z][a-z\d-]*(\.[a-z\d-]+)+$/.test(name) ? name : JSON.stringify(name);
   return ["external:", "  type: loadBalancer", name !== "" && `  # ${t("commentDomain")}`, name !== "" && `  domain: ${scalar}`];
 }
 
+/** Returns the `broker` values for a trial cluster or for local disks. Other answers use the defaults. */
 function brokerSection({ loss, data }: Answers): YamlLine[] {
   const isTrial = loss === "trial";
   if (!isTrial && data !== "local") return [];

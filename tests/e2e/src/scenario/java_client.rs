@@ -14,6 +14,7 @@ use crate::rocketmq::driver::{Driver, DriverOptions};
 
 /// The route refresh interval of the sample clients. The library's default of 30 s delays recovery by up to 29 s.
 const ROUTE_REFRESH_INTERVAL: Duration = Duration::from_secs(1);
+/// The client library's default route refresh interval.
 const DEFAULT_ROUTE_REFRESH: Duration = Duration::from_secs(30);
 
 /// The network location and settings of a client.
@@ -111,6 +112,7 @@ fn client_path_for_version(by_version: &std::collections::BTreeMap<String, PathB
     by_version.get(version).cloned().with_context(|| format!("no client of RocketMQ {version}"))
 }
 
+/// Returns the in-cluster addresses of the release's name servers, as `host:port;host:port`.
 fn internal_name_servers(release: &Release) -> String {
     let names = release
         .pods("namesrv")

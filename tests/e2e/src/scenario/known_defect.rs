@@ -26,6 +26,7 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
+/// The `rmq render` arguments for a DLedger cluster on a RocketMQ version that has the bug.
 const DLEDGER_ARGS: [&str; 8] = [
     "--set",
     "version=5.5.0",
@@ -59,7 +60,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         traffic.record_fault(&format!("kill -9 {}", pod.name))?;
         faults::kill_and_await_restart(&release, &pod)?;
         faults::await_healthy(&release, BROKER_GROUP, 3)?;
-        if !restarted.insert(pod.name.clone()) {
+        let was_restarted_before = !restarted.insert(pod.name.clone());
+        if was_restarted_before {
             break;
         }
     }

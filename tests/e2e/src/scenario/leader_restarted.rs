@@ -36,7 +36,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for round in 0..ROUNDS {
         traffic.await_acknowledgements()?;
         let (_, pod) = faults::await_master(release, BROKER_GROUP)?;
-        let again = !restarted.insert(pod.name.clone());
+        let was_restarted_before = !restarted.insert(pod.name.clone());
         if round == 0 {
             traffic.record_fault(&format!("SIGTERM {}", pod.name))?;
             faults::stop_and_await_replacement(release, &pod, measured)?;
@@ -44,13 +44,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
             traffic.record_fault(&format!(
                 "kill -9 {}{}",
                 pod.name,
-                if again { ", which had come back" } else { "" }
+                if was_restarted_before { ", which had come back" } else { "" }
             ))?;
             faults::kill_and_await_restart(release, &pod)?;
         }
         traffic.await_acknowledgements()?;
         faults::await_healthy(release, BROKER_GROUP, 3)?;
-        if again {
+        if was_restarted_before {
             return traffic.verify(measured);
         }
     }

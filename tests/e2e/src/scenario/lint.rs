@@ -36,7 +36,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let testbed = &harness.testbed;
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
     NAMESPACES.iter().try_for_each(|name| testbed.create_privileged_namespace(name))?;
-    // Skip the cases that need an unserved API group, and those whose fault `rmq lint` does not check.
+    // Skip the cases that need an unserved API group, and those whose description ends with "for others".
+    // `rmq lint` deliberately leaves the faults of those cases to other tools.
     let mut faults = faults::read(&testbed.tools.project.join("tests/data/lint"))?;
     faults.retain(|fault| {
         !UNSERVED_API_GROUPS.iter().any(|group| fault.text.contains(group))
@@ -44,11 +45,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     });
     let (mut rejected, mut mismatches) = (0, Vec::new());
     for fault in &faults {
-        let is_predicted =
+        let is_rejection_predicted =
             fault.expected_findings.iter().any(|finding| REJECTION_CODES.iter().any(|code| finding.contains(code)));
         let response = create_case_objects(testbed, fault)?;
-        rejected += usize::from(!response.status.success());
-        if response.status.success() == is_predicted {
+        let is_rejected = !response.status.success();
+        rejected += usize::from(is_rejected);
+        if is_rejected != is_rejection_predicted {
             mismatches.push(format!(
                 "{}: {}: {}",
                 fault.base,
@@ -68,10 +70,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 fn create_case_objects(testbed: &Testbed, fault: &Fault) -> Result<Output> {
     let file = testbed.scratch.path("linted.yaml");
     std::fs::write(&file, &fault.text)?;
-    let is_real = fault.text.contains("nodePort");
-    let dry_run = if is_real { "--dry-run=none" } else { "--dry-run=server" };
+    let has_node_port = fault.text.contains("nodePort");
+    let dry_run = if has_node_port { "--dry-run=none" } else { "--dry-run=server" };
     let response = testbed.kubectl().args(["create", "--validate=strict", dry_run, "-f"]).arg(&file).output()?;
-    if is_real {
+    if has_node_port {
         testbed.kubectl().args(["delete", "--ignore-not-found", "-f"]).arg(&file).output()?;
     }
     Ok(response)

@@ -35,10 +35,10 @@ const ADDRESS_TIMEOUT: Duration = Duration::from_secs(30);
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let dir = harness.testbed.scratch.dir("load-balancers")?;
-    let (none, assigned) = (dir.join("none.yaml"), dir.join("addresses.yaml"));
-    std::fs::write(&none, NO_ADDRESSES_VALUES)?;
-    let [none, assigned] = [none, assigned].map(|path| path.display().to_string());
-    let first = Release::install(&harness.testbed, "mq", &["-f", "examples/load-balancers.yaml", "-f", &none]);
+    let (no_addresses, assigned) = (dir.join("none.yaml"), dir.join("addresses.yaml"));
+    std::fs::write(&no_addresses, NO_ADDRESSES_VALUES)?;
+    let [no_addresses, assigned] = [no_addresses, assigned].map(|path| path.display().to_string());
+    let first = Release::install(&harness.testbed, "mq", &["-f", "examples/load-balancers.yaml", "-f", &no_addresses]);
     let first = Assertion::ApiServer.attribute_error(first)?;
     Assertion::Commands.attribute_error(run_printed_address_command(&first, &dir))?;
     let release = Assertion::ApiServer.attribute_error(first.upgrade(&["-f", &assigned]))?;
@@ -68,6 +68,7 @@ fn run_printed_address_command(release: &Release, dir: &Path) -> Result<()> {
         let path = std::env::var("PATH").unwrap_or_default();
         capture_stdout(shell.env("PATH", format!("{}:{path}", tools.kubernetes.display())))?;
         let addresses = std::fs::read_to_string(dir.join("addresses.yaml"))?;
+        // The example has five load balancers, and the testbed assigns their addresses from 192.168.1.x.
         Ok((addresses.matches("192.168.1.").count() == 5).then_some(()))
     })
 }

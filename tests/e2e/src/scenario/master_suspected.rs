@@ -30,6 +30,7 @@ const PARTITION_TIME: Duration = Duration::from_secs(12);
 /// Enough producers to always have a message in flight. With only one, detecting a loss would depend on luck.
 const PRODUCER_COUNT: usize = 4;
 
+/// Freezes the master `ROUNDS` times, partitions it from its replicas as often, and checks that no message is lost.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("doubted", &[], measured)?;
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;

@@ -61,6 +61,7 @@ const MAX_GAP_MS: u64 = 5000;
 /// How long to wait for clients to discover the new brokers. Clients with default settings refresh their routes every
 /// 30 s.
 const ROUTE_REFRESH_WAIT: Duration = Duration::from_secs(35);
+/// How long to wait for the consumers to receive every message, after the producers stop.
 const READ_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// Renders the third-party chart with these settings, and applies the `[old, new]` text replacements.
@@ -77,11 +78,12 @@ fn render_old_chart(testbed: &Testbed, name: &str, set_values: &str, replacement
         set_values,
     ];
     // Make the brokers check open transactions every 5 s instead of once a minute.
-    let all = [["deleteWhen=04", "transactionCheckInterval=5000"]].iter().chain(replacements);
+    let all_replacements = [["deleteWhen=04", "transactionCheckInterval=5000"]].iter().chain(replacements);
     let chart = Helm::v4(testbed)?.run(&args)?;
-    parse_objects(testbed, name, &all.fold(chart, |text, [old, new]| text.replace(old, new)))
+    parse_objects(testbed, name, &all_replacements.fold(chart, |text, [old, new]| text.replace(old, new)))
 }
 
+/// Migrates from a DLedger group. The strings passed to `run_steps` name the guide's code blocks.
 fn migrate_from_dledger(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let objects = render_old_chart(&harness.testbed, OLD_RELEASE_NAME, "broker.replicas=3", &[])?;
     let old = install_old_cluster(harness, measured, objects, (&["old-broker"], 3))?;
@@ -93,21 +95,24 @@ fn migrate_from_dledger(harness: &mut Harness, measured: &mut Measurements) -> R
     migration.stop_and_verify_delivery(measured, true)
 }
 
+/// Migrates from two master-slave groups, kills the new master midway, and rolls the migration back.
 fn migrate_from_master_slave(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
+    // These replacements turn the chart's DLedger group into a master and a slave.
     let roles = [
         ["enableDLegerCommitLog=true", "enableDLegerCommitLog=false"],
         ["dLegerSelfId=n0", "brokerRole=ASYNC_MASTER"],
         ["dLegerSelfId=n1", "brokerRole=SLAVE\n    brokerId=1"],
     ];
     let mut objects = render_old_chart(&harness.testbed, OLD_RELEASE_NAME, "broker.replicas=2", &roles)?;
+    // The second group registers with the first group's name servers, and needs its own node ports.
     let others = [["old-broker-b-namesrv", "old-namesrv"], ["nodePort: 3191", "nodePort: 3192"]];
     let same_name_servers = [roles.as_slice(), &others].concat();
-    let second =
+    let second_group =
         render_old_chart(&harness.testbed, "old-broker-b", "broker.replicas=2,broker.port=31411", &same_name_servers)?;
     let is_broker = |object: &Value| {
         object["metadata"]["name"].as_str().is_some_and(|name| name.starts_with("old-broker-b-broker"))
     };
-    objects.extend(second.into_iter().filter(is_broker));
+    objects.extend(second_group.into_iter().filter(is_broker));
     let groups = ["old-broker", "old-broker-b-broker"];
     let old = install_old_cluster(harness, measured, objects, (&groups, 2))?;
     create_topics(&old, &groups)?;
@@ -129,6 +134,7 @@ const PLAIN_ACL_YAML: &str = "accounts:\n\
     - accessKey: shop\n  secretKey: shop-12345\n  admin: false\n  defaultTopicPerm: PUB|SUB\n  defaultGroupPerm: PUB|SUB\n\
     - accessKey: boss\n  secretKey: boss-12345\n  admin: true\n";
 
+/// Migrates from a standalone broker with ACL 1.0. The strings passed to `run_steps` name the guide's code blocks.
 fn migrate_from_acl_cluster(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // The ACL file's path starts with `/../../..`, because RocketMQ resolves it relative to its home directory.
     let values = json!({"broker": {
@@ -153,6 +159,7 @@ fn migrate_from_acl_cluster(harness: &mut Harness, measured: &mut Measurements) 
     migration.stop_and_verify_delivery(measured, true)
 }
 
+/// Renders the cluster to migrate from with `rmq`, from the small test values and these arguments.
 fn render_old_release(testbed: &Testbed, arguments: &[&str]) -> Result<Vec<Value>> {
     let small = manifest::small_values_path(&testbed.tools).display().to_string();
     manifest::render(&testbed.tools, OLD_RELEASE_NAME, NAMESPACE, &[&["-f", &small], arguments].concat())
@@ -173,6 +180,7 @@ fn install_old_cluster(
     Ok(old)
 }
 
+/// Creates a topic with four queues for each message kind, on each of these broker groups.
 fn create_topics(old: &Release, groups: &[&str]) -> Result<()> {
     let new: Vec<MetadataEntry> = MESSAGE_KINDS.iter().map(|kind| MetadataEntry::topic(kind, 4)).collect();
     for group in groups {

@@ -236,11 +236,11 @@ pub fn select(names: &[String], include_all: bool, nodes: NodeMode) -> Result<Ve
     }
     let is_named = |scenario: &Scenario| names.iter().any(|name| name == scenario.name);
     let is_in_run = |tier| tier == RunTier::Always || (include_all && tier == RunTier::All);
-    let is_default = |scenario: &Scenario| {
-        names.is_empty()
-            && is_in_run(scenario.tier)
-            && scenario.tools.contains(&Tool::RealNodes) == (nodes == NodeMode::Real)
+    let fits_node_mode = |scenario: &Scenario| {
+        let needs_real_nodes = scenario.tools.contains(&Tool::RealNodes);
+        needs_real_nodes == (nodes == NodeMode::Real)
     };
+    let is_default = |scenario: &Scenario| names.is_empty() && is_in_run(scenario.tier) && fits_node_mode(scenario);
     Ok(ALL.iter().copied().filter(|scenario| is_named(scenario) || is_default(scenario)).collect())
 }
 
@@ -294,13 +294,15 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_name_is_rejected_with_the_valid_names() {
+    fn select_rejects_unknown_names_and_filters_by_tier() {
         let error = select(&["boots".to_owned()], false, NodeMode::Simulated).err().unwrap().to_string();
         assert!(error.contains("no scenario `boots`") && error.contains("boot, "), "{error}");
         assert!(
             select(&[], false, NodeMode::Simulated).unwrap().iter().all(|scenario| scenario.tier == RunTier::Always)
         );
         let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], true, nodes).unwrap()).concat();
-        assert!(all.len() + 4 == ALL.len() && all.iter().all(|scenario| scenario.tier != RunTier::Named));
+        let named_tier_count = 4;
+        assert!(all.len() + named_tier_count == ALL.len());
+        assert!(all.iter().all(|scenario| scenario.tier != RunTier::Named));
     }
 }

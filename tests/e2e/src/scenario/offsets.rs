@@ -131,10 +131,10 @@ fn await_replication(release: &Release, expected: &ConsumerOffsets) -> Result<()
                 // Poll slowly, because each request makes the broker serialize its whole offset table.
                 std::thread::sleep(Duration::from_secs(1));
                 let actual = cluster.consumer_offsets(broker)?;
-                let lacks = |(name, (queue, offset)): &&(&String, _)| {
+                let is_behind = |(name, (queue, offset)): &&(&String, _)| {
                     actual.get(*name).and_then(|queues| queues.get::<u32>(*queue)) < Some(*offset)
                 };
-                missing = expected.iter().filter(lacks).count();
+                missing = expected.iter().filter(is_behind).count();
                 Ok((missing == 0).then_some(()))
             });
             polled.with_context(|| format!("{broker} lacks {missing} of {} offsets", expected.len()))?;

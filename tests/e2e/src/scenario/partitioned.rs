@@ -56,6 +56,7 @@ const BRIEF_PARTITION_TIMES: [Duration; 3] =
 /// partition.
 const SETTLE_TIME: Duration = Duration::from_secs(15);
 
+/// How often a scenario repeats its partition.
 const ROUNDS: usize = 2;
 
 /// The number of producers in each of the two client Pods.
@@ -81,11 +82,12 @@ fn partition_from_name_server(harness: &mut Harness, measured: &mut Measurements
 
 fn partition_node_briefly(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let clients = PartitionClients::connect(harness.shared_cluster(measured)?)?;
-    for cut in BRIEF_PARTITION_TIMES {
+    for partition_time in BRIEF_PARTITION_TIMES {
         colocate_master_with_controller(clients.release)?;
-        clients.inject_under_load(&format!("the master's node is cut off for {cut:?}"), measured, |master| {
+        let fault_name = format!("the master's node is cut off for {partition_time:?}");
+        clients.inject_under_load(&fault_name, measured, |master| {
             let wait = || {
-                sleep(cut);
+                sleep(partition_time);
                 Ok(())
             };
             clients.with_pods_isolated(|pod| pod.node == master.node, wait)
@@ -139,21 +141,21 @@ impl<'a> PartitionClients<'a> {
             (&self.remote, self.remote.start_load(BROKER_GROUP, PRODUCERS_PER_CLIENT)?),
             (&self.local, self.local.start_load(BROKER_GROUP, PRODUCERS_PER_CLIENT)?),
         ];
-        let sending = || {
+        let await_acknowledgements = || {
             loads.iter().try_for_each(|(client, topics)| {
                 let seen =
                     client.driver().wait_for_acknowledged(&topics[0], SystemTime::now(), MIN_MESSAGES, MAX_SEND_GAP);
                 Assertion::Gap.attribute_error(seen).map(drop)
             })
         };
-        sending()?;
+        await_acknowledgements()?;
         let before = group_state(release, BROKER_GROUP)?.master_epoch;
         let (_, master) = faults::await_master(release, BROKER_GROUP)?;
         log_progress(name);
         let injected = fault(&master);
         sleep(SETTLE_TIME);
         faults::await_healthy(release, BROKER_GROUP, 3)?;
-        sending()?;
+        await_acknowledgements()?;
         let elections = group_state(release, BROKER_GROUP)?.master_epoch - before;
         measured.notes.push(format!("{name}: {elections} elections"));
         let audits = loads.iter().map(|(client, topics)| client.stop_and_verify_load(topics).map(drop));

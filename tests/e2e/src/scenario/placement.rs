@@ -41,6 +41,7 @@ pub fn check_broker_node_pinning(release: &Release) -> Result<()> {
     Ok(())
 }
 
+/// Installs five brokers on three nodes. Checks that `rmq` warns about two, and that anti-affinity keeps two Pending.
 fn check_excess_brokers_pending(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     let values = ["-f", "tests/e2e/values/five-members.yaml"];
     let warned = manifest::render_findings(&harness.testbed.tools, &values)?;
@@ -89,9 +90,10 @@ pub fn drain_nodes(release: &Release, traffic: &mut Traffic<'_>) -> Result<()> {
     traffic.record_fault(&format!("drain of {first}, which has the master"))?;
     Assertion::Placement.attribute_error(kubectl_drain(testbed, first, "120s"))?;
     traffic.await_acknowledgements()?;
-    let rejected = kubectl_drain(testbed, second, "10s").err().map(|error| format!("{error:#}")).unwrap_or_default();
-    let by_budget = rejected.contains("would violate the pod's disruption budget");
-    Assertion::Placement.check(by_budget, || format!("the drain of a second node was not refused: {rejected}"))?;
+    let error_text = kubectl_drain(testbed, second, "10s").err().map(|error| format!("{error:#}")).unwrap_or_default();
+    let is_blocked_by_pdb = error_text.contains("would violate the pod's disruption budget");
+    Assertion::Placement
+        .check(is_blocked_by_pdb, || format!("the drain of a second node was not refused: {error_text}"))?;
     traffic.await_acknowledgements()?;
     testbed.cordon(first, false)?;
     testbed.cordon(second, false)?;

@@ -31,7 +31,7 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let testbed = &release.testbed;
-    let before: BTreeSet<String> = release.pods("broker").iter().map(|pod| pod.uid.clone()).collect();
+    let old_uids: BTreeSet<String> = release.pods("broker").iter().map(|pod| pod.uid.clone()).collect();
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
@@ -54,13 +54,14 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let text = format!("the client after its own retries: {}", traffic.describe_send_errors()?);
     log_progress(&text);
     measured.notes.push(text);
-    let not_restarted = release.pods("broker").into_iter().filter(|pod| before.contains(&pod.uid)).count();
+    let not_restarted = release.pods("broker").into_iter().filter(|pod| old_uids.contains(&pod.uid)).count();
     Assertion::Ready.check(not_restarted == 0, || format!("{not_restarted} brokers were not restarted"))?;
     // RocketMQ 5.5.0 leaves the `abort` file if a message arrives during shutdown. The broker then runs crash recovery
     // at its next start.
     let may_abort = has_controllers;
-    for uid in &before {
+    for uid in &old_uids {
         let termination = testbed.kubelet.last_termination(uid);
+        // A JVM that stops on SIGTERM exits with 143 (128 + 15).
         let is_clean = termination
             .as_ref()
             .is_some_and(|termination| termination.exit_code == 143 && (may_abort || !termination.has_abort_file));

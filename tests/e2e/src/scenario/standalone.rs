@@ -65,10 +65,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let other = release.pod(&format!("{SECOND_BROKER_GROUP}-0"))?;
     faults::stop_and_await_replacement(&release, &other, measured)?;
     faults::await_healthy(&release, BROKER_GROUP, 1)?;
-    let last = ledger::parse_acked_messages(&sent.file)?.iter().map(|message| message.at).max().unwrap_or_default();
+    let last_ack_ms =
+        ledger::parse_acked_messages(&sent.file)?.iter().map(|message| message.at).max().unwrap_or_default();
     let mut reconciliation =
         audit_topic(traffic.driver(), traffic.topic(), &[sent.file], Duration::from_secs(5))?.reconciliation;
-    let unflushed = reconciliation.lost.extract_if(.., |message| last - message.at < FLUSH_WINDOW_MS).count();
+    let unflushed = reconciliation.lost.extract_if(.., |message| last_ack_ms - message.at < FLUSH_WINDOW_MS).count();
     measured.notes.push(format!("{unflushed} messages were not yet on the disk"));
     measured.record_reconciliation(&reconciliation);
     Assertion::NothingLost.check(reconciliation.lost.is_empty(), || reconciliation.describe_lost())?;

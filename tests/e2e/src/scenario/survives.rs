@@ -67,6 +67,7 @@ use Failure::{
     Replica, TwoNodes,
 };
 
+/// The clusters to test, each with the failures whose outcome `rmq survives` must predict.
 const CASES: &[FailureCase] = &[
     FailureCase {
         name: "controller",
@@ -237,11 +238,13 @@ enum Outage {
 }
 
 impl Outage {
+    /// Resolves the roles in `failure` to the Pods or nodes that have these roles now.
     fn new(release: &Release, failure: Failure) -> Result<Self> {
         let (_, master) = faults::await_master(release, BROKER_GROUP)?;
         let replicas = release.pods("broker").into_iter().filter(|pod| pod.uid != master.uid);
         let replica = || replicas.clone().next().context("no replica");
-        let two = |component: &str| release.pods(component).into_iter().take(2);
+        // Two of three controllers are enough to lose the quorum.
+        let two_pods_of = |component: &str| release.pods(component).into_iter().take(2);
         Ok(match failure {
             Master => Self::Pods(vec![master]),
             Replica => Self::Pods(vec![replica()?]),
@@ -249,8 +252,8 @@ impl Outage {
             NodeOfMaster => Self::Nodes(vec![master.node.clone()]),
             NodeOfReplica => Self::Nodes(vec![replica()?.node.clone()]),
             TwoNodes => Self::Nodes(vec![master.node.clone(), replica()?.node.clone()]),
-            Controllers => Self::Pods(two("controller").collect()),
-            ControllersAndMaster => Self::Pods(two("controller").chain([master]).collect()),
+            Controllers => Self::Pods(two_pods_of("controller").collect()),
+            ControllersAndMaster => Self::Pods(two_pods_of("controller").chain([master]).collect()),
             NameServersAndMaster => Self::Pods(release.pods("namesrv").into_iter().chain([master]).collect()),
         })
     }

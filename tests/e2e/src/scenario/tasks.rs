@@ -34,6 +34,7 @@ const TOPIC_VALUES: &str = "topics:\n- name: orders\n  queues: 2\n";
 
 /// The lag that the guide shows.
 const LAG: u32 = 120;
+/// How long to wait for messages to be sent or consumed, or for a step to print its expected output.
 const TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -60,12 +61,14 @@ fn create_backlog(guide: &GuideSession, release: &Release) -> Result<u64> {
     let traffic = Traffic::connect_to_topic(release, TOPIC, &ClientKind::InCluster)?;
     let driver = traffic.driver();
     traffic.await_first_message()?;
+    // Together with the first message, these make the 30 messages that the consumer waits for.
     send(driver, 29)?;
     driver.start_consuming(TOPIC, CONSUMER_GROUP)?;
     driver.wait_for_received(TOPIC, CONSUMER_GROUP, 30, TIMEOUT)?;
     await_output(guide, "clients", &["#ClientId", "@e2e-", "orders *"])?;
     await_output(guide, "lag", &["orders rocketmq-broker 1", "Consume Diff Total: 0"])?;
     let consumed = driver.stop_consuming(TOPIC, CONSUMER_GROUP)?.distinct;
+    // The last message of the backlog is sent with `mqadmin`, because the guide queries it by key.
     send(driver, LAG - 1)?;
     mqadmin(guide, "sendMessage -t orders -k order-1001 -p paid-in-full", "SEND_OK")?;
     Ok(consumed)
@@ -90,11 +93,13 @@ fn check_lag_and_resets(guide: &GuideSession, consumed: u64) -> Result<()> {
     check_lag(0)
 }
 
+/// Checks the guide's queries by key and by ID, for the message that `create_backlog` sent with the key `order-1001`.
 fn check_message_queries(guide: &GuideSession) -> Result<()> {
     check_output(guide, "by-key", &["#Message ID", "@order-1001@"])?;
     check_output(guide, "by-id", &["Keys: [order-1001]", "MessageTrack [consumerGroup=billing", "paid-in-full"])
 }
 
+/// Runs the guide's export step, and checks that `topics.yaml` lists the topic and the consumer group.
 fn check_export(guide: &GuideSession) -> Result<()> {
     check_output(guide, "export", &["metadata.json success"])?;
     let exported = fs::read_to_string(guide.shell.dir.join("topics.yaml"))?;

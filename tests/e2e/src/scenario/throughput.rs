@@ -26,6 +26,7 @@ pub fn measure_ratio(tuned: &Release, untuned: &Release, measured: &mut Measurem
     let producers = [Producers::start_and_warm_up(tuned)?, Producers::start_and_warm_up(untuned)?];
     let mut rates = [Vec::new(), Vec::new()];
     for round in 0..ROUNDS {
+        // Alternate which cluster is measured first.
         for index in [round % 2, 1 - round % 2] {
             rates[index].push(producers[index].measure_rate(ROUND_DURATION)?);
         }

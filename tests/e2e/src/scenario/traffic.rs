@@ -243,7 +243,9 @@ impl<'a> Traffic<'a> {
         if let Some((group, offset)) = &self.idle_consumer_offset {
             let exists = self.release.with_admin_client(|cluster| offset.exists(cluster, group));
             let lost = || "consumers that rested would begin anew".to_owned();
-            Assertion::PositionsKept.attribute_error(exists).and_then(|is| Assertion::PositionsKept.check(is, lost))?;
+            Assertion::PositionsKept
+                .attribute_error(exists)
+                .and_then(|is_kept| Assertion::PositionsKept.check(is_kept, lost))?;
         }
         Assertion::Gap.check(gap <= self.max_send_gap, || format!("nothing was acknowledged for {gap:.1?}"))?;
         self.release.testbed.kubelet.ensure_no_failures()?;
@@ -258,9 +260,9 @@ impl<'a> Traffic<'a> {
             .check(audit.reconciliation.lost.len() <= self.max_lost, || audit.reconciliation.describe_lost())?;
         let damaged = audit.damaged;
         Assertion::NothingLost.check(damaged == 0, || format!("{damaged} messages have another body than was sent"))?;
-        let once = audit.reconciliation.duplicate_positions.len() <= self.max_lost
+        let has_valid_positions = audit.reconciliation.duplicate_positions.len() <= self.max_lost
             && audit.reconciliation.misplaced.is_empty();
-        Assertion::PositionsOnce.check(once, || audit.reconciliation.describe_positions())?;
+        Assertion::PositionsOnce.check(has_valid_positions, || audit.reconciliation.describe_positions())?;
         let acknowledged = ledger::parse_acked_messages(&sent.file)?;
         let count = u64::try_from(acknowledged.len().saturating_sub(self.max_lost))?;
         let delivered = self.driver.wait_for_received(&self.topic, &consumer_group(&self.topic), count, READ_TIMEOUT);

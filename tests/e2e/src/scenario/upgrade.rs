@@ -60,7 +60,9 @@ const NAMESPACE: &str = "upgraded";
 /// The name of a manifest file in tests/e2e/released, and the `rmq render` arguments with which it was rendered.
 type ReleasedManifest = (&'static str, &'static [&'static str]);
 
+/// The manifests of the oldest `rmq` version from which an upgrade is supported.
 const OLDEST_RELEASE: ReleasedManifest = ("controller.yaml", &[]);
+/// The manifests of a later `rmq` version, which have coordinator sidecars and a topics Job.
 const COORDINATOR_RELEASE: ReleasedManifest = ("coordinator.yaml", &["--set-json", r#"topics=[{"name":"orders"}]"#]);
 
 /// The ConfigMap in which earlier `rmq` versions stored the brokers' probe and preStop scripts.

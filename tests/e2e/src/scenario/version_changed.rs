@@ -50,12 +50,13 @@ fn change_rocketmq_version(
     Assertion::Commands.check(diff.contains(&image), || format!("no {image} in\n{diff}"))?;
     traffic.record_fault(&format!("version: {after}"))?;
     guide.run_steps(&["apply", "wait"])?;
+    // `mqadmin` prints version 5.5.0 as `V5_5_0`.
     let shown = format!("V{}", after.replace('.', "_"));
-    let are_changed = || Ok((guide.step_output("versions")?.matches(&shown).count() == 3).then_some(()));
+    let poll_all_brokers_changed = || Ok((guide.step_output("versions")?.matches(&shown).count() == 3).then_some(()));
     Assertion::Rollout.attribute_error(wait_for(
         &format!("three brokers with {shown}"),
         VERSION_TIMEOUT,
-        are_changed,
+        poll_all_brokers_changed,
     ))?;
     faults::await_healthy(&release, BROKER_GROUP, 3)?;
     traffic.await_acknowledgements()?;

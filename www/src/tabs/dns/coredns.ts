@@ -8,8 +8,9 @@ import type { Preview } from "../../page/preview";
 import { additionalFindings, OutputView } from "../components";
 import type { TabView } from "../tab";
 
-const ID = "coredns";
-const COREFILE = "Corefile";
+/** The key of this view's options in the store. It also coalesces the view's WebAssembly calls. */
+const VIEW_ID = "coredns";
+const COREFILE_NAME = "Corefile";
 
 export class CorednsView implements TabView {
   readonly element = h("div", { class: "column" });
@@ -71,7 +72,7 @@ export class CorednsView implements TabView {
   }
 
   #option(name: string, fallback: string): string {
-    return this.#context.store.option(ID, name, fallback);
+    return this.#context.store.option(VIEW_ID, name, fallback);
   }
 
   /** The selected CoreDNS strategy, or an empty object to use `dns.strategy` from the values. */
@@ -81,12 +82,12 @@ export class CorednsView implements TabView {
   }
 
   #setOption(name: string, value: string): void {
-    this.#context.store.setOption(ID, name, value);
+    this.#context.store.setOption(VIEW_ID, name, value);
   }
 
   async #showSnippet(preview: Preview): Promise<void> {
     const { engine, language } = this.#context;
-    const response = await engine.run("coredns", { cluster: toClusterInput(preview.state), ...this.#strategy, language }, ID);
+    const response = await engine.run("coredns", { cluster: toClusterInput(preview.state), ...this.#strategy, language }, VIEW_ID);
     this.#showOutput(preview, response, "rmq.Corefile");
   }
 
@@ -98,7 +99,7 @@ export class CorednsView implements TabView {
       nodeLocal: this.#option("nodeLocal", "") === "yes",
       language: this.#context.language,
     };
-    const response = await this.#context.engine.run("corednsCustom", request, ID);
+    const response = await this.#context.engine.run("corednsCustom", request, VIEW_ID);
     const output = response.output === undefined ? undefined : (response.beside ?? "") + response.output;
     this.#showOutput(preview, { ...response, ...(output === undefined ? {} : { output }) }, `coredns-${distribution}.yaml`);
   }
@@ -108,17 +109,17 @@ export class CorednsView implements TabView {
     const text = this.#corefileInput.value;
     if (text.trim() === "") {
       this.#diff.show("", t("corefileEmpty"), t("diff"));
-      this.#output.show(undefined, t("merged"), COREFILE);
+      this.#output.show(undefined, t("merged"), COREFILE_NAME);
       return;
     }
     const requested = this.#option("job", "put") as "put" | "remove";
     const job = requested === "put" && this.#option("nodeLocal", "") === "yes" ? "nodelocaldns" : requested;
     const strategy = job === "put" ? this.#strategy : {};
-    const request = { cluster: toClusterInput(preview.state), file: { name: COREFILE, text }, job, ...strategy } as const;
-    const response = await this.#context.engine.run("corednsMerge", request, ID);
+    const request = { cluster: toClusterInput(preview.state), file: { name: COREFILE_NAME, text }, job, ...strategy } as const;
+    const response = await this.#context.engine.run("corednsMerge", request, VIEW_ID);
     const { before, after } = response;
     this.#diff.show(before ?? "", after ?? "", t("diff"));
-    this.#showOutput(preview, response, COREFILE);
+    this.#showOutput(preview, response, COREFILE_NAME);
   }
 
   #showOutput(preview: Preview, response: Response<"coredns">, file: string): void {

@@ -7,7 +7,8 @@ import type { Preview } from "../../page/preview";
 import { additionalFindings, OutputView } from "../components";
 import type { TabView } from "../tab";
 
-const ID = "hosts";
+/** The key of this view's options in the store. It also coalesces the view's WebAssembly calls. */
+const VIEW_ID = "hosts";
 
 export class HostsView implements TabView {
   readonly element = h("div", { class: "column" });
@@ -24,8 +25,8 @@ export class HostsView implements TabView {
   async show(preview: Preview): Promise<void> {
     const { engine, store, t } = this.#context;
     if (!this.#controls.hasChildNodes()) this.#renderControls((await engine.run("choices", {})) as SelectorOptions);
-    const request = { cluster: toClusterInput(preview.state), os: store.option(ID, "os", "linux"), block: store.option(ID, "block", "") === "yes" };
-    const response = await engine.run("hosts", request, ID);
+    const request = { cluster: toClusterInput(preview.state), os: store.option(VIEW_ID, "os", "linux"), block: store.option(VIEW_ID, "block", "") === "yes" };
+    const response = await engine.run("hosts", request, VIEW_ID);
     this.#output.show(response.output, t("hostsFile"), "hosts", additionalFindings(response.diagnostics, preview.findings), "plain");
   }
 
@@ -37,7 +38,7 @@ export class HostsView implements TabView {
     const { t, store } = this.#context;
     const options = systems.map((system) => ({ value: system, label: system }));
     setChildren(this.#controls,
-      labelledSelect(t("system"), options, store.option(ID, "os", "linux"), (value) => store.setOption(ID, "os", value)),
-      checkbox(t("block"), store.option(ID, "block", "") === "yes", (on) => store.setOption(ID, "block", on ? "yes" : "")));
+      labelledSelect(t("system"), options, store.option(VIEW_ID, "os", "linux"), (value) => store.setOption(VIEW_ID, "os", value)),
+      checkbox(t("block"), store.option(VIEW_ID, "block", "") === "yes", (on) => store.setOption(VIEW_ID, "block", on ? "yes" : "")));
   }
 }

@@ -9,10 +9,11 @@ import { CorednsView } from "./coredns";
 import { HostsView } from "./hosts";
 import { NoDnsEntriesView } from "./no-names";
 
-const ID = "dns";
+const TAB_ID = "dns";
+/** The diagnostic that `rmq coredns` reports if brokers advertise no names that need DNS entries. */
 const NO_DNS_ENTRIES_CODE = "RMQ029";
 
-export const dns: Tab = { id: ID, title: "tabDns", mode: "cluster", create: (context) => new DnsView(context) };
+export const dns: Tab = { id: TAB_ID, title: "tabDns", mode: "cluster", create: (context) => new DnsView(context) };
 
 class DnsView implements TabView {
   readonly element = h("div", { class: "column" });
@@ -32,19 +33,19 @@ class DnsView implements TabView {
     this.#nodesForm = new NodesForm(context);
     const { t, store } = context;
     const options = [{ value: "coredns", label: t("coredns") }, { value: "hosts", label: t("machines") }];
-    const chooser = toggleGroup(t("dnsWhere"), options, this.#selectedResolver, (value) => store.setOption(ID, "where", value));
+    const chooser = toggleGroup(t("dnsWhere"), options, this.#selectedResolver, (value) => store.setOption(TAB_ID, "where", value));
     this.#entriesSection = h("div", { class: "column", hidden: true }, h("div", { class: "choosers" }, chooser), this.#container, this.#nodesForm.element);
     this.#noEntriesView.element.hidden = true;
     this.element.append(this.#entriesSection, this.#noEntriesView.element);
   }
 
   get #selectedResolver(): string {
-    return this.#context.store.option(ID, "where", "coredns");
+    return this.#context.store.option(TAB_ID, "where", "coredns");
   }
 
   async show(preview: Preview): Promise<void> {
     const { engine, language, store } = this.#context;
-    const { diagnostics } = await engine.run("coredns", { cluster: toClusterInput(preview.state), language }, ID);
+    const { diagnostics } = await engine.run("coredns", { cluster: toClusterInput(preview.state), language }, TAB_ID);
     const needsDnsEntries = diagnostics.every(({ code }) => code !== NO_DNS_ENTRIES_CODE);
     if (!needsDnsEntries) await this.#noEntriesView.show(preview.state.values);
     this.#entriesSection.hidden = !needsDnsEntries;

@@ -15,7 +15,7 @@ interface Values {
   console?: { service?: string } | null;
 }
 
-const DEFAULT_REPLICAS = 3;
+const DEFAULT_BROKER_REPLICAS = 3;
 /** The start of the default NodePort range in Kubernetes. */
 const FIRST_NODE_PORT = 30000;
 
@@ -53,7 +53,7 @@ function noDnsReason({ external }: Values): MessageKey {
 function editsToAdvertiseNames(tree: unknown, defaults: [string, unknown][]): ValueEdit[] {
   const values = tree as Values;
   const { nodes, external, broker } = values;
-  const replicas = broker?.replicas ?? Number(new Map(defaults).get("broker.replicas") ?? DEFAULT_REPLICAS);
+  const replicas = broker?.replicas ?? Number(new Map(defaults).get("broker.replicas") ?? DEFAULT_BROKER_REPLICAS);
   const missing = exampleNodes(Math.max(replicas, nodes?.length ?? 0)).flatMap((example, index): ValueEdit[] => {
     const listed = nodes?.[index];
     if (listed === undefined) return [{ path: ["nodes", index], value: example }];

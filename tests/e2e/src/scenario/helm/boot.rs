@@ -72,6 +72,7 @@ fn send_test_messages(release: &Release) -> Result<(String, PathBuf)> {
     Ok((traffic.topic().to_owned(), sent.file))
 }
 
+/// Installs the chart through the post-renderer, and waits until the cluster is ready.
 fn install(helm: &Helm, release: &mut Release, measured: &mut Measurements) -> Result<()> {
     let mut args = vec!["install", Release::DEFAULT_NAME, CHART, "-n", &release.namespace];
     args.extend(release.render_arguments().iter().map(String::as_str));

@@ -99,11 +99,13 @@ impl HelmTest<'_> {
         Ok(rejected.stderr)
     }
 
+    /// Checks that an install with invalid values fails with RMQ404 and creates nothing.
     fn check_invalid_values_rejected(&self) -> Result<()> {
         let rejected = self
             .helm
             .expect_failure_with_post_renderer(&self.helm_args("install", &["--set", INVALID_VALUE_OVERRIDE]))?;
         ensure!(rejected.report.contains("RMQ404"), "the report has no reason:\n{}", rejected.report);
+        // Only some Helm versions pass the post-renderer's errors on to their own stderr.
         let is_shown = rejected.stderr.contains("RMQ404");
         ensure!(is_shown == self.helm.shows_renderer_errors, "Helm says:\n{}", rejected.stderr);
         self.ensure_nothing_installed()
@@ -160,6 +162,7 @@ impl HelmTest<'_> {
         objects::ensure_unchanged(installed, &self.live_objects(installed)?)
     }
 
+    /// Upgrades with a changed value and rolls back to revision 1. Checks the live objects after each step.
     fn upgrade_and_rollback(&self, installed: &[Value]) -> Result<()> {
         self.helm.run_with_post_renderer(&self.helm_args("upgrade", &["--set", VALID_VALUE_OVERRIDE]))?;
         let expected = self.expected_objects(&["--set", VALID_VALUE_OVERRIDE])?;

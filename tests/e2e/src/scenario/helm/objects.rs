@@ -51,9 +51,10 @@ pub fn ensure_live_objects_match(expected: &[Value], live: &[Value]) -> Result<(
     compare::ensure_fields_match(expected, live)?;
     for (expected, live) in expected.iter().zip(live) {
         let (expected_labels, actual) = (&expected["metadata"]["labels"], &live["metadata"]["labels"]);
-        let is_added_by_server = live["kind"] == "Job";
+        // The API server adds labels to a Job, so a Job's labels need not match exactly.
+        let may_have_server_labels = live["kind"] == "Job";
         ensure!(
-            expected_labels == actual || is_added_by_server,
+            expected_labels == actual || may_have_server_labels,
             "{}: labels {actual}, not {expected_labels}",
             kind_and_name(live)
         );
@@ -138,17 +139,17 @@ pub fn wait_for_pvcs(testbed: &Testbed, namespace: &str, objects: &[Value]) -> R
 
 /// Waits until a release's objects are deleted, except for the brokers' PVCs, their volumes and the last test Job.
 pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> Result<()> {
-    let groups = objects.iter().filter(|object| object["kind"] == "StatefulSet");
-    let with_pvcs = groups.filter(|object| object["spec"]["volumeClaimTemplates"].is_array());
+    let stateful_sets = objects.iter().filter(|object| object["kind"] == "StatefulSet");
+    let with_pvcs = stateful_sets.filter(|object| object["spec"]["volumeClaimTemplates"].is_array());
     let pvcs: u64 = with_pvcs.filter_map(|object| object["spec"]["replicas"].as_u64()).sum();
     let mut remaining = BTreeSet::new();
     let removed = wait_for("end of the release", Duration::from_secs(20), || {
         remaining = list_object_names(testbed, namespace)?;
         remaining.retain(|name| !name.starts_with(&format!("PersistentVolumeClaim store-{SECOND_RELEASE}-")));
-        let is_kept = |name: &String| name.starts_with("PersistentVolumeClaim store-");
-        let is_test = |name: &String| name.contains("-smoke-test");
-        let kept = remaining.iter().filter(|name| is_kept(name)).count();
-        let others = remaining.iter().filter(|name| !is_kept(name) && !is_test(name)).count();
+        let is_broker_pvc = |name: &String| name.starts_with("PersistentVolumeClaim store-");
+        let is_smoke_test = |name: &String| name.contains("-smoke-test");
+        let kept = remaining.iter().filter(|name| is_broker_pvc(name)).count();
+        let others = remaining.iter().filter(|name| !is_broker_pvc(name) && !is_smoke_test(name)).count();
         Ok((others == 0 && u64::try_from(kept)? == pvcs).then_some(()))
     });
     ensure!(removed.is_ok(), "{pvcs} claims should be left, but there are {remaining:?}");

@@ -29,6 +29,7 @@ pub fn unpublish_unready_addresses(objects: &mut [Value]) -> Result<()> {
     remove_field(&mut find_object(objects, "Service", "broker-headless")?["spec"], "publishNotReadyAddresses")
 }
 
+/// Starts the brokers in order, each ready only once it has a Raft role. The first broker then never becomes ready.
 pub fn use_ordered_ready_policy(objects: &mut [Value]) -> Result<()> {
     *value_at(find_object(objects, "StatefulSet", "broker")?, "/spec/podManagementPolicy")? = json!("OrderedReady");
     let has_role_check = "grep -qE 'ChangeRoleTo(Leader|Follower)' /home/rocketmq/logs/broker.log";
@@ -64,15 +65,16 @@ pub fn widen_service_selectors(objects: &mut [Value]) -> Result<()> {
     })
 }
 
+/// Removes RocketMQ's VIP channel port (`listenPort` - 2) from each per-broker Service.
 pub fn remove_vip_port(objects: &mut [Value]) -> Result<()> {
     let services = broker_services(objects);
     ensure!(!services.is_empty(), "no broker has a Service");
     for service in services {
         let ports = value_at(service, "/spec/ports")?.as_array_mut().context("no ports")?;
-        let highest = ports.iter().filter_map(|port| port["port"].as_u64()).max().context("no port")?;
+        let listen_port = ports.iter().filter_map(|port| port["port"].as_u64()).max().context("no port")?;
         let before = ports.len();
-        ports.retain(|port| port["port"] != highest - VIP_PORT_OFFSET);
-        ensure!(ports.len() + 1 == before, "no port {} to take away", highest - VIP_PORT_OFFSET);
+        ports.retain(|port| port["port"] != listen_port - VIP_PORT_OFFSET);
+        ensure!(ports.len() + 1 == before, "no port {} to take away", listen_port - VIP_PORT_OFFSET);
     }
     Ok(())
 }
@@ -88,6 +90,7 @@ pub fn wrap_java_in_shell(objects: &mut [Value]) -> Result<()> {
     Ok(())
 }
 
+/// Runs the brokers as user 1000 without `fsGroup`, so that Kubernetes does not make their volumes writable for them.
 pub fn run_without_fs_group(objects: &mut [Value]) -> Result<()> {
     let context = value_at(broker_pod_spec(objects)?, "/securityContext")?;
     *value_at(context, "/runAsUser")? = json!(1000);
@@ -110,6 +113,7 @@ pub fn keep_first_name_server(objects: &mut [Value]) -> Result<()> {
     rewrite_config(objects, "namesrvAddr", |_, line| line.split(';').next().map(str::to_owned))
 }
 
+/// Replaces the controllers' port in `controllerAddr` with the name servers' port.
 pub fn set_wrong_controller_port(objects: &mut [Value]) -> Result<()> {
     rewrite_config(objects, "controllerAddr", |_, line| Some(line.replace(":9878", ":9876")))
 }
@@ -155,6 +159,7 @@ pub fn make_controller_storage_ephemeral(objects: &mut [Value]) -> Result<()> {
     remove_field(spec, "volumeClaimTemplates")
 }
 
+/// Removes `--copy-offsets` from the coordinator sidecar, which is the second container of a broker Pod.
 pub fn disable_offset_replication(objects: &mut [Value]) -> Result<()> {
     remove_argument(value_at(broker_pod_spec(objects)?, "/containers/1")?, "--copy-offsets")
 }
@@ -173,6 +178,7 @@ pub fn shift_proxy_node_port(objects: &mut [Value]) -> Result<()> {
     Ok(())
 }
 
+/// Removes the ingress rule for the replication port, 10912, from the brokers' `NetworkPolicy`.
 pub fn block_replication_port(objects: &mut [Value]) -> Result<()> {
     let rules = value_at(find_object(objects, "NetworkPolicy", "broker")?, "/spec/ingress")?
         .as_array_mut()

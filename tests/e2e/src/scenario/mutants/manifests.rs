@@ -58,8 +58,9 @@ pub fn rewrite_config(
     key: &str,
     mut edit_line: impl FnMut(usize, &str) -> Option<String>,
 ) -> Result<()> {
-    let first = format!("{}-broker-0.conf", Release::DEFAULT_NAME);
-    let config = objects.iter_mut().find(|object| object["data"][&first].is_string()).context("no broker's file")?;
+    let first_file = format!("{}-broker-0.conf", Release::DEFAULT_NAME);
+    let config =
+        objects.iter_mut().find(|object| object["data"][&first_file].is_string()).context("no broker's file")?;
     let files = value_at(config, "/data")?.as_object_mut().context("no files")?;
     let brokers = files.iter_mut().filter(|(file, _)| file.strip_suffix(".conf").is_some());
     let mut count = 0;
@@ -67,8 +68,8 @@ pub fn rewrite_config(
         let old = text.as_str().with_context(|| format!("{file} is no text"))?;
         let has_key = |line: &&str| line.split_once('=').is_some_and(|(found, _)| found == key);
         ensure!(old.lines().any(|line| has_key(&line)), "{file} has no {key}");
-        let line = |line: &str| if has_key(&line) { edit_line(index, line) } else { Some(line.to_owned()) };
-        let lines: Vec<String> = old.lines().filter_map(line).collect();
+        let rewrite = |line: &str| if has_key(&line) { edit_line(index, line) } else { Some(line.to_owned()) };
+        let lines: Vec<String> = old.lines().filter_map(rewrite).collect();
         *text = Value::String(lines.join("\n") + "\n");
         count += 1;
     }

@@ -41,6 +41,7 @@ pub const WITH_CONTROLLERS: Scenario = Scenario {
 /// The environment variable that names the only fault to inject, for debugging.
 const MUTANT_FILTER_ENV_VAR: &str = "RMQ_E2E_MUTANT";
 
+/// Tests the mutants that `is_selected` accepts, or only the one that `MUTANT_FILTER_ENV_VAR` names.
 fn run(harness: &mut Harness, measured: &mut Measurements, is_selected: fn(&Mutant) -> bool) -> Result<()> {
     let only = std::env::var(MUTANT_FILTER_ENV_VAR).ok();
     let is_chosen = |mutant: &&Mutant| match &only {
@@ -132,6 +133,7 @@ fn run_checks(harness: &Harness, mutant: &Mutant, namespace: &str) -> Result<(Re
     }
 }
 
+/// Applies the mutant's edit. Fails if the edit changes nothing.
 fn inject_fault(mutant: &Mutant, objects: &mut [Value]) -> Result<()> {
     let before = objects.to_vec();
     (mutant.edit)(objects)?;

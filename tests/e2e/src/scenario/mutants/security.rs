@@ -69,6 +69,7 @@ fn with_injected_fault(
 
 /// Checks that an external client fails once the proxy's node port differs from its listen port.
 fn detect_wrong_node_port(release: &Release, authority: &CertificateAuthority) -> Result<()> {
+    // `0rders` is the valid password of the ACL user `orders`.
     let client = |run_name| SampleClientRun { run_name, ..new_sample_run(release, authority, "", "0rders") };
     client("outside").expect_success("java", Location::External, TOPIC)?;
     with_injected_fault(release, "a proxy's node port that differs from its port", edits::shift_proxy_node_port, || {
@@ -93,15 +94,15 @@ fn detect_blocked_replication(release: &Release) -> Result<()> {
 /// Checks that a proxy with wrong credentials does not become ready.
 fn detect_wrong_proxy_credentials(release: &Release) -> Result<()> {
     release.add_secret(WRONG_CREDENTIALS_SECRET, &json!({"username": "admin", "password": "guessed"}))?;
-    let old: Vec<String> = release.pods("proxy").iter().map(|pod| pod.uid.clone()).collect();
+    let old_uids: Vec<String> = release.pods("proxy").iter().map(|pod| pod.uid.clone()).collect();
     with_injected_fault(
         release,
         "proxies with another account",
         |objects| edits::set_proxy_credentials(objects, WRONG_CREDENTIALS_SECRET),
         || {
-            let is_new = || release.pods("proxy").into_iter().find(|pod| !old.contains(&pod.uid));
-            wait_for("new proxy", TIMEOUT, || Ok(is_new().map(drop)))?;
-            ensure_never("a new proxy is ready", || is_new().is_some_and(|pod| pod.snapshot().is_ready))
+            let find_new_proxy = || release.pods("proxy").into_iter().find(|pod| !old_uids.contains(&pod.uid));
+            wait_for("new proxy", TIMEOUT, || Ok(find_new_proxy().map(drop)))?;
+            ensure_never("a new proxy is ready", || find_new_proxy().is_some_and(|pod| pod.snapshot().is_ready))
         },
     )?;
     proxies::await_ready(release)

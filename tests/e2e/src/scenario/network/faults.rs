@@ -14,6 +14,7 @@ pub fn check_network_faults(fixture: &mut Fixture) -> Result<()> {
     check_removed_host_unroutable(fixture)
 }
 
+/// Checks that connections to and from a disconnected host time out, and that they work again once it reconnects.
 fn check_disconnected_host(fixture: &Fixture) -> Result<()> {
     let Fixture { pod_a, pod_b, pod_c, .. } = fixture;
     let mut open = Connection::open(Some(pod_b), (pod_a.address(), ECHO_PORT))?;
@@ -31,6 +32,7 @@ fn check_disconnected_host(fixture: &Fixture) -> Result<()> {
     expect_dial("a host that is not", Some(pod_b), (pod_c.address(), PORT), &expected_reply(pod_c, pod_b.address()))?;
     ensure!(!open.is_alive(NO_RESPONSE_TIMEOUT), "a connection outlives the cut");
     pod_a.reconnect()?;
+    // Reconnecting a connected host must be harmless.
     pod_a.reconnect()?;
     expect_dial("a mended host", Some(pod_b), (pod_a.address(), PORT), &expected_reply(pod_a, pod_b.address()))?;
     expect_dial(
@@ -43,8 +45,10 @@ fn check_disconnected_host(fixture: &Fixture) -> Result<()> {
     Ok(())
 }
 
+/// Checks that a failed node's ports are unreachable until the node is restored, while another node's ports work.
 fn check_failed_node_unreachable(fixture: &Fixture) -> Result<()> {
     let (pod_b, outside) = (Some(&fixture.pod_b), Some(fixture.external_host()));
+    // The node ports of the Services named `one` and `echo`.
     let [one, .., echo] = NODE_PORTS;
     let mut open = [Connection::open(pod_b, (NODE_IPS[0], echo))?, Connection::open(outside, (NODE_IPS[0], echo))?];
     ensure!(open.iter_mut().all(|connection| connection.is_alive(TIMEOUT)), "the echo is silent");
@@ -62,6 +66,7 @@ fn check_failed_node_unreachable(fixture: &Fixture) -> Result<()> {
     expect_dial("a restored node", pod_b, (NODE_IPS[0], one), &expected_reply(&fixture.pod_a, GATEWAY_IP))
 }
 
+/// Replaces `pod_c`, which removes its host, and checks that the old address has no route.
 fn check_removed_host_unroutable(fixture: &mut Fixture) -> Result<()> {
     let fresh = fixture.testbed.network.add_pod("net-c-again")?;
     let address = std::mem::replace(&mut fixture.pod_c, fresh).address();

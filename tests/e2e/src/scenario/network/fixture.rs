@@ -30,8 +30,8 @@ pub const NODE_IPS: [Ipv4Addr; 2] = [Ipv4Addr::new(192, 168, 1, 176), Ipv4Addr::
 pub const NODE_PORTS: [u16; 4] = [30901, 30902, 30903, 30904];
 
 /// The hosts and the cluster IPs of their Services.
-pub struct Fixture<'pod_a> {
-    pub testbed: &'pod_a Testbed,
+pub struct Fixture<'a> {
+    pub testbed: &'a Testbed,
     /// A simulated Pod on `node1`, which also runs the echo server.
     pub pod_a: Host,
     /// A second simulated Pod on `node1`.
@@ -42,8 +42,8 @@ pub struct Fixture<'pod_a> {
     addresses: BTreeMap<String, Ipv4Addr>,
 }
 
-impl<'pod_a> Fixture<'pod_a> {
-    pub fn new(testbed: &'pod_a Testbed) -> Result<Self> {
+impl<'a> Fixture<'a> {
+    pub fn new(testbed: &'a Testbed) -> Result<Self> {
         let host = |name: &str| testbed.network.add_pod(name);
         let (pod_a, pod_b, pod_c) = (host("net-a")?, host("net-b")?, host("net-c")?);
         [&pod_a, &pod_b, &pod_c].iter().try_for_each(|host| dial::start_identity_server(host, PORT))?;
@@ -65,6 +65,7 @@ impl<'pod_a> Fixture<'pod_a> {
         Ok(fixture)
     }
 
+    /// Sets the initial endpoints of every Service except `none`, which has no endpoints.
     fn set_endpoints(&self) -> Result<()> {
         let (pod_a, pod_b, pod_c) = ((&self.pod_a, "node1"), (&self.pod_b, "node1"), (&self.pod_c, "node2"));
         self.apply_endpoint_slice("one", PORT, &[pod_a])?;
@@ -116,9 +117,9 @@ impl<'pod_a> Fixture<'pod_a> {
         let result = wait_for("such answer", Duration::from_secs(10), || {
             self.testbed.ensure_healthy()?;
             let outcome = dial(source, target, NO_RESPONSE_TIMEOUT)?;
-            let is_selected = expected(&outcome);
+            let is_expected = expected(&outcome);
             last = Some(outcome);
-            Ok(is_selected.then_some(()))
+            Ok(is_expected.then_some(()))
         });
         result.with_context(|| format!("{target:?} says {last:?}"))
     }
@@ -141,14 +142,15 @@ pub fn expect_dial(
     Ok(())
 }
 
+/// Returns the test Services. `none`, `one` and `two` are named after their number of endpoints.
 fn service_manifests() -> Vec<Value> {
     let [one, none, local, echo] = NODE_PORTS;
-    let number = |node_port: u16| json!({"type": "NodePort", "ports": [{"nodePort": node_port}]});
+    let node_port_spec = |node_port: u16| json!({"type": "NodePort", "ports": [{"nodePort": node_port}]});
     let specs = [
-        ("one", number(one)),
-        ("none", number(none)),
-        ("local", number(local)),
-        ("echo", number(echo)),
+        ("one", node_port_spec(one)),
+        ("none", node_port_spec(none)),
+        ("local", node_port_spec(local)),
+        ("echo", node_port_spec(echo)),
         ("two", json!({"ports": [{}]})),
         ("sticky", json!({"ports": [{}], "sessionAffinity": "ClientIP"})),
         ("headless", json!({"ports": [{}], "clusterIP": "None"})),

@@ -20,6 +20,7 @@ pub fn check_name_resolution(fixture: &Fixture) -> Result<()> {
     check_adding_dns_names(fixture)
 }
 
+/// Checks A and PTR records with direct queries. `one` is a Service, and `net-a` to `net-c` are Pod host names.
 fn check_names_resolve(fixture: &Fixture) -> Result<()> {
     let (pod_a, pod_b, one) = (
         fixture.pod_a.address().to_string(),
@@ -33,11 +34,12 @@ fn check_names_resolve(fixture: &Fixture) -> Result<()> {
     await_records(&full("one"), "A", &[&one])?;
     await_records("one", "A", &[])?;
     await_records("broker.example.com", "A", &[])?;
-    let of_b = ["headless", "sticky", "two"].map(|service| format!("{}.", full(&format!("net-b.{service}"))));
-    await_records(&reverse_dns_name(&pod_b), "PTR", &of_b.each_ref().map(String::as_str))?;
+    let pod_b_names = ["headless", "sticky", "two"].map(|service| format!("{}.", full(&format!("net-b.{service}"))));
+    await_records(&reverse_dns_name(&pod_b), "PTR", &pod_b_names.each_ref().map(String::as_str))?;
     await_records(&reverse_dns_name(&one), "PTR", &[&format!("{}.", full("one"))])
 }
 
+/// Checks that a Pod resolves short names through its search domains, without waiting for a resolver timeout.
 fn check_short_names_resolve(fixture: &Fixture) -> Result<()> {
     let path = fixture.testbed.scratch.path("network-resolv.conf");
     std::fs::write(&path, resolv_conf(NAMESPACE))?;
@@ -57,15 +59,15 @@ fn check_short_names_resolve(fixture: &Fixture) -> Result<()> {
 
 /// Checks that a host can be added to the Corefile and removed again, and that an invalid Corefile changes nothing.
 fn check_adding_dns_names(fixture: &Fixture) -> Result<()> {
-    let mut names = fixture.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut dns = fixture.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner);
     let address = NODE_IPS[0].to_string();
     let hosts = vec![("broker-0".to_owned(), NODE_IPS[0])];
-    names.set_additions(&CorefileAdditions { hosts, ..CorefileAdditions::default() })?;
+    dns.set_additions(&CorefileAdditions { hosts, ..CorefileAdditions::default() })?;
     await_records("broker-0", "A", &[&address])?;
     let wrong = CorefileAdditions { server_lines: "    // this is no comment".into(), ..CorefileAdditions::default() };
-    ensure!(names.set_additions(&wrong).is_err(), "CoreDNS takes a Corefile that is wrong");
+    ensure!(dns.set_additions(&wrong).is_err(), "CoreDNS takes a Corefile that is wrong");
     await_records("broker-0", "A", &[&address]).context("after a Corefile that is wrong")?;
-    names.set_additions(&CorefileAdditions::default())?;
+    dns.set_additions(&CorefileAdditions::default())?;
     await_records("broker-0", "A", &[])
 }
 

@@ -34,6 +34,7 @@ fn check_host_connectivity(fixture: &Fixture) -> Result<()> {
     expect_dial("a closed port", Some(pod_a), (pod_b.address(), CLOSED_PORT), &Refused)
 }
 
+/// Checks connections to cluster IPs. Service `one` has the endpoint `pod_a`, and Service `none` has no endpoint.
 fn check_service_routing(fixture: &Fixture) -> Result<()> {
     let Fixture { pod_a, pod_b, .. } = fixture;
     let (one, none) = (fixture.cluster_ip("one")?, fixture.cluster_ip("none")?);
@@ -48,6 +49,7 @@ fn check_service_routing(fixture: &Fixture) -> Result<()> {
     Ok(())
 }
 
+/// Checks node ports from every source. Service `one` has the endpoint `pod_a`, and Service `none` has no endpoint.
 fn check_node_port_routing(fixture: &Fixture) -> Result<()> {
     let [one, none, ..] = NODE_PORTS;
     let origins = [Some(&fixture.pod_a), Some(&fixture.pod_b), None, Some(fixture.external_host())];
@@ -59,6 +61,8 @@ fn check_node_port_routing(fixture: &Fixture) -> Result<()> {
     Ok(())
 }
 
+/// Checks `externalTrafficPolicy: Local`: an external client keeps its source address, and reaches the Service only
+/// through the endpoint's node. In-cluster clients can use any node.
 fn check_local_traffic_policy(fixture: &Fixture) -> Result<()> {
     let [.., local, _] = NODE_PORTS;
     let (pod_a, pod_b, outside) = (&fixture.pod_a, &fixture.pod_b, fixture.external_host());
@@ -71,11 +75,13 @@ fn check_local_traffic_policy(fixture: &Fixture) -> Result<()> {
     expect_dial("a local node port on another node", Some(outside), (NODE_IPS[1], local), &Timeout)
 }
 
+/// Checks that Service `two` uses both of its endpoints, and that Service `sticky` keeps a client on one endpoint.
 fn check_balancing_and_affinity(fixture: &Fixture) -> Result<()> {
     let Fixture { pod_a, pod_b, .. } = fixture;
     let two = distinct_dial_outcomes(pod_a, fixture.cluster_ip("two")?)?;
     ensure!(two.len() == 2, "of two endpoints these got 40 connections: {two:?}");
     let sticky = distinct_dial_outcomes(pod_b, fixture.cluster_ip("sticky")?)?;
+    // Change another Service, to check that session affinity survives an update of the routing rules.
     fixture.apply_endpoint_slice("one", PORT, &[(pod_b, "node1")])?;
     fixture.await_dial_outcome(None, (fixture.cluster_ip("one")?, PORT), |outcome| {
         *outcome == expected_reply(pod_b, GATEWAY_IP)

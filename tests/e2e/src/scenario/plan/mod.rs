@@ -86,16 +86,16 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for change in text.split("\n== ").skip(1) {
         count += 1;
         let description = change.lines().next().unwrap_or_default();
-        let mismatch_list = find_plan_mismatches(testbed, change, &format!("planned-{count}"))
+        let change_mismatches = find_plan_mismatches(testbed, change, &format!("planned-{count}"))
             .with_context(|| description.to_owned())?;
-        mismatches.extend(mismatch_list.into_iter().map(|mismatch_list| format!("{description}: {mismatch_list}")));
+        mismatches.extend(change_mismatches.into_iter().map(|mismatch| format!("{description}: {mismatch}")));
     }
     ensure!(count > 0, "there are no changes");
     measured.notes.push(format!("{count} changes"));
     let examples = example_paths(testbed)?;
     for example in &examples {
-        let mismatch_list = unchanged::describe_unexpected_plan(testbed, example).with_context(|| example.clone())?;
-        mismatches.extend(mismatch_list.map(|mismatch_list| format!("{example}: {mismatch_list}")));
+        let unexpected_plan = unchanged::describe_unexpected_plan(testbed, example).with_context(|| example.clone())?;
+        mismatches.extend(unexpected_plan.map(|mismatch| format!("{example}: {mismatch}")));
     }
     measured.notes.push(format!("{} examples read back from the API server", examples.len()));
     Assertion::Commands.check(mismatches.is_empty(), || mismatches.join("\n"))?;
@@ -103,6 +103,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 /// Applies the old and then the new values of a change, and returns the mismatches with `rmq plan`.
+///
+/// `change` is one case of `CHANGE_CASES_PATH`. Its `-` line holds the old values, and its `+` line the new values.
 fn find_plan_mismatches(testbed: &Testbed, change: &str, namespace: &str) -> Result<Vec<String>> {
     let values = |prefix: &str| -> Result<_> {
         let file = testbed.scratch.path(&format!("{namespace}{prefix}.yaml"));
@@ -126,15 +128,15 @@ fn find_plan_mismatches(testbed: &Testbed, change: &str, namespace: &str) -> Res
     let after = workload_revisions(testbed.client(), &old)?;
     testbed.drain_namespace(namespace)?;
     let restarted = before.keys().filter(|name| before[*name] != after[*name]).cloned().collect();
-    let mut mismatch_list = Vec::new();
+    let mut mismatches = Vec::new();
     for (what, predicted, observed) in
         [("refused", plan.rejected_objects(), rejected.into_keys().collect()), ("restarted", plan.restarts, restarted)]
     {
         if predicted != observed {
-            mismatch_list.push(format!("{what} is {observed:?}, and rmq plan says {predicted:?}"));
+            mismatches.push(format!("{what} is {observed:?}, and rmq plan says {predicted:?}"));
         }
     }
-    Ok(mismatch_list)
+    Ok(mismatches)
 }
 
 /// Returns the current Pod template revision of each workload.
