@@ -22,7 +22,7 @@ fn diagram_from_values(text: &str) -> Diagram {
     Diagram::from_cluster(&report.value.unwrap_or_else(|| panic!("{:?}", report.diagnostics)), &report.diagnostics)
 }
 
-/// Returns the diagram as SVG in every combination of width and language.
+/// Returns the diagram as SVG in every combination of width and language. The first is the wide, English one.
 fn svg_variants(diagram: &Diagram) -> Vec<String> {
     let variants = Width::ALL.iter().flat_map(|width| Language::ALL.iter().map(move |language| (*width, *language)));
     variants.map(|(width, language)| svg(diagram, SvgOptions { width, language, is_alone: true })).collect()
@@ -43,7 +43,9 @@ fn every_example_has_a_small_well_formed_diagram() {
         for image in svg_variants(&diagram_from_values(&text)) {
             let count = |part| image.matches(part).count();
             assert!(image.len() < 12_000, "{}: {} bytes", path.display(), image.len());
-            assert_eq!((count("<g "), count("<text "), 1), (count("</g>"), count("</text>"), count("</svg>")));
+            assert_eq!(count("<g "), count("</g>"));
+            assert_eq!(count("<text "), count("</text>"));
+            assert_eq!(count("</svg>"), 1);
         }
     }
 }
@@ -129,6 +131,7 @@ fn rendered_manifests_and_their_values_show_the_same_pods() {
             attribute_values(image, "data-pod").into_iter().filter(|pod| !pod.contains("toolbox")).map(str::to_owned)
         };
         assert_eq!(pods(&from_manifests).collect::<Vec<_>>(), pods(&from_values).collect::<Vec<_>>(), "{example}");
+        // The CSS class `copies` marks the replication line between brokers.
         assert_eq!(from_manifests.contains("class=\"copies\""), from_values.contains("class=\"copies\""), "{example}");
     }
 }
@@ -166,6 +169,7 @@ fn a_pod_with_a_sidecar_is_one_box_with_one_finding_count_badge() {
 
 #[test]
 fn no_client_is_shown_as_working_if_the_manifests_have_errors() {
+    // The CSS class `good` marks a client that can connect, and only clients have a `data-from` attribute.
     let healthy = include_str!("data/lint/healthy.yaml");
     assert!(manifests_svg(healthy).contains("class=\"good\" data-from"));
     let unexposed = include_str!("data/lint/healthy-outside.yaml").replace(", nodePort: 30080", "");
@@ -182,9 +186,10 @@ fn a_failed_node_is_shown_with_all_its_pods_down() {
     let (failed, model) = (["node 2".to_owned()], model_from_values(""));
     let outcome = survive(&model, &Failure::Named(failed.to_vec())).unwrap();
     let image = svg_variants(&diagram.with_outcome(&failed, &model, Some(&outcome))).swap_remove(0);
+    // The CSS class `gone` marks what has failed: these Pods and the header of their node.
     let pods = ["rocketmq-broker-1", "rocketmq-controller-1", "rocketmq-namesrv-1"];
     assert!(pods.iter().all(|pod| image.contains(&format!("class=\"gone\" data-pod=\"{pod}\""))), "{image}");
-    assert_eq!(image.matches("class=\"gone\"").count(), 4);
+    assert_eq!(image.matches("class=\"gone\"").count(), pods.len() + 1);
     assert!(["resumes in 6 s, at most 20 s", "old master", "new master"].iter().all(|text| image.contains(text)));
 }
 

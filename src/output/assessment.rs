@@ -29,9 +29,10 @@ const NOT_COMPARED: Localized = Localized(
     "以下类型在现有对象中没有出现，因此未比较：{}。它们的新状态无害。",
 );
 const GUIDE_LINK: Localized = Localized("Guide: docs/guides/{}", "操作指南：docs/zh/guides/{}");
+/// Formats an unassessed change as `CHANGE (REASON)`.
 const CHANGE_WITH_REASON: Localized = Localized("{} ({})", "{}（{}）");
 
-/// The first words of the labels `topic NAME`, `group NAME` and `user NAME`.
+/// The kinds of RocketMQ resources, as they appear in the plan entries `topic NAME`, `group NAME` and `user NAME`.
 const RESOURCE_KINDS: [Localized; 3] =
     [Localized("topic", "主题"), Localized("group", "消费组"), Localized("user", "ACL 用户")];
 
@@ -150,6 +151,7 @@ fn not_assessed_lines(notes: &[ChangeNote], language: Language) -> Vec<String> {
         let indent = if object.is_empty() { "" } else { "  " };
         let reason = note.reason.as_ref().map(|reason| translate_line(reason, language));
         match (translate_label(&note.change, language), reason) {
+            // The object's own line, printed above, is all that there is to say.
             (change, None) if change.is_empty() => {}
             (change, Some(reason)) if change.is_empty() => lines.push(format!("{indent}{reason}")),
             (change, None) => lines.push(format!("{indent}{change}")),

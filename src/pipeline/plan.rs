@@ -44,20 +44,21 @@ enum ManifestSource {
     Rendered(SourceId),
 }
 
+/// Converts both inputs to manifests, and assesses the change. Fails unless they share a RocketMQ workload.
 fn compare(sources: &Sources, old: &Input, new: &Input, release: &RequestedRelease) -> Result<Assessment, Diagnostics> {
     let manifest_file =
         |input: &Input| manifest_files(sources, std::slice::from_ref(input)).map(|files| files.first().copied());
-    let (before, after) = (manifest_file(old)?, manifest_file(new)?);
+    let (old_file, new_file) = (manifest_file(old)?, manifest_file(new)?);
     // When comparing values with manifests, default to the release name and namespace found in the manifests.
-    let deployed = before.xor(after).and_then(|file| find_release(sources, file, release)).unwrap_or_default();
+    let deployed = old_file.xor(new_file).and_then(|file| find_release(sources, file, release)).unwrap_or_default();
     let release = RequestedRelease {
         name: release.name.clone().or(deployed.name),
         namespace: release.namespace.clone().or(deployed.namespace),
         ..release.clone()
     };
     let mut rendered = Sources::new();
-    let before = to_manifests(sources, old, before, &release, &mut rendered)?;
-    let after = to_manifests(sources, new, after, &release, &mut rendered)?;
+    let before = to_manifests(sources, old, old_file, &release, &mut rendered)?;
+    let after = to_manifests(sources, new, new_file, &release, &mut rendered)?;
     let [before, after] = [before, after].map(|manifests| match manifests {
         ManifestSource::UserProvided(file) => (sources, file),
         ManifestSource::Rendered(file) => (&rendered, file),
@@ -103,10 +104,10 @@ fn to_manifests(
 ///
 /// A cluster is recognised by the name of its first broker group, because Helm overwrites the label `managed-by`.
 fn find_release(sources: &Sources, file: SourceId, requested: &RequestedRelease) -> Option<RequestedRelease> {
-    let label = FieldPath::from(["metadata", "labels", "app.kubernetes.io/instance"]);
+    let instance_label_path = FieldPath::from(["metadata", "labels", "app.kubernetes.io/instance"]);
     let matches_request =
         |requested: &Option<String>, actual: &Option<String>| requested.is_none() || requested == actual;
-    let mut first = None;
+    let mut first_match = None;
     for document in documents::split(file, sources.text(file))
         .ok()?
         .iter()
@@ -116,7 +117,7 @@ fn find_release(sources: &Sources, file: SourceId, requested: &RequestedRelease)
         for object in documents::objects(&node).into_iter().filter(|object| object.identity.kind == "StatefulSet") {
             let name = object
                 .node
-                .at(&label)
+                .at(&instance_label_path)
                 .and_then(Node::as_str)
                 .filter(|name| naming::broker_group(name, 0) == object.identity.name);
             let release = RequestedRelease {
@@ -131,9 +132,9 @@ fn find_release(sources: &Sources, file: SourceId, requested: &RequestedRelease)
                 if name == Some(RequestedRelease::DEFAULT_NAME) {
                     return Some(release);
                 }
-                first.get_or_insert(release);
+                first_match.get_or_insert(release);
             }
         }
     }
-    first
+    first_match
 }

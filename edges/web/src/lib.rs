@@ -16,6 +16,8 @@ mod utf16;
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 /// Declares functions exported to JavaScript. Each one calls `handle` in the `calls` submodule of the same name.
+/// `$group` is the parent module (`start` or `later`), `$on_error` is an `OnError` variant, and `$js` is the name in
+/// JavaScript.
 macro_rules! exports {
     ($group:ident, $on_error:ident: $($(#[$doc:meta])* $name:ident as $js:ident;)+) => {$(
         $(#[$doc])*

@@ -47,9 +47,9 @@ impl Cluster {
             ("--set", self.set, Input::Set),
             ("--set-string", self.set_string, Input::SetString),
         ];
-        for (flag, texts, input) in flags {
+        for (flag, texts, to_input) in flags {
             let named = texts.into_iter().enumerate().map(|(index, text)| (format!("{flag}[{index}]"), text));
-            inputs.extend(named.map(|(name, text)| input(sources.add(name, text))));
+            inputs.extend(named.map(|(name, text)| to_input(sources.add(name, text))));
         }
         (inputs, RequestedRelease { name: self.name, namespace: self.namespace, helm_namespace: None })
     }

@@ -73,13 +73,14 @@ pub(crate) fn respond<Q: DeserializeOwned, T: Serialize>(
     handle_json_request(request, handler, OnError::Drop)
 }
 
+/// Converts diagnostics to JSON findings, and adds the UTF-16 range of each one that has a location.
 fn findings_with_ranges<'a>(sources: &'a Sources, diagnostics: &'a Diagnostics) -> Vec<Finding<'a>> {
-    let indexes: Vec<Utf16Index<'_>> = sources.iter().map(|source| Utf16Index::new(&source.text)).collect();
+    let utf16_indexes: Vec<Utf16Index<'_>> = sources.iter().map(|source| Utf16Index::new(&source.text)).collect();
     let range = |location: Location| {
-        let index = sources
+        let source_position = sources
             .iter()
             .position(|source| sources.get(location.source).is_some_and(|located| std::ptr::eq(located, source)))?;
-        let utf16 = indexes.get(index)?;
+        let utf16 = utf16_indexes.get(source_position)?;
         Some(utf16.range(&location.span.range()))
     };
     let ranges = diagnostics.iter().map(|diagnostic| diagnostic.location.and_then(range));
@@ -100,6 +101,7 @@ mod tests {
     #[derive(Serialize)]
     struct Empty {}
 
+    /// A request handler for tests, which loads the text as a values file and returns only the diagnostics.
     fn load(request: TextRequest, sources: &mut Sources) -> Report<Empty> {
         let file = sources.add("values.yaml", request.text);
         rmq::values::load(sources, &[Input::File(file)]).map(|_| Empty {})

@@ -12,7 +12,7 @@ pub(crate) struct Utf16Index<'a> {
     checkpoints: Vec<(usize, usize)>,
 }
 
-/// The approximate distance between two checkpoints.
+/// The approximate distance in bytes between two checkpoints, the positions whose UTF-16 offset [`Utf16Index`] stores.
 const CHECKPOINT_BYTES: usize = 1024;
 
 impl<'a> Utf16Index<'a> {

@@ -20,6 +20,7 @@ const LEGACY_SCRIPT_NAMES: [&str; 6] =
 /// The digest of the script in the `join` init container, as of the last `rmq` release without the agent.
 const JOIN_SCRIPT_DIGEST: &str = "15991987cad89113e4109628629ebca1";
 
+/// Returns true for the immutable ConfigMap that holds the JAR of `rmq`'s Java agent.
 pub(super) fn is_agent_config_map(object: &Value) -> bool {
     object.at("kind") == "ConfigMap"
         && object.at("immutable") == true
@@ -30,9 +31,10 @@ pub(super) fn is_agent_config_map(object: &Value) -> bool {
 /// Assesses a legacy script that is removed by an upgrade to the agent, or restored by a rollback.
 /// Returns `None` for any other file.
 pub(super) fn assess_script(pair: &ObjectPair<'_>, file: &str) -> Option<Verdict> {
-    let [old, new] =
+    // The name suffix distinguishes the ConfigMaps that go with the agent from those with the legacy scripts.
+    let [old_has_suffix, new_has_suffix] =
         [&pair.old, &pair.new].map(|resource| resource.object.identity.name.ends_with(CONFIG_MAP_V2_SUFFIX));
-    (pair.is_rendered_by_rmq() && old != new && LEGACY_SCRIPT_NAMES.contains(&file))
+    (pair.is_rendered_by_rmq() && old_has_suffix != new_has_suffix && LEGACY_SCRIPT_NAMES.contains(&file))
         .then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON))
 }
 
@@ -42,13 +44,14 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
         return None;
     }
     let uses_agent = |resource: &ObjectVersion<'_>| resource.value.pod_spec().to_string().contains(AGENT_DIR);
-    let is_switched = || uses_agent(&pair.old) != uses_agent(&pair.new);
+    let is_agent_toggled = || uses_agent(&pair.old) != uses_agent(&pair.new);
     match path {
-        ["volumes", name] if name.starts_with(AGENT_VOLUME) && is_switched() => match change.new.text("configMap.name")
-        {
-            Some(config_map) => assess_volume(pair, config_map),
-            None => change.is_removal().then_some(Verdict::Harmless("the new Pods do not use the agent")),
-        },
+        ["volumes", name] if name.starts_with(AGENT_VOLUME) && is_agent_toggled() => {
+            match change.new.text("configMap.name") {
+                Some(config_map) => assess_volume(pair, config_map),
+                None => change.is_removal().then_some(Verdict::Harmless("the new Pods do not use the agent")),
+            }
+        }
         ["volumes", name, "configMap", "name"] if name.starts_with(AGENT_VOLUME) => {
             assess_volume(pair, change.new.as_str()?)
         }
@@ -57,7 +60,7 @@ pub(super) fn assess_pod_field(pair: &ObjectPair<'_>, path: &[&str], change: &Ch
                 resource.value.pod_spec().items(list).iter().find(|container| container.at("name") == *name)
             });
             let containers = [old?, new?];
-            let is_script_migration = || replaces_script(containers, name, rest, change) && is_switched();
+            let is_script_migration = || replaces_script(containers, name, rest, change) && is_agent_toggled();
             assess_option(pair, rest, change)
                 .or_else(|| is_script_migration().then_some(Verdict::Harmless(REPLACES_SCRIPTS_REASON)))
         }
@@ -86,12 +89,13 @@ fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> O
         // The agent's JVM option changes together with the coordinator sidecar's `election` flag, which is assessed
         // separately.
         ["args", option] if agent::jvm_option(option).is_some() => {
-            let is_broker = |value: &Value| {
+            let is_broker_option = |value: &Value| {
                 matches!(
                     value.as_str().and_then(|text| text.strip_prefix(option)),
                     Some("=broker" | "=broker,election")
                 )
             };
+            // The sidecar's second argument lists its disabled features.
             let has_election = |resource: &ObjectVersion<'_>| {
                 let mut containers = resource.value.pod_spec().items("containers").iter();
                 containers.any(|container| match agent::arguments(command_line(container)) {
@@ -99,8 +103,10 @@ fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> O
                     None => false,
                 })
             };
-            (is_broker(change.old) && is_broker(change.new) && has_election(&pair.old) != has_election(&pair.new))
-                .then_some(Verdict::Covered)
+            (is_broker_option(change.old)
+                && is_broker_option(change.new)
+                && has_election(&pair.old) != has_election(&pair.new))
+            .then_some(Verdict::Covered)
         }
         _ => None,
     }
@@ -136,6 +142,7 @@ fn replaces_script(containers: [&Value; 2], name: &str, path: &[&str], change: &
     }
 }
 
+/// Returns the `command` of a container, followed by its `args`.
 pub(super) fn command_line(container: &Value) -> impl Iterator<Item = &str> {
     container.items("command").iter().chain(container.items("args")).filter_map(Value::as_str)
 }

@@ -89,9 +89,9 @@ impl Analysis {
     pub(super) fn new(inventory: &Inventory, sources: &Sources, objects: Vec<Node>) -> Self {
         let mut findings = FindingCollector::default();
         lint::for_each_finding(inventory, sources, &objects, &mut |finding| findings.add(&finding));
-        let reaches = connectivity::reachability_by_position(inventory, &objects).into_iter().flatten();
+        let reachability = connectivity::reachability_by_position(inventory, &objects).into_iter().flatten();
         let mut analysis = Self {
-            access: reaches
+            access: reachability
                 .map(|reach| ClientReachability {
                     position: reach.position,
                     verdict: reach.verdict,
@@ -107,11 +107,11 @@ impl Analysis {
             ..Self::default()
         };
         // The parsed objects are the largest allocation, so they are freed before the model is built.
-        let starts: Vec<_> =
+        let object_offsets: Vec<_> =
             objects.into_iter().map(|tree| tree.location.map(|at| (at.source, at.span.range().start))).collect();
         let model = Model::from_manifests(inventory, sources);
         lint::check_model(&model).iter().for_each(|finding| findings.add(finding));
-        analysis.findings = findings.finish(&starts);
+        analysis.findings = findings.finish(&object_offsets);
         analysis.node_failure = survival::outcome(&model, &Failure::OneNode).ok();
         let has_login = |component: &DiscoveredComponent| {
             component.container.as_ref().is_none_or(|container| container.asks_for_login)
@@ -140,6 +140,7 @@ impl Analysis {
             .filter_map(|component| inventory.workload(component));
         for (workload, brokers) in workloads.zip(&model.brokers) {
             let (Ok(mode), Ok(quorum)) = (&brokers.mode, &brokers.acknowledged) else { continue };
+            // `teams` holds the Pods of each broker group, and `quorum.needs` is the group's write quorum.
             for pod_group in &brokers.teams {
                 self.group_by_pod_key
                     .extend(pod_group.pods.iter().map(|pod| (pod_key(workload, pod), self.groups.len())));
@@ -155,7 +156,8 @@ impl Analysis {
         }
     }
 
-    /// Returns the broker group of a Pod from the other set of manifests. The namespace of `workload` may be unset.
+    /// Returns the broker group that contains the Pod named `pod`. `workload` comes from the other side of the
+    /// comparison (old or new manifests), so an omitted namespace matches any namespace.
     pub(super) fn find_matching_group(&self, workload: &Workload, pod: &str) -> Option<&ReplicaGroup> {
         let index = match workload.identity.namespace {
             None => self.group_by_pod_name.get(pod),

@@ -80,6 +80,8 @@ impl EffectCollector {
         self.entries.iter().map(|entry| entry.effect.severity).max()
     }
 
+    /// Sorts the effects, worst first, and completes the assessment. If the worst effect is a routine restart,
+    /// `notable` points to the first effect that is neither routine nor minor, so that the summary shows both.
     pub(super) fn into_assessment(mut self) -> Assessment {
         self.entries.sort_by_key(|entry| (Reverse(entry.effect.severity), entry.rank));
         let is_routine = |entry: &RankedEffect| entry.rank >= Rank::BrokerRollout;

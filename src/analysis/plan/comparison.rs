@@ -44,11 +44,12 @@ impl<'a> Comparison<'a> {
     /// Returns the new objects in the order in which they are applied, each with its old version.
     pub(super) fn objects_to_apply(&self) -> impl Iterator<Item = (Option<&'a Object>, &'a Object)> + use<'a> {
         let (old, new) = (self.old, self.new);
-        let is_last = move |object: &&Object| {
+        // If the manifests contain an object twice, only its last copy takes effect.
+        let is_last_copy = move |object: &&Object| {
             new.find_matching_object(&object.identity)
                 .is_none_or(|last| std::ptr::eq(last, *object) || last.identity.namespace != object.identity.namespace)
         };
-        new.objects.iter().filter(is_last).map(move |object| (old.find_matching_object(&object.identity), object))
+        new.objects.iter().filter(is_last_copy).map(move |object| (old.find_matching_object(&object.identity), object))
     }
 
     pub(super) fn removed_objects(&self) -> impl Iterator<Item = &'a Object> + use<'a> {
@@ -79,10 +80,10 @@ impl<'a> Comparison<'a> {
                 .analysis
                 .group_of_pod(workload, &pod)
                 .is_some_and(|(_, group)| group.has_failover() || group.is_static_master(&pod));
-            let permission = |config: ConfigEntries| {
+            let may_write = |config: ConfigEntries| {
                 config.number("brokerPermission").is_none_or(|bits| u64::from(bits) & PERM_WRITE != 0)
             };
-            can_be_master && config_entries(&self.new.inventory, self.new.sources, component).is_ok_and(permission)
+            can_be_master && config_entries(&self.new.inventory, self.new.sources, component).is_ok_and(may_write)
         };
         *self.has_writable_group.get_or_init(|| self.new.workloads_with_role(Role::Broker).any(is_writable))
     }
@@ -105,6 +106,7 @@ fn requires_acl(side: &Side<'_>) -> Option<bool> {
             Ok(config) if config.is_on("authenticationEnabled") || (reads_acl_file && config.is_on("aclEnable")) => {
                 return Some(true);
             }
+            // This broker does not authenticate clients, but a later one may.
             Ok(_) => {}
             Err(_) => required = None,
         }
@@ -125,6 +127,7 @@ impl<'a> ObjectVersion<'a> {
         self.side.workload(self.object)
     }
 
+    /// Returns the RocketMQ components, such as a broker or a proxy, that run in this object's Pods.
     pub(super) fn components(&self) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
         self.side.inventory.components_at(&self.object.place)
     }

@@ -16,7 +16,7 @@ use crate::k8s::view::POD_SPEC_PATH;
 const FIELDS_SIGNIFICANT_IF_EMPTY: [&str; 5] =
     ["emptyDir", "labelSelector", "namespaceSelector", "selector", "storageClassName"];
 
-/// Options whose value is the next argument.
+/// The command-line options of Java and RocketMQ whose value is the next argument.
 const OPTIONS_WITH_VALUE: [&str; 6] = ["-c", "-classpath", "-cp", "-n", "-pc", "-bc"];
 
 /// One segment of the path of a change.
@@ -107,6 +107,7 @@ impl Change<'_> {
             name.extend([open, &segment.key, close]);
         }
         let [old, new] = self.values();
+        // `None` is an absent field, and `Some(None)` is a value that must not be printed.
         let show = |text: Option<String>, value: &Value| match text {
             Some(text) if value.is_null() || self.is_printable(value) => Some(Some(text)),
             None if value.is_null() => None,
@@ -193,6 +194,7 @@ impl<'a> Differ<'a, '_> {
         }
     }
 
+    /// Records a change unless the two values are equal after applying defaults and normalising quantities.
     fn compare_scalars(&mut self, [old, new]: [&'a Value; 2], [old_parent, new_parent]: [&Value; 2]) {
         let path: Vec<&str> = self.segments.iter().map(|segment| segment.key.as_str()).collect();
         let is_unset = |value: &Value| value.is_null() || (value.as_str() == Some("") && !is_free_form(&path));
@@ -214,6 +216,8 @@ impl<'a> Differ<'a, '_> {
         }
     }
 
+    /// Records the differences between two lists. Objects and command-line arguments are matched by key and compared
+    /// one by one. Other lists are compared as a whole.
     fn compare_lists(&mut self, [old, new]: [&'a Value; 2]) {
         let list = self.segments.last().map_or("", |segment| &segment.key);
         // The command of a probe or hook is compared as a whole.
@@ -248,6 +252,7 @@ impl<'a> Differ<'a, '_> {
         }
     }
 
+    /// Records a change of the field at the current path.
     fn push(&mut self, [old, new]: [&'a Value; 2], default: Option<String>, is_reordered: bool) {
         self.changes.push(Change {
             segments: self.segments.clone(),
@@ -275,18 +280,18 @@ fn key_list_items<'a>(field_name: &str, items: &'a [Value]) -> Vec<(String, &'a 
 
 /// Pairs each command-line argument with a key: its option name, or its index among the positional arguments.
 fn key_arguments(items: &[Value]) -> Vec<(String, &Value)> {
-    let (mut keyed, mut position, mut rest) = (Vec::new(), 0.., items.iter());
-    let mut is_secret = false;
+    let (mut keyed, mut positional_indexes, mut rest) = (Vec::new(), 0.., items.iter());
+    let mut follows_secret_option = false;
     while let Some(item) = rest.next() {
         let text = item.as_str().unwrap_or("");
         let value = if OPTIONS_WITH_VALUE.contains(&text) { rest.next() } else { None };
         // What follows `--password` is a value, even if it looks like an option.
-        let name = option_name(text).filter(|_| !is_secret);
-        is_secret = text.starts_with('-') && !text.contains('=') && redact::is_secret_name(text);
+        let name = option_name(text).filter(|_| !follows_secret_option);
+        follows_secret_option = text.starts_with('-') && !text.contains('=') && redact::is_secret_name(text);
         keyed.push(match (value, name) {
             (Some(value), _) => (text.to_owned(), value),
             (None, Some(name)) => (name.to_owned(), item),
-            (None, None) => (position.next().unwrap_or(usize::MAX).to_string(), item),
+            (None, None) => (positional_indexes.next().unwrap_or(usize::MAX).to_string(), item),
         });
     }
     make_keys_unique(keyed.into_iter())
@@ -302,12 +307,15 @@ pub(super) fn positional_arguments(items: &[Value]) -> impl Iterator<Item = &str
 
 /// Returns the name of a JVM option or long option, without the value.
 pub(super) fn option_name(argument: &str) -> Option<&str> {
-    let sized = ["-Xms", "-Xmx", "-Xmn", "-Xss", "-Xlog"].into_iter().find(|option| argument.starts_with(option));
+    let option_without_separator =
+        ["-Xms", "-Xmx", "-Xmn", "-Xss", "-Xlog"].into_iter().find(|option| argument.starts_with(option));
     let is_named = ["-D", "-X", "--"].iter().any(|prefix| argument.starts_with(prefix));
     // The option name is printed, but its value may be secret, so cut at the first character that could start a value.
     let is_end =
         |ch: char| !ch.is_ascii_alphanumeric() && !".+-_".contains(ch) && (ch != ':' || !argument.starts_with("-XX:"));
-    sized.or_else(|| agent::jvm_option(argument)).or_else(|| argument.split(is_end).next().filter(|_| is_named))
+    option_without_separator
+        .or_else(|| agent::jvm_option(argument))
+        .or_else(|| argument.split(is_end).next().filter(|_| is_named))
 }
 
 /// Makes repeated keys unique by appending `#2`, `#3` and so on.

@@ -68,6 +68,7 @@ pub(super) struct FindingCollector {
 }
 
 impl FindingCollector {
+    /// Records a diagnostic. A warning or error also gets a `Finding`, whose message is shared with equal findings.
     pub(super) fn add(&mut self, diagnostic: &Diagnostic) {
         let Diagnostic { code, severity, location, .. } = *diagnostic;
         let message = diagnostic.said.first().filter(|_| severity > diagnostic::Severity::Info).map(|message| {
@@ -81,14 +82,17 @@ impl FindingCollector {
 
     /// Returns the distinct root-cause findings. `object_offsets` holds each object's offset in its file.
     pub(super) fn finish(self, object_offsets: &[Option<(SourceId, usize)>]) -> Vec<Finding> {
-        let mut objects = BTreeMap::new();
-        objects.extend(object_offsets.iter().enumerate().filter_map(|(index, start)| Some(((*start)?, index))));
-        let mut is_cause = lint::root_cause_filter(self.reported.iter().map(|(code, location, _)| (*code, *location)));
+        let mut object_by_offset = BTreeMap::new();
+        object_by_offset
+            .extend(object_offsets.iter().enumerate().filter_map(|(index, start)| Some(((*start)?, index))));
+        let mut is_root_cause =
+            lint::root_cause_filter(self.reported.iter().map(|(code, location, _)| (*code, *location)));
         let (mut seen, mut findings) = (BTreeSet::new(), Vec::new());
         for (code, location, finding) in &self.reported {
-            let (true, Some(finding)) = (is_cause(*code, *location), finding) else { continue };
-            let before = location.and_then(|at| objects.range(..=(at.source, at.span.range().start)).next_back());
-            let object = before.map(|(_, index)| *index);
+            let (true, Some(finding)) = (is_root_cause(*code, *location), finding) else { continue };
+            let enclosing_object =
+                location.and_then(|at| object_by_offset.range(..=(at.source, at.span.range().start)).next_back());
+            let object = enclosing_object.map(|(_, index)| *index);
             if seen.insert((code.number, object, finding.message.as_str())) {
                 findings.push(Finding { message: Arc::clone(&finding.message), object, ..*finding });
             }

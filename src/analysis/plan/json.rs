@@ -4,8 +4,10 @@ use serde_json::Value;
 
 use crate::analysis::discovery::{Expression, Labels, Selector};
 
+/// The `null` that lookups return for an absent field.
 pub(super) static ABSENT: Value = Value::Null;
 
+/// Field access for a Kubernetes object in JSON form. An absent field yields `null` instead of an error.
 pub(super) trait Lookup {
     /// Returns the field at a dot-separated path.
     fn at(&self, path: &str) -> &Value;

@@ -121,28 +121,29 @@ pub(super) fn was_applied(object: &Value) -> bool {
 }
 
 /// Drops the changes that an apply would not make, because the API server or another field manager set the field.
+/// `old` is the old object. The two flags say whether the old and the new manifests are `kubectl get` output.
 pub(super) fn retain_effective_changes(
     changes: &mut Vec<Change<'_>>,
     old: &Value,
     [is_old_live, is_new_live]: [bool; 2],
 ) {
     let kind = old.text("kind").unwrap_or("");
-    let owner = FieldOwnership::new(old);
+    let ownership = FieldOwnership::new(old);
     changes.retain(|change| {
         let path = change.path();
         let is_only_in_live = if change.is_removal() { is_old_live } else { change.is_addition() && is_new_live };
-        let is_helm = matches!(path.as_slice(), ["metadata", "labels", "app.kubernetes.io/managed-by"])
+        let is_helm_label = matches!(path.as_slice(), ["metadata", "labels", "app.kubernetes.io/managed-by"])
             && [change.old, change.new].iter().any(|value| *value == "Helm")
             && (is_old_live || is_new_live);
         // The API server returns its preferred version, whichever one was applied.
         let is_converted = path == ["apiVersion"] && (is_old_live || is_new_live);
         let is_ignored = is_server_field(&path)
-            || is_helm
+            || is_helm_label
             || is_converted
             || (is_only_in_live && is_server_assigned(kind, &path, change));
         !is_ignored
             && (!is_only_in_live
-                || (change.is_removal() && owner.owns(old, change))
+                || (change.is_removal() && ownership.owns(old, change))
                 || change.is_addition() && !is_managed_by_others(old, &path))
     });
 }
@@ -188,6 +189,7 @@ fn is_server_assigned(kind: &str, path: &[&str], change: &Change<'_>) -> bool {
     }
 }
 
+/// Returns true for a label or annotation key that a controller or deployment tool adds to live objects.
 fn is_tool_key(key: &str) -> bool {
     TOOL_KEY_PREFIXES.iter().any(|prefix| key.starts_with(prefix))
 }
@@ -196,9 +198,10 @@ fn is_tool_key(key: &str) -> bool {
 /// The guess is needed if the object has no record of the last apply.
 fn is_managed_by_others(object: &Value, path: &[&str]) -> bool {
     // Annotations configure load balancers and ingress controllers, so their removal must be reported.
-    let is_configured = object.text("spec.type") == Some("LoadBalancer") || object.text("kind") == Some("Ingress");
+    let is_configured_by_annotations =
+        object.text("spec.type") == Some("LoadBalancer") || object.text("kind") == Some("Ingress");
     match path {
-        ["metadata", "annotations", key] if is_configured => is_tool_key(key),
+        ["metadata", "annotations", key] if is_configured_by_annotations => is_tool_key(key),
         ["metadata", ..] | ["spec", "replicas"] => true,
         [.., "metadata", "labels" | "annotations", key] => is_tool_key(key),
         _ => false,
@@ -234,6 +237,7 @@ impl<'a> FieldOwnership<'a> {
         let path = change.path();
         match self {
             Self::Unrecorded => !is_managed_by_others(object, &path),
+            // Helm adds these keys itself, so omitting them from a manifest does not remove them.
             _ if matches!(path.as_slice(), [.., "labels" | "annotations", key] if key.starts_with("meta.helm.sh/")) => {
                 false
             }

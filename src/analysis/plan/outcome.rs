@@ -81,22 +81,23 @@ fn finding_key<'a>(side: &'a Side<'_>, finding: &'a Finding) -> FindingKey<'a> {
     (finding.code.number, identity.map(|identity| [identity.kind.as_str(), identity.name.as_str()]), cause)
 }
 
+/// Reports each lint warning or error that the new manifests have and the old ones do not.
 fn report_new_findings(comparison: &Comparison<'_>, transition: &Transition<'_>, collector: &mut EffectCollector) {
-    let (mut existing, mut codes) = (BTreeSet::new(), BTreeSet::new());
+    let (mut old_findings, mut old_codes) = (BTreeSet::new(), BTreeSet::new());
     for finding in &comparison.old.analysis.findings {
-        existing.insert(finding_key(comparison.old, finding));
-        codes.insert(finding.code.number);
+        old_findings.insert(finding_key(comparison.old, finding));
+        old_codes.insert(finding.code.number);
     }
     for finding in &comparison.new.analysis.findings {
         let object = finding.object.and_then(|index| comparison.new.objects.get(index));
         // A finding in a new object is not a regression if the old manifests already had a finding with the same code.
-        let is_repeated = codes.contains(&finding.code.number)
+        let is_repeated = old_codes.contains(&finding.code.number)
             && object.is_none_or(|object| comparison.old.find_matching_object(&object.identity).is_none());
         // Lint cannot attribute config files to a workload without Pods.
         let is_scaled_to_zero =
             object.and_then(|object| comparison.new.workload(object)).is_some_and(|workload| workload.count() == 0);
         if is_scaled_to_zero
-            || existing.contains(&finding_key(comparison.new, finding))
+            || old_findings.contains(&finding_key(comparison.new, finding))
             || is_repeated
             || finding.object.is_some_and(|index| transition.rejected_workloads.contains(&index))
         {
@@ -123,6 +124,7 @@ fn describe_clients(position: Position) -> Message {
     }
 }
 
+/// Reports each client location, such as another namespace, from which the change prevents or may prevent connections.
 fn report_lost_access(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
     use reach::Verdict::{Fails, Works, WorksWithNames};
     let positions = comparison.old.analysis.access.iter().zip(&comparison.new.analysis.access);
@@ -180,6 +182,7 @@ fn report_blocked_connections(comparison: &Comparison<'_>, collector: &mut Effec
     }
 }
 
+/// Reports the worst way in which a single node failure is more harmful after the change than before it.
 fn report_lost_fault_tolerance(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
     let Some(old) = &comparison.old.analysis.node_failure else { return };
     let Some(new) = &comparison.new.analysis.node_failure else {

@@ -135,7 +135,7 @@ pub(super) struct NodePorts(pub(super) BTreeMap<u32, Identity>);
 impl NodePorts {
     /// Simulates applying a Service. Returns a rejection effect if another Service still holds one of its node ports.
     pub(super) fn apply(&mut self, old: Option<&ObjectVersion<'_>>, new: &ObjectVersion<'_>) -> Option<Effect> {
-        let ports = |resource: &ObjectVersion<'_>| -> Vec<u32> {
+        let node_ports_of = |resource: &ObjectVersion<'_>| -> Vec<u32> {
             resource
                 .value
                 .items("spec.ports")
@@ -145,7 +145,7 @@ impl NodePorts {
                 .collect()
         };
         let identity = old.map_or(&new.object.identity, |old| &old.object.identity);
-        let requested = ports(new);
+        let requested = node_ports_of(new);
         if let Some((port, owner)) =
             requested.iter().find_map(|port| Some((port, self.0.get(port).filter(|owner| *owner != identity)?)))
         {
@@ -158,7 +158,7 @@ impl NodePorts {
         // If the manifest omits the node ports, a Service keeps its existing ones, unless its type has no node ports.
         let keeps_ports =
             requested.is_empty() && matches!(new.value.text("spec.type"), Some("NodePort" | "LoadBalancer"));
-        for port in old.map(ports).into_iter().flatten().filter(|_| !keeps_ports) {
+        for port in old.map(node_ports_of).into_iter().flatten().filter(|_| !keeps_ports) {
             self.0.remove(&port);
         }
         self.0.extend(requested.into_iter().map(|port| (port, identity.clone())));

@@ -44,8 +44,10 @@ pub(super) struct References {
 }
 
 impl References {
+    /// Scans one set of manifests for selector keys, and for the objects and hosts that its RocketMQ workloads refer
+    /// to.
     pub(super) fn new(side: &Side<'_>) -> Self {
-        let (mut references, mut routed) = (Self::default(), BTreeSet::new());
+        let (mut references, mut indexed_services) = (Self::default(), BTreeSet::new());
         for object in
             side.objects.iter().filter(|object| !matches!(object.identity.kind.as_str(), "ConfigMap" | "Secret"))
         {
@@ -69,7 +71,7 @@ impl References {
             for service in side.inventory.services_of(workload) {
                 references.names.insert(service.identity.name.clone());
                 if let Some((key, value)) =
-                    service.selector.last_key_value().filter(|_| routed.insert(service.place.document))
+                    service.selector.last_key_value().filter(|_| indexed_services.insert(service.place.document))
                 {
                     references.services.entry(format!("{key}={value}")).or_default().push(service.place.document);
                 }
@@ -82,6 +84,7 @@ impl References {
         }
         for file in side.inventory.config_maps.iter().flat_map(|map| &map.entries) {
             references.add_hosts(&file.text.value);
+            // `brokerIP1` and `brokerIP2` hold a host without a port, so add a dummy port for `add_hosts`.
             for line in file.text.value.lines().filter(|line| line.trim_start().starts_with("brokerIP")) {
                 references.add_hosts(&format!("{}:0", line.trim_end()));
             }
@@ -181,12 +184,14 @@ pub(super) fn selected_workloads<'a>(
         .labels
         .iter()
         .map(|(key, value)| workloads_by_label.get(&format!("{key}={value}")).map_or(&[][..], Vec::as_slice));
+    // Check only the workloads that have the selector's rarest label. If it has no `matchLabels`, check all workloads.
     let smallest_candidates = candidates.min_by_key(|indexes| indexes.len());
     let indexed = smallest_candidates.into_iter().flatten().filter_map(|index| side.inventory.workloads.get(*index));
     indexed.chain(side.inventory.workloads.iter().take_while(move |_| smallest_candidates.is_none())).filter(
         |workload| {
-            let (left, right) = (&object.identity.namespace, &workload.identity.namespace);
-            (left == right || left.is_none() || right.is_none()) && selector.matches(&workload.labels)
+            let (selector_namespace, workload_namespace) = (&object.identity.namespace, &workload.identity.namespace);
+            (selector_namespace == workload_namespace || selector_namespace.is_none() || workload_namespace.is_none())
+                && selector.matches(&workload.labels)
         },
     )
 }

@@ -33,18 +33,18 @@ impl Strategy {
         let is_deployment = workload.at("kind") == "Deployment";
         let strategy = workload.at(if is_deployment { "spec.strategy" } else { "spec.updateStrategy" });
         let partition = json::to_u32(strategy.at("rollingUpdate.partition")).unwrap_or(0);
-        let configured = json::resolve_int_or_percent(
+        let max_unavailable = json::resolve_int_or_percent(
             strategy.at("rollingUpdate.maxUnavailable"),
             replicas,
             workload.at("kind") == "DaemonSet",
         );
-        let surges = json::resolve_int_or_percent(strategy.at("rollingUpdate.maxSurge"), replicas, true)
+        let has_surge = json::resolve_int_or_percent(strategy.at("rollingUpdate.maxSurge"), replicas, true)
             .map_or(is_deployment, |surge| surge > 0);
         let unavailable = match strategy.text("type") {
             _ if workload.at("spec.paused") == true || (partition > 0 && partition >= replicas) => return Self::Manual,
             Some("OnDelete") => return Self::Manual,
             Some("Recreate") => replicas,
-            _ => configured.unwrap_or(if is_deployment { replicas / 4 } else { 1 }).max(u32::from(!surges)),
+            _ => max_unavailable.unwrap_or(if is_deployment { replicas / 4 } else { 1 }).max(u32::from(!has_surge)),
         };
         Self::Rolling { partition, unavailable }
     }
@@ -161,6 +161,7 @@ struct RolloutOutage<'a> {
 }
 
 impl<'a> RolloutOutage<'a> {
+    /// Counts the Pods that are down if all `rollouts` run at once, and finds the broker groups that stay writable.
     fn new(comparison: &'a Comparison<'a>, rollouts: &[Rollout<'a>]) -> Self {
         let mut outage = Self {
             comparison,
@@ -176,8 +177,8 @@ impl<'a> RolloutOutage<'a> {
         for rollout in rollouts {
             let down = rollout.max_pods_down(comparison);
             for component in comparison.new.inventory.components_of(rollout.new) {
-                let (_, total) = outage.pods_by_role.entry(component.role).or_default();
-                *total = total.saturating_add(down);
+                let (_, role_down) = outage.pods_by_role.entry(component.role).or_default();
+                *role_down = role_down.saturating_add(down);
             }
             // Without failover, the master has the lowest ordinal, so assume the worst case: the lowest ordinals are
             // down.
@@ -201,6 +202,7 @@ impl<'a> RolloutOutage<'a> {
         outage
     }
 
+    /// Returns true if the broker group at `index` loses its master without a failover, or loses its write quorum.
     fn is_group_unwritable(&self, index: usize, group: &ReplicaGroup) -> bool {
         self.masterless_groups.contains(&index)
             || group.size().saturating_sub(self.down.get(&index).copied().unwrap_or(0)) < group.quorum
@@ -233,7 +235,8 @@ impl<'a> RolloutOutage<'a> {
         };
         let is_stopped = groups.iter().any(|(index, group)| self.is_group_unwritable(*index, group));
         let has_failover = groups.iter().all(|(_, group)| group.has_failover());
-        match (is_stopped, self.writable_namespaces.contains(&new.identity.namespace.as_ref())) {
+        let has_writable_group = self.writable_namespaces.contains(&new.identity.namespace.as_ref());
+        match (is_stopped, has_writable_group) {
             (true, false) if unready > 0 => (
                 Severity::Stop,
                 msg!(
@@ -271,6 +274,7 @@ impl<'a> RolloutOutage<'a> {
         }
     }
 
+    /// Returns the effect of restarting name servers or controllers. Any other role is treated as a proxy.
     fn assess_non_broker_restart(&self, role: Role) -> (Severity, Message) {
         match (role, self.total_and_running_pods(role)) {
             (Role::NameServer, (_, 0)) => (

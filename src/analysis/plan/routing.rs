@@ -137,8 +137,10 @@ impl ServiceRoute<'_> {
         self.listens_on(0, self.target_port(0, port)).unwrap_or_else(|| !is_metrics_port(port))
     }
 
+    /// Returns the effect if clients can no longer reach the server through `port`, a port of the old Service. The side
+    /// index 0 stands for the old Pods, and 1 for the new Pods.
     fn assess_port_change(&self, port: &ServicePort, new_service: &Service) -> Option<Effect> {
-        let switched = || {
+        let fails_until_restart = || {
             Effect::new(
                 Severity::Stop,
                 msg!(
@@ -153,9 +155,9 @@ impl ServiceRoute<'_> {
             return (is_broker
                 && (self.service.is_external()
                     || self.comparison.old.references().is_configured_host(&self.service.identity.name)))
-            .then(switched);
+            .then(fails_until_restart);
         };
-        let is_moved =
+        let is_node_port_changed =
             port.node_port.as_deref().zip(new_port.node_port.as_deref()).is_some_and(|(old, new)| old != new);
         if self.listens_on(1, self.target_port(1, new_port)) == Some(false)
             || (self.target_port(1, new_port).is_none() && self.target_port(0, port).is_some())
@@ -165,11 +167,12 @@ impl ServiceRoute<'_> {
                 msg!("These Services forward to a port on which the server does not listen"),
             ));
         }
-        let is_withdrawn = is_broker && self.service.is_external() && (is_moved || !new_service.is_external());
-        (is_withdrawn
+        let loses_external_address =
+            is_broker && self.service.is_external() && (is_node_port_changed || !new_service.is_external());
+        (loses_external_address
             || (self.target_port(0, new_port) != self.target_port(0, port)
                 && self.listens_on(0, self.target_port(0, new_port)) == Some(false)))
-        .then(switched)
+        .then(fails_until_restart)
     }
 }
 
@@ -258,15 +261,15 @@ fn report_lost_addresses(
     // Skip roles without remaining Pods: the `scaling` module reports those.
     let has_pods = |role: &Role| comparison.new.workloads_with_role(*role).any(|(workload, _)| workload.count() > 0);
     for role in [Role::NameServer, Role::Proxy].into_iter().filter(has_pods) {
-        let kept = client_addresses(comparison.new, role)
+        let new_keys = client_addresses(comparison.new, role)
             .into_iter()
             .filter_map(|address| address.keys.into_iter().next())
             .collect_set();
-        let all = client_addresses(comparison.old, role);
+        let old_addresses = client_addresses(comparison.old, role);
         for is_external in [false, true] {
-            let old = all.iter().filter(|address| address.is_external == is_external);
+            let old = old_addresses.iter().filter(|address| address.is_external == is_external);
             let (lost, working): (Vec<&ClientAddress>, Vec<_>) =
-                old.partition(|address| !address.keys.iter().any(|key| kept.contains(key)));
+                old.partition(|address| !address.keys.iter().any(|key| new_keys.contains(key)));
             let effect = match (working.is_empty(), is_external) {
                 (true, true) => Effect::new(
                     Severity::Stop,

@@ -62,7 +62,7 @@ impl Object {
         serde_json::from_str(&self.json).unwrap_or(Value::Null)
     }
 
-    /// Returns the name under which the plan lists the object.
+    /// Returns `KIND NAME`, the form in which the plan lists the object. This is not a Kubernetes label.
     pub(super) fn label(&self) -> String {
         label(&self.identity.kind, &self.identity.name)
     }
@@ -84,12 +84,16 @@ impl<'a> Side<'a> {
 
     /// Reads the old and the new manifests of a change, each from its own sources.
     pub(crate) fn read_both(
-        old: (&'a Sources, SourceId),
-        new: (&'a Sources, SourceId),
+        (old_sources, old_file): (&'a Sources, SourceId),
+        (new_sources, new_file): (&'a Sources, SourceId),
     ) -> Result<[Self; 2], Diagnostics> {
         // Memory use peaks during an analysis, so both analyses run before any objects are stored.
-        let (before, after) = (analyse(old.0, &[old.1], None)?, analyse(new.0, &[new.1], None)?);
-        Ok([Self::read_filtered(old.0, &[old.1], None, before)?, Self::read_filtered(new.0, &[new.1], None, after)?])
+        let (old_analysis, new_analysis) =
+            (analyse(old_sources, &[old_file], None)?, analyse(new_sources, &[new_file], None)?);
+        Ok([
+            Self::read_filtered(old_sources, &[old_file], None, old_analysis)?,
+            Self::read_filtered(new_sources, &[new_file], None, new_analysis)?,
+        ])
     }
 
     /// Returns a copy of these live objects that contains only those that an apply of `desired` would update or prune.
@@ -298,6 +302,7 @@ fn sort_key(identity: &Identity) -> (&str, &str, Option<&str>) {
     (&identity.kind, &identity.name, identity.namespace.as_deref())
 }
 
+/// Returns the `app.kubernetes.io/instance` label, which names the Helm release of an object.
 fn instance_label(object: &Value) -> Option<&str> {
     object.at("metadata.labels").field("app.kubernetes.io/instance").as_str()
 }

@@ -21,7 +21,8 @@ use crate::k8s::digest;
 /// The [`digest::hex`] of the shell script that the topics Job ran before `rmq`'s Java agent replaced it.
 const LEGACY_SCRIPT_DIGEST: &str = "d4b5e08fa61b05042658409314d015dd";
 
-/// The settings that the topics Job declares, keyed by `topic NAME` or `group NAME`.
+/// The settings that the topics Job declares, keyed by `topic NAME` or `group NAME`. A topic's settings are its queue
+/// count, type and permission. A consumer group's only setting says whether it is ordered.
 type Declarations = BTreeMap<String, Vec<String>>;
 
 /// Returns the topics and consumer groups that the topics Job of `side` declares.
@@ -63,11 +64,13 @@ pub(super) fn runs_known_script(job: &Value) -> bool {
         && pod.items("initContainers").iter().all(|container| container.at("name") == "credentials")
 }
 
+/// Records a verdict on each topic and consumer group that is added to, changed in or removed from the topics Job.
 pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
     let [old, new] = [(comparison.old, comparison.new), (comparison.new, comparison.old)]
         .map(|(side, other)| read_declarations(side, other).unwrap_or_default());
     for (name, fields) in &new {
-        let Some(before) = old.get(name) else {
+        let Some(old_fields) = old.get(name) else {
+            // The third setting is RocketMQ's permission: 2 allows only producers, and 4 allows only consumers.
             let is_restricted = matches!(fields.get(2).map(String::as_str), Some("2" | "4"));
             let verdict = if is_restricted {
                 harmful(Severity::Clients, restricted_permission_message())
@@ -77,11 +80,12 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
             collector.record(name, format!("+ {name}"), verdict);
             continue;
         };
-        let labels: &[&str] = if name.starts_with("topic ") { &["queues", "type", "allow"] } else { &["ordered"] };
-        for (index, field) in labels.iter().enumerate() {
-            let [old, new] = [before, fields].map(|fields| fields.get(index).map_or("", String::as_str));
+        let setting_names: &[&str] =
+            if name.starts_with("topic ") { &["queues", "type", "allow"] } else { &["ordered"] };
+        for (index, field) in setting_names.iter().enumerate() {
+            let [old, new] = [old_fields, fields].map(|fields| fields.get(index).map_or("", String::as_str));
             if old != new {
-                let is_fifo = before.get(1).is_some_and(|kind| kind == "FIFO");
+                let is_fifo = old_fields.get(1).is_some_and(|kind| kind == "FIFO");
                 collector.record(
                     name,
                     format!("{field}: {} → {}", display_value(field, old), display_value(field, new)),
@@ -120,6 +124,7 @@ fn restricted_permission_message() -> Message {
 }
 
 /// Assesses one changed setting of a topic or consumer group. `is_fifo` is true for a FIFO topic.
+/// The `allow` setting is RocketMQ's permission: 2 for producers, 4 for consumers, and 6 for both.
 fn assess_setting(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict {
     let ignored = || {
         Effect::new(

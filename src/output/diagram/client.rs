@@ -7,6 +7,7 @@ use super::svg_writer::{Font, Point, SvgWriter, truncate};
 use crate::cluster::reach::{Position, Verdict};
 use crate::i18n::Language;
 
+/// Returns the heading of a client's box, which says where the client runs.
 pub(super) fn title(client: &Client, diagram: &Diagram, language: Language) -> String {
     let name = match client.position {
         Position::Outside => labels::OUTSIDE,
@@ -35,7 +36,8 @@ pub(super) fn verdict_label(client: &Client, language: Language) -> String {
     }
 }
 
-/// Returns the CSS classes that colour a client.
+/// Returns the CSS classes that colour a client: `good` if it works, `care` if it needs attention, `bad` during an
+/// outage, and `shut` if it has no access. `back` marks a client that resumes after a pause.
 pub(super) fn css_class(client: &Client) -> &'static str {
     match (client.outage, icon_verdict(client)) {
         (Some(Outage::Pause(..)), _) => "good back",
@@ -58,6 +60,7 @@ pub(super) fn icon_verdict(client: &Client) -> Verdict {
 }
 
 /// Draws the status icon: a tick, an exclamation mark or a bar. The shapes differ, so colour is not the only cue.
+/// The CSS class `sign` fills the background shape with the status colour, and `cut` draws the symbol on it.
 pub(super) fn draw_icon(svg: &mut SvgWriter, (x, y): Point, verdict: Verdict) {
     match verdict {
         Verdict::Works => {
@@ -80,8 +83,8 @@ pub(super) fn draw_icon(svg: &mut SvgWriter, (x, y): Point, verdict: Verdict) {
 pub(super) fn draw_arrow(svg: &mut SvgWriter, (x, from): Point, to: i32, verdict: Verdict) {
     let direction = if to > from { 1 } else { -1 };
     let arrowhead_y = to - direction * 8;
-    let dashes = if verdict == Verdict::Works { "way" } else { "way once" };
-    svg.path(&format!("M{x} {from}V{arrowhead_y}"), dashes);
+    let line_classes = if verdict == Verdict::Works { "way" } else { "way once" };
+    svg.path(&format!("M{x} {from}V{arrowhead_y}"), line_classes);
     svg.path(&format!("M{} {arrowhead_y}h10l-5 {}z", x - 5, direction * 8), "sign");
 }
 
@@ -103,30 +106,34 @@ pub(super) fn draw(
 ) {
     let ((x, y), width, cluster_edge_y) = layout;
     let direction = if cluster_edge_y > y { 1 } else { -1 };
-    let (line, from) = (x + 21, if direction > 0 { y + 48 } else { y });
+    let (line_x, from) = (x + 21, if direction > 0 { y + 48 } else { y });
     svg.open_group(&[("class", css_class(client)), ("data-from", client.position.as_str())]);
     svg.rect((x, y), (width, 48), 6, "box");
     svg.text((x + 14, y + 20), &title(client, diagram, language), "head");
-    draw_icon(svg, (line, y + 34), icon_verdict(client));
+    draw_icon(svg, (line_x, y + 34), icon_verdict(client));
     svg.text((x + 36, y + 38), &verdict_label(client, language), "sign");
-    let [first, second] = client.hops.map(|step| step.text(language));
+    let [first_hop, second_hop] = client.hops.map(|hop| hop.text(language));
     if client.verdict == Verdict::Fails {
-        draw_blocked(svg, (line, from), direction);
-        svg.text((line + 15, from + direction * 18 + 4), first, "small quiet");
+        draw_blocked(svg, (line_x, from), direction);
+        svg.text((line_x + 15, from + direction * 18 + 4), first_hop, "small quiet");
         return svg.close_group();
     }
-    let stops = [from + direction * 18, from + direction * 38];
+    let hop_ys = [from + direction * 18, from + direction * 38];
     // Unless an outage is shown, the first hop (to the name servers) is drawn as working.
     let [first_path, first_dot] = if client.outage.is_none() { ["way good", "sign good"] } else { ["way", "sign"] };
-    svg.path(&format!("M{line} {from}V{}", stops[0]), first_path);
-    draw_arrow(svg, (line, stops[0]), cluster_edge_y, client.verdict);
-    svg.circle((line, stops[0]), 4, first_dot);
+    svg.path(&format!("M{line_x} {from}V{}", hop_ys[0]), first_path);
+    draw_arrow(svg, (line_x, hop_ys[0]), cluster_edge_y, client.verdict);
+    svg.circle((line_x, hop_ys[0]), 4, first_dot);
     if client.verdict == Verdict::Works {
-        svg.circle((line, stops[1]), 4, "sign");
+        svg.circle((line_x, hop_ys[1]), 4, "sign");
     } else {
-        svg.path(&format!("M{line} {}l6 6-6 6-6-6z", stops[1] - 6), "sign");
+        svg.path(&format!("M{line_x} {}l6 6-6 6-6-6z", hop_ys[1] - 6), "sign");
     }
-    svg.text((line + 15, stops[0] + 4), first, "small quiet");
-    svg.text((line + 15, stops[1] + 4), second, if client.verdict == Verdict::Works { "small quiet" } else { "small" });
+    svg.text((line_x + 15, hop_ys[0] + 4), first_hop, "small quiet");
+    svg.text(
+        (line_x + 15, hop_ys[1] + 4),
+        second_hop,
+        if client.verdict == Verdict::Works { "small quiet" } else { "small" },
+    );
     svg.close_group();
 }

@@ -38,10 +38,13 @@ impl Diagram {
                 |address: &str| Pod { findings: findings_for(Some(key)), ..Pod::new(address.trim().to_owned(), 1) };
             Some(Row { role, title, pods: value(key)?.split_terminator(';').map(pod).collect() })
         };
-        let container = value("listenPort").and_then(|port| port.parse().ok()).unwrap_or(u32::from(ports::BROKER));
+        let listen_port = value("listenPort").and_then(|port| port.parse().ok()).unwrap_or(u32::from(ports::BROKER));
         let name = value("brokerName").unwrap_or("broker").to_owned();
-        let broker =
-            Pod { ports: vec![Port { container, external: None }], findings: findings_for(None), ..Pod::new(name, 1) };
+        let broker = Pod {
+            ports: vec![Port { container: listen_port, external: None }],
+            findings: findings_for(None),
+            ..Pod::new(name, 1)
+        };
         Some(Self {
             name: value("brokerClusterName").unwrap_or_default().to_owned(),
             may_share_node: true,

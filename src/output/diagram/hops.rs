@@ -25,7 +25,8 @@ pub(super) fn diagram_client(access: &Access, reach: &Reach) -> Client {
 fn hop_labels(access: &Access, reach: &Reach) -> [Localized; 2] {
     let uses_load_balancer = *access.external.exposure == Exposure::LoadBalancer;
     if reach.verdict == Verdict::Fails {
-        return match access.road {
+        let input_kind = &access.road;
+        return match input_kind {
             ModelSource::Manifests if *access.external.advertise == Advertised::Service => {
                 [labels::INTERNAL_ADDRESSES; 2]
             }
@@ -54,6 +55,7 @@ fn hop_labels(access: &Access, reach: &Reach) -> [Localized; 2] {
     [first, broker_hop_label(access, reach, uses_load_balancer)]
 }
 
+/// Returns the label of a client's second hop, which says how the client reaches the advertised broker address.
 fn broker_hop_label(access: &Access, reach: &Reach, uses_load_balancer: bool) -> Localized {
     if reach.verdict == Verdict::WorksWithNames {
         return match reach.position {

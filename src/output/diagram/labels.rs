@@ -18,6 +18,7 @@ pub(super) const REPLICAS_TOLERATE_NONE: Localized =
 pub(super) const REPLICAS_WITHOUT_FAILOVER: Localized = Localized("{} replicas, no failover", "{} 副本，无故障切换");
 pub(super) const SINGLE_REPLICA: Localized = Localized("1 replica, no fault tolerance", "单副本，无容错能力");
 
+/// The name of a node that the input does not name. The placeholder is its number.
 pub(super) const NODE: Localized = Localized("node {}", "节点 {}");
 pub(super) const SCHEDULER_PICKS_NODE: Localized = Localized("auto-scheduled", "自动调度");
 pub(super) const SCHEDULER_PICKS_NODES: Localized = Localized("one or more, auto-scheduled", "一个或多个，自动调度");
@@ -44,6 +45,7 @@ pub(super) const WAS_LEADER: Localized = Localized("old leader", "原 Leader");
 pub(super) const NEW_LEADER: Localized = Localized("new leader", "新 Leader");
 pub(super) const MODE_STANDALONE: Localized =
     Localized("Brokers: standalone, no replication", "Broker：独立运行，无复制");
+/// The title of the broker row if the replication mode is unknown or differs between groups.
 pub(super) const MODE_UNKNOWN: Localized = Localized("Brokers: message storage", "Broker：消息存储");
 pub(super) const BROKER_GROUP_COUNT: Localized =
     Localized("{} broker groups, each with one broker per node", "{} 个 Broker 组，每组在每个节点上各有一个");
@@ -51,9 +53,12 @@ pub(super) const STANDALONE_GROUPS: Localized =
     Localized("{} standalone brokers, no replication", "{} 个独立的 Broker，无复制");
 pub(super) const BROKER_COUNT: Localized = Localized("{} brokers", "{} 个 Broker");
 
+/// The storage label of a broker with a PVC. The placeholder is the size.
 pub(super) const VOLUME: Localized = Localized("{} volume", "{} 卷");
+/// The storage label of a broker with a `local` or `hostPath` volume. The placeholder is the size.
 pub(super) const DIRECTORY: Localized = Localized("{} directory", "{} 目录");
 pub(super) const EPHEMERAL: Localized = Localized("ephemeral", "临时");
+/// Follows a broker's storage label. The placeholder is the memory request.
 pub(super) const MEMORY: Localized = Localized(", {} memory", "，{} 内存");
 
 pub(super) const OUTSIDE: Localized = Localized("Outside Kubernetes", "Kubernetes 之外");
@@ -65,19 +70,23 @@ pub(super) const OTHER_NAMESPACE: Localized = Localized("In other namespaces", "
 
 pub(super) const WORKS: Localized = Localized("works", "可以连通");
 pub(super) const MAY_WORK: Localized = Localized("may work", "不确定能否连通");
+/// The verdict for a client that can connect once one broker DNS name is configured.
 pub(super) const WORKS_WITH_NAME: Localized = Localized("works once 1 name resolves", "1 个名称能解析后可以连通");
+/// The verdict for a client that can connect once this many broker DNS names are configured.
 pub(super) const WORKS_WITH_NAMES: Localized = Localized("works once {} names resolve", "{} 个名称能解析后可以连通");
 pub(super) const UNREACHABLE: Localized = Localized("unreachable", "未开放");
 
 pub(super) const NODE_FAILED: Localized = Localized("down", "已宕机");
 pub(super) const PRODUCERS_STOP: Localized = Localized("cannot send until recovery", "写入停止，直到恢复");
 pub(super) const MAY_DISCONNECT: Localized = Localized("may disconnect until recovery", "可能中断，直到恢复");
+/// The verdict for a client if the node addresses in the values are only examples.
 pub(super) const NEEDS_REAL_NODES: Localized = Localized("works once you set real nodes", "填写自己的节点后可以连通");
 pub(super) const FAILS_WITH_CODE: Localized = Localized("unreachable: {}", "无法连通：{}");
 pub(super) const NAME_SERVERS_NOT_EXPOSED: Localized =
     Localized("name servers are not exposed", "NameServer 未对外开放");
 pub(super) const HAS_ERRORS: Localized = Localized("reachable, but errors remain", "网络可达，但仍有错误");
 pub(super) const RESUMES_AFTER_PAUSE: Localized = Localized("resumes after a pause", "中断一段时间后恢复");
+/// The placeholders are the median and the maximum measured failover pause, in seconds.
 pub(super) const MEASURED_PAUSE: Localized = Localized("resumes in {} s, at most {} s", "约 {} 秒后恢复，最多 {} 秒");
 
 pub(super) const NAME_SERVERS_BY_DNS: Localized = Localized("finds name servers by DNS", "通过域名查询 NameServer");

@@ -18,7 +18,7 @@ impl Diagram {
     pub fn from_manifests(model: &Model, access: Option<&Access>, findings: &[WorkloadFinding]) -> Self {
         let builder = PodBuilder::new(model, access, findings);
         let groups: Vec<&PodGroup> = model.brokers.iter().flat_map(|workload| &workload.teams).collect();
-        let is_row = groups.len() <= MAX_STANDALONE_IN_ROW && groups.iter().all(|group| group.pods.len() == 1);
+        let fits_one_row = groups.len() <= MAX_STANDALONE_IN_ROW && groups.iter().all(|group| group.pods.len() == 1);
         let nodes = assigned_node_names(&groups);
         let mut brokers: Vec<Vec<Pod>> = Vec::new();
         for workload in &model.brokers {
@@ -27,7 +27,7 @@ impl Diagram {
                 Err(_) => brokers.push(vec![builder.collapsed_brokers(workload)]),
             }
         }
-        if is_row && brokers.len() == groups.len() {
+        if fits_one_row && brokers.len() == groups.len() {
             brokers = vec![brokers.concat()];
         }
         let diagram = Self {
@@ -85,10 +85,12 @@ impl<'a> PodBuilder<'a> {
 
     /// Returns one row for the name servers and one for the standalone controllers. Empty rows are omitted.
     fn build_rows(&self, model: &Model, nodes: &[String]) -> Vec<Row> {
+        // `registries` holds the name server Pods, and `team` holds the Pods of a set of controllers.
         let rows = [
             (Role::NameServer, labels::NAME_SERVERS, model.registries.iter().collect::<Vec<&PodGroup>>()),
             (Role::Controller, labels::CONTROLLERS, model.controllers.iter().map(|set| &set.team).collect()),
         ];
+        // A controller is standalone unless it is embedded in a name server.
         let is_standalone = |group: &&PodGroup| model.registries.iter().all(|other| other.name != group.name);
         let rows = rows.map(|(role, title, groups)| {
             let matching = groups.into_iter().filter(|group| role == Role::NameServer || is_standalone(group));
@@ -192,11 +194,12 @@ fn assigned_node_names(groups: &[&PodGroup]) -> Vec<String> {
 /// Returns true if no anti-affinity spreads the brokers across nodes.
 /// If there is only one broker, the function checks the name servers instead.
 fn may_share_node(brokers: &[&PodGroup], name_servers: &[PodGroup]) -> bool {
-    let is_several = |group: &&&PodGroup| group.pods.len() > 1;
-    if let Some(several) = brokers.iter().find(is_several) {
-        return !several.is_apart;
+    let has_replicas = |group: &&&PodGroup| group.pods.len() > 1;
+    if let Some(replicated_group) = brokers.iter().find(has_replicas) {
+        return !replicated_group.is_apart;
     }
     match brokers {
+        // Single-broker groups avoid each other's nodes only if all have the same anti-affinity scope (`circle`).
         [first, _, ..] => brokers.iter().any(|group| group.circle.is_none() || group.circle != first.circle),
         _ => name_servers.iter().any(|group| group.pods.len() > 1 && !group.is_apart),
     }

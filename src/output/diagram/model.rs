@@ -188,7 +188,7 @@ impl Diagram {
         // This function does not evaluate patches or load balancer source ranges. If the cluster has either, the
         // clients are marked as uncertain. `Self::with_connectivity` provides the checked verdicts.
         let is_restricted = !cluster.patches.is_empty() || !cluster.external.load_balancer.source_ranges.is_empty();
-        let unchecked = |position| {
+        let unchecked_client = |position| {
             let reach = access.reach(position);
             diagram_client(&access, &Reach { is_unsure: reach.is_unsure || is_restricted, ..reach })
         };
@@ -203,7 +203,7 @@ impl Diagram {
             rows: rows.into_iter().filter(|row| !row.pods.is_empty()).collect(),
             groups: diagram_groups(cluster, &pods(Role::Broker)),
             unpinned: unpinned_pods(cluster, &access),
-            clients: CLIENT_POSITIONS.map(unchecked).into(),
+            clients: CLIENT_POSITIONS.map(unchecked_client).into(),
             findings: findings
                 .iter()
                 .filter(|finding| finding.severity > Severity::Info && finding.path.is_some())
@@ -304,6 +304,7 @@ fn fits_one_node(cluster: &Cluster) -> bool {
     is_single || *cluster.brokers.anti_affinity == AntiAffinity::None
 }
 
+/// Returns the replica count and fault tolerance of the cluster's broker groups.
 fn cluster_replication(cluster: &Cluster) -> Replication {
     let controllers = cluster.controllers.as_ref().map(|controllers| *controllers.replicas);
     Replication::new(*cluster.mode, *cluster.brokers.replicas, WriteQuorum::from(cluster).needs, controllers)
@@ -333,6 +334,7 @@ pub(super) fn storage_label(kind: PersistenceType) -> Localized {
     }
 }
 
+/// Splits `brokers`, which lists all broker Pods in group order, into the rows of the diagram.
 fn diagram_groups(cluster: &Cluster, brokers: &[Pod]) -> BrokerGroups {
     let persistence = &cluster.brokers.persistence;
     let memory = cluster.brokers.process.memory.resources.requests.get("memory");
@@ -349,6 +351,7 @@ fn diagram_groups(cluster: &Cluster, brokers: &[Pod]) -> BrokerGroups {
     }
 }
 
+/// Returns the Pods that are drawn outside the node columns: proxies, dashboard, exporter and toolbox.
 fn unpinned_pods(cluster: &Cluster, access: &Access) -> Vec<Pod> {
     let ports = |role| -> Vec<Port> {
         let endpoints = access.services.iter().filter(|endpoint| endpoint.role == role);

@@ -12,9 +12,11 @@ const WIDTH: i32 = 360;
 const PANEL_TOP: i32 = 38;
 /// The height of the client area, both above and below the panel.
 const CLIENTS_HEIGHT: i32 = 118;
-/// The left edge and the width of the left column. The next two constants have the same form.
+/// The left edge and the width of the left column of Pod boxes, in pixels.
 const LEFT_COLUMN: (i32, i32) = (26, 150);
+/// The left edge and the width of the right column of Pod boxes, in pixels.
 const RIGHT_COLUMN: (i32, i32) = (184, 150);
+/// The left edge and the width of a column that spans the panel, in pixels.
 const FULL_WIDTH_COLUMN: (i32, i32) = (26, 308);
 /// The vertical distance from one Pod box to the next in a column.
 const LINE_HEIGHT: i32 = 40;
@@ -23,15 +25,18 @@ const MAX_NODES: usize = 9;
 /// The maximum number of Pod boxes in one column of a node.
 const MAX_BOXES: usize = 4;
 
+/// Draws the whole diagram in the narrow layout: external clients, the cluster panel, then in-cluster clients. The
+/// numbers are pixel coordinates.
 pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     let clients_height = if diagram.clients.is_empty() { 0 } else { CLIENTS_HEIGHT };
     let top = PANEL_TOP + clients_height;
     let mut panel = Panel::new(diagram, language, top);
     draw_header(&mut panel);
-    let brokers: Vec<[i32; 2]> =
+    let broker_y_ranges: Vec<[i32; 2]> =
         (0..diagram.node_count().min(MAX_NODES)).filter_map(|node_index| draw_node(&mut panel, node_index)).collect();
     draw_unpinned_pods(&mut panel);
-    if let ([first, .., last], true) = (brokers.as_flattened(), diagram.groups.is_replicated()) {
+    // Draw the replication line from the first broker box to the last.
+    if let ([first, .., last], true) = (broker_y_ranges.as_flattened(), diagram.groups.is_replicated()) {
         panel.background.path(&format!("M322 {first}V{last}"), "copies");
     }
     let bottom = panel.y;
@@ -79,7 +84,7 @@ fn draw_node(panel: &mut Panel, node_index: usize) -> Option<[i32; 2]> {
     let is_on_node = |member: &(usize, &Pod)| diagram.node_index(*member) == node_index;
     let servers: Vec<&Pod> = rows.filter(is_on_node).map(|(_, pod)| pod).collect();
     let brokers: Vec<&Pod> = groups.filter(is_on_node).map(|(_, pod)| pod).collect();
-    let heights = [panel.y + 15, panel.y + 15 + (line_count(&brokers) - 1) * LINE_HEIGHT];
+    let broker_y_range = [panel.y + 15, panel.y + 15 + (box_count(&brokers) - 1) * LINE_HEIGHT];
     draw_column(panel, LEFT_COLUMN, &servers, Some(node_index));
     draw_column(
         panel,
@@ -87,8 +92,8 @@ fn draw_node(panel: &mut Panel, node_index: usize) -> Option<[i32; 2]> {
         &brokers,
         Some(node_index),
     );
-    panel.y += line_count(&servers).max(line_count(&brokers)) * LINE_HEIGHT + 2;
-    (!brokers.is_empty()).then_some(heights)
+    panel.y += box_count(&servers).max(box_count(&brokers)) * LINE_HEIGHT + 2;
+    (!brokers.is_empty()).then_some(broker_y_range)
 }
 
 /// Draws the header of a node: its name, and its address or a note that Kubernetes picks the node.
@@ -126,11 +131,11 @@ fn draw_unpinned_pods(panel: &mut Panel) {
     let (left, right) = pods.split_at(pods.len().div_ceil(2));
     draw_column(panel, LEFT_COLUMN, left, None);
     draw_column(panel, RIGHT_COLUMN, right, None);
-    panel.y += line_count(left) * LINE_HEIGHT;
+    panel.y += box_count(left) * LINE_HEIGHT;
 }
 
 /// Returns the number of boxes that a column draws for these Pods.
-fn line_count(pods: &[&Pod]) -> i32 {
+fn box_count(pods: &[&Pod]) -> i32 {
     i32::try_from(pods.len().min(MAX_BOXES)).unwrap_or(1)
 }
 

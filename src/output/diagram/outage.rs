@@ -103,9 +103,10 @@ impl Diagram {
     /// Returns a broker group after a failover, assuming the worst case: the failed broker was its master.
     fn after_failover(&self, brokers_in_group: &[Pod]) -> Vec<Pod> {
         let is_failed = |member: (usize, &Pod)| self.is_failed(member.1, Some(self.node_index(member)));
-        let first =
+        let first_index_where =
             |has_failed: bool| brokers_in_group.iter().enumerate().position(|member| is_failed(member) == has_failed);
-        let change = first(true).zip(first(false));
+        let (first_failed, first_running) = (first_index_where(true), first_index_where(false));
+        let change = first_failed.zip(first_running);
         let role_change = |index| match change? {
             (demoted, _) if demoted == index => Some(RoleChange::Demoted),
             (_, promoted) => (promoted == index).then_some(RoleChange::Promoted),

@@ -41,8 +41,8 @@ impl<'a> Panel<'a> {
     /// Opens the SVG `<g>` element of a node header, and draws the header's clickable area.
     pub(super) fn open_node_group(&mut self, node_index: usize, left: i32, size: Point) {
         let name = self.diagram.node_name(node_index);
-        let failed = if self.diagram.failed.contains(&name) { "gone" } else { "" };
-        self.svg.open_group(&[("class", failed), ("data-node", &name), ("data-at", &node_index.to_string())]);
+        let failed_class = if self.diagram.failed.contains(&name) { "gone" } else { "" };
+        self.svg.open_group(&[("class", failed_class), ("data-node", &name), ("data-at", &node_index.to_string())]);
         self.svg.rect((left, self.y), size, 0, "hit");
     }
 
@@ -72,11 +72,11 @@ impl<'a> Panel<'a> {
 
     /// Opens the SVG `<g>` element of a Pod. `node` is the index of the Pod's node, if it has one.
     pub(super) fn open_pod_group(&mut self, pod: &Pod, node: Option<usize>) {
-        let failed = if self.diagram.is_failed(pod, node) { "gone" } else { "" };
+        let failed_class = if self.diagram.is_failed(pod, node) { "gone" } else { "" };
         let at = node.map(|node| node.to_string()).unwrap_or_default();
         // The servers in a config file are not Pods, so the web UI cannot select them or simulate their failure.
         let name = if self.diagram.has_placement { self.diagram.pod_name(pod) } else { String::new() };
-        self.svg.open_group(&[("class", failed), ("data-pod", &name), ("data-at", &at)]);
+        self.svg.open_group(&[("class", failed_class), ("data-pod", &name), ("data-at", &at)]);
     }
 
     /// Draws `pods` as one single-line box, labelled with the first Pod's name.
@@ -106,27 +106,28 @@ impl<'a> Panel<'a> {
     /// The badge has the colour, code and line of the most severe finding.
     /// Its `data-findings` attribute lists every finding as `CODE:LINE`.
     pub(super) fn draw_pod_findings(&mut self, pods: &[&Pod], (x, y): Point, box_width: i32) {
-        let mut all: Vec<&PodFinding> = Vec::new();
+        let mut findings: Vec<&PodFinding> = Vec::new();
         for severity in [Severity::Error, Severity::Warning] {
             for finding in pods.iter().flat_map(|pod| &pod.findings).filter(|finding| finding.severity == severity) {
-                if !all.contains(&finding) {
-                    all.push(finding);
+                if !findings.contains(&finding) {
+                    findings.push(finding);
                 }
             }
         }
-        let Some(worst) = all.first() else { return };
-        let each = |text: fn(&PodFinding) -> String| all.iter().map(|finding| text(finding)).collect::<Vec<_>>();
+        let Some(worst) = findings.first() else { return };
+        let format_each =
+            |text: fn(&PodFinding) -> String| findings.iter().map(|finding| text(finding)).collect::<Vec<_>>();
         self.overlay.open_group(&[
             ("class", css_class(worst.severity)),
             ("data-finding", &worst.code.to_string()),
             ("data-line", &worst.line.to_string()),
-            ("data-findings", &each(|finding| format!("{}:{}", finding.code, finding.line)).join(" ")),
+            ("data-findings", &format_each(|finding| format!("{}:{}", finding.code, finding.line)).join(" ")),
         ]);
-        self.overlay.push_tooltip(&each(|finding| format!("{}: {}", finding.code, finding.message)).join("\n"));
-        let count = all.len().to_string();
-        let size = width(&count, Font::Proportional(11)) + 26;
-        let left = x + box_width - 6 - size;
-        self.overlay.rect((left, y - 9), (size, 16), 8, "sign rim");
+        self.overlay.push_tooltip(&format_each(|finding| format!("{}: {}", finding.code, finding.message)).join("\n"));
+        let count = findings.len().to_string();
+        let badge_width = width(&count, Font::Proportional(11)) + 26;
+        let left = x + box_width - 6 - badge_width;
+        self.overlay.rect((left, y - 9), (badge_width, 16), 8, "sign rim");
         self.overlay.path(&format!("M{} {}l5.5 10h-11z", left + 11, y - 6), "in-open");
         self.overlay.path(&format!("M{} {}v3.5m0 1v1.3", left + 11, y - 3), "way");
         self.overlay.text((left + 20, y + 3), &count, "small in-open");
@@ -162,6 +163,7 @@ impl<'a> Panel<'a> {
     }
 }
 
+/// Returns the CSS class that colours a finding: `bad` for an error, and `care` for a warning.
 fn css_class(severity: Severity) -> &'static str {
     if severity == Severity::Error { "bad" } else { "care" }
 }

@@ -3,15 +3,21 @@
 use super::model::{Pod, Port};
 use super::svg_writer::{Point, SvgWriter};
 
+/// The width in pixels that a container port's number occupies, including the gap next to it.
+const CONTAINER_PORT_WIDTH: i32 = 38;
+/// The width in pixels that an external port's badge occupies, including the gap next to it.
+const EXTERNAL_PORT_WIDTH: i32 = 46;
+
 /// Returns the width that a port occupies in a Pod's box.
 pub(super) fn port_width(port: Port) -> i32 {
-    let container = if port.external == Some(port.container) { 0 } else { 38 };
-    container + if port.external.is_some() { 46 } else { 0 }
+    let container = if port.external == Some(port.container) { 0 } else { CONTAINER_PORT_WIDTH };
+    container + if port.external.is_some() { EXTERNAL_PORT_WIDTH } else { 0 }
 }
 
 /// Returns the width that remains for the Pod name in a box of this width.
 pub(super) fn name_width(width: i32, ports: &[Port], has_wide_columns: bool) -> i32 {
-    let occupied = |port: &Port| if has_wide_columns || port.external.is_none() { port_width(*port) } else { 46 };
+    let occupied =
+        |port: &Port| if has_wide_columns || port.external.is_none() { port_width(*port) } else { EXTERNAL_PORT_WIDTH };
     width - 20 - ports.iter().map(occupied).sum::<i32>()
 }
 
@@ -21,15 +27,16 @@ pub(super) fn draw_ports(svg: &mut SvgWriter, (mut right, y): Point, ports: &[Po
     for port in ports.iter().rev() {
         if let Some(external) = port.external {
             draw_badge(svg, (right, y), &external.to_string(), 40);
-            right -= 46;
+            right -= EXTERNAL_PORT_WIDTH;
         }
         if port.external != Some(port.container) && (has_wide_columns || port.external.is_none()) {
             svg.text((right, y), &port.container.to_string(), "mono small quiet end");
-            right -= 38;
+            right -= CONTAINER_PORT_WIDTH;
         }
     }
 }
 
+/// Draws the filled badge of an external port. The badge ends at the x coordinate `right`.
 fn draw_badge(svg: &mut SvgWriter, (right, y): Point, text: &str, width: i32) {
     svg.rect((right - width, y - 12), (width, 16), 3, "open");
     svg.text((right - width / 2, y), text, "mono small middle in-open");

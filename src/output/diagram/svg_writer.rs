@@ -43,6 +43,7 @@ impl SvgWriter {
         );
     }
 
+    /// Adds a `<path>` element. `data` is its `d` attribute.
     pub(super) fn path(&mut self, data: &str, classes: &str) {
         let _ = write!(self.0, "<path d=\"{data}\" class=\"{classes}\"/>");
     }

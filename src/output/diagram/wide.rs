@@ -24,6 +24,8 @@ const MAX_COLUMNS: usize = 4;
 /// The maximum number of broker group rows. More groups are collapsed into one row, with a small square per group.
 const MAX_GROUPS: usize = 3;
 
+/// Draws the whole diagram in the wide layout: external clients, the cluster panel, then in-cluster clients. The
+/// numbers are pixel coordinates.
 pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     let top = if diagram.clients.is_empty() { PANEL_TOP } else { PANEL_TOP + CLIENTS_HEIGHT };
     let mut panel = Panel::new(diagram, language, top);
@@ -35,7 +37,7 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     draw_brokers(&mut panel);
     draw_unpinned_pods(&mut panel);
     let bottom = panel.y;
-    let low = bottom + 66;
+    let lower_clients_y = bottom + 66;
     let height = bottom + 42 + if diagram.clients.is_empty() { 0 } else { CLIENTS_HEIGHT };
     let mut svg = SvgWriter::default();
     if diagram.has_placement {
@@ -43,8 +45,13 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
         svg.text((WIDTH - 36, top - 14), labels::KUBERNETES.text(language), "quiet end");
     }
     panel.write_layers(&mut svg, (PANEL_LEFT, top), PANEL_WIDTH);
-    let client_bounds =
-        [(20, 20, 372, top), (408, 20, 372, top), (PANEL_LEFT, low, 356, bottom), (408, low, 356, bottom)];
+    // For each client: the x, y and width of its box, and the y coordinate of the cluster edge that it connects to.
+    let client_bounds = [
+        (20, 20, 372, top),
+        (408, 20, 372, top),
+        (PANEL_LEFT, lower_clients_y, 356, bottom),
+        (408, lower_clients_y, 356, bottom),
+    ];
     for (item, (x, y, width, cluster_edge_y)) in diagram.clients.iter().zip(client_bounds) {
         client::draw(&mut svg, diagram, language, item, ((x, y), width, cluster_edge_y));
     }
@@ -85,8 +92,8 @@ fn draw_header(panel: &mut Panel) {
     let (diagram, language) = (panel.diagram, panel.language);
     let name = truncate(&diagram.name, 200, Font::Mono(13));
     let replication = diagram.replication.map(|replication| replication.text(language)).unwrap_or_default();
-    let after = if name.is_empty() { 0 } else { width(&name, Font::Mono(13)) + 10 };
-    let x = PANEL_LEFT + 14 + after;
+    let name_width_with_gap = if name.is_empty() { 0 } else { width(&name, Font::Mono(13)) + 10 };
+    let x = PANEL_LEFT + 14 + name_width_with_gap;
     let max_width = TEXT_RIGHT - width(&replication, Font::Proportional(12)) - 16 - x;
     for (x, text, classes) in [
         (PANEL_LEFT + 14, name, "mono head"),
@@ -100,6 +107,7 @@ fn draw_header(panel: &mut Panel) {
     panel.y += 36;
 }
 
+/// Draws the row of node headers. If there are too many nodes, the last header counts the remaining ones.
 fn draw_nodes(panel: &mut Panel) {
     let top = panel.y;
     panel.background.path(&format!("M{PANEL_LEFT} {top}h{PANEL_WIDTH}"), "line");
@@ -147,6 +155,7 @@ fn draw_dividers(panel: &mut Panel, top: i32) {
     }
 }
 
+/// Draws the title, findings and Pods of the name server row or the controller row.
 fn draw_row(panel: &mut Panel, row: &Row) {
     // With narrow columns the title is wider than the first column, so the dividers start below it.
     let top = if has_wide_columns(panel) { panel.y } else { panel.y + 20 };
@@ -200,6 +209,7 @@ fn draw_group(panel: &mut Panel, group_index: usize, is_collapsed: bool) {
     let groups = &panel.diagram.groups;
     let boxes = pod_box_bounds(panel);
     let members = groups.brokers.get(group_index).map_or(0, Vec::len).min(boxes.len());
+    // Draw the replication line from the group's first box to its last.
     if let ([(first, _), .., (last, _)], true) = (boxes.get(..members).unwrap_or_default(), groups.is_replicated()) {
         panel.svg.path(&format!("M{} {}H{}", first + 40, panel.y + 22, last + 9), "copies");
     }
@@ -268,6 +278,7 @@ fn draw_group_squares(panel: &mut Panel, group_count: usize) {
     panel.y += 34;
 }
 
+/// Draws the panel's last row: the Pods that can run on any node, and the legend for external ports.
 fn draw_unpinned_pods(panel: &mut Panel) {
     let (diagram, language) = (panel.diagram, panel.language);
     panel.background.path(&format!("M{PANEL_LEFT} {}h{PANEL_WIDTH}", panel.y), "line");

@@ -14,7 +14,7 @@ use crate::release::Release;
 use crate::tools::Tools;
 
 /// Each entry is (Go producer, directory in templates/clients). The producer is built with that directory's `go.mod`.
-const PROGRAMS: [(&str, &str); 2] = [("remoting", "go"), ("grpc", "go-grpc")];
+const PRODUCERS_AND_TEMPLATES: [(&str, &str); 2] = [("remoting", "go"), ("grpc", "go-grpc")];
 
 fn build_directory(tools: &Tools) -> PathBuf {
     tools.project.join("target/e2e/go")
@@ -22,7 +22,7 @@ fn build_directory(tools: &Tools) -> PathBuf {
 
 /// Compiles the remoting and gRPC Go producers.
 pub fn build(tools: &Tools) -> Result<()> {
-    PROGRAMS.iter().try_for_each(|(program, template)| {
+    PRODUCERS_AND_TEMPLATES.iter().try_for_each(|(program, template)| {
         let mut go = Command::new("go");
         go.current_dir(tools.project.join("templates/clients").join(template));
         go.env("CGO_ENABLED", "0").env("GOTOOLCHAIN", "local");

@@ -100,6 +100,7 @@ impl Helm {
         self.expect_failure(&self.with_post_renderer(args))
     }
 
+    /// Returns `args`, followed by the flags that select `rmq` as the post-renderer.
     fn with_post_renderer<'a>(&'a self, args: &[&'a str]) -> Vec<&'a str> {
         args.iter().copied().chain(self.post_renderer.iter().map(String::as_str)).collect()
     }
@@ -121,6 +122,7 @@ impl Helm {
 }
 
 /// Parses multi-document YAML into objects, using a client-side dry run of `kubectl create`.
+/// `name` is the stem of the scratch file that holds the YAML.
 pub fn parse_objects(testbed: &Testbed, name: &str, yaml: &str) -> Result<Vec<serde_json::Value>> {
     let file = testbed.scratch.path(&format!("{name}.yaml"));
     std::fs::write(&file, yaml)?;

@@ -41,19 +41,20 @@ pub(super) fn assess_user_changes(pair: &ObjectPair<'_>, old: &AclFile, new: &Ac
     // file.
     let is_imported = pair.is_rendered_by_rmq();
     // In ACL 1.0 an access key is part of the credentials, so the output identifies users by position instead.
-    let name = |(index, key): (usize, &String)| {
+    let user_label = |(index, key): (usize, &String)| {
         if is_imported { format!("user {key}") } else { format!("user #{}", index + 1) }
     };
-    let stale = |message| Effect::new(Severity::Behind, message).with_guide("renew.md").into();
+    let not_applied = |message| Effect::new(Severity::Behind, message).with_guide("renew.md").into();
     let mut verdicts = Vec::new();
     for (index, (key, user)) in old.users.iter().enumerate() {
         let (sign, verdict) = match new.users.get(key) {
             Some(new_user) if new_user == user => continue,
-            Some(_) if is_imported => {
-                ('~', stale(msg!("Changed ACL rules do not take effect: brokers never update an existing ACL user")))
-            }
+            Some(_) if is_imported => (
+                '~',
+                not_applied(msg!("Changed ACL rules do not take effect: brokers never update an existing ACL user")),
+            ),
             None if is_imported => {
-                ('-', stale(msg!("Removed ACL users keep their access: brokers never delete a user")))
+                ('-', not_applied(msg!("Removed ACL users keep their access: brokers never delete a user")))
             }
             Some(_) => (
                 '~',
@@ -64,13 +65,13 @@ pub(super) fn assess_user_changes(pair: &ObjectPair<'_>, old: &AclFile, new: &Ac
             ),
             None => ('-', harmful(Severity::Clients, msg!("An ACL user is removed, so its clients are rejected"))),
         };
-        verdicts.push((format!("{sign} {}", name((index, key))), verdict));
+        verdicts.push((format!("{sign} {}", user_label((index, key))), verdict));
     }
     for (index, (key, user)) in new.users.iter().enumerate().filter(|(_, (key, _))| !old.users.contains_key(*key)) {
         // An IP allowlist admits clients without credentials.
         let has_allowlist = user.text("whiteRemoteAddress").is_some_and(|addresses| !addresses.is_empty());
         verdicts.push((
-            format!("+ {}", name((index, key))),
+            format!("+ {}", user_label((index, key))),
             harmless_if(!has_allowlist, "existing users are not affected"),
         ));
     }

@@ -70,6 +70,7 @@ pub(in crate::analysis::plan) fn assess_name_server_list(
     }
 }
 
+/// Assesses a changed `controllerAddr`, the semicolon-separated list of controllers that a broker connects to.
 pub(super) fn assess_controller_list(comparison: &Comparison<'_>, old: &str, new: &str) -> Verdict {
     if let Some(verdict) = assess_domain_change(old, new) {
         return verdict;

@@ -54,6 +54,7 @@ impl ChangedSetting<'_> {
     }
 }
 
+/// Assesses a changed config key of a server with this role. The first group of rules that knows the key decides.
 pub(super) fn assess_key(context: &Context<'_>, role: Role, setting: &ChangedSetting<'_>) -> Verdict {
     let role_verdict = match role {
         Role::Broker => assess_store_key(context, setting)
@@ -171,7 +172,7 @@ fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -
     let group =
         context.pair.new.side.analysis.group_of_pod(context.new, &context.new.pod_name(0)).map(|(_, group)| group);
     let has_controllers = group.is_some_and(|group| group.mode == Mode::Controller);
-    let weaker = || {
+    let reduced_durability = || {
         msg!("Durability is reduced: brokers acknowledge messages earlier, so a failure can lose acknowledged messages")
     };
     Some(match (setting.key, setting.values.each_ref().map(Option::as_deref)) {
@@ -208,14 +209,14 @@ fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -
             Verdict::Harmless("durability increases, and so does send latency")
         }
         ("flushDiskType", [Some("SYNC_FLUSH"), _]) | ("brokerRole", [Some("SYNC_MASTER"), Some("ASYNC_MASTER")]) => {
-            harmful(Severity::Restart, weaker())
+            harmful(Severity::Restart, reduced_durability())
         }
         ("transientStorePoolEnable" | "enableAutoInSyncReplicas", _) if setting.is_enabled() => {
-            harmful(Severity::Restart, weaker())
+            harmful(Severity::Restart, reduced_durability())
         }
-        ("allAckInSyncStateSet", _) if !setting.is_enabled() => harmful(Severity::Restart, weaker()),
+        ("allAckInSyncStateSet", _) if !setting.is_enabled() => harmful(Severity::Restart, reduced_durability()),
         ("inSyncReplicas" | "minInSyncReplicas", _) if !setting.is_increased() => {
-            setting.harmful_if_lowered(Severity::Restart, |_, _| weaker())
+            setting.harmful_if_lowered(Severity::Restart, |_, _| reduced_durability())
         }
         ("inSyncReplicas" | "minInSyncReplicas" | "allAckInSyncStateSet", _)
         | ("brokerRole", [Some("ASYNC_MASTER"), Some("SYNC_MASTER")]) => match group {
@@ -289,6 +290,7 @@ fn assess_max_message_size(setting: &ChangedSetting<'_>) -> Verdict {
     }
 }
 
+/// Assesses the keys that determine a proxy's message size limit and advertised address; `None` for other keys.
 fn assess_proxy_key(setting: &ChangedSetting<'_>) -> Option<Verdict> {
     Some(match setting.key {
         "maxMessageSize" => assess_max_message_size(setting),

@@ -39,6 +39,7 @@ const NON_SECRET_STRING_KEYS: [&str; 8] = [
 
 /// The old and the new config file of the server in one Pod. `None` means that the server uses RocketMQ's defaults.
 pub(super) struct FilePair<'a> {
+    /// The server that reads the file, as `[old, new]`.
     components: [&'a DiscoveredComponent; 2],
     files: [Option<&'a ConfigText>; 2],
 }
@@ -51,9 +52,10 @@ struct ChangedSetting<'a> {
 }
 
 /// Pairs the old and new config files of a workload's servers. Returns `None` if at least one file is unknown.
+/// Also records the compared files and the renamed ConfigMaps in `transition`.
 pub(super) fn file_pairs<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'_>) -> Option<Vec<FilePair<'a>>> {
     record_renamed_config_maps(pair, transition);
-    let [before, after] = pair.workloads()?;
+    let [old_workload, new_workload] = pair.workloads()?;
     let (mut pairs, mut compared) = (Vec::new(), Vec::new());
     for new in pair.new.components().filter(|component| file_kind(component.role).is_some()) {
         let old = pair.old.component(new.role)?;
@@ -65,18 +67,18 @@ pub(super) fn file_pairs<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<
         }
         let [old_files, new_files] = [old, new].map(DiscoveredComponent::config_files_or_templates);
         // A workload has either one config file for all Pods, or one file per Pod in ordinal order.
-        let count = if old_files.len() > 1 && new_files.len() > 1 {
+        let file_count = if old_files.len() > 1 && new_files.len() > 1 {
             old_files.len().min(new_files.len())
         } else {
             old_files.len().max(new_files.len()).max(1)
         };
-        let pods = usize::try_from(before.pods().min(after.pods())).unwrap_or(usize::MAX);
+        let pod_count = usize::try_from(old_workload.pods().min(new_workload.pods())).unwrap_or(usize::MAX);
         let is_per_pod = [old, new].iter().all(|component| !matches!(component.config, Config::Unknown(_)))
             || pair.is_rendered_by_rmq();
         if !is_per_pod && old_files.len() != new_files.len() {
             return None;
         }
-        for index in 0..if is_per_pod { count.min(pods.max(1)) } else { count } {
+        for index in 0..if is_per_pod { file_count.min(pod_count.max(1)) } else { file_count } {
             let file = |resource: &ObjectVersion<'a>, ids: &[FileId]| {
                 resource.side.inventory.file(*ids.get(index).or(ids.first())?)
             };
@@ -97,13 +99,12 @@ pub(super) fn file_pairs<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<
 /// Returns the names of the old and new ConfigMap of each volume.
 fn mounted_config_map_names<'a>(pair: &ObjectPair<'a>) -> Vec<[&'a str; 2]> {
     let Some([old, new]) = pair.workloads() else { return Vec::new() };
-    let mut before: BTreeMap<&str, &Volume> = BTreeMap::new();
-    before.extend(old.volumes.iter().map(|volume| (volume.name.as_str(), volume)));
-    let sources = new
-        .volumes
-        .iter()
-        .filter_map(|volume| Some(before.get(volume.name.as_str())?.config_maps().iter().zip(volume.config_maps())));
-    sources.flatten().map(|(old, new)| [old.name.as_str(), new.name.as_str()]).collect()
+    let mut old_volumes: BTreeMap<&str, &Volume> = BTreeMap::new();
+    old_volumes.extend(old.volumes.iter().map(|volume| (volume.name.as_str(), volume)));
+    let config_map_pairs = new.volumes.iter().filter_map(|volume| {
+        Some(old_volumes.get(volume.name.as_str())?.config_maps().iter().zip(volume.config_maps()))
+    });
+    config_map_pairs.flatten().map(|(old, new)| [old.name.as_str(), new.name.as_str()]).collect()
 }
 
 /// Records in `transition` each ConfigMap that replaces a differently named one in a volume of the workload.
@@ -179,14 +180,15 @@ fn assess_setting(
     let [_, component] = components;
     let lookup = |table: Table| table.key(file_kind(component.role)?, key);
     let tables = components.map(|component| component.image().and_then(Image::version).map(for_version));
-    let [before, after] = tables
+    // Look up the key's definition in each RocketMQ version. Without a key table for a version, use any known one.
+    let [old_key, new_key] = tables
         .map(|table| table.and_then(TableMatch::table).map_or_else(|| Table::all().filter_map(lookup).last(), lookup));
     let default =
         |key: Option<Key>| if let DefaultValue::Value(text) = key?.default { Some(text.to_owned()) } else { None };
-    let is_set = new.is_some();
-    let values = [old.or_else(|| default(before)), new.or_else(|| default(after))];
+    let is_set_in_new = new.is_some();
+    let values = [old.or_else(|| default(old_key)), new.or_else(|| default(new_key))];
     let is_printable = |value: &&str| {
-        after.or(before).is_some_and(|known| match known.kind {
+        new_key.or(old_key).is_some_and(|known| match known.kind {
             KeyType::String => NON_SECRET_STRING_KEYS.contains(&key),
             _ => check_value(&known, value).is_ok(),
         })
@@ -194,10 +196,10 @@ fn assess_setting(
     let [old, new] = values.each_ref().map(|value| value.as_deref().map(|value| Some(value).filter(is_printable)));
     // An unknown key without a value may be the rest of a line-wrapped password, so its name is masked.
     let has_value = values.iter().flatten().any(|value| !value.trim_matches('=').is_empty());
-    let text = format_change(if has_value || after.or(before).is_some() { key } else { MASK }, old, new);
+    let text = format_change(if has_value || new_key.or(old_key).is_some() { key } else { MASK }, old, new);
     let is_official = components.iter().all(|component| component.image().is_some_and(Image::is_official));
     let is_ignored = is_official
-        && before.or(after).is_none()
+        && old_key.or(new_key).is_none()
         && tables.iter().all(|table| matches!(table, Some(TableMatch::Exact(_))));
     let [old, new] = &values;
     let is_template = components.iter().any(|component| matches!(component.config, Config::Unknown(_)));
@@ -206,13 +208,13 @@ fn assess_setting(
             unknown(msg!("a script sets this value"))
         }
         () if old.is_some() && old == new => Verdict::Harmless("the value is RocketMQ's default"),
-        () if is_ignored && !is_set => Verdict::Harmless("this RocketMQ version does not read the key"),
+        () if is_ignored && !is_set_in_new => Verdict::Harmless("this RocketMQ version does not read the key"),
         () if is_ignored => {
             harmful(Severity::Behind, msg!("This has no effect: this RocketMQ version does not read the key"))
         }
         () if context.pair.is_rendered_by_rmq()
-            && (before.is_none() || after.is_none())
-            && before.or(after).is_some() =>
+            && (old_key.is_none() || new_key.is_none())
+            && old_key.or(new_key).is_some() =>
         {
             Verdict::Harmless("the key exists in only one of the two RocketMQ versions")
         }
@@ -237,7 +239,7 @@ pub(super) fn assess_file(
     });
     // Returns true if every workload that reads the file is itself added or removed. The assessment of those workloads
     // then covers the file.
-    let is_unpaired = |resource: &ObjectVersion<'_>, other: &ObjectVersion<'_>, id| {
+    let has_only_unpaired_readers = |resource: &ObjectVersion<'_>, other: &ObjectVersion<'_>, id| {
         let mut readers = resource
             .side
             .inventory
@@ -247,17 +249,19 @@ pub(super) fn assess_file(
         readers.peek().is_some() && readers.all(|reader| other.side.find_matching_object(&reader.identity).is_none())
     };
     let verdict = match (old, new) {
-        (_, Some(new)) if transition.compared_new_files.contains(&new) || is_unpaired(&pair.new, &pair.old, new) => {
+        (_, Some(new))
+            if transition.compared_new_files.contains(&new) || has_only_unpaired_readers(&pair.new, &pair.old, new) =>
+        {
             Verdict::Covered
         }
         (Some(old), None) => reported_elsewhere_if(
             transition.handled_old_files.contains(&old)
-                || is_unpaired(&pair.old, &pair.new, old)
-                || is_acl_file(pair, name)
+                || has_only_unpaired_readers(&pair.old, &pair.new, old)
+                || is_toggled_acl_file(pair, name)
                 || (is_coordinator_script(pair, name) && !is_script_needed(pair, name)),
         ),
         _ if name.contains("logback") && !change.is_removal() => Verdict::Harmless("it only configures logging"),
-        _ if is_acl_file(pair, name) => Verdict::Covered,
+        _ if is_toggled_acl_file(pair, name) => Verdict::Covered,
         _ if is_coordinator_script(pair, name) && change.is_addition() => {
             Verdict::Harmless("only new Pods run the script")
         }
@@ -271,7 +275,7 @@ pub(super) fn assess_file(
 
 /// Returns true if `name` is `rmq`'s ACL file, `users.yml`, and the change switches ACL on or off.
 /// `rmq` adds or removes the file with that switch.
-fn is_acl_file(pair: &ObjectPair<'_>, name: &str) -> bool {
+fn is_toggled_acl_file(pair: &ObjectPair<'_>, name: &str) -> bool {
     pair.is_rendered_by_rmq() && name == "users.yml" && pair.comparison.changed_acl_requirement().is_some()
 }
 

@@ -22,6 +22,7 @@ enum MembershipChange {
     GrownByMajority,
 }
 
+/// Compares two semicolon-separated lists of Raft peers.
 fn classify_peer_change(old: &str, new: &str) -> MembershipChange {
     let [old, new] =
         [old, new].map(|peers| peers.split(';').map(str::trim).filter(|peer| !peer.is_empty()).collect::<Vec<_>>());

@@ -14,29 +14,30 @@ pub(super) fn assess(pdb: &ObjectVersion<'_>) -> Verdict {
     let selector = json::parse_selector(pdb.value.at("spec.selector"));
     let workloads: Vec<&Workload> = selected_workloads(pdb.side, pdb.object, &selector).collect();
     let pods = workloads.iter().fold(0, |sum: u32, workload| sum.saturating_add(workload.count()));
-    let pod_count = |field| json::resolve_int_or_percent(pdb.value.at(field), pods, true);
-    let Some(allowed) =
-        pod_count("spec.maxUnavailable").or_else(|| Some(pods.saturating_sub(pod_count("spec.minAvailable")?)))
+    let resolve_field = |field| json::resolve_int_or_percent(pdb.value.at(field), pods, true);
+    let Some(allowed_evictions) =
+        resolve_field("spec.maxUnavailable").or_else(|| Some(pods.saturating_sub(resolve_field("spec.minAvailable")?)))
     else {
         return NOT_ASSESSED;
     };
     let is_tolerated = |workload: &&Workload| match pdb.side.analysis.group_of_pod(workload, &workload.pod_name(0)) {
-        Some((_, group)) => allowed <= group.size().saturating_sub(group.quorum),
+        Some((_, group)) => allowed_evictions <= group.size().saturating_sub(group.quorum),
         None if pdb.side.component(workload, Role::Broker).is_some() => false,
-        None => allowed <= (workload.count().saturating_sub(1)) / 2,
+        // Other servers must keep a majority of their Pods.
+        None => allowed_evictions <= (workload.count().saturating_sub(1)) / 2,
     };
-    match allowed {
+    match allowed_evictions {
         _ if pods == 0 => NOT_ASSESSED,
         0 => harmful(
             Severity::Behind,
             msg!("The PodDisruptionBudget allows no evictions, so `kubectl drain` blocks on these Pods"),
         ),
-        _ if allowed == 1 || workloads.iter().all(is_tolerated) => {
+        _ if allowed_evictions == 1 || workloads.iter().all(is_tolerated) => {
             Verdict::Harmless("it allows only as many evictions as the servers tolerate")
         }
         _ => harmful(
             Severity::Behind,
-            msg!("The PodDisruptionBudget lets node drains evict {} of {} Pods at once", allowed, pods),
+            msg!("The PodDisruptionBudget lets node drains evict {} of {} Pods at once", allowed_evictions, pods),
         ),
     }
 }

@@ -26,6 +26,7 @@ pub(super) fn record_field_change(
     }
 }
 
+/// Assesses one changed field of an object that is not a RocketMQ workload. `path` is the path of `change`.
 fn assess_field(
     pair: &ObjectPair<'_>,
     kind: &str,

@@ -13,12 +13,13 @@ use crate::diagnostic::msg;
 
 /// Returns true for a `PodMonitor`, `ServiceMonitor` or `PrometheusRule`, or a ConfigMap with a Grafana dashboard.
 pub(super) fn is_monitoring(resource: &ObjectVersion<'_>) -> bool {
-    let is_dashboard =
+    let is_unreferenced_config_map =
         resource.kind() == "ConfigMap" && !resource.side.references().objects.contains(&resource.object.label());
     matches!(resource.kind(), "PodMonitor" | "ServiceMonitor" | "PrometheusRule")
-        || (is_dashboard && !resource.value.at("metadata.labels").field("grafana_dashboard").is_null())
+        || (is_unreferenced_config_map && !resource.value.at("metadata.labels").field("grafana_dashboard").is_null())
 }
 
+/// Assesses an object that only the new manifests contain.
 pub(super) fn assess_added(comparison: &Comparison<'_>, new: &ObjectVersion<'_>) -> Verdict {
     // If the old Pods already refer to this object, it existed outside the manifests, and its contents may change.
     let is_replacing = || comparison.old.references().objects.contains(&new.object.label());
@@ -40,7 +41,7 @@ pub(super) fn assess_added(comparison: &Comparison<'_>, new: &ObjectVersion<'_>)
         "ConfigMap" | "Secret" | "PersistentVolumeClaim" => harmless_if(!is_replacing(), "only new Pods use it"),
         "PersistentVolume" => {
             let is_for_new_pod =
-                new.value.text("spec.claimRef.name").is_some_and(|claim| !scaling::mounts_pvc(comparison.old, claim));
+                new.value.text("spec.claimRef.name").is_some_and(|pvc| !scaling::mounts_pvc(comparison.old, pvc));
             if is_for_new_pod {
                 Verdict::Harmless("only new Pods use it")
             } else {
@@ -82,9 +83,9 @@ pub(super) fn assess_removed(
     collector: &mut EffectCollector,
 ) {
     let is_kept = old.value.annotation("helm.sh/resource-policy") == Some("keep");
-    let is_rerouted = transition.broken_services.contains(&old.object.place.document);
+    let is_reported_as_broken = transition.broken_services.contains(&old.object.place.document);
     let verdict = match old.kind() {
-        _ if old.is_auxiliary() || is_monitoring(old) || is_rerouted => None,
+        _ if old.is_auxiliary() || is_monitoring(old) || is_reported_as_broken => None,
         _ if old.workload().is_some() => scaling::assess_removed(comparison, old),
         "Namespace" | "PersistentVolumeClaim" if is_kept => None,
         _ => assess_pruning(comparison, old),
@@ -102,8 +103,7 @@ pub(super) fn assess_removed(
 /// Assesses the deletion of a removed object by pruning; `None` if the new manifests do not need the object.
 fn assess_pruning(comparison: &Comparison<'_>, old: &ObjectVersion<'_>) -> Option<Verdict> {
     let (name, references) = (&old.object.identity.name, comparison.new.references());
-    let is_bound =
-        || old.value.text("spec.claimRef.name").is_none_or(|claim| scaling::mounts_pvc(comparison.new, claim));
+    let is_bound = || old.value.text("spec.claimRef.name").is_none_or(|pvc| scaling::mounts_pvc(comparison.new, pvc));
     let (severity, message) = match old.kind() {
         "Namespace" => {
             (Severity::Loss, msg!("Messages are lost if the namespace is pruned: its PVCs are deleted with it"))

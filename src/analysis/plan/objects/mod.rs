@@ -22,6 +22,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_
     let mut node_ports = NodePorts(comparison.old.status.node_ports.clone());
     for (old, new) in comparison.objects_to_apply() {
         match old {
+            // The `workload` module has already assessed these.
             Some(old) if comparison.old.workload(old).is_some() && comparison.new.workload(new).is_some() => {}
             Some(old) if old.json == new.json => collector.result.plan.same += 1,
             Some(old) => assess_update(&ObjectPair::new(comparison, old, new), transition, &mut node_ports, collector),
@@ -43,6 +44,8 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_
     }
 }
 
+/// Records the effect of updating an object: a rejection by the API server, or else a verdict on each changed field. An
+/// object that is unchanged or unrelated to RocketMQ is only counted.
 fn assess_update(
     pair: &ObjectPair<'_>,
     transition: &Transition<'_>,
@@ -113,6 +116,8 @@ pub(super) fn auxiliary_restart_effect() -> Effect {
     )
 }
 
+/// Records the effect of an object that has no old version. If the old manifests are `kubectl get` output that omits
+/// its kind, the object may already exist, so it does not count as added.
 fn assess_creation(
     comparison: &Comparison<'_>,
     new: &Object,
@@ -122,7 +127,8 @@ fn assess_creation(
 ) {
     let (label, resource) = (new.label(), ObjectVersion::new(comparison.new, new));
     let is_kind_missing = comparison.live_objects_omit_kind(resource.kind());
-    *(if is_kind_missing { &mut collector.other_differences } else { &mut collector.result.plan.added }) += 1;
+    let counter = if is_kind_missing { &mut collector.other_differences } else { &mut collector.result.plan.added };
+    *counter += 1;
     if let Some(effect) = find_api_rejection(None, &resource, node_ports) {
         return collector.add(Rank::Direct, &label, effect);
     }

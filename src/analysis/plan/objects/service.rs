@@ -63,6 +63,7 @@ pub(super) fn assess_changed(
     }
 }
 
+/// Assesses a Service that only the new manifests contain.
 pub(super) fn assess_added(resource: &ObjectVersion<'_>) -> Verdict {
     match discovered_service(resource) {
         Some(service) if service.external_exposure().is_some() => newly_exposed_verdict(),
@@ -89,6 +90,7 @@ fn is_port_unchanged(port: &ServicePort, new: &Service) -> bool {
     })
 }
 
+/// Assesses a change of `loadBalancerSourceRanges`. An empty list allows every client.
 fn assess_source_ranges(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
     let [old, new] = [&pair.old, &pair.new].map(|resource| resource.value.items("spec.loadBalancerSourceRanges"));
     if new.is_empty() || new.iter().any(|range| range == "0.0.0.0/0") || (!old.is_empty() && change.is_superset()) {

@@ -130,7 +130,7 @@ fn assess_metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verd
 
 /// Returns true if a probe refers to a named port that the change renumbers, adds or removes.
 fn is_probed_port_changed(container: &Container<'_>) -> bool {
-    let number = |container: &Value, name: &str| {
+    let port_number = |container: &Value, name: &str| {
         container
             .items("ports")
             .iter()
@@ -140,7 +140,7 @@ fn is_probed_port_changed(container: &Container<'_>) -> bool {
     let probes = ["startupProbe", "livenessProbe", "readinessProbe"].map(|probe| container.new.at(probe));
     let mut names =
         probes.into_iter().flat_map(|probe| [probe.text("tcpSocket.port"), probe.text("httpGet.port")]).flatten();
-    names.any(|name| number(container.old, name) != number(container.new, name))
+    names.any(|name| port_number(container.old, name) != port_number(container.new, name))
 }
 
 /// Assesses a changed request or limit. `bound` is `requests` or `limits`, and `resource` is a name such as `cpu`.
@@ -189,6 +189,7 @@ fn assess_resources(
     }
 }
 
+/// Assesses the added, changed or removed environment variable `name`. A variable with `valueFrom` is not assessed.
 fn assess_env_var(context: &Context<'_>, container: &Container<'_>, name: &str) -> Verdict {
     let variables = [container.old, container.new]
         .map(|container| container.items("env").iter().rfind(|variable| variable.at("name") == name));

@@ -14,6 +14,7 @@ use crate::cluster::Role;
 use crate::diagnostic::msg;
 use crate::rocketmq::{Version, keys};
 
+/// Assesses a changed `image` of a container: another repository, another registry, an upgrade or a downgrade.
 pub(super) fn assess_change(context: &Context<'_>, container: &Container<'_>) -> Verdict {
     let [Some(old), Some(new)] =
         [container.old, container.new].map(|spec| spec.text("image").map(Image::from_reference))
@@ -34,36 +35,38 @@ pub(super) fn assess_change(context: &Context<'_>, container: &Container<'_>) ->
     if old.tag == new.tag && digest(&old) == digest(&new) {
         return Verdict::Harmless("the same image comes from another registry, provided that it can be pulled");
     }
-    let (Some(before), Some(after)) = (old.version(), new.version()) else {
+    let (Some(old_version), Some(new_version)) = (old.version(), new.version()) else {
         return unknown(msg!("the image tag contains no RocketMQ version"));
     };
     let is_broker = server.role == Role::Broker;
     match () {
-        () if is_broker && before.is_v5() && !after.is_v5() => {
+        () if is_broker && old_version.is_v5() && !new_version.is_v5() => {
             let message = msg!(
                 "Brokers are downgraded from {} to {} on the same store: pending timer messages are never delivered",
-                before,
-                after
+                old_version,
+                new_version
             );
             Effect::new(Severity::Unread, message)
                 .help(msg!("RocketMQ does not guarantee that older versions can read newer data"))
                 .with_guide("move.md")
                 .into()
         }
-        () if before != after && container.new.to_string().contains(&install_directory(before)) => unknown(msg!(
-            "the container still uses the directory `{}`, which the new image does not have",
-            install_directory(before)
-        )),
-        () if keys::for_version(after)
-            .table()
-            .is_none_or(|table| (table.version().major, table.version().minor) != (after.major, after.minor)) =>
-        {
-            unknown(msg!("RocketMQ {} is unknown to `rmq`", after))
+        () if old_version != new_version && container.new.to_string().contains(&install_directory(old_version)) => {
+            unknown(msg!(
+                "the container still uses the directory `{}`, which the new image does not have",
+                install_directory(old_version)
+            ))
         }
-        () if (after.major, after.minor) < (before.major, before.minor) => unknown(msg!(
+        () if keys::for_version(new_version).table().is_none_or(|table| {
+            (table.version().major, table.version().minor) != (new_version.major, new_version.minor)
+        }) =>
+        {
+            unknown(msg!("RocketMQ {} is unknown to `rmq`", new_version))
+        }
+        () if (new_version.major, new_version.minor) < (old_version.major, old_version.minor) => unknown(msg!(
             "this is a downgrade, and RocketMQ does not guarantee that older versions can read newer data"
         )),
-        () if after.major > before.major && is_broker => {
+        () if new_version.major > old_version.major && is_broker => {
             unknown(msg!("an in-place upgrade to a new major version is not tested; see docs/guides/move.md"))
         }
         () => Verdict::Harmless("the versions are compatible, provided that the image can be pulled"),
@@ -101,15 +104,18 @@ pub(super) fn is_versioned_path_change(
     container: &Container<'_>,
 ) -> bool {
     let [Some(old), Some(new)] = context.pair.versions() else { return false };
-    let moved = |value: &Value, from, to| value.to_string().replace(&install_directory(from), &install_directory(to));
-    let has_mount = |owner: &Value, mount: String| {
-        owner.items("volumeMounts").iter().map(ToString::to_string).any(|other| other == mount)
+    let with_version_replaced =
+        |value: &Value, from, to| value.to_string().replace(&install_directory(from), &install_directory(to));
+    let has_mount = |container_spec: &Value, mount: String| {
+        container_spec.items("volumeMounts").iter().map(ToString::to_string).any(|other| other == mount)
     };
     match path {
         _ if old == new => false,
         // Mounts are keyed by their path, so a moved mount is one removal and one addition.
-        ["volumeMounts", _] if change.is_removal() => has_mount(container.new, moved(change.old, old, new)),
-        ["volumeMounts", _] => has_mount(container.old, moved(change.new, new, old)),
+        ["volumeMounts", _] if change.is_removal() => {
+            has_mount(container.new, with_version_replaced(change.old, old, new))
+        }
+        ["volumeMounts", _] => has_mount(container.old, with_version_replaced(change.new, new, old)),
         _ => change.old.as_str().is_some_and(|text| {
             change.new.as_str() == Some(&text.replace(&install_directory(old), &install_directory(new)))
         }),

@@ -121,6 +121,8 @@ pub(in crate::analysis::plan) fn is_tls_switched(pair: &ObjectPair<'_>) -> bool 
     TlsSettings::new(&pair.old) != TlsSettings::new(&pair.new)
 }
 
+/// Assesses changed TLS options: whether existing clients can still connect, and whether old and new Pods can connect
+/// to each other during the rollout.
 fn assess_tls_change(pair: &ObjectPair<'_>) -> Verdict {
     let (Some(old), Some(new)) = (TlsSettings::new(&pair.old), TlsSettings::new(&pair.new)) else {
         return NOT_ASSESSED;

@@ -48,6 +48,8 @@ pub(super) fn assess<'a>(comparison: &'a Comparison<'a>, collector: &mut EffectC
     transition
 }
 
+/// Records the verdicts on the changed fields and config keys of one workload, or its rejection by the API server. If
+/// its servers restart, adds the rollout to `transition`.
 fn assess_workload<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'a>, collector: &mut EffectCollector) {
     let Some([old, new]) = pair.workloads() else { return };
     let label = pair.new.object.label();
@@ -60,7 +62,7 @@ fn assess_workload<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'a>, c
     }
     let files = config::file_pairs(pair, transition);
     let context = Context { pair, old, new, store: storage::compare(pair), has_known_config: files.is_some() };
-    let settings = files.map_or_else(Vec::new, |files| config::assess_settings(&context, &files));
+    let config_verdicts = files.map_or_else(Vec::new, |files| config::assess_settings(&context, &files));
     let (template_changes, others): (Vec<&Change<'_>>, Vec<_>) =
         changes.iter().partition(|change| path_in_pod_template(pair, &change.path()).is_some());
     let mut verdicts: Verdicts = others.iter().map(|change| (change.text(), assess_field(&context, change))).collect();
@@ -75,18 +77,19 @@ fn assess_workload<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'a>, c
         transition.rejected_workloads.insert(new.place.document);
         // A ConfigMap that keeps its name is still applied, and the old Pods read it when they next start.
         if config::is_updated_in_place(pair) {
-            record_verdicts(&label, mark_as_deferred(settings), collector);
+            record_verdicts(&label, mark_as_deferred(config_verdicts), collector);
         } else {
-            verdicts.extend(settings);
+            verdicts.extend(config_verdicts);
         }
         return collector.add(Rank::Direct, &label, add_workaround_warning(effect, &verdicts));
     }
     record_verdicts(&label, verdicts, collector);
-    transition.rollouts.extend(assess_restart(pair, &context, &template_changes, settings, collector));
+    transition.rollouts.extend(assess_restart(pair, &context, &template_changes, config_verdicts, collector));
 }
 
 /// Records whether the changes to the Pod template and the config restart the Pods now.
 /// Returns the rollout if RocketMQ servers restart.
+/// `settings` holds the verdicts on the changed config keys, which are recorded too.
 fn assess_restart<'a>(
     pair: &ObjectPair<'a>,
     context: &Context<'_>,

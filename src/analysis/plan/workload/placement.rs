@@ -13,6 +13,7 @@ use crate::values::PersistenceType;
 
 const PREFERRED_AFFINITY_FIELD: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
+/// Assesses a changed scheduling field, such as `affinity` or `tolerations`. `path` is relative to the Pod spec.
 pub(super) fn assess_change(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
     let is_soft = |constraint: &Value| constraint.at("whenUnsatisfiable") == "ScheduleAnyway";
     match path {
@@ -71,7 +72,7 @@ fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict
     unknown_scheduling_verdict()
 }
 
-/// Returns the effect of cordoned nodes on a restart.
+/// Returns a verdict if a cordoned node can leave a restarted Pod Pending, or else `None`.
 pub(super) fn assess_cordoned_nodes(context: &Context<'_>) -> Option<Verdict> {
     let (status, new) = (&context.pair.old.side.status, context.new);
     if status.cordoned_nodes.is_empty() {

@@ -17,6 +17,7 @@ use crate::diagnostic::msg;
 /// already named `coordinator`.
 const COORDINATOR_NAMES: [&str; 2] = ["coordinator", "rmq-coordinator"];
 
+/// Assesses a changed field in the Pod template of a RocketMQ server, apart from the restart that it causes.
 pub(super) fn assess_change(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     let path = change.path();
     match path_in_pod_template(context.pair, &path) {
@@ -27,6 +28,7 @@ pub(super) fn assess_change(context: &Context<'_>, change: &Change<'_>) -> Verdi
     }
 }
 
+/// Assesses a changed field in the Pod spec of a RocketMQ server. `path` is relative to the Pod spec.
 fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
     let is_rendered = context.pair.is_rendered_by_rmq();
     match path {
@@ -110,6 +112,8 @@ fn assess_coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     )
 }
 
+/// Assesses a change of the Pod volume `name`. `path` is relative to the volume, and is empty if the whole volume is
+/// added or removed.
 fn assess_volume(context: &Context<'_>, name: &str, path: &[&str], change: &Change<'_>) -> Verdict {
     let (pair, is_rendered) = (context.pair, context.pair.is_rendered_by_rmq());
     let has_secret = |volume: &Value| !volume.at("secret").is_null() || !volume.at("projected").is_null();
@@ -153,7 +157,8 @@ fn unknown_secret_verdict() -> Verdict {
 /// Assesses a changed Secret in `rmq`'s credentials volume. `file` is the projected file: `USER/password` for an ACL
 /// user, or `admin/username` for the admin's name and password.
 fn assess_credentials(pair: &ObjectPair<'_>, file: &str, path: &[&str]) -> Verdict {
-    let [old, new] = [&pair.old, &pair.new].map(|resource| resource.value.at("spec.template.metadata.annotations"));
+    let [old_annotations, new_annotations] =
+        [&pair.old, &pair.new].map(|resource| resource.value.at("spec.template.metadata.annotations"));
     let (severity, message) = match path {
         ["secret", "name"] if file == "admin/username" => (
             Severity::Stop,
@@ -168,7 +173,7 @@ fn assess_credentials(pair: &ObjectPair<'_>, file: &str, path: &[&str]) -> Verdi
         ),
         // An ACL user is added or removed. The checksum annotation changed too, so the ACL file's assessment reports
         // the effect.
-        [] if file.ends_with("/password") && old != new => return Verdict::Covered,
+        [] if file.ends_with("/password") && old_annotations != new_annotations => return Verdict::Covered,
         _ => return unknown_secret_verdict(),
     };
     Effect::new(severity, message).with_guide("renew.md").into()

@@ -39,6 +39,7 @@ pub(super) fn assess_replica_change(context: &Context<'_>) -> Verdict {
     }
 }
 
+/// Assesses a RocketMQ workload that only the new manifests contain.
 pub(in crate::analysis::plan) fn assess_added(comparison: &Comparison<'_>, resource: &ObjectVersion<'_>) -> Verdict {
     resource
         .workload()
@@ -57,14 +58,15 @@ pub(in crate::analysis::plan) fn assess_removed(
 
 /// Returns true if a RocketMQ Pod in these manifests mounts the PVC.
 pub(in crate::analysis::plan) fn mounts_pvc(side: &Side<'_>, pvc_name: &str) -> bool {
-    let has_pod = |(start, _): (usize, &str)| {
-        let (name, ordinal) = pvc_name.get(start + 1..)?.rsplit_once('-')?;
+    // A StatefulSet's PVC is named `TEMPLATE-STATEFULSET-ORDINAL`. Any hyphen may be the one that ends `TEMPLATE`.
+    let has_pod = |(hyphen_index, _): (usize, &str)| {
+        let (name, ordinal) = pvc_name.get(hyphen_index + 1..)?.rsplit_once('-')?;
         let workload = side.workload(side.objects_named("StatefulSet", name).next()?)?;
         Some(ordinal.parse::<u32>().ok()? < workload.count())
     };
     let references = side.references();
     references.objects.contains(&label("PersistentVolumeClaim", pvc_name))
-        || references.is_pvc_mounted(pvc_name) && pvc_name.match_indices('-').filter_map(has_pod).any(|has_pod| has_pod)
+        || references.is_pvc_mounted(pvc_name) && pvc_name.match_indices('-').filter_map(has_pod).any(|exists| exists)
 }
 
 /// Returns one line for each Pod of a StatefulSet, prefixed with `prefix`. `with_pvcs` adds the PVCs of the Pod.
@@ -78,6 +80,8 @@ fn format_pod_lines(workload: &Workload, ordinals: Range<u32>, prefix: char, wit
     ordinals.filter(|_| workload.is_stateful()).map(line).collect()
 }
 
+/// Assesses the new Pods with these `ordinals`: whether they can be scheduled, and whether new brokers join an existing
+/// broker group or form a new one.
 fn assess_added_pods(
     comparison: &Comparison<'_>,
     resource: &ObjectVersion<'_>,
@@ -180,6 +184,8 @@ impl RemovedPods<'_> {
         Some(effect.into())
     }
 
+    /// Assesses the removal of stateful servers other than brokers, normally controllers, by whether a Raft quorum
+    /// remains.
     fn assess_controller_removal(&self) -> Verdict {
         if self.resource.component(Role::Proxy).is_some() {
             return unknown(msg!("these proxies run a broker in the same process"));
@@ -191,10 +197,12 @@ impl RemovedPods<'_> {
             .new_version_of(self.workload)
             .into_iter()
             .flat_map(|workload| new.inventory.components_of(workload));
-        let peers = components.find_map(|component| new.inventory.common_setting(component, "controllerDLegerPeers"));
-        let peers =
-            peers.and_then(|peers| u32::try_from(peers.split(';').count()).ok()).unwrap_or(self.workload.count());
-        if self.ordinals.start > peers / 2 {
+        let peer_list =
+            components.find_map(|component| new.inventory.common_setting(component, "controllerDLegerPeers"));
+        let peer_count =
+            peer_list.and_then(|list| u32::try_from(list.split(';').count()).ok()).unwrap_or(self.workload.count());
+        let remaining_pods = self.ordinals.start;
+        if remaining_pods > peer_count / 2 {
             return self
                 .effect(
                     Severity::Restart,
@@ -205,18 +213,20 @@ impl RemovedPods<'_> {
         self.effect(Severity::Stop, msg!("The controllers lose their quorum, so no master can be elected")).into()
     }
 
+    /// Returns the worst effect among the removed brokers. Each effect depends on how many brokers of the same group
+    /// remain.
     fn assess_broker_removal(&self) -> Verdict {
         let (old, new) = (&self.comparison.old.analysis, &self.comparison.new.analysis);
-        let (mut worst, mut remaining): (Option<Effect>, _) = (None, BTreeMap::new());
+        let (mut worst, mut survivors_by_group): (Option<Effect>, _) = (None, BTreeMap::new());
         for pod in self.ordinals.clone().map(|ordinal| self.workload.pod_name(ordinal)) {
             let (survivors, is_master, quorum) = match old.group_of_pod(self.workload, &pod) {
                 Some((index, group)) => {
-                    let (survivors, kept) = *remaining.entry(index).or_insert_with(|| {
+                    let (survivors, new_group) = *survivors_by_group.entry(index).or_insert_with(|| {
                         let mut kept = group.pods.iter().filter_map(|pod| new.find_matching_group(self.workload, pod));
                         let first = kept.next();
                         (first.into_iter().chain(kept).count(), first)
                     });
-                    (survivors, group.is_static_master(&pod), kept.map_or(0, |group| group.quorum))
+                    (survivors, group.is_static_master(&pod), new_group.map_or(0, |group| group.quorum))
                 }
                 // The broker group is unknown, but every Pod of the workload is removed, so assume that none remains.
                 None if self.ordinals.start == 0 => (0, false, 0),

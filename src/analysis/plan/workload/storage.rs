@@ -25,7 +25,7 @@ pub(in crate::analysis::plan) enum StoreChange {
 /// Compares the old and the new store of a workload.
 pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
     let (old, new) = (pair.old.side, pair.new.side);
-    let (Some([old_component, new_component]), Some([before, after])) =
+    let (Some([old_component, new_component]), Some([old_workload, new_workload])) =
         (pair.components(Role::Broker), pair.workloads())
     else {
         return if pair.old.components().any(|component| old.inventory.needs_persistent_store(component)) {
@@ -35,7 +35,7 @@ pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
         };
     };
     // Without Pods, no config file can be attributed to the workload.
-    if before.count() == 0 || after.count() == 0 {
+    if old_workload.count() == 0 || new_workload.count() == 0 {
         return StoreChange::Unknown;
     }
     let lost = |message, help| Effect::new(Severity::Loss, message).help(help);
@@ -43,25 +43,29 @@ pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
         config_entries(&old.inventory, old.sources, old_component),
         config_entries(&new.inventory, new.sources, new_component),
     ) {
-        (Ok(before), Ok(after)) if ELECTION_KEYS.iter().any(|key| before.is_on(key) != after.is_on(key)) => {
+        (Ok(old_config), Ok(new_config))
+            if ELECTION_KEYS.iter().any(|key| old_config.is_on(key) != new_config.is_on(key)) =>
+        {
             let message =
                 msg!("Messages are lost: brokers in the new replication mode do not read the existing message store");
             return StoreChange::Moved(
                 lost(message, msg!("Create a new cluster and migrate your applications")).with_guide("move.md"),
             );
         }
+        // No change of the replication mode is visible, so go on to compare the directories.
         (Ok(_), Ok(_)) | (Err(_), Err(_)) => {}
         // Only one of the two config files is known, so the store directories cannot be compared.
         _ => return StoreChange::Unknown,
     }
     let mut store = StoreChange::Unknown;
-    for pod in 0..before.pods().min(after.pods()) {
+    for ordinal in 0..old_workload.pods().min(new_workload.pods()) {
         let (old_directories, new_directories) = (
-            old.inventory.persistent_directories(old_component, pod),
-            new.inventory.persistent_directories(new_component, pod),
+            old.inventory.persistent_directories(old_component, ordinal),
+            new.inventory.persistent_directories(new_component, ordinal),
         );
         if old_directories.iter().any(|directory| !new_directories.contains(directory)) {
-            let message = if after.loss.is_some() && (before.loss.is_none() || new_directories.is_empty()) {
+            let message = if new_workload.loss.is_some() && (old_workload.loss.is_none() || new_directories.is_empty())
+            {
                 msg!("Messages are lost: the message store is no longer on a persistent volume")
             } else {
                 msg!(
@@ -79,6 +83,7 @@ pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
 }
 
 /// Assesses the data loss from restarting Pods whose store is not on a persistent volume.
+/// Returns `None` if a restart is safe, or if the change moves the store, which is reported separately.
 pub(super) fn assess_restart_data_loss(context: &Context<'_>) -> Option<Verdict> {
     let reason = context.old.loss.clone().filter(|_| !matches!(context.store, StoreChange::Moved(_)))?;
     let (resource, inventory) = (&context.pair.old, &context.pair.old.side.inventory);

@@ -138,11 +138,11 @@ impl Client {
         let response = self.send_request(&Method::GET, &path, None)?;
         for line in BufReader::new(response.into_body().into_reader()).lines() {
             let mut event: Value = serde_json::from_str(&line?).context("an event of a watch is no JSON")?;
-            let change = event["type"].as_str().unwrap_or_default().to_owned();
-            if change == "ERROR" {
+            let event_type = event["type"].as_str().unwrap_or_default().to_owned();
+            if event_type == "ERROR" {
                 bail!("the watch of {kind} ended: {}", event["object"]["message"]);
             }
-            if change != "BOOKMARK" && !on_event(WatchEvent { kind: change, object: event["object"].take() }) {
+            if event_type != "BOOKMARK" && !on_event(WatchEvent { kind: event_type, object: event["object"].take() }) {
                 return Ok(());
             }
         }
@@ -186,6 +186,7 @@ impl Client {
         self.agent.run(request).with_context(|| format!("{method} {path}"))
     }
 
+    /// Stores the response's `Warning` headers for [`Self::take_warnings`].
     fn collect_warnings(&self, response: &Response<Body>) {
         let texts = response.headers().get_all("Warning").iter().filter_map(|value| value.to_str().ok());
         if let Ok(mut warnings) = self.warnings.lock() {

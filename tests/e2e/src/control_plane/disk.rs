@@ -36,20 +36,21 @@ impl Disk {
 
     /// Simulates a power failure: discards the unflushed writes under `dir`. No process may be writing to `dir`.
     pub fn lose_power(&self, dir: &Path) -> Result<()> {
-        let image = self.image.with_extension("found");
-        self.copy_image(&image)?;
-        mount_image(&image, &self.recovery_mount)?;
+        let flushed_image = self.image.with_extension("found");
+        self.copy_image(&flushed_image)?;
+        mount_image(&flushed_image, &self.recovery_mount)?;
         let name = dir.file_name().context("a folder without a name")?;
         capture_stdout(Command::new("rm").arg("-rf").arg(dir))?;
         capture_stdout(Command::new("cp").arg("-a").arg(self.recovery_mount.join(name)).arg(dir))?;
         capture_stdout(Command::new("umount").arg(&self.recovery_mount))?;
-        std::fs::remove_file(&image).context("cannot remove the copy of the disk")
+        std::fs::remove_file(&flushed_image).context("cannot remove the copy of the disk")
     }
 
     /// Copies the disk image to `target`. Retries if the kernel modified the image during the copy.
     fn copy_image(&self, target: &Path) -> Result<()> {
+        const MAX_ATTEMPTS: u32 = 20;
         let modified_at = || std::fs::metadata(&self.image).and_then(|image| image.modified());
-        for _ in 0..20 {
+        for _ in 0..MAX_ATTEMPTS {
             let before = modified_at()?;
             capture_stdout(Command::new("cp").arg("--sparse=always").arg(&self.image).arg(target))?;
             if modified_at()? == before {

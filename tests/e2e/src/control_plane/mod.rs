@@ -113,7 +113,8 @@ impl ControlPlane {
         self.node_mode = node_mode;
         let dir = self.kubeconfig.parent().context("a kubeconfig without a folder")?;
         let scheduler = start_scheduler(bin_dir, dir, &self.kubeconfig)?;
-        let controllers = start_controllers(bin_dir, dir, &self.kubeconfig, RolloutBehaviour::Current, node_mode)?;
+        let controllers =
+            start_controller_manager(bin_dir, dir, &self.kubeconfig, RolloutBehaviour::Current, node_mode)?;
         self.daemons.lock().unwrap_or_else(PoisonError::into_inner).extend([scheduler, controllers]);
         Ok(())
     }
@@ -124,7 +125,7 @@ impl ControlPlane {
         let mut daemons = self.daemons.lock().unwrap_or_else(PoisonError::into_inner);
         // The controller manager was started last. Stop it first, because two instances would conflict.
         drop(daemons.pop());
-        daemons.push(start_controllers(bin_dir, dir, &self.kubeconfig, behaviour, self.node_mode)?);
+        daemons.push(start_controller_manager(bin_dir, dir, &self.kubeconfig, behaviour, self.node_mode)?);
         Ok(())
     }
 
@@ -199,8 +200,9 @@ fn etcd_command(bin_dir: &Path, dir: &Path, port: u16) -> Command {
     command
 }
 
-fn etcd_address(port: u16) -> String {
-    format!("http://127.0.0.1:{}", port + 1)
+/// Returns the client URL of the etcd that belongs to the API server on `api_server_port`.
+fn etcd_address(api_server_port: u16) -> String {
+    format!("http://127.0.0.1:{}", api_server_port + 1)
 }
 
 fn api_server_command(bin_dir: &Path, dir: &Path, settings: ControlPlaneSettings) -> Command {
@@ -234,7 +236,7 @@ fn start_scheduler(bin_dir: &Path, dir: &Path, kubeconfig: &Path) -> Result<Daem
     Daemon::start("kube-scheduler", &mut command, &dir.join("scheduler.log"))
 }
 
-fn start_controllers(
+fn start_controller_manager(
     bin_dir: &Path,
     dir: &Path,
     kubeconfig: &Path,

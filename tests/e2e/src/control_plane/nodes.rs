@@ -42,6 +42,7 @@ impl Node {
         self.send_heartbeat(client)
     }
 
+    /// Returns a minimal object that identifies the Node in API requests.
     fn object_reference(&self) -> Value {
         json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": self.name}})
     }
@@ -49,18 +50,18 @@ impl Node {
     /// Updates the node's status and lease, as a healthy kubelet does.
     fn send_heartbeat(&self, client: &Client) -> Result<()> {
         let now = jiff::Timestamp::now();
-        let seconds = now.strftime("%Y-%m-%dT%H:%M:%SZ").to_string();
-        let size = json!({"cpu": "16", "memory": "64Gi", "ephemeral-storage": "500Gi", "pods": "110"});
+        let timestamp = now.strftime("%Y-%m-%dT%H:%M:%SZ").to_string();
+        let resources = json!({"cpu": "16", "memory": "64Gi", "ephemeral-storage": "500Gi", "pods": "110"});
         let condition = json!({
             "type": "Ready", "status": "True", "reason": "KubeletReady", "message": "kubelet of the e2e tests",
-            "lastHeartbeatTime": seconds, "lastTransitionTime": seconds,
+            "lastHeartbeatTime": timestamp, "lastTransitionTime": timestamp,
         });
         let addresses = json!([
             {"type": "InternalIP", "address": self.address},
             {"type": "Hostname", "address": self.name},
         ]);
         let status = json!({
-            "capacity": size, "allocatable": size, "conditions": [condition], "addresses": addresses,
+            "capacity": resources, "allocatable": resources, "conditions": [condition], "addresses": addresses,
         });
         client.patch(&self.object_reference(), "/status", &json!({"status": status}))?;
         self.renew_lease(client, &now.strftime("%Y-%m-%dT%H:%M:%S%.6fZ").to_string())

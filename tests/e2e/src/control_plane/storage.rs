@@ -85,6 +85,8 @@ fn expand_pvc(client: &Client, pvc: &Value) -> Result<()> {
     client.patch(&pvc, "/status", &json!({"status": {"capacity": requested}})).map(drop)
 }
 
+/// Creates the directory and the `PersistentVolume` for a PVC, unless that volume exists. `node` is the node that the
+/// scheduler selected.
 fn provision_volume(client: &Client, scratch: &ScratchDir, pvc: &Value, node: &str) -> Result<()> {
     let (metadata, spec) = (&pvc["metadata"], &pvc["spec"]);
     let name = format!("pvc-{}", metadata["uid"].as_str().unwrap_or_default());

@@ -66,6 +66,8 @@ fn mount_termination_log(container: &spec::Container, sandbox: &PodSandbox) -> R
     Ok(Mount { source, target: PathBuf::from(&container.termination_message_path), read_only: false })
 }
 
+/// Converts a volume mount to a bind mount. `volumes` maps volume names to host directories, and `variables` is the
+/// environment for `subPathExpr`.
 fn resolve_mount(
     mount: &VolumeMount,
     volumes: &BTreeMap<String, PathBuf>,
@@ -81,6 +83,7 @@ fn resolve_mount(
     Ok(Mount { source, target: PathBuf::from(&mount.mount_path), read_only: mount.read_only })
 }
 
+/// Returns the user, groups and privileges of a container. Its own security context overrides the Pod's.
 fn resolve_identity(pod: &PodSecurityContext, container: &spec::SecurityContext) -> Result<Identity> {
     let user = container.run_as_user.or(pod.run_as_user).unwrap_or(IMAGE_UID);
     if user == 0 && container.run_as_non_root.or(pod.run_as_non_root) == Some(true) {

@@ -38,7 +38,8 @@ pub fn resolve_variables(
     Ok(variables.into_iter().collect())
 }
 
-/// Returns the command line with `$(NAME)` references expanded.
+/// Returns the command line with `$(NAME)` references expanded. Fails if the container sets no `command`, because the
+/// simulated images have no entrypoint.
 pub fn command_line(container: &Container, variables: &[(String, String)]) -> Result<Vec<String>> {
     if container.command.is_empty() {
         bail!("container {} relies on the image's entrypoint, which no judge knows", container.name);
@@ -55,6 +56,7 @@ fn resolve_key_ref(data: Option<DataByKey>, key: &KeyRef) -> Result<Option<Strin
     }
 }
 
+/// Returns the value of a downward API `fieldRef`, such as `status.podIP` or `metadata.labels['app']`.
 fn resolve_field_ref(path: &str, pod: &Pod, runtime_fields: &RuntimeFields) -> Result<String> {
     let metadata = &pod.metadata;
     let in_map = |prefix: &str, map: &BTreeMap<String, String>| {

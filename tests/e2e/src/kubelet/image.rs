@@ -31,18 +31,19 @@ pub struct ImageContent {
 }
 
 impl Image {
-    /// Resolves an image reference.
+    /// Resolves an image reference to a simulated image. Fails for an unknown image, and for a RocketMQ version whose
+    /// jars the tests do not have.
     pub fn find(reference: &str, tools: &Tools) -> Result<Self> {
         let name = reference.split('@').next().unwrap_or_default();
         let (repository, tag) = match name.rsplit_once(':') {
             Some((repository, tag)) if !tag.contains('/') => (repository, tag),
             _ => (name, ""),
         };
-        let last = repository.rsplit('/').next().unwrap_or_default();
-        if UNRUNNABLE_IMAGES.contains(&last) {
+        let image_name = repository.rsplit('/').next().unwrap_or_default();
+        if UNRUNNABLE_IMAGES.contains(&image_name) {
             return Ok(Self::NotRunnable);
         }
-        let Some(jars) = tools.rocketmq.get(tag).filter(|_| last == "rocketmq") else {
+        let Some(jars) = tools.rocketmq.get(tag).filter(|_| image_name == "rocketmq") else {
             bail!("no judge stands for the image {reference}");
         };
         let home = Path::new("/home/rocketmq").join(format!("rocketmq-{tag}"));

@@ -15,6 +15,7 @@ const SERVER_MAIN_CLASSES: [(&str, &str); 2] = [
     ("mqbroker", "org.apache.rocketmq.broker.BrokerStartup"),
 ];
 
+/// The substitute `runserver.sh`. Like the original, it starts Java without `exec`, so SIGTERM does not reach the JVM.
 const RUN_SERVER_SCRIPT: &str = r#"#!/bin/sh
 "$JAVA_HOME/bin/java" -server ${JAVA_OPT} ${JAVA_OPT_EXT} -cp "$ROCKETMQ_HOME/conf:$ROCKETMQ_HOME/lib/*" "$@"
 exit $?
@@ -52,6 +53,7 @@ fn write_executable(path: &Path, text: &str) -> Result<()> {
     fs::set_permissions(path, fs::Permissions::from_mode(0o755)).context("cannot make a script executable")
 }
 
+/// A logback config that logs to one file. [`write()`] replaces `{name}` with `broker`, `namesrv` or `tools`.
 const LOGBACK_TEMPLATE: &str = r#"<configuration>
   <appender name="file" class="ch.qos.logback.core.FileAppender">
     <file>${user.home}/logs/rocketmqlogs/{name}.log</file>

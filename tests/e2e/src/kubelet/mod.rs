@@ -64,6 +64,7 @@ pub struct SharedState {
     shutdown: AtomicBool,
 }
 
+/// The mutable part of [`SharedState`]: the Pods, the simulated node faults, and what the kubelet has observed.
 #[derive(Debug, Default)]
 struct State {
     /// The Pods that are bound to a node, by UID.
@@ -234,6 +235,7 @@ impl SharedState {
         }
     }
 
+    /// Patches the Pod's status on the API server. A Pod that no longer exists is not an error.
     fn report_status(&self, handle: &PodHandle, status: &Value) -> Result<()> {
         let patch = json!({"metadata": {"uid": handle.uid}, "status": status});
         match self.client.patch(&handle.object_reference(), "/status", &patch) {
@@ -270,6 +272,7 @@ impl SharedState {
         });
     }
 
+    /// Updates the Pod's handle from a watch event, and starts a thread for a new Pod. Ignores Pods without a node.
     fn handle_pod_event(self: &Arc<Self>, event: &WatchEvent) {
         let Some(new_handle) = PodHandle::from_object(&event.object) else { return };
         let existing = self.state().pods.get(&new_handle.uid).cloned();

@@ -22,6 +22,7 @@ use super::volumes::node_disk_path;
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Updates a Pod's handle from the Pod status that the real kubelet has reported.
+/// For a Pod that is being deleted, also records the termination of its containers.
 pub(super) fn update_from_status(shared: &SharedState, handle: &PodHandle, pod: &Value) {
     let (status, before) = (&pod["status"], handle.snapshot());
     let containers = status["containerStatuses"].as_array().map_or(&[][..], Vec::as_slice);
@@ -100,6 +101,7 @@ pub fn container_pids(container_ids: &[String]) -> Vec<Pid> {
 }
 
 /// Appends new lines of a Pod's CRI logs to the test's log directory, because the kubelet deletes them with the Pod.
+/// `copied_offsets` holds how many bytes of each log file earlier calls have copied.
 fn copy_logs(shared: &SharedState, handle: &PodHandle, copied_offsets: &mut BTreeMap<PathBuf, u64>) -> Result<()> {
     let PodHandle { namespace, name, uid, node, .. } = handle;
     let list = |directory: PathBuf| fs::read_dir(directory).into_iter().flatten().flatten();

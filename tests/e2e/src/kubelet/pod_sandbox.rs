@@ -74,12 +74,12 @@ fn unique_netns_name(uid: &str) -> String {
 /// Returns the /etc/hosts that a kubelet writes.
 fn hosts_file(pod: &Pod, hostname: &str, address: Ipv4Addr) -> String {
     let namespace = &pod.metadata.namespace;
-    let full = |subdomain: &String| format!("{hostname}.{subdomain}.{namespace}.svc.{CLUSTER_DOMAIN}\t");
-    let full = pod.spec.subdomain.as_ref().map(full).unwrap_or_default();
+    let to_fqdn = |subdomain: &String| format!("{hostname}.{subdomain}.{namespace}.svc.{CLUSTER_DOMAIN}\t");
+    let fqdn_column = pod.spec.subdomain.as_ref().map(to_fqdn).unwrap_or_default();
     let mut lines = vec![
         "127.0.0.1\tlocalhost".to_owned(),
         "::1\tlocalhost ip6-localhost ip6-loopback".to_owned(),
-        format!("{address}\t{full}{hostname}"),
+        format!("{address}\t{fqdn_column}{hostname}"),
     ];
     lines.extend(pod.spec.host_aliases.iter().map(|alias| format!("{}\t{}", alias.ip, alias.hostnames.join("\t"))));
     lines.join("\n") + "\n"

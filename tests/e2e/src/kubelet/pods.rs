@@ -140,10 +140,12 @@ impl PodHandle {
         self.pending_signal.store(if is_frozen { Signal::SIGSTOP } else { Signal::SIGCONT } as i32, Ordering::Relaxed);
     }
 
+    /// Returns and clears the signal that [`Self::set_frozen`] requested.
     pub(super) fn take_pending_signal(&self) -> Option<Signal> {
         Signal::try_from(self.pending_signal.swap(0, Ordering::Relaxed)).ok()
     }
 
+    /// Returns true if [`Self::kill`] was called since the last call of this method.
     pub(super) fn take_kill_request(&self) -> bool {
         self.kill_requested.swap(false, Ordering::Relaxed)
     }
@@ -171,6 +173,7 @@ impl PodHandle {
         self.peak_memory.fetch_max(peak_kib, Ordering::Relaxed);
     }
 
+    /// Updates the Pod's snapshot with its IP address and the combined state of its containers.
     pub(super) fn record_container_states(&self, address: Option<Ipv4Addr>, containers: &[ContainerState]) {
         let mut snapshot = self.snapshot.lock().unwrap_or_else(PoisonError::into_inner);
         snapshot.address = address;

@@ -94,6 +94,7 @@ struct ProbeRunner {
 }
 
 impl ProbeRunner {
+    /// Returns `None` if the container has no such probe. Fails for a probe that is neither TCP nor exec.
     fn new(probe: Option<&spec::Probe>, container: &spec::Container) -> Result<Option<Self>> {
         let Some(probe) = probe.cloned() else { return Ok(None) };
         let port = match &probe.tcp_socket {
@@ -143,6 +144,7 @@ impl ProbeRunner {
     }
 }
 
+/// Runs `command`, and returns true if it exits successfully before `timeout`. Kills it after the timeout.
 fn succeeds_within(command: &mut Command, timeout: Duration) -> bool {
     let Ok(mut child) = command.stdout(std::process::Stdio::null()).stderr(std::process::Stdio::null()).spawn() else {
         return false;
@@ -165,6 +167,8 @@ fn succeeds_within(command: &mut Command, timeout: Duration) -> bool {
 }
 
 impl Probes {
+    /// Enters the Pod's network namespace and probes until shutdown. If it cannot enter, the container counts as
+    /// failed.
     fn run_until_shutdown(mut self, target: &ProbeTarget, results: &ProbeResults) {
         let entered = File::open(&target.netns_path).is_ok_and(|file| setns(file, CloneFlags::CLONE_NEWNET).is_ok());
         results.failed.store(!entered, Ordering::Relaxed);
@@ -174,6 +178,8 @@ impl Probes {
         }
     }
 
+    /// Runs the probes that are due. Readiness and liveness probes run only after the startup probe has passed. An
+    /// absent probe counts as passed.
     fn run_once(&mut self, target: &ProbeTarget, results: &ProbeResults) {
         if !results.started.load(Ordering::Relaxed) {
             match self.startup.as_mut().map_or(Some(true), |startup| startup.run_if_due(target)) {

@@ -22,7 +22,7 @@ use crate::sandbox::mount_tmpfs;
 /// The subcommand that reads a [`ContainerConfig`] and execs its command.
 pub const CONTAINER_SUBCOMMAND: &str = "container";
 
-/// The UID of the RocketMQ images.
+/// The UID and GID of the `rocketmq` user in the RocketMQ images.
 const IMAGE_UID: u32 = 3000;
 
 /// The runtime configuration of a container.
@@ -141,6 +141,7 @@ fn share_system_directory(root: &Path, name: &str) -> Result<()> {
     if host_directory.is_dir() { bind_mount(&host_directory, &root.join(name), true) } else { Ok(()) }
 }
 
+/// Creates the container's /etc. `network_files` is the host directory that contains `hosts` and `resolv.conf`.
 fn build_etc(root: &Path, network_files: &Path) -> Result<()> {
     let etc = create_directory(&root.join("etc"))?;
     fs::write(etc.join("passwd"), "root:x:0:0:root:/root:/bin/sh\nrocketmq:x:3000:3000::/home/rocketmq:/bin/sh\n")?;

@@ -1,6 +1,6 @@
 //! The web UI's equivalent of `rmq addresses`: lists the addresses of a cluster.
 
-use rmq::clients::addresses::{Address, addresses as all};
+use rmq::clients::addresses::{Address, addresses as list_addresses};
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
@@ -42,7 +42,7 @@ pub(crate) struct Response {
 
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     request.cluster.access(sources).map(|cluster| {
-        let addresses = all(&cluster);
+        let addresses = list_addresses(&cluster);
         let translator = translator(request.language);
         let purpose =
             |address: &Address| (translator.text)(address.purpose).unwrap_or_else(|| address.purpose.to_owned());

@@ -20,6 +20,7 @@ pub(crate) struct Response {
     ways: Vec<InstallMethod>,
 }
 
+/// Returns the commands that install the requested cluster, for each supported tool.
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let (inputs, release) = request.cluster.load(sources);
     pipeline::cluster_without_notes(sources, &inputs, &release)

@@ -34,7 +34,7 @@ mod tests {
     fn request_and_response_use_utf16_offsets() {
         let before = "# 三台机器 🚀\n'🚀': 中\nbroker:\n  ";
         let start = before.encode_utf16().count();
-        for (typed, end, offered) in
+        for (typed, end, first_label) in
             [("rep", start + 3, "replicas"), ("reps", start + 4, "replicas"), ("", start, "groups")]
         {
             // The cursor is after at most three typed characters.
@@ -43,7 +43,7 @@ mod tests {
                 serde_json::json!({"text": format!("{before}{typed}\n# 尾 🚀\n"), "offset": offset}).to_string();
             let response: serde_json::Value = serde_json::from_str(&respond(&request, handle).unwrap()).unwrap();
             assert_eq!((&response["from"], &response["to"]), (&start.into(), &end.into()), "{typed}");
-            assert_eq!(response["items"][0]["label"], offered);
+            assert_eq!(response["items"][0]["label"], first_label);
         }
     }
 

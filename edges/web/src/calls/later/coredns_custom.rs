@@ -28,7 +28,7 @@ pub(crate) struct Request {
 #[derive(Debug, Serialize)]
 pub(crate) struct Response {
     output: String,
-    /// The comments that explain `output`. Used only if the format of `output` cannot contain comments.
+    /// Explanatory text to show next to `output`. Used only if the format of `output` cannot contain comments.
     beside: String,
 }
 

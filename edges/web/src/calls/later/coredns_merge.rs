@@ -49,12 +49,12 @@ pub(crate) struct Response {
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let cluster = request.cluster.access(sources);
     let file = sources.add(request.file.name, request.file.text);
-    let job = match request.job {
+    let merge_action = match request.job {
         Action::Put => request.strategy.map(MergeAction::Put),
         Action::Remove => Some(MergeAction::Remove),
         Action::NodeLocalDns => Some(MergeAction::AskCoreDns),
     };
-    let merged = cluster.and_then(|cluster| pipeline::merge_corefile(&cluster, sources, file, job, None));
+    let merged = cluster.and_then(|cluster| pipeline::merge_corefile(&cluster, sources, file, merge_action, None));
     merged.map(|merged| {
         let (before, after) = merged.compared;
         Response { output: merged.text, before, after }

@@ -44,14 +44,17 @@ mod tests {
         let before = "# 三台机器 🚀\nbroker:\n  ";
         let text = format!("{before}replicas: 3 # 奇数 🚀\n");
         let start = before.encode_utf16().count();
-        let hover = |offset: usize| {
+        let hover_at = |offset: usize| {
             let request = serde_json::json!({"text": text, "offset": offset}).to_string();
             let response: serde_json::Value = serde_json::from_str(&respond(&request, handle).unwrap()).unwrap();
             response["hover"].clone()
         };
-        let result = hover(start + 4);
-        assert_eq!((&result["from"], &result["to"]), (&start.into(), &(start + 8).into()));
+        let result = hover_at(start + 4);
+        assert_eq!((&result["from"], &result["to"]), (&start.into(), &(start + "replicas".len()).into()));
         assert_eq!((&result["path"], &result["default"]), (&"broker.replicas".into(), &"3".into()));
-        assert!(hover(start - 1).is_null() && hover(start + 11).is_null() && hover(9999).is_null());
+        let (in_indentation, after_value, past_the_end) = (start - 1, start + 11, 9999);
+        assert!(hover_at(in_indentation).is_null());
+        assert!(hover_at(after_value).is_null());
+        assert!(hover_at(past_the_end).is_null());
     }
 }

@@ -42,10 +42,12 @@ pub(super) fn add_pasted_files(files: Vec<File>, sources: &mut Sources) -> (Vec<
     (files.into_iter().map(add).collect(), paste_notices)
 }
 
+/// Lints the files together. Each file that cannot be linted, such as an unrendered Helm template, becomes an error.
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let (files, paste_notices) = add_pasted_files(request.files, sources);
     let mut result = pipeline::lint(sources, &files);
-    if result.left.is_empty() {
+    let has_skipped_files = !result.left.is_empty();
+    if !has_skipped_files {
         result.findings.extend(paste_notices);
     }
     let tool = result.left.iter().find_map(|(_, skipped)| match skipped {
@@ -55,10 +57,10 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     });
     let translate =
         |message: &Message| (translator(request.language).sentence)(message).unwrap_or_else(|| message.to_string());
-    let unseen = result.unseen_said.iter().map(translate).collect();
+    let unchecked_components = result.unseen_said.iter().map(translate).collect();
     let mut diagnostics = lint::apply_ignores(sources, &files, &result.findings);
     for (source, skipped) in &result.left {
         diagnostics.push(skipped.to_error(sources, Location { source: *source, span: Span::new(0, 0) }));
     }
-    Report { value: Some(Response { seen: result.seen, unseen, tool }), diagnostics }
+    Report { value: Some(Response { seen: result.seen, unseen: unchecked_components, tool }), diagnostics }
 }

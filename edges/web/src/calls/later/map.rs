@@ -44,6 +44,7 @@ impl From<String> for Response {
     }
 }
 
+/// Draws the diagram of the requested cluster, with the outcome of the simulated failure.
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let (inputs, release) = request.cluster.load(sources);
     let mut report = pipeline::cluster_without_notes(sources, &inputs, &release);
@@ -67,7 +68,8 @@ pub(crate) fn draw_with_failure_outcome(
     // Drop unknown node and Pod names: the user may have edited the input after selecting them.
     let without: Vec<String> = without.into_iter().filter(|name| label(name).is_some()).collect();
     let labels = without.iter().filter_map(label).collect();
-    let [failure, labelled] = if without.is_empty() {
+    // The assessment needs the node and Pod names, but the report prints their translated labels.
+    let [failure, labelled_failure] = if without.is_empty() {
         [Failure::OneNode, Failure::OneNode]
     } else {
         [Failure::Named(without.clone()), Failure::Named(labels)]
@@ -78,8 +80,9 @@ pub(crate) fn draw_with_failure_outcome(
     Response {
         svg: diagram::svg(&diagram, options),
         is_survived: assessment.as_ref().ok().map(|assessment| assessment.outcome().is_survived()),
-        outcome: assessment
-            .map_or_else(String::from, |assessment| survival::report(&[(&labelled, &assessment)], options.language)),
+        outcome: assessment.map_or_else(String::from, |assessment| {
+            survival::report(&[(&labelled_failure, &assessment)], options.language)
+        }),
         without,
     }
 }
@@ -91,11 +94,11 @@ mod tests {
 
     #[test]
     fn names_that_no_longer_exist_are_ignored() {
-        let without = |names: &[&str]| -> serde_json::Value {
+        let response_without = |names: &[&str]| -> serde_json::Value {
             let request = serde_json::json!({"cluster": {}, "width": "wide", "language": "en", "without": names});
             serde_json::from_str(&respond(&request.to_string(), handle).unwrap()).unwrap()
         };
-        assert_eq!(without(&["node9"]), without(&[]));
-        assert_eq!(without(&["node9", "rocketmq-broker-0"]), without(&["rocketmq-broker-0"]));
+        assert_eq!(response_without(&["node9"]), response_without(&[]));
+        assert_eq!(response_without(&["node9", "rocketmq-broker-0"]), response_without(&["rocketmq-broker-0"]));
     }
 }

@@ -54,6 +54,7 @@ impl request::Cluster {
         pipeline::access(sources, &inputs, &release)
     }
 
+    /// Returns the data that decides whether a client at a given location can connect to the cluster.
     pub(crate) fn connectivity(self, sources: &mut Sources) -> Report<Connectivity> {
         let (inputs, release) = self.load(sources);
         pipeline::connectivity(sources, &inputs, &release)
@@ -75,7 +76,10 @@ mod tests {
     fn purposes_and_unchecked_configs_use_the_requested_language() {
         let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: b}\nspec: {containers: [{name: b, image: a/rocketmq-broker:1}]}";
         for language in ["en", "zh"] {
-            let is_in_language = |text: &Value| text.as_str().unwrap().is_ascii() == (language == "en");
+            let is_in_language = |text: &Value| {
+                let is_ascii = text.as_str().unwrap().is_ascii();
+                if language == "en" { is_ascii } else { !is_ascii }
+            };
             let request =
                 from_value(json!({"files": [{"name": "a.yaml", "text": pod}], "language": language})).unwrap();
             let linted = to_value(lint::handle(request, &mut Sources::new()).value).unwrap();

@@ -36,6 +36,7 @@ pub(crate) struct Response {
     sections: Vec<report::Section>,
 }
 
+/// Post-renders the manifests in the request, and returns them with a report of the changes.
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let stream = sources.add(request.stream.name, request.stream.text);
     let release = RequestedRelease { name: None, namespace: request.namespace, helm_namespace: None };
@@ -45,11 +46,12 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     });
     let translator = super::translator(request.language);
     let report = report::text_in(sources, &result, translator);
-    let list = results::resource_list(sources, stream, &result);
-    let output = |result: PostRendered| list.unwrap_or_else(|| result.texts(sources.text(stream)).collect());
+    let resource_list_output = results::resource_list(sources, stream, &result);
+    let output_text =
+        |result: PostRendered| resource_list_output.unwrap_or_else(|| result.texts(sources.text(stream)).collect());
     result.map(|result| Response {
         sections: report::outline(sources, &result, translator),
-        output: output(result),
+        output: output_text(result),
         report,
     })
 }

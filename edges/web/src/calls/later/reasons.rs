@@ -35,6 +35,7 @@ struct LocatedReason {
     reason: &'static rationale::Reason,
 }
 
+/// Renders the requested object, and returns the design rationale for each annotated range of its YAML.
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let (inputs, release) = request.cluster.load(sources);
     let reasons_for = |object: &Rendered| {

@@ -36,15 +36,16 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     let options = SvgOptions { width: request.width, language: request.language, is_alone: false };
     let survey = pipeline::survey(sources, &files);
     if let Some(mut survey) = survey.value {
+        // Keep only the findings that the user's ignore directives do not suppress.
         let findings = survey.faults.iter().map(|entry| entry.finding.clone()).collect();
         let reported = lint::apply_ignores(sources, &files, &findings);
-        let mut by_location: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        let mut reported_by_location: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for finding in reported.iter() {
-            by_location.entry(finding.location).or_default().push(finding);
+            reported_by_location.entry(finding.location).or_default().push(finding);
         }
-        survey
-            .faults
-            .retain(|entry| by_location.get(&entry.finding.location).is_some_and(|all| all.contains(&&entry.finding)));
+        survey.faults.retain(|entry| {
+            reported_by_location.get(&entry.finding.location).is_some_and(|all| all.contains(&&entry.finding))
+        });
         let diagram = Diagram::from_manifests(&survey.model, survey.access.as_ref(), &survey.faults);
         let inputs: Vec<Input> = files.iter().copied().map(Input::File).collect();
         let diagram = with_connectivity(diagram, sources, &inputs);
@@ -56,6 +57,7 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
             request.without,
         ));
     }
+    // `seen` counts the RocketMQ components that lint found. Without any, there is nothing to draw.
     let linted = pipeline::lint(sources, &files);
     let Some(file) = files.first().filter(|_| linted.seen > 0) else { return Report::failed(survey.diagnostics) };
     // The values are either the whole file, or one document in the `helm template` output of our chart.

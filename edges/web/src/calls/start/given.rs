@@ -22,6 +22,7 @@ pub(crate) struct Response {
     defaults: Vec<(String, Value)>,
 }
 
+/// Returns the values that the text of a values file sets explicitly, and the defaults that depend on its `mode`.
 pub(crate) fn handle(request: Request, _: &mut Sources) -> Report<Response> {
     let Request { text } = request;
     let tree = editor::explicit_values(&text);

@@ -126,6 +126,8 @@ mod tests {
             assert_eq!(offset("from"), end);
             end = offset("to");
         }
-        assert_eq!((end, objects.len() > 10), (units.len(), true));
+        assert_eq!(end, units.len());
+        // The default cluster has many objects, so the loop above checked several document boundaries.
+        assert!(objects.len() > 10);
     }
 }
