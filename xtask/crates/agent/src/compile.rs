@@ -11,9 +11,22 @@ use crate::tools;
 
 const JAVA_8_FLAGS: [&str; 5] = ["--release", "8", "-encoding", "UTF-8", "-proc:none"];
 
-/// Compiles `agent/src` for the jar.
-pub fn compile_jar_classes(output: &Path) -> Result<()> {
-    process::run(eclipse_compiler_command(output)?.args(project::find_files(&project::agent_path("src"), "java")?))
+/// The package that is in the collector's jar, and not in the agent's.
+const COLLECTOR_PACKAGE: &str = "src/dev/rmq/agent/status";
+
+/// Compiles `agent/src` without the collector.
+pub fn compile_agent_classes(output: &Path) -> Result<()> {
+    let collector = project::agent_path(COLLECTOR_PACKAGE);
+    let mut files = project::find_files(&project::agent_path("src"), "java")?;
+    files.retain(|file| !file.starts_with(&collector));
+    process::run(eclipse_compiler_command(output)?.args(files))
+}
+
+/// Compiles the collector and the classes that it uses.
+pub fn compile_collector_classes(output: &Path) -> Result<()> {
+    let mut ecj = eclipse_compiler_command(output)?;
+    ecj.arg("-sourcepath").arg(project::agent_path("src"));
+    process::run(ecj.args(project::find_files(&project::agent_path(COLLECTOR_PACKAGE), "java")?))
 }
 
 /// Compiles tests and the classes that they use, with the same compiler and options as the jar.

@@ -26,7 +26,7 @@ const CHECKS: [(&str, Check); 6] = [
     ("Checkstyle", lint::run_checkstyle),
     ("javac warnings", compile::lint_with_javac),
     ("ShellCheck", lint::run_shellcheck),
-    ("committed jar", jar::verify_committed_jar),
+    ("committed jars", jar::verify_committed_jars),
     ("JUnit", || junit::run(&[])),
 ];
 
@@ -52,7 +52,7 @@ fn run(args: &[&str]) -> Result<()> {
         ensure!(is_available, "`{program}` is not on the PATH: install JDK 17 or later, and Maven");
     }
     match args {
-        [] => jar::update_committed_jar(),
+        [] => jar::update_committed_jars(),
         ["fmt", files @ ..] => format::format_in_place(files),
         ["test", classes @ ..] => junit::run(classes),
         ["check"] => run_all_checks(),

@@ -1,0 +1,46 @@
+package dev.rmq.agent.status;
+
+import dev.rmq.agent.json.Json;
+import dev.rmq.agent.remoting.Response;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.Collections;
+
+/** A consumer's own report of its subscriptions and assigned queues. */
+final class ClientReport {
+    final Map<String, String> subscriptions = new TreeMap<>();
+
+    /** The assigned queue IDs, by broker group and topic. */
+    private final Map<String, Map<String, List<Long>>> assigned = new HashMap<>();
+
+    /** The response also contains the client's settings, which are not kept. */
+    ClientReport(Response response) {
+        Json body = response.json();
+        for (Json subscription : Fields.required(body.get("subscriptionSet")).items()) {
+            String topic = Fields.required(subscription.get("topic")).text("");
+            if (!topic.startsWith("%RETRY%")) {
+                subscriptions.put(topic, subscription.get("subString").text("*"));
+            }
+        }
+        for (String key : body.get("mqTable").members().keySet()) {
+            Json queue = Json.parse(key);
+            assigned.computeIfAbsent(queue.get("brokerName").text("").intern(), name -> new TreeMap<>())
+                    .computeIfAbsent(queue.get("topic").text("").intern(), topic -> new ArrayList<>())
+                    .add(Fields.integer(queue.get("queueId")));
+        }
+    }
+
+    List<Object> queuesOn(String brokerGroup) {
+        List<Object> queues = new ArrayList<>();
+        assigned.getOrDefault(brokerGroup, Collections.emptyMap()).forEach((topic, ids) -> {
+            for (long id : new TreeSet<>(ids)) {
+                queues.add(new Fields().with("topic", topic).with("brokerGroup", brokerGroup).with("queue", id).members);
+            }
+        });
+        return queues;
+    }
+}

@@ -1,0 +1,184 @@
+package dev.rmq.agent.status;
+
+import dev.rmq.agent.json.Json;
+import dev.rmq.agent.remoting.Response;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.TreeMap;
+import java.util.Set;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the consumer groups of one master.
+ *
+ * <p>It sends small requests for each group. GET_BROKER_CONSUME_STATS would return all groups at
+ * once, but that response can exceed the frame limit and this JVM's heap.
+ */
+final class ConsumerScan {
+    private static final Pattern SYSTEM_GROUP =
+            Pattern.compile("CID_RMQ_SYS_.*|CID_ONSAPI_(OWNER|PERMISSION|PULL)|CID_ONS-HTTP-PROXY"
+                    + "|CID_DefaultHeartBeatSyncerTopic|(TOOLS|SCHEDULE|FILTERSRV|__MONITOR)_CONSUMER|SELF_TEST_C_GROUP");
+
+    private static final int MAX_CLIENT_REQUESTS = 2_000;
+
+    /** A consumer that does not respond occupies one of the broker's admin threads for 10 s. */
+    private static final int MAX_CLIENT_TIMEOUTS = 4;
+
+    /** A healthy consumer can leave a younger message uncommitted. */
+    private static final long STALE_MS = 10_000;
+
+    private final Servers servers;
+    private final Broker master;
+    private final ConsumerGroups groups;
+    private final Set<String> silentClients = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger clientRequests = new AtomicInteger();
+    private final AtomicInteger clientTimeouts = new AtomicInteger();
+
+    ConsumerScan(Servers servers, Broker master, ConsumerGroups groups) {
+        this.servers = servers;
+        this.master = master;
+        this.groups = groups;
+    }
+
+    void run() {
+        List<GroupView> views = servers.ask(call(Query.GET_ALL_SUBSCRIPTIONGROUP_CONFIG), this::readGroups);
+        if (views == null) {
+            return;
+        }
+        servers.tasks.forEach(views, this::sample);
+        long sampledAt = servers.tasks.elapsed();
+        master.hasConsumerStats = views.stream().allMatch(view -> view.lag != null);
+        // If time runs out, the groups with the most lag have been examined.
+        views.sort(Comparator.comparingLong(view -> view.lag == null ? 0 : -view.lag));
+        servers.tasks.forEach(views, this::examineLag);
+        askClients(views);
+        views.removeIf(view -> view.queues.isEmpty());
+        if (!views.isEmpty()) {
+            Timing timing = servers.timing;
+            boolean isSuspect = views.stream().anyMatch(ConsumerScan::looksStalled);
+            servers.tasks.sleepUntil(sampledAt + (isSuspect ? timing.commitInterval : timing.sampleInterval));
+            servers.ask(call(Query.GET_ALL_CONSUMER_OFFSET), response -> readProgress(views, response));
+        }
+    }
+
+    private List<GroupView> readGroups(Response response) {
+        List<GroupView> views = new ArrayList<>();
+        Json.forEachMember(response.body, "subscriptionGroupTable", (name, config) -> {
+            if (!SYSTEM_GROUP.matcher(name).matches()) {
+                views.add(new GroupView(name.intern(), master));
+            }
+        });
+        return views;
+    }
+
+    private void sample(GroupView view) {
+        view.lag = servers.ask(call(Query.GET_CONSUME_STATS).forGroup(view.name), view::readOffsets);
+        view.connections = servers.ask(call(Query.GET_CONSUMER_CONNECTION_LIST).forGroup(view.name), view::readConnections);
+        groups.add(view);
+    }
+
+    private void examineLag(GroupView view) {
+        Map<String, LaggingQueue> topics = new TreeMap<>();
+        view.queues.forEach(queue -> topics.put(queue.topic, queue));
+        boolean mayUseProxy = master.isVersion5() && view.connections != null && view.connections.isEmpty();
+        topics.forEach((topic, queue) -> {
+            servers.ask(call(Query.QUERY_CONSUME_TIME_SPAN).forGroup(view.name).with("topic", topic), response -> readTimeSpans(view, topic, response));
+            if (mayUseProxy && !view.hasUnregisteredConsumer) {
+                findUnregisteredConsumer(view, queue);
+            }
+        });
+    }
+
+    private static GroupView readTimeSpans(GroupView view, String topic, Response response) {
+        for (Json span : Fields.required(response.json().get("consumeTimeSpanSet")).items()) {
+            long id = Fields.integer(span.get("messageQueue").get("queueId"));
+            for (LaggingQueue queue : view.queues) {
+                if (queue.id == id && queue.topic.equals(topic)) {
+                    queue.readTimeSpan(span, response.wallClock);
+                }
+            }
+        }
+        return view;
+    }
+
+    /**
+     * Consumers behind a proxy do not register with the broker. But the broker remembers the
+     * subscription of a POP request for ten minutes, and includes it in this response.
+     */
+    private void findUnregisteredConsumer(GroupView view, LaggingQueue queue) {
+        // The response has a body only if the index exists. It lists no entry, because the count is 0.
+        Call call = call(Query.QUERY_CONSUME_QUEUE).forGroup(view.name).with("topic", queue.topic).with("queueId", queue.id)
+                .with("index", queue.consumerOffset + queue.lag - 1).with("count", 0);
+        Boolean isPolled = servers.ask(call, response -> response.json().get("subscriptionData").isPresent());
+        view.hasUnregisteredConsumer = Boolean.TRUE.equals(isPolled);
+    }
+
+    private void askClients(List<GroupView> views) {
+        List<Call> calls = new ArrayList<>();
+        for (GroupView view : views) {
+            Set<String> ids = view.clientIds();
+            // A single client without lag can be neither inconsistent nor stalled.
+            if (ids.size() > 1 || !view.queues.isEmpty()) {
+                for (String id : ids) {
+                    if (groups.claim(view.name, id)) {
+                        calls.add(call(Query.GET_CONSUMER_RUNNING_INFO).forGroup(view.name).with("clientId", id).with("jstackEnable", false));
+                    }
+                }
+            }
+        }
+        servers.tasks.forEach(calls, this::askClient);
+    }
+
+    private void askClient(Call call) {
+        String id = call.request.fields.get("clientId");
+        if (silentClients.contains(id)) {
+            servers.failures.add(call, "skipped", "the client did not respond to another request");
+        } else if (clientTimeouts.get() >= MAX_CLIENT_TIMEOUTS) {
+            servers.failures.add(call, "skipped", "too many clients did not respond");
+        } else if (clientRequests.incrementAndGet() > MAX_CLIENT_REQUESTS) {
+            servers.failures.add(call, "skipped", "the limit is " + MAX_CLIENT_REQUESTS + " clients per master");
+        } else {
+            ClientReport report = servers.ask(call, ClientReport::new);
+            if (report != null) {
+                groups.addReport(call.consumerGroup, id, report);
+            } else if (call.isLate) {
+                silentClients.add(id);
+                clientTimeouts.incrementAndGet();
+            }
+            // The list of calls must not keep all responses in memory.
+            call.response = null;
+        }
+    }
+
+    private static boolean looksStalled(GroupView view) {
+        long limit = System.currentTimeMillis() - STALE_MS;
+        return (view.hasUnregisteredConsumer || !view.clientIds().isEmpty())
+                && view.queues.stream().anyMatch(queue -> queue.oldestUnconsumed != null && queue.oldestUnconsumed < limit);
+    }
+
+    private static List<GroupView> readProgress(List<GroupView> views, Response response) {
+        Map<String, List<LaggingQueue>> byKey = new HashMap<>();
+        for (GroupView view : views) {
+            for (LaggingQueue queue : view.queues) {
+                byKey.computeIfAbsent(queue.topic + "@" + view.name, key -> new ArrayList<>()).add(queue);
+            }
+        }
+        Json.forEachMember(response.body, "offsetTable", (key, offsets) -> {
+            for (LaggingQueue queue : byKey.getOrDefault(key, Collections.emptyList())) {
+                // The first sample also reports an offset that was never committed as 0.
+                queue.hasProgressed = Math.max(0, offsets.get(Long.toString(queue.id)).number(0)) != queue.consumerOffset;
+            }
+        });
+        return views;
+    }
+
+    private Call call(Query query) {
+        return new Call(master.address, query);
+    }
+}
