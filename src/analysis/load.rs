@@ -7,10 +7,12 @@ use std::collections::BTreeSet;
 
 use super::discovery::{ConfigText, Finder, Inventory, Workload};
 use super::lint::{self, SkippedFile};
+use super::status;
 use crate::cluster::{Fact, Role};
 use crate::collect::CollectOrdered;
-use crate::diagnostic::Diagnostics;
+use crate::diagnostic::shell::shell_quote;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::documents::{self, Document, is_manifest};
 use crate::yaml::{Entry, Mapping, Node, mapping};
 
@@ -34,7 +36,7 @@ pub(crate) enum InputItem {
     Manifest(usize),
     /// A kustomize patch. Discovery skips it, because it is an incomplete workload.
     Patch,
-    /// A file or document that is not valid YAML.
+    /// A file or document that is not valid YAML, or a snapshot of `rmq status`.
     Invalid(Diagnostics),
     /// A YAML file without Kubernetes objects, with its parsed documents: Helm values of `rmq` or of another chart.
     Values(SourceId, Vec<Node>),
@@ -99,6 +101,14 @@ impl<'a> LoadedInput<'a> {
 
     fn add_file(&mut self, sources: &'a Sources, file: SourceId) {
         let (name, text) = (sources.get(file).map_or("", |source| &source.name), sources.text(file));
+        if status::is_snapshot(text) {
+            let error = Diagnostic::error(code::OTHER_FORMAT, msg!("`{}` is a status snapshot, not a manifest", name));
+            let help = msg!(
+                "check the snapshot with `rmq status {}`",
+                shell_quote(if name == "<stdin>" { "-" } else { name })
+            );
+            return self.items.push(InputItem::Invalid(error.help(help).into()));
+        }
         if sources.get(file).is_some() && self.add_config_file(file, name, text) {
             return;
         }

@@ -21,6 +21,8 @@ const EXIT_OK: u8 = 0;
 const EXIT_FINDINGS: u8 = 1;
 /// The exit code if the command could not complete, or the command line is invalid.
 const EXIT_FAILURE: u8 = 2;
+/// The exit code if `status` found no problem, but could not complete every check.
+const EXIT_INCONCLUSIVE: u8 = 3;
 
 /// kubectl flags that select a cluster. They are accepted only to explain that `rmq` never contacts a cluster.
 const CLUSTER_FLAGS: [&str; 2] = ["context", "kubeconfig"];
@@ -37,7 +39,7 @@ Examples:
   {program} render -f values.yaml -n mq         print the manifests
   {program} render -f values.yaml -n mq | kubectl apply --server-side -f -
 
-Exit codes: 0 success, possibly with warnings; 1 `lint`, `survives` or `plan` found a problem; 2 failure, with nothing on stdout.",
+Exit codes: 0 success, possibly with warnings; 1 a check found a problem; 2 failure, with nothing on stdout; 3 `status` cannot tell.",
     define: |command| command.version(env!("CARGO_PKG_VERSION")).args(global_args()),
     subcommands: commands::ALL,
     ..Subcommand::EMPTY
@@ -150,7 +152,11 @@ fn execute_subcommand(caller: Caller, command: &Subcommand, matches: &ArgMatches
         session.emit(diagnostics);
         return EXIT_FAILURE;
     }
-    if session.has_failing_findings { EXIT_FINDINGS } else { EXIT_OK }
+    match (session.has_failing_findings, session.is_inconclusive) {
+        (true, _) => EXIT_FINDINGS,
+        (false, true) => EXIT_INCONCLUSIVE,
+        (false, false) => EXIT_OK,
+    }
 }
 
 /// Prints clap's help to stdout, or its usage error to stderr, and returns the exit code.

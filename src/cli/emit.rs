@@ -26,13 +26,23 @@ pub(crate) struct Session {
     pub(crate) caller: Caller,
     /// True if the command completed, but must exit with 1 because of its findings.
     pub(crate) has_failing_findings: bool,
+    /// True if the command completed, but must exit with 3 because it lacks the facts for a verdict.
+    pub(crate) is_inconclusive: bool,
     format: MessageFormat,
     quiet: bool,
 }
 
 impl Session {
     pub(crate) fn new(caller: Caller, format: MessageFormat, quiet: bool) -> Self {
-        Self { sources: Sources::new(), inputs: Vec::new(), caller, has_failing_findings: false, format, quiet }
+        Self {
+            sources: Sources::new(),
+            inputs: Vec::new(),
+            caller,
+            has_failing_findings: false,
+            is_inconclusive: false,
+            format,
+            quiet,
+        }
     }
 
     /// Prints diagnostics to stderr, sorted by location.
@@ -169,7 +179,7 @@ fn omitted_findings_note(count: usize) -> Diagnostic {
     Diagnostic::info(code::TOO_MANY_FINDINGS, msg!("{} more findings are not shown", count))
 }
 
-fn colour_mode(is_terminal: bool) -> Colour {
+pub(crate) fn colour_mode(is_terminal: bool) -> Colour {
     let forced = io::env_var("CLICOLOR_FORCE").is_some_and(|value| value != "0");
     match io::env_var("NO_COLOR") {
         None if forced || is_terminal => Colour::On,

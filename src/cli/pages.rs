@@ -19,7 +19,8 @@ macro_rules! pages {
 // `cargo xtask codegen` writes this list.
 pages! {
     201 202 301 302 303 304 305 306 307 308 309 310 311 312 313 401 402 403 404 405 406 407 408 409 412
-    501 502 503 504 505 506 507 508 601 602 603 604 607 701 702 708 709
+    501 502 503 504 505 506 507 508 601 602 603 604 607 701 702 708 709 801 802 803 804 805 806 807 808
+    809 810
 }
 
 /// The lint reference in English and Chinese. Rules that check only manifests have a section here instead of a page.
@@ -64,6 +65,7 @@ mod tests {
     #[test]
     fn every_code_has_a_page_with_a_fix_in_both_languages() {
         let codes = lint::MODEL_RULES.iter().map(|rule| rule.code).chain(lint::CODES.iter().copied());
+        let codes = codes.chain(crate::analysis::status::CODES.iter().copied());
         for code in codes.chain(code::INPUT_CODES.iter().chain(code::MANIFEST_CODES).map(|(code, _)| *code)) {
             for language in [Language::English, Language::Chinese] {
                 let fix = language.pick("Fix", "解决办法");

@@ -1,7 +1,7 @@
 //! Diagnostic codes. A code is stable, and is never reused for a different problem.
 //!
 //! Ranges: 0xx the input of `rmq`, 1xx any manifest, 2xx name server, 3xx broker, 4xx controller and peers,
-//! 5xx proxy and listeners, 6xx storage, 7xx security, 8xx upgrade.
+//! 5xx proxy and listeners, 6xx storage, 7xx security, 8xx a running cluster (`rmq status`).
 //!
 //! The doc comment of each code is output: `rmq explain` prints it, and it is the key in i18n/chinese/codes.txt.
 
@@ -211,6 +211,9 @@ codes! {
     /// Fix: pass the old and new state of one cluster.
     /// If an input is a values file, set `--name` and `-n` to that cluster's name and namespace.
     NOTHING_IN_COMMON = 64 "nothing-in-common";
+    /// The input of `rmq status` is not a complete snapshot, or has a format that this `rmq` release cannot read.
+    /// Fix: collect the snapshot again with the script from `rmq status --collector`, and check that command's errors.
+    INVALID_SNAPSHOT = 65 "invalid-snapshot";
     /// An internal error occurred while rendering, which is a bug in `rmq`.
     /// Fix: report the bug and attach your values without secrets.
     TEMPLATE_FAILURE = 90 "template-failure";

@@ -33,6 +33,7 @@ pub mod report;
 pub mod results;
 #[cfg(feature = "cli")]
 pub(crate) mod sarif;
+pub mod status;
 pub mod survival;
 #[cfg(feature = "cli")]
 pub mod text;

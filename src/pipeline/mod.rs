@@ -17,6 +17,7 @@ mod patch;
 mod plan;
 mod post_render;
 mod rendered;
+mod status;
 mod survey;
 mod survival;
 
@@ -43,6 +44,7 @@ pub use post_render::{
     ChangedObject, Expansion, PostRendered, cluster_documents, post_render, post_render_config, post_render_in_full,
     try_pass_through,
 };
+pub use status::status;
 pub use survey::{Survey, survey};
 #[cfg(feature = "cli")]
 pub(crate) use survival::default_assessments;

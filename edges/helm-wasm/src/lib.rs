@@ -21,7 +21,7 @@ const NO_FILE_ACCESS: NoFileAccess = NoFileAccess {
     read: "pass the values on stdin: `helm rmq-wasm render -f - < values.yaml`",
     write: "omit the output path and redirect stdout: `helm rmq-wasm … > FILE`",
     note: "Helm gives this plugin no file access: pass values with `-f - < values.yaml`, and read the output from \
-         stdout.\nHelm exits with code 1 where rmq exits with code 2.",
+         stdout.\nHelm exits with code 1 where rmq exits with code 2 or 3.",
 };
 
 /// The input that Helm passes to the plugin.

@@ -85,4 +85,6 @@ exports! { later, Drop:
 exports! { later, Keep:
     /// Lints third-party manifests and config files, as `rmq lint` does.
     lint as lint;
+    /// Assesses a snapshot of a running cluster, as `rmq status` does.
+    status as status;
 }

@@ -44,7 +44,7 @@ pub(crate) struct Range {
 pub(crate) enum OnError {
     /// The result is dropped, as in the CLI.
     Drop,
-    /// The result is returned despite errors. `lint` needs this, because its result summarises the findings.
+    /// The result is returned despite errors. `lint` and `status` need this: their results summarise the findings.
     #[cfg(feature = "later")]
     Keep,
 }

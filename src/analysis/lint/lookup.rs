@@ -1,11 +1,12 @@
 //! Finds a code by any spelling of its number or its rule name.
 
 use super::{CODES, MODEL_RULES};
+use crate::analysis::status;
 use crate::diagnostic::{Code, code, nearest};
 
 fn all_codes() -> impl Iterator<Item = Code> {
     let inputs = code::INPUT_CODES.iter().chain(code::MANIFEST_CODES).map(|(code, _)| *code);
-    inputs.chain(MODEL_RULES.iter().map(|rule| rule.code)).chain(CODES.iter().copied())
+    inputs.chain(MODEL_RULES.iter().map(|rule| rule.code)).chain(CODES.iter().chain(status::CODES).copied())
 }
 
 /// Looks up a code by its number or rule name. Accepts `RMQ510`, `rmq-510`, `510`, `error[RMQ510]`, `loopback-address`

@@ -18,6 +18,7 @@ mod plan;
 mod post_render;
 mod render;
 mod schema;
+mod status;
 mod survives;
 mod version;
 
@@ -73,6 +74,7 @@ pub(crate) const ALL: &[&Subcommand] = &[
     &addresses::COMMAND,
     &survives::COMMAND,
     &plan::COMMAND,
+    &status::COMMAND,
     &import::COMMAND,
     &images::COMMAND,
     &schema::COMMAND,

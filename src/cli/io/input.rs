@@ -43,6 +43,10 @@ pub(crate) const MANIFEST_LIMITS: InputLimits = InputLimits {
 pub(crate) const CLUSTER_INPUT_LIMITS: InputLimits =
     InputLimits { terminal_error: TEXT_LIMITS.terminal_error, ..MANIFEST_LIMITS };
 
+/// The limits for a snapshot of `rmq status`.
+pub(crate) const SNAPSHOT_LIMITS: InputLimits =
+    InputLimits { max_bytes: crate::analysis::status::MAX_SNAPSHOT_BYTES as u64, ..TEXT_LIMITS };
+
 const STDIN_NAME: &str = "<stdin>";
 const MAX_STDIN_LINE_BYTES: u64 = 4096;
 

@@ -24,8 +24,8 @@ use crate::sys::closed::{Stream, is_closed};
 pub(crate) use directory::{write_directory, write_new_files};
 pub(crate) use file::{ensure_absent, overwrite_file, write_new_file, write_secret_file};
 pub(crate) use input::{
-    CLUSTER_INPUT_LIMITS, InputLimits, MANIFEST_LIMITS, TEXT_LIMITS, is_stdin, read, read_file, read_file_prefix,
-    read_stdin_line,
+    CLUSTER_INPUT_LIMITS, InputLimits, MANIFEST_LIMITS, SNAPSHOT_LIMITS, TEXT_LIMITS, is_stdin, read, read_file,
+    read_file_prefix, read_stdin_line,
 };
 pub(crate) use tree::search_directory;
 

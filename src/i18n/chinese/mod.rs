@@ -10,6 +10,7 @@
 //! | manifest_rules.txt | lint rules that check only manifests, so that the web UI need not load them early |
 //! | cli.txt | `--help`, usage errors, prompts, tables and reports |
 //! | plan.txt, import.txt | `rmq plan` and `rmq import` |
+//! | status.txt | the findings and the report of `rmq status`; the web UI also loads this file |
 //! | clap.txt | the text that clap generates |
 //! | codes.txt | the descriptions of the codes in `diagnostic::code` |
 
@@ -39,14 +40,20 @@ const TRANSLATION_TABLES: [&str; 6] = [
 /// because the matcher would match them against almost any text.
 const CONNECTOR_TRANSLATIONS: &str = include_str!("connectors.txt");
 
+/// Translations for `rmq status`. They are not in `TRANSLATION_TABLES`, because some are as short as `{} of {}`.
+const STATUS_TRANSLATIONS: &str = include_str!("status.txt");
+
 /// Translations of the diagnostic code descriptions. The web UI never shows these descriptions. A separate constant
 /// lets the linker omit them from its module.
 const CODE_TRANSLATIONS: &str = include_str!("codes.txt");
 
 /// All message translations as (English template, Chinese), sorted by template for binary search.
 static CATALOGUE: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
-    let mut catalogue: Vec<_> =
-        TRANSLATION_TABLES.into_iter().chain([CONNECTOR_TRANSLATIONS]).flat_map(parse_entries).collect();
+    let mut catalogue: Vec<_> = TRANSLATION_TABLES
+        .into_iter()
+        .chain([CONNECTOR_TRANSLATIONS, STATUS_TRANSLATIONS])
+        .flat_map(parse_entries)
+        .collect();
     catalogue.sort_unstable();
     catalogue
 });

@@ -5,7 +5,7 @@ use crate::clients::code::topic_command;
 use crate::cluster::reach::Access;
 use crate::cluster::{Cluster, Console, Login, Role, naming};
 use crate::i18n::Localized;
-use crate::render::{deadline, shell_quote};
+use crate::render::{deadline, shell_quote, status_command};
 use crate::values::{Exposure, ServiceType};
 
 pub(super) const SMOKE_TEST_TITLE: Localized = Localized("Send and consume a test message", "发送并消费一条消息");
@@ -45,6 +45,12 @@ pub(super) fn smoke_test_step(cluster: &Cluster, create_command: &str) -> Step {
         deadline(cluster)
     );
     step(Phase::Try, SMOKE_TEST_TITLE, &[], text)
+}
+
+/// Returns the step that checks the cluster's health. `program` is the command that runs `rmq`.
+pub(super) fn status_step(cluster: &Cluster, program: &str) -> Option<Step> {
+    let description = Localized("Check that the cluster is healthy", "检查集群是否健康");
+    Some(step(Phase::Try, description, &[], status_command(cluster, program)?))
 }
 
 /// Returns the names of the `LoadBalancer` Services whose addresses must be set in the values.

@@ -38,9 +38,9 @@ pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Langu
         after::smoke_test_step(cluster, &format!("{} --only smoke-test | kubectl create -f -", invocation.render)),
     ];
     let mut steps = before::prerequisite_steps(cluster);
-    steps.extend(
-        tool_steps.into_iter().chain(after::load_balancer_address_step(cluster)).chain(after::first_use_steps(cluster)),
-    );
+    let program = invocation.render.split_once(" render").map_or("rmq", |(program, _)| program);
+    steps.extend(tool_steps.into_iter().chain(after::status_step(cluster, program)));
+    steps.extend(after::load_balancer_address_step(cluster).into_iter().chain(after::first_use_steps(cluster)));
     let mut text = cluster_summary(cluster, language);
     for (index, step) in steps.iter().enumerate() {
         text.push_str(&format_numbered_step(index + 1, step, language));

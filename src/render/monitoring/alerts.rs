@@ -3,6 +3,7 @@
 use super::{QueryBuilder, controller_container, retention};
 use crate::cluster::{BrokerGroup, Cluster, Role, naming};
 use crate::render::objects::CLAIM_TEMPLATE_NAME;
+use crate::render::status_command;
 use crate::values::PersistenceType;
 use crate::values::schema::format;
 
@@ -65,7 +66,7 @@ fn no_master_alert(cluster: &Cluster, queries: &QueryBuilder, group: &BrokerGrou
         summary: format!("Broker group {name} has no master: producers cannot send to it."),
         summary_zh: format!("Broker 组 {name} 没有主 Broker：生产者无法向它发送消息。"),
         group: Some(name.to_owned()),
-        command: pods_command(cluster),
+        command: diagnosis_command(cluster),
     }
 }
 
@@ -83,7 +84,7 @@ fn replicas_missing_alerts(cluster: &Cluster, queries: &QueryBuilder, group: &Br
         summary,
         summary_zh,
         group: Some(name.to_owned()),
-        command: pods_command(cluster),
+        command: diagnosis_command(cluster),
     };
     let critical = || {
         let summary =
@@ -128,7 +129,7 @@ fn sends_rejected_alert(cluster: &Cluster, queries: &QueryBuilder) -> Alert {
         summary_zh: "Broker 组 {{ $labels.node_id }} 拒绝或未能确认 {{ $value | humanizePercentage }} 的发送请求。"
             .to_owned(),
         group: None,
-        command: logs_command(cluster),
+        command: status_command(cluster, "rmq").unwrap_or_else(|| logs_command(cluster)),
     }
 }
 
@@ -195,7 +196,7 @@ fn consumer_lag_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert
              unconsumed message is {{ $value | humanizeDuration }} old.".to_owned(),
         summary_zh: "消费组 {{ $labels.consumer_group }} 在主题 {{ $labels.topic }} 上有消息堆积，最早的未消费消息已等待 {{ $value | humanizeDuration }}。".to_owned(),
         group: None,
-        command: mqadmin_command(cluster, "consumerProgress"),
+        command: diagnosis_command(cluster),
     })
 }
 
@@ -222,7 +223,7 @@ fn no_consumers_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert
         summary_zh: "消费组 {{ $labels.consumer_group }} 没有在线的消费者：已停止消费主题 {{ $labels.topic }}。"
             .to_owned(),
         group: None,
-        command: mqadmin_command(cluster, "consumerProgress"),
+        command: diagnosis_command(cluster),
     })
 }
 
@@ -257,7 +258,7 @@ fn controllers_missing_alert(cluster: &Cluster, queries: &QueryBuilder) -> Optio
         ),
         summary_zh: format!("{replicas} 个控制器中只有 {{{{ $value }}}} 个在线：失去多数派后无法选出新的主 Broker。"),
         group: None,
-        command: pods_command(cluster),
+        command: diagnosis_command(cluster),
     })
 }
 
@@ -278,14 +279,7 @@ fn logs_command(cluster: &Cluster) -> String {
     format!("{} logs --tail=50 --prefix -l {labels}", kubectl_prefix(cluster))
 }
 
-/// Returns the command that runs `mqadmin` in the toolbox. Without a toolbox, returns the command that lists the Pods.
-pub(super) fn mqadmin_command(cluster: &Cluster, command: &str) -> String {
-    if cluster.toolbox.is_none() {
-        return pods_command(cluster);
-    }
-    format!(
-        "{} exec deploy/{} -- sh mqadmin {command}",
-        kubectl_prefix(cluster),
-        naming::toolbox(&cluster.release.name)
-    )
+/// Returns the command that runs `rmq status`. Without a toolbox, returns the command that lists the Pods.
+pub(super) fn diagnosis_command(cluster: &Cluster) -> String {
+    status_command(cluster, "rmq").unwrap_or_else(|| pods_command(cluster))
 }

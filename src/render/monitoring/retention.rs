@@ -1,7 +1,7 @@
 //! The alerts that fire before a broker deletes unconsumed messages.
 
 use super::QueryBuilder;
-use super::alerts::{Alert, disk_usage_query, kubectl_prefix, mqadmin_command};
+use super::alerts::{Alert, diagnosis_command, disk_usage_query, kubectl_prefix};
 use crate::cluster::Cluster;
 use crate::cluster::retention::Retention;
 use crate::render::objects::CLAIM_TEMPLATE_NAME;
@@ -57,7 +57,7 @@ fn unconsumed_near_deletion_alert(cluster: &Cluster, queries: &QueryBuilder, old
         summary_zh: "消费组 {{ $labels.consumer_group }} 即将丢失主题 {{ $labels.topic }} 的消息：它们尚未消费，很快会被 Broker 删除。"
             .to_owned(),
         group: None,
-        command: mqadmin_command(cluster, "consumerProgress"),
+        command: diagnosis_command(cluster),
     }
 }
 

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 use rmq::analysis::lint::{CODES, MODEL_RULES};
+use rmq::analysis::status;
 use rmq::diagnostic::code::{INPUT_CODES, MANIFEST_CODES};
 use rmq::i18n::{Language, chinese};
 
@@ -30,7 +31,7 @@ const HEADINGS: [[&str; 2]; 9] = [
     ["addresses and ports", "地址与端口"],
     ["storage", "存储"],
     ["security", "安全"],
-    ["upgrades", "升级"],
+    ["a running cluster", "运行中的集群"],
 ];
 
 /// Returns the page in Markdown: one table for each range of codes.
@@ -58,7 +59,7 @@ fn table_rows(root: &Path, language: Language) -> Result<BTreeMap<u16, String>> 
         let chinese = chinese::code_description(*code).with_context(|| format!("{code} has no translation"))?;
         entries.push((*code, code.to_string(), language.pick(english.trim(), chinese).to_owned()));
     }
-    for code in MODEL_RULES.iter().map(|rule| rule.code) {
+    for code in MODEL_RULES.iter().map(|rule| rule.code).chain(status::CODES.iter().copied()) {
         entries.push((code, format!("[{code}]({code}.md)"), summary(code)?));
     }
     for code in CODES.iter().copied() {

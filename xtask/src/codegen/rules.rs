@@ -6,6 +6,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 use rmq::analysis::lint::{CODES, MODEL_RULES};
+use rmq::analysis::status;
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::Sources;
 use rmq::diagnostic::{Code, Diagnostics};
@@ -17,6 +18,7 @@ use rmq::values::Input;
 use super::{GeneratedFiles, index};
 
 const RULES_DIR: &str = "src/analysis/lint/rules";
+const STATUS_RULES_DIR: &str = "src/analysis/status/rules";
 /// The source file whose `pages!` call lists the rules that have a documentation page.
 const EMBEDDED_PAGES_PATH: &str = "src/cli/pages.rs";
 /// The generated file that declares every rule module, so that rustfmt finds them.
@@ -29,6 +31,10 @@ pub fn generate(root: &Path) -> Result<GeneratedFiles> {
         let directory = docs_directory(language);
         files.insert(format!("{directory}/README.md"), index::render(root, language)?);
         files.extend(rules.iter().map(|rule| (format!("{directory}/{}.md", rule.code), rule.render_page(language))));
+        for code in status::CODES {
+            let page = format!("# {code} {}\n\n{}", code.name, read_rule_doc(root, *code, language)?);
+            files.insert(format!("{directory}/{code}.md"), page);
+        }
         let path = language.pick("docs/lint.md", "docs/zh/lint.md");
         files.insert(path.to_owned(), with_rule_sections(&read(&root.join(path))?, root, language)?);
     }
@@ -42,7 +48,8 @@ fn read(path: &Path) -> Result<String> {
 }
 
 pub(super) fn read_rule_doc(root: &Path, code: Code, language: Language) -> Result<String> {
-    read(&root.join(RULES_DIR).join(module_name(code)).join(language.pick("doc.md", "doc.zh.md")))
+    let directory = if status::CODES.contains(&code) { STATUS_RULES_DIR } else { RULES_DIR };
+    read(&root.join(directory).join(module_name(code)).join(language.pick("doc.md", "doc.zh.md")))
 }
 
 /// Returns the name of a rule's Rust module, which is also the name of its directory.
@@ -64,7 +71,8 @@ fn with_rule_sections(page: &str, root: &Path, language: Language) -> Result<Str
 fn with_rule_numbers(source: &str) -> Result<String> {
     let (before, rest) = source.split_once("\npages! {\n").context("pages.rs does not call `pages!`")?;
     let (_, after) = rest.split_once("}\n").context("the call of `pages!` is not closed")?;
-    let numbers: Vec<String> = MODEL_RULES.iter().map(|rule| rule.code.number.to_string()).collect();
+    let codes = MODEL_RULES.iter().map(|rule| rule.code).chain(status::CODES.iter().copied());
+    let numbers: Vec<String> = codes.map(|code| code.number.to_string()).collect();
     let lines: Vec<String> = numbers.chunks(25).map(|line| line.join(" ")).collect();
     Ok(format!("{before}\npages! {{\n    {}\n}}\n{after}", lines.join("\n    ")))
 }

@@ -18,6 +18,7 @@ pub(crate) mod plan;
 pub(crate) mod post_render;
 pub(crate) mod reach;
 pub(crate) mod reasons;
+pub(crate) mod status;
 pub(crate) mod survey;
 
 use rmq::clients::connectivity::Connectivity;

@@ -1,0 +1,166 @@
+//! `rmq status`: assesses the health of a running cluster from a snapshot that the collector (`agent/`) printed.
+//!
+//! - `read` finds the snapshot in the input, and `snapshot` defines its format.
+//! - `topology` and `replication` derive the broker groups, their masters and the state of their replicas.
+//! - `rules` has one directory for each check, and `summary` builds the verdict and the table.
+//!
+//! **Invariant:** a check whose facts are missing is unknown, never passed.
+
+#[cfg(feature = "cli")]
+pub(crate) mod collector;
+mod consumers;
+mod failures;
+pub(crate) mod format;
+mod outcome;
+mod read;
+mod replication;
+mod rules;
+mod snapshot;
+mod summary;
+mod topology;
+
+use serde::Serialize;
+
+use crate::diagnostic::{Code, Diagnostics, Message};
+use crate::macros::string_enum;
+pub use read::MAX_SNAPSHOT_BYTES;
+pub(crate) use read::is_snapshot;
+pub use rules::CODES;
+use topology::Topology;
+
+string_enum! {
+    /// The overall health of a cluster.
+    Health {
+        /// Every applicable check passed.
+        Healthy = "healthy",
+        /// At least one check found a problem. Other checks may be unknown.
+        Problem = "problem",
+        /// No check found a problem, but at least one lacks the facts that it needs.
+        Unknown = "unknown",
+    }
+
+    /// The result of one check.
+    CheckState {
+        /// The check had all its facts and found no problem.
+        Passed = "passed",
+        /// The check reported a warning or an error.
+        Failed = "failed",
+        /// The check found no problem, but some of its facts are missing.
+        Unknown = "unknown",
+        /// The cluster has nothing that the check applies to.
+        NotApplicable = "notApplicable",
+        /// The caller asked to ignore the check.
+        Ignored = "ignored",
+    }
+}
+
+/// The health of a cluster at the time of a snapshot.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Status {
+    /// The overall verdict.
+    pub health: Health,
+    /// The verdict in one or two sentences.
+    pub summary: Vec<Message>,
+    /// The time of the snapshot, in milliseconds since the Unix epoch.
+    pub time: i64,
+    /// The broker groups, sorted by name.
+    pub broker_groups: Vec<BrokerGroupStatus>,
+    /// The findings, errors first.
+    pub findings: Diagnostics,
+    /// The result of each check, in the order of [`CODES`].
+    pub checks: Vec<Check>,
+    /// The collector's failed requests, grouped by server and cause.
+    pub failed_requests: Vec<FailedRequests>,
+    /// How to avoid the failed requests.
+    pub hints: Vec<Message>,
+}
+
+/// The state of one broker group. A field is `None` if the snapshot does not determine it.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct BrokerGroupStatus {
+    /// The `brokerName`.
+    pub name: String,
+    /// The `brokerClusterName`.
+    pub cluster: String,
+    /// The short names of the brokers that act as master. A healthy group has exactly one.
+    pub masters: Option<Vec<String>>,
+    /// True if the master's `brokerPermission` forbids writes.
+    pub read_only: Option<bool>,
+    /// The number of in-sync brokers, including the master.
+    pub in_sync: Option<usize>,
+    /// The number of known brokers, including the master.
+    pub replicas: usize,
+    /// The highest commit log disk usage of the group's brokers.
+    pub disk_percent: Option<u64>,
+    /// The age of the master's oldest message.
+    pub oldest_message_seconds: Option<u64>,
+    /// The master's `fileReservedTime`.
+    pub retention_hours: Option<u64>,
+}
+
+/// The result of one check.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Check {
+    /// The code of the check's findings.
+    pub code: Code,
+    /// The result.
+    pub state: CheckState,
+    /// What the check could not determine.
+    pub unknown: Vec<Gap>,
+    /// What the check does not apply to.
+    pub not_applicable: Vec<Gap>,
+}
+
+/// A reason why a check left out some servers, broker groups or consumer groups.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Gap {
+    /// The reason.
+    pub reason: Message,
+    /// The names of the affected objects. Empty if the reason applies to the whole cluster.
+    pub subjects: Vec<String>,
+}
+
+/// The requests to one server that failed for the same reason.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct FailedRequests {
+    /// The server's address. Empty if the failure concerns no single server.
+    pub address: String,
+    /// The collector's name for the cause, such as `timeout` or `denied`.
+    pub kind: String,
+    /// The number of failed requests.
+    pub count: usize,
+    /// The name of the first failed request.
+    pub request: String,
+    /// The error text of the first failed request.
+    pub detail: String,
+}
+
+/// Reads the snapshot in `text`, and runs all checks except the `ignored` ones. `name` identifies the input in errors.
+pub(crate) fn assess(name: &str, text: &str, ignored: &[Code]) -> Result<Status, Diagnostics> {
+    let snapshot = read::read(name, text)?;
+    let topology = Topology::new(&snapshot);
+    let outcomes = rules::run(&topology);
+    let checks: Vec<Check> = outcomes.iter().map(|outcome| outcome.to_check(ignored)).collect();
+    let has = |state| checks.iter().any(|check| check.state == state);
+    let health = match (has(CheckState::Failed), has(CheckState::Unknown)) {
+        (true, _) => Health::Problem,
+        (false, true) => Health::Unknown,
+        (false, false) => Health::Healthy,
+    };
+    Ok(Status {
+        health,
+        summary: summary::sentences(&topology, health, &outcomes, &checks),
+        time: snapshot.time,
+        broker_groups: topology.groups.values().map(|group| summary::row(&topology, group)).collect(),
+        findings: outcome::findings(&outcomes, ignored),
+        checks,
+        failed_requests: failures::group(&snapshot),
+        hints: failures::hints(&snapshot),
+    })
+}

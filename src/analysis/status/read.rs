@@ -1,0 +1,154 @@
+//! Finds the snapshot in the output of `kubectl exec`, and explains input that has no usable snapshot.
+
+use serde::Deserialize;
+
+use super::format::printable;
+use super::snapshot::{Snapshot, VERSION};
+use crate::diagnostic::{Diagnostic, Diagnostics, Message, code, msg};
+
+/// The size limit of a snapshot.
+pub const MAX_SNAPSHOT_BYTES: usize = 64 << 20;
+
+/// The limit on name servers. It keeps the time to compare their routes linear in the size of the snapshot.
+const MAX_NAME_SERVERS: usize = 100;
+
+/// The first key of a snapshot, with its quotes.
+const VERSION_KEY: &str = "\"rmqSnapshot\"";
+
+/// The starts of the error messages that kubectl, a container runtime, a shell or the collector prints.
+const ERROR_PREFIXES: [&str; 12] = [
+    "error",
+    "unable to connect",
+    "the connection to the server",
+    "oci runtime",
+    "command terminated",
+    "exception in thread",
+    "sh:",
+    "bash:",
+    "zsh:",
+    "/bin/",
+    "killed",
+    "rmq collector:",
+];
+
+#[derive(Deserialize)]
+struct Header {
+    #[serde(rename = "rmqSnapshot")]
+    version: u64,
+}
+
+/// Returns true if a line of `text` starts a snapshot.
+pub(crate) fn is_snapshot(text: &str) -> bool {
+    text.contains(VERSION_KEY) && json_objects(text).any(starts_with_version_key)
+}
+
+/// Returns the rest of the text from each line that starts with `{`.
+fn json_objects(text: &str) -> impl Iterator<Item = &str> {
+    let starts = std::iter::once(0).chain(text.match_indices(['\n', '\r']).map(|(at, _)| at + 1));
+    let lines = starts.filter_map(|start| text.get(start..));
+    lines.map(|rest| rest.trim_start_matches([' ', '\t', '\u{feff}'])).filter(|rest| rest.starts_with('{'))
+}
+
+fn starts_with_version_key(json: &str) -> bool {
+    json.strip_prefix('{').is_some_and(|rest| rest.trim_start().starts_with(VERSION_KEY))
+}
+
+/// Parses the snapshot in `text`. Skips the lines around it, such as kubectl's "Defaulted container" notice.
+pub(super) fn read(name: &str, text: &str) -> Result<Snapshot, Diagnostics> {
+    if text.len() > MAX_SNAPSHOT_BYTES {
+        let message = msg!("`{}` is larger than {} MiB", name, MAX_SNAPSHOT_BYTES >> 20);
+        return Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help(collect_help()).into());
+    }
+    // `jq --sort-keys` moves the version key away from the start.
+    let with_sorted_keys = || json_objects(text).next().filter(|json| json.contains(VERSION_KEY));
+    let json = json_objects(text).find(|json| starts_with_version_key(json)).or_else(with_sorted_keys);
+    let Some(json) = json.filter(|_| !is_collector_script(text)) else {
+        return Err(no_snapshot_error(name, text).into());
+    };
+    let mut headers = serde_json::Deserializer::from_str(json).into_iter::<Header>();
+    let header = headers.next().transpose().map_err(|error| parse_error(name, &error))?;
+    let version = header.map_or(0, |header| header.version);
+    if version != VERSION {
+        return Err(version_error(name, version).into());
+    }
+    let (json, rest) = json.split_at_checked(headers.byte_offset()).unwrap_or((json, ""));
+    if rest.contains(VERSION_KEY) {
+        let error = Diagnostic::error(code::INVALID_SNAPSHOT, msg!("`{}` contains more than one snapshot", name));
+        return Err(error.help(msg!("save each snapshot in its own file: use `>` instead of `>>`")).into());
+    }
+    let snapshot: Snapshot = serde_json::from_str(json).map_err(|error| parse_error(name, &error))?;
+    if snapshot.name_servers.len() > MAX_NAME_SERVERS {
+        let message = msg!("the snapshot lists more than {} name servers", MAX_NAME_SERVERS);
+        let help = msg!("pass the name servers of one cluster to `rmq status --collector --namesrv`");
+        return Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help(help).into());
+    }
+    Ok(snapshot)
+}
+
+fn collect_help() -> Message {
+    msg!("collect a snapshot with `rmq status --collector | kubectl exec -i deploy/rocketmq-toolbox -- sh`")
+}
+
+fn is_collector_script(text: &str) -> bool {
+    text.trim_start_matches('\u{feff}').starts_with("#!") && text.contains("RMQ_NAMESRV")
+}
+
+fn version_error(name: &str, version: u64) -> Diagnostic {
+    let message = msg!("`{}` has snapshot format {}, but this `rmq` reads format {}", name, version, VERSION);
+    Diagnostic::error(code::INVALID_SNAPSHOT, message)
+        .help(msg!("upgrade `rmq`, or collect the snapshot again with this version's `rmq status --collector`"))
+}
+
+fn parse_error(name: &str, error: &serde_json::Error) -> Diagnostic {
+    let (message, help) = if error.is_eof() {
+        (
+            msg!("the snapshot in `{}` is truncated", name),
+            msg!("collect it again: the collector was interrupted, or its output was copied incompletely"),
+        )
+    } else if error.is_syntax() {
+        (
+            msg!("the snapshot in `{}` is truncated or corrupted: `{}`", name, printable(&error.to_string())),
+            msg!("collect it again, and redirect stdout to a file, without `2>&1` or `kubectl exec -t`"),
+        )
+    } else {
+        (msg!("the snapshot in `{}` has an invalid field: `{}`", name, printable(&error.to_string())), collect_help())
+    };
+    Diagnostic::error(code::INVALID_SNAPSHOT, message).help(help)
+}
+
+/// Returns the error for a text without a snapshot. Quotes only a line that is an error message, because other lines
+/// may be commands with passwords.
+fn no_snapshot_error(name: &str, text: &str) -> Diagnostic {
+    let invalid = |message| Diagnostic::error(code::INVALID_SNAPSHOT, message);
+    if is_collector_script(text) {
+        return invalid(msg!("`{}` is the collector script, not its output", name)).help(collect_help());
+    }
+    let lines = || {
+        let trimmed = text.split(['\n', '\r']).map(|line| line.trim_start_matches('\u{feff}').trim());
+        trimmed.filter(|line| !line.is_empty())
+    };
+    let is_error = |line: &&str| {
+        let has_prefix =
+            |prefix: &&str| line.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix));
+        ERROR_PREFIXES.iter().any(has_prefix) && line.contains(' ')
+    };
+    if let Some(line) = lines().find(is_error) {
+        return invalid(msg!("`{}` contains an error message instead of a snapshot: `{}`", name, printable(line)))
+            .help(msg!("fix that error, and collect the snapshot again"));
+    }
+    let no_output = msg!(
+        "check the errors of the previous command; `kubectl exec` needs `-i`, or the Pod's shell receives no script"
+    );
+    let is_notice = |line: &str| line.starts_with("Defaulted container") || line.starts_with("Defaulting container");
+    if lines().next().is_none() {
+        Diagnostic::error(code::EMPTY_STREAM, msg!("`{}` is empty: the collector printed no snapshot", name))
+            .help(no_output)
+    } else if lines().all(is_notice) {
+        let message = msg!("`{}` has only kubectl's `Defaulted container` notice: the collector did not run", name);
+        Diagnostic::error(code::EMPTY_STREAM, message).help(no_output)
+    } else {
+        invalid(msg!("`{}` is not a status snapshot", name))
+            .note(msg!("to check values or manifests, use `rmq lint`"))
+            .help(collect_help())
+    }
+}

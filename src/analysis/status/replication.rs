@@ -1,0 +1,131 @@
+//! Determines which replicas of a broker group are in sync, and how many the master needs.
+
+use std::collections::BTreeSet;
+
+use super::snapshot::Broker;
+use super::topology::{Group, Topology};
+use crate::collect::CollectOrdered;
+
+const OFFSET_KEY: &str = "commitLogMaxOffset";
+
+/// The state of a broker other than the master.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum ReplicaState {
+    InSync,
+    /// The replica lacks this many bytes of the master's commit log.
+    Behind(u64),
+    /// The controllers do not count the replica as in sync, although no lag is known.
+    Excluded,
+    /// The DLedger peer has the broker ID -1: it follows no leader.
+    WithoutLeader,
+    Down,
+    Unknown,
+}
+
+/// The replication state of a broker group that has a master.
+pub(super) struct Replication<'a> {
+    /// The address and state of each known broker other than the master.
+    pub(super) replicas: Vec<(&'a str, ReplicaState)>,
+    /// The number of brokers that the group should have. The master's config can name more than are registered.
+    pub(super) expected: usize,
+    /// The number of in-sync brokers, including the master.
+    pub(super) in_sync: usize,
+    /// The number of replicas whose state is unknown.
+    pub(super) unknown: usize,
+    /// The number of replicas that have all messages, but no replication connection to the master.
+    pub(super) disconnected: usize,
+    /// The number of in-sync brokers that the master needs to acknowledge a message; `None` without its config.
+    pub(super) required: Option<usize>,
+}
+
+impl<'a> Replication<'a> {
+    pub(super) fn new(topology: &Topology<'a>, group: &Group<'a>, master: &Broker) -> Self {
+        let sync_set = group.sync_state.map(|state| state.in_sync.iter().map(String::as_str).collect_set());
+        let others = group.members.iter().filter(|(address, _)| **address != master.address);
+        let replicas: Vec<(&str, ReplicaState)> = others
+            .map(|(address, broker)| (*address, replica_state(topology, master, address, *broker, sync_set.as_ref())))
+            .collect();
+        let count = |wanted| replicas.iter().filter(|(_, state)| *state == wanted).count();
+        let (caught_up, unknown) = (count(ReplicaState::InSync), count(ReplicaState::Unknown));
+        // On an idle cluster, a disconnected replica has the master's offset.
+        let connections = master.ha.as_ref().and_then(|ha| ha.replicas.as_ref()).filter(|_| dledger_peers(master) == 0);
+        let disconnected = connections.map_or(0, |connections| caught_up.saturating_sub(connections.len()));
+        let required = required_in_sync(master);
+        let configured = count_setting(master, "totalReplicas").max(required).unwrap_or(1);
+        Self {
+            expected: group.members.len().max(dledger_peers(master)).max(configured),
+            in_sync: 1 + caught_up - disconnected,
+            replicas,
+            unknown,
+            disconnected,
+            required,
+        }
+    }
+
+    /// Returns true if the master certainly has too few in-sync replicas to acknowledge a message.
+    pub(super) fn blocks_producers(&self) -> bool {
+        self.required.is_some_and(|required| self.in_sync + self.unknown < required)
+    }
+
+    /// Returns true if the group has lost a replica, and losing another broker would block producers.
+    pub(super) fn has_no_spare(&self) -> bool {
+        self.unknown == 0 && self.in_sync < self.expected && Some(self.in_sync) == self.required
+    }
+}
+
+fn replica_state(
+    topology: &Topology<'_>,
+    master: &Broker,
+    address: &str,
+    replica: Option<&Broker>,
+    sync_set: Option<&BTreeSet<&str>>,
+) -> ReplicaState {
+    if topology.is_broker_down(address) {
+        return ReplicaState::Down;
+    }
+    let by_offsets = replica.and_then(|replica| compare_offsets(master, replica));
+    match (sync_set.map(|set| set.contains(address)), by_offsets) {
+        (Some(true), _) => ReplicaState::InSync,
+        (Some(false), Some(behind @ ReplicaState::Behind(_))) => behind,
+        (Some(false), _) => ReplicaState::Excluded,
+        (None, _) if dledger_peers(master) > 0 && replica.and_then(|peer| peer.setting("brokerId")) == Some("-1") => {
+            ReplicaState::WithoutLeader
+        }
+        (None, state) => state.unwrap_or(ReplicaState::Unknown),
+    }
+}
+
+/// Compares the replica's second sample with the master's first one. Under load, a replica is always slightly behind,
+/// so it counts as in sync if it has the messages that the master had a few seconds earlier.
+fn compare_offsets(master: &Broker, replica: &Broker) -> Option<ReplicaState> {
+    let (target, reached) = (master.stats.as_ref()?.number(OFFSET_KEY)?, replica.stat(OFFSET_KEY)?);
+    if reached >= target {
+        return Some(ReplicaState::InSync);
+    }
+    let lag = master.stat(OFFSET_KEY)?.max(target) - reached;
+    replica.later_stats.is_some().then_some(ReplicaState::Behind(lag))
+}
+
+/// Returns the size of the master's Raft group, or 0 if it does not use DLedger.
+fn dledger_peers(master: &Broker) -> usize {
+    let peers = master.setting("dLegerPeers").filter(|_| master.is_enabled("enableDLegerCommitLog"));
+    peers.map_or(0, |peers| peers.split(';').filter(|peer| !peer.trim().is_empty()).count())
+}
+
+fn count_setting(broker: &Broker, key: &str) -> Option<usize> {
+    usize::try_from(broker.setting_number(key)?).ok()
+}
+
+fn required_in_sync(master: &Broker) -> Option<usize> {
+    let role = master.setting("brokerRole")?;
+    Some(if dledger_peers(master) > 0 {
+        dledger_peers(master) / 2 + 1
+    } else if master.is_enabled("enableControllerMode") {
+        count_setting(master, "minInSyncReplicas")?
+    } else if role == "SYNC_MASTER" {
+        // RocketMQ 4.9 has no such key, and always waits for one slave.
+        count_setting(master, "inSyncReplicas").unwrap_or(2)
+    } else {
+        1
+    })
+}

@@ -1,0 +1,133 @@
+//! A consumer group whose clients have different subscriptions, or that has stopped consuming a queue.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::status::consumers::{self, Wait};
+use crate::analysis::status::format::{duration, list, printable};
+use crate::analysis::status::outcome::Outcome;
+use crate::analysis::status::snapshot::{AssignedQueue, Client, ConsumerGroup, Queue};
+use crate::analysis::status::topology::Topology;
+use crate::collect::CollectOrdered;
+use crate::diagnostic::{Code, Diagnostic, Message, msg};
+
+pub(super) const CODE: Code = Code { number: 810, name: "consumer-stalled" };
+
+/// The age of an unconsumed message from which its queue counts as stalled. It is far above the 5 s between offset
+/// commits, and the 20 s between rebalances.
+const STALL_SECONDS: u64 = 120;
+
+/// A client's filter expression for each topic.
+type Subscriptions = BTreeMap<String, String>;
+
+pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
+    for (group, clients) in consumers::assessable(topology, outcome) {
+        // `lag-without-consumer` reports a group without clients.
+        if clients.is_empty() {
+            outcome.pass();
+            continue;
+        }
+        let difference = subscription_difference(group, clients);
+        if difference.is_none() && lacks_subscriptions(clients) {
+            let reason = msg!("some clients of these consumer groups did not report their subscriptions");
+            outcome.unknown(reason, Some(&group.name));
+        }
+        let stall = stall_finding(topology, group, clients, outcome);
+        let name = printable(&group.name);
+        let finding = match (stall, difference) {
+            (None, None) => {
+                outcome.pass();
+                continue;
+            }
+            (Some(stall), None) => stall.help(msg!(
+                "look for a blocked thread or a message that keeps failing: `{}`",
+                group.mqadmin("consumerStatus") + " -s"
+            )),
+            (stall, Some(difference)) => {
+                let message = msg!("the clients of consumer group `{}` have different subscriptions", name);
+                let finding = match stall {
+                    Some(stall) => stall.note(message),
+                    None => Diagnostic::error(CODE, message).note(msg!("some messages are skipped or never consumed")),
+                };
+                let help = msg!("give all clients of a group the same topics and tags, or use separate groups");
+                difference.into_iter().fold(finding, Diagnostic::note).help(help)
+            }
+        };
+        outcome.report_consumer(&group.name, finding);
+    }
+}
+
+/// Describes the subscriptions of two clients that differ; `None` if all known subscriptions are equal.
+fn subscription_difference(group: &ConsumerGroup, clients: &[Client]) -> Option<[Message; 2]> {
+    // A pull consumer that assigns its queues itself has no subscription.
+    let is_pull = group.consume_type.as_deref() == Some("CONSUME_ACTIVELY");
+    let known = clients.iter().filter_map(|client| Some((&client.id, client.subscriptions.as_ref()?)));
+    let mut known = known.filter(|(_, subscriptions)| !is_pull || !subscriptions.is_empty());
+    let first = known.next()?;
+    let expected = normalize(first.1);
+    let second = known.find(|(_, subscriptions)| normalize(subscriptions) != expected)?;
+    Some([first, second].map(|(id, subscriptions)| {
+        if subscriptions.is_empty() {
+            return msg!("client `{}` subscribes to no topic", printable(id));
+        }
+        let describe = |(topic, filter): (&String, &String)| format!("{topic} ({filter})");
+        let topics: Vec<String> = subscriptions.iter().map(describe).collect();
+        msg!("client `{}` subscribes to {}", printable(id), list(topics.iter().map(String::as_str)))
+    }))
+}
+
+/// Returns the set of tags for each topic, so that `a || b` equals `b||a`, and an empty filter equals `*`.
+fn normalize(subscriptions: &Subscriptions) -> Vec<(&str, BTreeSet<&str>)> {
+    fn tags(filter: &str) -> BTreeSet<&str> {
+        filter.split("||").map(str::trim).filter(|tag| !["", "*"].contains(tag)).collect_set()
+    }
+    subscriptions.iter().map(|(topic, filter)| (topic.as_str(), tags(filter))).collect()
+}
+
+/// Returns true if there are several clients to compare, and the subscriptions of one are unknown.
+fn lacks_subscriptions(clients: &[Client]) -> bool {
+    let all = clients.iter().map(|client| &client.id).collect_set();
+    let known = clients.iter().filter(|client| client.subscriptions.is_some()).map(|client| &client.id).collect_set();
+    all.len() > 1 && known != all
+}
+
+/// Returns the finding for the queue that has been stalled longest, without help. Records unknown queues in `outcome`.
+fn stall_finding(
+    topology: &Topology<'_>,
+    group: &ConsumerGroup,
+    clients: &[Client],
+    outcome: &mut Outcome,
+) -> Option<Diagnostic> {
+    let mut stalled = Vec::new();
+    let mut is_unknown = group.lag.is_none_or(|lag| lag > 0 && group.queues.is_empty());
+    for queue in group.queues.iter().filter(|queue| queue.lag > 0) {
+        match (queue.wait(topology, STALL_SECONDS), queue.has_progressed) {
+            (Wait::Short, _) | (_, Some(true)) => {}
+            (Wait::Long(seconds), Some(false)) => stalled.push((seconds, queue)),
+            _ => is_unknown = true,
+        }
+    }
+    if is_unknown {
+        outcome.unknown(msg!("the progress of these consumer groups is unknown"), Some(&group.name));
+    }
+    let (seconds, queue) = stalled.iter().max_by_key(|(seconds, _)| *seconds)?;
+    let (name, age) = (printable(&group.name), duration(*seconds));
+    let message = msg!("consumer group `{}` is stalled: a message in {} has waited {}", name, queue.describe(), age);
+    let finding = Diagnostic::error(CODE, message).note(msg!(
+        "lag of this queue: {}; stalled queues: {}",
+        queue.lag,
+        stalled.len()
+    ));
+    Some(assignment_note(queue, clients).into_iter().fold(finding, Diagnostic::note))
+}
+
+/// Says which client a queue is assigned to; `None` if that is unknown.
+fn assignment_note(queue: &Queue, clients: &[Client]) -> Option<Message> {
+    let is_same = |other: &AssignedQueue| {
+        (other.id, &other.topic, &other.broker_group) == (queue.id, &queue.topic, &queue.broker_group)
+    };
+    if let Some(owner) = clients.iter().find(|client| client.queues.iter().flatten().any(is_same)) {
+        return Some(msg!("the queue is assigned to client `{}`", printable(&owner.id)));
+    }
+    let mut connections = clients.iter().filter(|client| client.broker_group == queue.broker_group);
+    connections.all(|client| client.queues.is_some()).then(|| msg!("no client is consuming this queue"))
+}

@@ -1,0 +1,79 @@
+//! Controllers that have lost their quorum, or one of their peers.
+
+use std::collections::BTreeMap;
+
+use crate::analysis::status::format::list;
+use crate::analysis::status::outcome::Outcome;
+use crate::analysis::status::snapshot::{Controller, Snapshot};
+use crate::analysis::status::topology::Topology;
+use crate::diagnostic::{Code, Diagnostic, msg};
+
+pub(super) const CODE: Code = Code { number: 804, name: "controller-quorum" };
+
+pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
+    let snapshot = topology.snapshot;
+    for peers in raft_groups(snapshot).values() {
+        check_raft_group(topology, peers, outcome);
+    }
+    if !topology.require_brokers(outcome) {
+        return;
+    }
+    // The collector finds the controllers in the brokers' config.
+    for group in topology.groups.values().filter(|group| group.sync_state.is_none()) {
+        let config = group.brokers().find(|broker| broker.config.is_some());
+        match config.map(|broker| broker.is_enabled("enableControllerMode")) {
+            Some(false) if snapshot.controllers.is_empty() => {
+                outcome.not_applicable(msg!("the brokers use no controllers"), None);
+            }
+            Some(_) if !snapshot.controllers.is_empty() => {}
+            _ => outcome.unknown(msg!("the controllers of these broker groups are unknown"), Some(group.name)),
+        }
+    }
+    if snapshot.controllers.is_empty() && !snapshot.sync_states.is_empty() {
+        outcome.unknown(msg!("the state of the controllers is unknown"), None);
+    }
+}
+
+/// Splits the controllers into Raft groups, because clusters that share name servers can have separate controllers.
+fn raft_groups(snapshot: &Snapshot) -> BTreeMap<usize, Vec<&Controller>> {
+    let mut ids: BTreeMap<&str, usize> = BTreeMap::new();
+    for (index, controller) in snapshot.controllers.iter().enumerate().filter(|(_, controller)| controller.responded) {
+        let peers = || controller.peers.iter().chain(&controller.leader).chain([&controller.address]);
+        let id = peers().find_map(|peer| ids.get(peer.as_str()).copied()).unwrap_or(index);
+        ids.extend(peers().map(|peer| (peer.as_str(), id)));
+    }
+    // Silent controllers that no other controller names form one more group.
+    let mut groups: BTreeMap<usize, Vec<&Controller>> = BTreeMap::new();
+    for controller in &snapshot.controllers {
+        groups.entry(ids.get(controller.address.as_str()).copied().unwrap_or(usize::MAX)).or_default().push(controller);
+    }
+    groups
+}
+
+fn check_raft_group(topology: &Topology<'_>, peers: &[&Controller], outcome: &mut Outcome) {
+    let responding = || peers.iter().filter(|peer| peer.responded && peer.is_leader.is_some());
+    let silent = peers.iter().filter(|peer| topology.is_silent(&peer.address));
+    let silent: Vec<String> = silent.map(|peer| topology.name(&peer.address)).collect();
+    let silent_names = || list(silent.iter().map(String::as_str));
+    let counts = msg!("{} of {} controllers respond", responding().count(), peers.len());
+    let help = msg!("check the controller Pods and their nodes; do not delete their PVCs");
+    let has_leader = responding().any(|peer| peer.is_leader == Some(true));
+    if responding().next().is_some() && !has_leader && responding().all(|peer| peer.leader.is_none()) {
+        let message = msg!("the controllers have no leader: no new master can be elected");
+        let finding = Diagnostic::error(CODE, message).note(counts).help(help);
+        outcome.report(if silent.is_empty() {
+            finding
+        } else {
+            finding.note(msg!("no response from {}", silent_names()))
+        });
+    } else if has_leader && !silent.is_empty() {
+        let message = msg!("not all controllers respond: failover needs a quorum of them");
+        let finding = Diagnostic::warning(CODE, message).note(counts).note(msg!("no response from {}", silent_names()));
+        outcome.report(finding.help(help));
+    } else if has_leader && responding().count() == peers.len() {
+        outcome.pass();
+    } else {
+        // A NetworkPolicy can hide healthy controllers from the collector.
+        outcome.unknown(msg!("the state of the controllers is unknown"), None);
+    }
+}

@@ -1,0 +1,83 @@
+//! A disk that is almost full, or a master that keeps messages for less than the configured retention.
+//!
+//! Sources, in RocketMQ 5.5.0: `DefaultMessageStore.CleanCommitLogService`.
+
+use crate::analysis::status::format::{duration, printable};
+use crate::analysis::status::outcome::Outcome;
+use crate::analysis::status::snapshot::Broker;
+use crate::analysis::status::topology::{Group, Topology};
+use crate::diagnostic::{Code, Diagnostic, msg};
+
+pub(super) const CODE: Code = Code { number: 806, name: "disk-pressure" };
+
+/// The check warns this many percentage points before a broker deletes or rejects messages.
+const MARGIN_PERCENT: u64 = 5;
+
+pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
+    if !topology.require_brokers(outcome) {
+        return;
+    }
+    for group in topology.groups.values() {
+        for (address, broker) in &group.members {
+            let name = topology.name(address);
+            match broker.and_then(|broker| Some((broker, broker.disk_percent()?))) {
+                Some((broker, percent)) => check_usage(group, broker, &name, percent, outcome),
+                None => outcome.unknown(msg!("these brokers did not report their statistics"), Some(&name)),
+            }
+        }
+        if let Some(master) = group.master() {
+            check_retention(topology, group, master, outcome);
+        }
+    }
+}
+
+fn check_usage(group: &Group<'_>, broker: &Broker, name: &str, percent: u64, outcome: &mut Outcome) {
+    // RocketMQ clamps both limits. Version 4.9 has no such keys, and uses the defaults.
+    let rejects_above = broker.setting_number("diskSpaceWarningLevelRatio").unwrap_or(90).clamp(35, 90);
+    let deletes_above = broker.setting_number("diskSpaceCleanForciblyRatio").unwrap_or(85).clamp(30, 85);
+    let deletes = broker.setting("cleanFileForciblyEnable") != Some("false") && deletes_above < rejects_above;
+    let help = msg!("expand the volume, or lower `fileReservedTime` if consumers do not need the old messages");
+    if percent > rejects_above {
+        let message = msg!("the disk of `{}` is {}% full: the broker rejects new messages", name, percent);
+        let finding = Diagnostic::error(CODE, message).help(help);
+        return match broker.is_master() {
+            Some(true) => outcome.report_blocked(group.name, finding),
+            _ => outcome.report(finding),
+        };
+    }
+    let (limit, consequence) = if deletes {
+        (deletes_above, msg!("above {}%, the broker deletes its oldest messages, even unconsumed ones", deletes_above))
+    } else {
+        (rejects_above, msg!("above {}%, the broker rejects new messages", rejects_above))
+    };
+    if percent + MARGIN_PERCENT > limit {
+        let message = msg!("the disk of `{}` is {}% full", name, percent);
+        outcome.report(Diagnostic::warning(CODE, message).note(consequence).help(help));
+    } else if broker.config.is_some() {
+        outcome.pass();
+    } else {
+        outcome.unknown(msg!("these brokers did not report their config"), Some(name));
+    }
+}
+
+fn check_retention(topology: &Topology<'_>, group: &Group<'_>, master: &Broker, outcome: &mut Outcome) {
+    let first_offset = master.stat("commitLogMinOffset");
+    // A broker that has never deleted a file keeps every message, however young the oldest one is.
+    if first_offset == Some(0) || master.stat("commitLogMaxOffset") == Some(0) {
+        return;
+    }
+    let age = first_offset.and(topology.stat_age(master, "earliestMessageTimeStamp"));
+    let Some((age, hours)) = age.zip(master.setting_number("fileReservedTime")) else {
+        return outcome.unknown(msg!("the retention of these broker groups is unknown"), Some(group.name));
+    };
+    // The margin of a tenth allows for clock differences.
+    if age < hours.saturating_mul(3600) / 10 * 9 {
+        let (name, kept) = (printable(group.name), duration(age));
+        let message =
+            msg!("broker group `{}` keeps messages for only {}, but its retention is {} h", name, kept, hours);
+        let finding = Diagnostic::warning(CODE, message)
+            .note(msg!("a consumer group that stops for longer than that loses messages"))
+            .help(msg!("expand the volumes, or lower `fileReservedTime` to the retention that they can hold"));
+        outcome.report(finding);
+    }
+}

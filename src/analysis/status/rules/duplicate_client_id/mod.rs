@@ -1,0 +1,32 @@
+//! Two consumers of one group that have the same client ID.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::status::consumers;
+use crate::analysis::status::format::{list, printable};
+use crate::analysis::status::outcome::Outcome;
+use crate::analysis::status::topology::Topology;
+use crate::diagnostic::{Code, Diagnostic, msg};
+
+pub(super) const CODE: Code = Code { number: 809, name: "duplicate-client-id" };
+
+pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
+    for (group, clients) in consumers::assessable(topology, outcome) {
+        // A client has one connection to each master, so only connections to the same master are compared.
+        let mut connections: BTreeMap<(&str, &str), BTreeSet<&str>> = BTreeMap::new();
+        for client in clients {
+            connections.entry((&client.id, &client.broker_group)).or_default().insert(&client.address);
+        }
+        let Some(((id, _), addresses)) = connections.iter().find(|(_, addresses)| addresses.len() > 1) else {
+            outcome.pass();
+            continue;
+        };
+        let (name, id) = (printable(&group.name), printable(id));
+        let message = msg!("consumer group `{}` has {} clients with the ID `{}`", name, addresses.len(), id);
+        let finding = Diagnostic::error(CODE, message)
+            .note(msg!("they consume the same queues, and other queues are not consumed"))
+            .note(msg!("their addresses are {}", list(addresses.iter().copied())))
+            .help(msg!("remove `rocketmq.client.name` and `setInstanceName`, or include the Pod name in the value"));
+        outcome.report_consumer(&group.name, finding);
+    }
+}

@@ -1,0 +1,47 @@
+//! A consumer group that has unconsumed messages, but no connected client.
+
+use crate::analysis::status::consumers::{self, Wait};
+use crate::analysis::status::format::{duration, list, printable};
+use crate::analysis::status::outcome::Outcome;
+use crate::analysis::status::snapshot::ConsumerGroup;
+use crate::analysis::status::topology::Topology;
+use crate::collect::CollectOrdered;
+use crate::diagnostic::{Code, Diagnostic, Severity, msg};
+
+pub(super) const CODE: Code = Code { number: 808, name: "lag-without-consumer" };
+
+/// A younger backlog is only an info finding, because the consumers may be restarting.
+const GRACE_SECONDS: u64 = 60;
+
+pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
+    for (group, clients) in consumers::assessable(topology, outcome) {
+        let name = Some(group.name.as_str());
+        match group.lag {
+            _ if !clients.is_empty() => outcome.pass(),
+            None => outcome.unknown(msg!("the lag of these consumer groups is unknown"), name),
+            Some(..=0) => outcome.pass(),
+            // Clients of a proxy in cluster mode are not connected to the brokers.
+            Some(_) if group.queues.iter().any(|queue| queue.has_progressed == Some(true)) => {
+                outcome.not_applicable(msg!("these consumer groups consume without a connection to the brokers"), name);
+            }
+            Some(lag) => report(topology, group, lag, outcome),
+        }
+    }
+}
+
+fn report(topology: &Topology<'_>, group: &ConsumerGroup, lag: i64, outcome: &mut Outcome) {
+    let waits = || group.queues.iter().map(|queue| queue.wait(topology, GRACE_SECONDS));
+    let is_recent = !group.queues.is_empty() && waits().all(|wait| wait == Wait::Short);
+    let severity = if is_recent { Severity::Info } else { Severity::Warning };
+    let message = msg!("consumer group `{}` has no connected consumer, and a lag of {}", printable(&group.name), lag);
+    let mut finding = Diagnostic::new(severity, CODE, message);
+    let topics = group.queues.iter().map(|queue| queue.topic.as_str()).collect_set();
+    if !topics.is_empty() {
+        finding = finding.note(msg!("lagging topics: {}", list(topics.into_iter())));
+    }
+    if let Some(seconds) = waits().filter_map(|wait| if let Wait::Long(age) = wait { Some(age) } else { None }).max() {
+        finding = finding.note(msg!("the oldest unconsumed message is {} old", duration(seconds)));
+    }
+    let finding = finding.help(msg!("start the consuming application, or delete the consumer group if it is obsolete"));
+    if is_recent { outcome.report(finding) } else { outcome.report_consumer(&group.name, finding) }
+}

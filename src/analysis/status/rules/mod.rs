@@ -1,0 +1,48 @@
+//! The checks of `rmq status`. Each is a directory with its code (`mod.rs`) and documentation (`doc.md`, `doc.zh.md`).
+//!
+//! They are separate from the lint rules, so that the web UI's first WebAssembly module does not link them.
+
+mod consumer_stalled;
+mod controller_quorum;
+mod disk_pressure;
+mod duplicate_client_id;
+mod lag_without_consumer;
+mod multiple_masters;
+mod name_servers_disagree;
+mod no_master;
+mod replica_out_of_sync;
+mod send_queue_waiting;
+
+use super::outcome::Outcome;
+use super::topology::Topology;
+use crate::diagnostic::Code;
+
+macro_rules! rules {
+    ($($name:ident)+) => {
+        /// The codes of the checks, in ascending order.
+        pub const CODES: &[Code] = &[$($name::CODE),+];
+
+        /// Runs every check, in the order of [`CODES`].
+        pub(super) fn run(topology: &Topology<'_>) -> Vec<Outcome> {
+            let run_check = |code, check: fn(&Topology<'_>, &mut Outcome)| {
+                let mut outcome = Outcome::new(code);
+                check(topology, &mut outcome);
+                outcome
+            };
+            vec![$(run_check($name::CODE, $name::check)),+]
+        }
+    };
+}
+
+rules! {
+    no_master
+    multiple_masters
+    replica_out_of_sync
+    controller_quorum
+    name_servers_disagree
+    disk_pressure
+    send_queue_waiting
+    lag_without_consumer
+    duplicate_client_id
+    consumer_stalled
+}

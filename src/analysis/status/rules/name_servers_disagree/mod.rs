@@ -1,0 +1,96 @@
+//! A name server that is down, or that lacks a registration which another name server has.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::analysis::status::format::list;
+use crate::analysis::status::outcome::Outcome;
+use crate::analysis::status::snapshot::{Broker, Registration};
+use crate::analysis::status::topology::Topology;
+use crate::collect::CollectOrdered;
+use crate::diagnostic::{Code, Diagnostic, msg};
+
+pub(super) const CODE: Code = Code { number: 805, name: "name-servers-disagree" };
+
+/// Brokers register every 30 s, so a broker that started within two such periods may not be listed everywhere yet.
+const REGISTRATION_SECONDS: u64 = 60;
+
+/// A broker's registration: its group, its ID and its address.
+type Route<'a> = (&'a str, &'a str, &'a str);
+
+pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
+    let servers = &topology.snapshot.name_servers;
+    if !topology.has_routes {
+        return outcome.unknown(msg!("no name server responded"), None);
+    }
+    if servers.len() == 1 {
+        return outcome.not_applicable(msg!("the collector was given only one name server"), None);
+    }
+    // Name servers remove a dead broker at different times. The other checks report that broker.
+    let mut all_routes: BTreeMap<Route<'_>, &str> = BTreeMap::new();
+    for registration in servers.iter().flat_map(|server| server.groups.iter().flatten()) {
+        let live = routes(registration).filter(|(_, _, address)| !topology.is_broker_down(address));
+        all_routes.extend(live.map(|route| (route, registration.cluster.as_str())));
+    }
+    for server in servers {
+        let name = topology.name(&server.address);
+        match &server.groups {
+            Some(registrations) => compare(topology, &server.address, registrations, &all_routes, outcome),
+            None if topology.is_silent(&server.address) => {
+                let finding = Diagnostic::warning(CODE, msg!("name server `{}` does not respond", name));
+                outcome.report(finding.help(msg!("check its Pod and its node")));
+            }
+            None => outcome.unknown(msg!("these name servers did not list their brokers"), Some(&name)),
+        }
+    }
+}
+
+fn routes(registration: &Registration) -> impl Iterator<Item = Route<'_>> {
+    registration.brokers.iter().map(|(id, address)| (registration.name.as_str(), id.as_str(), address.as_str()))
+}
+
+/// Reports the routes that one name server lacks. `all_routes` maps the routes of all name servers to their clusters.
+fn compare(
+    topology: &Topology<'_>,
+    server: &str,
+    registrations: &[Registration],
+    all_routes: &BTreeMap<Route<'_>, &str>,
+    outcome: &mut Outcome,
+) {
+    let own_routes = registrations.iter().flat_map(routes).collect_set();
+    let own_clusters = registrations.iter().map(|registration| registration.cluster.as_str()).collect_set();
+    let all_servers = topology.snapshot.name_servers.iter().map(|other| other.address.as_str()).collect_set();
+    let (mut missing, mut seen) = (BTreeSet::new(), BTreeSet::new());
+    for (route @ (group, _, address), cluster) in all_routes {
+        if own_routes.contains(route) || !seen.insert(address) {
+            continue;
+        }
+        let broker = topology.groups.get(group).and_then(|group| group.members.get(address).copied().flatten());
+        let uptime = broker.and_then(|broker| topology.stat_age(broker, "bootTimestamp"));
+        let is_other_cluster = !own_clusters.is_empty() && !own_clusters.contains(cluster);
+        if is_other_cluster && broker.is_some_and(|broker| uses_only_others(broker, server, &all_servers)) {
+            outcome.not_applicable(msg!("these clusters use only some of the name servers"), Some(cluster));
+        } else if uptime.is_some_and(|seconds| seconds < REGISTRATION_SECONDS) {
+            outcome.unknown(
+                msg!("these brokers have just started, and are still registering"),
+                Some(&topology.name(address)),
+            );
+        } else {
+            missing.insert(topology.name(address));
+        }
+    }
+    if missing.is_empty() {
+        return outcome.pass();
+    }
+    let brokers = list(missing.iter().map(String::as_str));
+    let message = msg!("name server `{}` has a missing or outdated route for {}", topology.name(server), brokers);
+    let finding = Diagnostic::warning(CODE, message)
+        .note(msg!("brokers register every 30 s, so this is normal just after a restart or a failover"))
+        .help(msg!("check again after 30 s; then check that each broker's `namesrvAddr` lists every name server"));
+    outcome.report(finding);
+}
+
+/// Returns true if the broker's `namesrvAddr` names some of `all_servers`, but not `server`.
+fn uses_only_others(broker: &Broker, server: &str, all_servers: &BTreeSet<&str>) -> bool {
+    let configured = || broker.setting("namesrvAddr").unwrap_or_default().split(';').map(str::trim);
+    configured().any(|address| all_servers.contains(address)) && configured().all(|address| address != server)
+}

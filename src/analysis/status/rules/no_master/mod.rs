@@ -1,0 +1,53 @@
+//! A broker group without a master that producers can find and reach.
+
+use crate::analysis::status::format::printable;
+use crate::analysis::status::outcome::Outcome;
+use crate::analysis::status::topology::{Group, Topology};
+use crate::diagnostic::{Code, Diagnostic, msg};
+
+pub(super) const CODE: Code = Code { number: 801, name: "no-master" };
+
+pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
+    if topology.has_routes && topology.groups.is_empty() {
+        let finding = Diagnostic::error(CODE, msg!("no broker is registered with the name servers"));
+        return outcome.report(finding.help(msg!("check the broker Pods, their logs and their `namesrvAddr`")));
+    }
+    if !topology.require_brokers(outcome) {
+        return;
+    }
+    for group in topology.groups.values() {
+        check_group(topology, group, outcome);
+    }
+    // One read-only group is normal while it is being drained.
+    if topology.groups.values().all(|group| group.master().is_some_and(|master| master.is_read_only() == Some(true))) {
+        outcome.blocked_groups.extend(topology.groups.keys().map(|name| (*name).to_owned()));
+        let finding = Diagnostic::error(CODE, msg!("every master is read-only: producers cannot send"));
+        outcome.report(finding.help(msg!("make a broker group writable: its `brokerPermission` must be 6")));
+    }
+}
+
+fn check_group(topology: &Topology<'_>, group: &Group<'_>, outcome: &mut Outcome) {
+    let (name, registered) = (printable(group.name), || group.registered_masters.iter().copied());
+    if registered().any(|address| group.is_master(address) == Some(true)) {
+        return outcome.pass();
+    }
+    if registered().any(|address| group.is_master(address).is_none() && !topology.is_broker_down(address)) {
+        return outcome.unknown(msg!("the masters of these broker groups did not report their role"), Some(group.name));
+    }
+    let message = msg!("broker group `{}` has no master: producers cannot send to it", name);
+    let mut finding = Diagnostic::error(CODE, message);
+    let elected = group.sync_state.and_then(|state| state.master.as_deref());
+    if let Some(down) = registered().chain(elected).find(|address| topology.is_broker_down(address)) {
+        finding = finding.note(msg!("its last master, `{}`, does not respond", topology.name(down)));
+    }
+    if group.sync_state.is_some() && elected.is_none() {
+        finding = finding.note(msg!("the controllers elect only an in-sync replica, and none is available"));
+    }
+    let finding = match group.master() {
+        Some(master) => finding
+            .note(msg!("`{}` acts as master, but no name server lists it as such", topology.name(&master.address)))
+            .help(msg!("check again after 30 s; then check that this broker can reach the name servers")),
+        None => finding.help(msg!("check the group's broker Pods and their logs; do not delete their PVCs")),
+    };
+    outcome.report_blocked(group.name, finding);
+}

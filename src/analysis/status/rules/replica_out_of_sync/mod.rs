@@ -1,0 +1,71 @@
+//! A replica that is down, missing, disconnected or behind its master.
+
+use crate::analysis::status::format::{printable, size};
+use crate::analysis::status::outcome::Outcome;
+use crate::analysis::status::replication::{ReplicaState, Replication};
+use crate::analysis::status::topology::{Group, Topology};
+use crate::diagnostic::{Code, Diagnostic, msg};
+
+pub(super) const CODE: Code = Code { number: 803, name: "replica-out-of-sync" };
+
+pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
+    if !topology.require_brokers(outcome) {
+        return;
+    }
+    for group in topology.groups.values() {
+        let Some(master) = group.master() else {
+            outcome.unknown(msg!("these broker groups have no known master"), Some(group.name));
+            continue;
+        };
+        let replication = Replication::new(topology, group, master);
+        if replication.required.is_none() {
+            outcome.unknown(msg!("these brokers did not report their config"), Some(&topology.name(&master.address)));
+        } else if master.is_enabled("enableControllerMode") && group.sync_state.is_none() {
+            // Only the controllers know the replicas that are no longer registered.
+            outcome.unknown(msg!("the controllers did not report on these broker groups"), Some(group.name));
+        } else if replication.expected == 1 {
+            outcome.not_applicable(msg!("these broker groups have no registered replica"), Some(group.name));
+        }
+        check_group(group, &replication, outcome);
+        for (address, state) in &replication.replicas {
+            check_replica(&topology.name(address), *state, outcome);
+        }
+    }
+}
+
+fn check_group(group: &Group<'_>, replication: &Replication<'_>, outcome: &mut Outcome) {
+    let name = printable(group.name);
+    if let Some(required) = replication.required.filter(|_| replication.blocks_producers()) {
+        let message = msg!("broker group `{}` has too few in-sync replicas: producers get errors", name);
+        let finding = Diagnostic::error(CODE, message)
+            .note(msg!("in sync, including the master: {}; required: {}", replication.in_sync, required))
+            .help(msg!("restore a replica; do not restart the master, which may hold the only copy of some messages"));
+        outcome.report_blocked(group.name, finding);
+    }
+    let (known, expected) = (group.members.len(), replication.expected);
+    if known < expected {
+        let message = msg!("broker group `{}` has only {} of {} brokers registered", name, known, expected);
+        outcome.report(Diagnostic::warning(CODE, message).help(msg!("check the Pods of the missing brokers")));
+    }
+    if replication.disconnected > 0 {
+        let message = msg!("broker group `{}` has replicas that are not connected to the master", name);
+        let finding =
+            Diagnostic::warning(CODE, message).note(msg!("missing connections: {}", replication.disconnected));
+        outcome.report(finding.help(msg!("check that the replicas can reach the master's `haListenPort`")));
+    }
+}
+
+fn check_replica(name: &str, state: ReplicaState, outcome: &mut Outcome) {
+    let catch_up = || msg!("check again in a minute; if it is not catching up, read its log and restart it");
+    let (message, help) = match state {
+        ReplicaState::InSync => return outcome.pass(),
+        ReplicaState::Unknown => {
+            return outcome.unknown(msg!("these brokers did not report their statistics"), Some(name));
+        }
+        ReplicaState::Behind(bytes) => (msg!("replica `{}` is {} behind its master", name, size(bytes)), catch_up()),
+        ReplicaState::Excluded => (msg!("replica `{}` is not in its group's SyncStateSet", name), catch_up()),
+        ReplicaState::WithoutLeader => (msg!("replica `{}` has not joined its Raft group", name), catch_up()),
+        ReplicaState::Down => (msg!("replica `{}` does not respond", name), msg!("check its Pod and its node")),
+    };
+    outcome.report(Diagnostic::warning(CODE, message).help(help));
+}

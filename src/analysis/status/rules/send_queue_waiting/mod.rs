@@ -1,0 +1,64 @@
+//! A master whose send requests wait so long that it answers "broker busy", or soon will.
+//!
+//! Sources, in RocketMQ 5.5.0: `BrokerFastFailure` and `DefaultMessageStore.isOSPageCacheBusy`.
+
+use crate::analysis::status::outcome::Outcome;
+use crate::analysis::status::snapshot::Broker;
+use crate::analysis::status::topology::Topology;
+use crate::diagnostic::{Code, Diagnostic, msg};
+
+pub(super) const CODE: Code = Code { number: 807, name: "send-queue-waiting" };
+
+/// A measured wait, and the config key and default of the limit at which the broker rejects requests.
+struct Limit {
+    statistic: &'static str,
+    key: &'static str,
+    default_millis: u64,
+}
+
+const QUEUE_WAIT: Limit =
+    Limit { statistic: "sendThreadPoolQueueHeadWaitTimeMills", key: "waitTimeMillsInSendQueue", default_millis: 200 };
+const WRITE_WAIT: Limit =
+    Limit { statistic: "pageCacheLockTimeMills", key: "osPageCacheBusyTimeOutMills", default_millis: 1000 };
+
+pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
+    if !topology.require_brokers(outcome) {
+        return;
+    }
+    for group in topology.groups.values() {
+        match group.master() {
+            Some(master) => check_master(&topology.name(&master.address), master, outcome),
+            None => outcome.unknown(msg!("these broker groups have no known master"), Some(group.name)),
+        }
+    }
+}
+
+fn check_master(name: &str, master: &Broker, outcome: &mut Outcome) {
+    for limit in [WRITE_WAIT, QUEUE_WAIT] {
+        let limit_millis = master.setting_number(limit.key).unwrap_or(limit.default_millis);
+        let samples = [&master.stats, &master.later_stats].map(|stats| stats.as_ref()?.number(limit.statistic));
+        // A single long wait can be a garbage collection, so both samples must reach half of the limit.
+        if samples.iter().flatten().any(|millis| *millis < (limit_millis / 2).max(1)) {
+            outcome.pass();
+            continue;
+        }
+        let [Some(first), Some(second)] = samples else {
+            outcome.unknown(msg!("these brokers did not report their statistics"), Some(name));
+            continue;
+        };
+        let millis = first.min(second);
+        let (message, help) = if limit.key == WRITE_WAIT.key {
+            (
+                msg!("writes to the commit log of `{}` are blocked for at least {} ms", name, millis),
+                msg!("use faster disks, or leave more of the container's memory to the page cache"),
+            )
+        } else {
+            (
+                msg!("send requests wait at least {} ms in the queue of `{}`", millis, name),
+                msg!("check the broker's CPU, disk and replicas; if it is overloaded, add a broker group"),
+            )
+        };
+        let note = msg!("after {} ms (`{}`), producers get `broker busy` errors", limit_millis, limit.key);
+        return outcome.report(Diagnostic::warning(CODE, message).note(note).help(help));
+    }
+}

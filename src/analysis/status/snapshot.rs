@@ -1,0 +1,186 @@
+//! Version 1 of the snapshot format. A fact that the collector could not read is absent. Unknown keys are ignored.
+//!
+//! Times are milliseconds since the Unix epoch. Every string is untrusted.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+
+/// The newest format version that this module describes.
+pub(super) const VERSION: u64 = 1;
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Snapshot {
+    /// The collector's clock, which may differ from the brokers' clocks.
+    pub(super) time: i64,
+    pub(super) name_servers: Vec<NameServer>,
+    #[serde(default)]
+    pub(super) controllers: Vec<Controller>,
+    #[serde(default)]
+    pub(super) sync_states: Vec<SyncState>,
+    #[serde(default)]
+    pub(super) brokers: Vec<Broker>,
+    /// The number of consumer groups that the collector examined.
+    pub(super) consumer_group_count: Option<u64>,
+    /// The consumer groups that lag or have clients.
+    pub(super) consumer_groups: Option<Vec<ConsumerGroup>>,
+    #[serde(default)]
+    pub(super) failures: Vec<Failure>,
+}
+
+#[derive(Debug, Deserialize)]
+pub(super) struct NameServer {
+    pub(super) address: String,
+    /// The registered broker groups; `None` if the name server did not list them.
+    pub(super) groups: Option<Vec<Registration>>,
+}
+
+/// A broker group as one name server lists it.
+#[derive(Debug, Deserialize)]
+pub(super) struct Registration {
+    #[serde(default)]
+    pub(super) cluster: String,
+    pub(super) name: String,
+    /// The addresses by broker ID. The master has the ID 0.
+    pub(super) brokers: BTreeMap<String, String>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Controller {
+    pub(super) address: String,
+    #[serde(default)]
+    pub(super) responded: bool,
+    /// The address of the Raft leader; `None` if this controller knows none.
+    pub(super) leader: Option<String>,
+    pub(super) is_leader: Option<bool>,
+    /// The addresses of all controllers in this controller's Raft group.
+    #[serde(default)]
+    pub(super) peers: Vec<String>,
+}
+
+/// A broker group as the controllers see it.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct SyncState {
+    pub(super) group: String,
+    pub(super) master: Option<String>,
+    #[serde(default)]
+    pub(super) in_sync: Vec<String>,
+    #[serde(default)]
+    pub(super) out_of_sync: Vec<String>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Broker {
+    pub(super) address: String,
+    #[serde(default)]
+    pub(super) cluster: String,
+    pub(super) group: String,
+    #[serde(default)]
+    pub(super) responded: bool,
+    pub(super) config: Option<Properties>,
+    pub(super) stats: Option<Properties>,
+    /// A second sample of `stats`, taken a few seconds later.
+    pub(super) later_stats: Option<Properties>,
+    /// The replication state. RocketMQ 4.9 and DLedger do not report it.
+    pub(super) ha: Option<Ha>,
+    /// True if the collector read the consumer offsets of all consumer groups from this master.
+    pub(super) has_consumer_stats: Option<bool>,
+}
+
+/// A broker's config or statistics, as the strings that the broker sent.
+#[derive(Debug, Deserialize)]
+pub(super) struct Properties(BTreeMap<String, String>);
+
+impl Properties {
+    pub(super) fn text(&self, key: &str) -> Option<&str> {
+        self.0.get(key).map(|value| value.trim())
+    }
+
+    /// Returns a non-negative integer. RocketMQ reports an unknown amount as -1, which gives `None`.
+    pub(super) fn number(&self, key: &str) -> Option<u64> {
+        self.text(key)?.parse().ok()
+    }
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Ha {
+    pub(super) is_master: Option<bool>,
+    /// A master's replication connections.
+    pub(super) replicas: Option<Vec<serde::de::IgnoredAny>>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct ConsumerGroup {
+    pub(super) name: String,
+    pub(super) consume_type: Option<String>,
+    pub(super) message_model: Option<String>,
+    pub(super) lag: Option<i64>,
+    /// The queues with the highest lag.
+    #[serde(default)]
+    pub(super) queues: Vec<Queue>,
+    /// One entry for each connection to a master; `None` if the collector could not ask.
+    pub(super) clients: Option<Vec<Client>>,
+    /// True if a consumer recently fetched messages without registering with the broker, as the clients of a proxy do.
+    #[serde(default)]
+    pub(super) has_unregistered_consumer: bool,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Queue {
+    pub(super) topic: String,
+    pub(super) broker_group: String,
+    #[serde(rename = "queue")]
+    pub(super) id: i64,
+    pub(super) lag: i64,
+    /// The store time of the message at the consumer offset.
+    pub(super) oldest_unconsumed: Option<i64>,
+    /// The store time of the last consumed message.
+    pub(super) last_consumed: Option<i64>,
+    /// True if the consumer offset moved between the collector's two samples.
+    pub(super) has_progressed: Option<bool>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Client {
+    pub(super) id: String,
+    pub(super) address: String,
+    /// The broker group of the master that has this connection.
+    pub(super) broker_group: String,
+    /// The filter expression for each topic.
+    pub(super) subscriptions: Option<BTreeMap<String, String>>,
+    /// The queues that are assigned to the client.
+    pub(super) queues: Option<Vec<AssignedQueue>>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct AssignedQueue {
+    pub(super) topic: String,
+    pub(super) broker_group: String,
+    #[serde(rename = "queue")]
+    pub(super) id: i64,
+}
+
+/// A request of the collector that failed.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct Failure {
+    #[serde(default)]
+    pub(super) address: String,
+    #[serde(default)]
+    pub(super) request: String,
+    /// `timeout`, `unreachable`, `dns`, `tls`, `denied`, `unsupported`, `skipped` or `error`.
+    pub(super) kind: String,
+    #[serde(default)]
+    pub(super) detail: String,
+    /// The number of similar failures that this entry stands for; `None` for a single one.
+    pub(super) count: Option<usize>,
+}

@@ -1,0 +1,205 @@
+//! Joins what the name servers, the controllers and the brokers report about each broker group.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::format::printable;
+use super::outcome::Outcome;
+use super::snapshot::{Broker, Properties, Snapshot, SyncState};
+use crate::collect::CollectOrdered;
+use crate::diagnostic::msg;
+
+/// The failure kinds which mean that a server sent no response at all.
+const NO_RESPONSE_KINDS: [&str; 3] = ["timeout", "unreachable", "dns"];
+
+/// The bit of `brokerPermission` that allows writes.
+const WRITE_PERMISSION: u64 = 2;
+
+/// A snapshot, indexed for the checks.
+pub(super) struct Topology<'a> {
+    pub(super) snapshot: &'a Snapshot,
+    /// The broker groups by name. Name servers key their routes by that name, so it is unique across clusters.
+    pub(super) groups: BTreeMap<&'a str, Group<'a>>,
+    /// True if at least one name server listed its brokers.
+    pub(super) has_routes: bool,
+    /// The addresses of the servers that did not respond.
+    silent: BTreeSet<&'a str>,
+    /// True if any broker responded. If none did, the fault may be the collector's network instead of the brokers.
+    reaches_brokers: bool,
+    /// The addresses that share each short name.
+    short_names: BTreeMap<&'a str, BTreeSet<&'a str>>,
+}
+
+/// One broker group.
+#[derive(Default)]
+pub(super) struct Group<'a> {
+    pub(super) name: &'a str,
+    pub(super) cluster: &'a str,
+    /// The brokers by address; `None` if the snapshot only lists the address.
+    pub(super) members: BTreeMap<&'a str, Option<&'a Broker>>,
+    /// The addresses that at least one name server lists with the broker ID 0.
+    pub(super) registered_masters: BTreeSet<&'a str>,
+    /// The brokers that report being the master.
+    pub(super) masters: Vec<&'a Broker>,
+    pub(super) sync_state: Option<&'a SyncState>,
+}
+
+impl<'a> Topology<'a> {
+    pub(super) fn new(snapshot: &'a Snapshot) -> Self {
+        let groups = join_groups(snapshot);
+        let servers = snapshot.name_servers.iter().map(|server| (server.address.as_str(), server.groups.is_some()));
+        let servers = servers
+            .chain(snapshot.controllers.iter().map(|server| (server.address.as_str(), server.responded)))
+            .chain(snapshot.brokers.iter().map(|server| (server.address.as_str(), server.responded)));
+        let failures = snapshot.failures.iter().filter(|failure| NO_RESPONSE_KINDS.contains(&failure.kind.as_str()));
+        let mut silent = failures.map(|failure| failure.address.as_str()).collect_set();
+        let mut short_names: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+        for (address, has_responded) in servers {
+            short_names.entry(short_name(address)).or_default().insert(address);
+            if has_responded {
+                silent.remove(address);
+            }
+        }
+        Self {
+            snapshot,
+            groups,
+            has_routes: snapshot.name_servers.iter().any(|server| server.groups.is_some()),
+            silent,
+            reaches_brokers: snapshot.brokers.iter().any(|broker| broker.responded),
+            short_names,
+        }
+    }
+
+    /// Returns true if a server did not respond. A server that rejected a request is not silent.
+    pub(super) fn is_silent(&self, address: &str) -> bool {
+        self.silent.contains(address)
+    }
+
+    /// Returns true if a broker did not respond, although other brokers did.
+    pub(super) fn is_broker_down(&self, address: &str) -> bool {
+        self.reaches_brokers && self.is_silent(address)
+    }
+
+    /// Returns a server's name for messages: the first label of its host name if that is unique, else its address.
+    pub(super) fn name(&self, address: &str) -> String {
+        let short = short_name(address);
+        let is_unique = self.short_names.get(short).is_none_or(|all| all.len() == 1 && all.contains(address));
+        printable(if is_unique { short } else { address })
+    }
+
+    /// Returns true if there are brokers to check. Otherwise records the check as unknown.
+    pub(super) fn require_brokers(&self, outcome: &mut Outcome) -> bool {
+        if !self.has_routes {
+            outcome.unknown(msg!("no name server responded"), None);
+        } else if self.groups.is_empty() {
+            outcome.unknown(msg!("no broker is registered"), None);
+        }
+        self.has_routes && !self.groups.is_empty()
+    }
+
+    /// Returns the seconds from a store time to the snapshot. RocketMQ reports a missing time as 0 or -1.
+    pub(super) fn age(&self, time: i64) -> Option<u64> {
+        (time > 0).then(|| u64::try_from(self.snapshot.time.saturating_sub(time) / 1000).unwrap_or(0))
+    }
+
+    /// Returns the age of a timestamp in a broker's statistics, in seconds.
+    pub(super) fn stat_age(&self, broker: &Broker, key: &str) -> Option<u64> {
+        self.age(i64::try_from(broker.stat(key)?).ok()?)
+    }
+}
+
+fn join_groups(snapshot: &Snapshot) -> BTreeMap<&str, Group<'_>> {
+    let mut groups: BTreeMap<&str, Group<'_>> = BTreeMap::new();
+    for registration in snapshot.name_servers.iter().flat_map(|server| server.groups.iter().flatten()) {
+        let group = groups.entry(&registration.name).or_default();
+        group.cluster = &registration.cluster;
+        group.members.extend(registration.brokers.values().map(|address| (address.as_str(), None)));
+        group.registered_masters.extend(registration.brokers.get("0").map(String::as_str));
+    }
+    for state in &snapshot.sync_states {
+        let group = groups.entry(&state.group).or_default();
+        let addresses = state.in_sync.iter().chain(&state.out_of_sync).chain(&state.master);
+        group.members.extend(addresses.map(|address| (address.as_str(), None)));
+        group.sync_state = Some(state);
+    }
+    for broker in &snapshot.brokers {
+        let group = groups.entry(&broker.group).or_default();
+        group.members.insert(&broker.address, Some(broker));
+        if group.cluster.is_empty() {
+            group.cluster = &broker.cluster;
+        }
+    }
+    for (name, group) in &mut groups {
+        group.name = name;
+        group.masters = group.brokers().filter(|broker| broker.is_master() == Some(true)).collect();
+    }
+    groups
+}
+
+/// Returns the first label of a host name, which is the Pod name in Kubernetes. Keeps an IP address with its port.
+fn short_name(address: &str) -> &str {
+    let host = address.rsplit_once(':').map_or(address, |(host, _)| host);
+    let is_ip = host.contains(':') || host.chars().all(|character| character.is_ascii_digit() || character == '.');
+    if is_ip { address } else { host.split('.').next().unwrap_or(host) }
+}
+
+impl<'a> Group<'a> {
+    pub(super) fn brokers(&self) -> impl Iterator<Item = &'a Broker> {
+        self.members.values().flatten().copied()
+    }
+
+    /// Returns the master. Among several, prefers the one that the controllers elected, then a registered one.
+    pub(super) fn master(&self) -> Option<&'a Broker> {
+        let masters = || self.masters.iter().copied();
+        let elected = self.sync_state.and_then(|state| state.master.as_ref());
+        masters()
+            .find(|broker| Some(&broker.address) == elected)
+            .or_else(|| masters().find(|broker| self.registered_masters.contains(broker.address.as_str())))
+            .or_else(|| masters().next())
+    }
+
+    /// Returns whether a member reports being the master; `None` if its role is unknown.
+    pub(super) fn is_master(&self, address: &str) -> Option<bool> {
+        self.members.get(address).copied().flatten()?.is_master()
+    }
+}
+
+impl Broker {
+    pub(super) fn setting(&self, key: &str) -> Option<&str> {
+        self.config.as_ref()?.text(key)
+    }
+
+    pub(super) fn setting_number(&self, key: &str) -> Option<u64> {
+        self.config.as_ref()?.number(key)
+    }
+
+    pub(super) fn is_enabled(&self, key: &str) -> bool {
+        self.setting(key) == Some("true")
+    }
+
+    fn latest_stats(&self) -> Option<&Properties> {
+        self.later_stats.as_ref().or(self.stats.as_ref())
+    }
+
+    /// Returns a statistic from the most recent sample.
+    pub(super) fn stat(&self, key: &str) -> Option<u64> {
+        self.latest_stats()?.number(key)
+    }
+
+    /// Returns whether the broker reports being the master; `None` if its role is unknown.
+    pub(super) fn is_master(&self) -> Option<bool> {
+        let by_config = || Some(self.setting("brokerId")? == "0" && self.setting("brokerRole")? != "SLAVE");
+        // A broker that waits for an election has a master's role, but not yet the ID 0.
+        let has_other_id = self.setting("brokerId").is_some_and(|id| id != "0");
+        self.ha.as_ref().and_then(|ha| ha.is_master).map(|is_master| is_master && !has_other_id).or_else(by_config)
+    }
+
+    pub(super) fn is_read_only(&self) -> Option<bool> {
+        self.setting_number("brokerPermission").map(|permission| permission & WRITE_PERMISSION == 0)
+    }
+
+    /// Returns the usage of the commit log's disk, in percent.
+    pub(super) fn disk_percent(&self) -> Option<u64> {
+        let ratio: f64 = self.latest_stats()?.text("commitLogDiskRatio")?.parse().ok()?;
+        (0..=100_u8).find(|percent| (ratio * 100.0 - f64::from(*percent)).abs() <= 0.5).map(u64::from)
+    }
+}

@@ -1,0 +1,169 @@
+//! Formats the result of `rmq status` as text and as JSON.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use super::addresses::format_table;
+use super::json::{self, Finding};
+use super::translator::Translator;
+use crate::analysis::status::format::{duration, list};
+use crate::analysis::status::{BrokerGroupStatus, Check, CheckState, FailedRequests, Gap, Health, Status};
+use crate::diagnostic::source::Sources;
+use crate::diagnostic::{Message, msg};
+
+/// The number of servers whose failed requests the text lists. The JSON output lists all.
+const MAX_LISTED_FAILURES: usize = 20;
+
+/// The number of findings that the text shows. The JSON output has all.
+#[cfg(feature = "cli")]
+const MAX_SHOWN_FINDINGS: usize = 200;
+
+/// Returns the whole report: the [`overview`], the findings and the [`coverage`].
+#[cfg(feature = "cli")]
+pub fn text(status: &Status, language: crate::i18n::Language, colour: super::text::Colour) -> String {
+    use crate::diagnostic::{Diagnostic, Diagnostics, code};
+
+    let mut findings: Diagnostics = status.findings.iter().take(MAX_SHOWN_FINDINGS).cloned().collect();
+    let omitted = status.findings.iter().skip(MAX_SHOWN_FINDINGS).count();
+    if omitted > 0 {
+        findings.push(Diagnostic::info(code::TOO_MANY_FINDINGS, msg!("{} more findings are not shown", omitted)));
+    }
+    if language == crate::i18n::Language::Chinese {
+        findings = crate::i18n::chinese::translate_diagnostics(&findings);
+    }
+    let context = super::text::Context { sources: &Sources::new(), secrets: &[], language };
+    let (translator, findings) = (Translator::new(language), super::text::blocks(context, &findings, colour));
+    paragraphs(&[overview(status, translator), findings, coverage(status, translator)])
+}
+
+/// Returns the verdict line and the table of broker groups.
+pub fn overview(status: &Status, translator: Translator) -> String {
+    let mut verdict = String::new();
+    for sentence in &status.summary {
+        // Chinese has no space between sentences.
+        verdict.extend([if verdict.ends_with('.') { " " } else { "" }, &translator.message(sentence)]);
+    }
+    let titles = [msg!("BROKER GROUP"), msg!("MASTER"), msg!("IN SYNC"), msg!("DISK"), msg!("OLDEST MESSAGE")];
+    let rows = status.broker_groups.iter().map(|group| table_row(group, translator));
+    let table = format_table(titles.map(|title| translator.message(&title)), rows);
+    paragraphs(&[verdict, if status.broker_groups.is_empty() { String::new() } else { table }])
+}
+
+/// Formats one broker group. `?` marks an unknown value.
+fn table_row(group: &BrokerGroupStatus, translator: Translator) -> [String; 5] {
+    let or_unknown = |value: Option<String>| value.unwrap_or_else(|| "?".to_owned());
+    let masters = group.masters.as_ref().map(|masters| match masters.join(", ") {
+        _ if masters.is_empty() => translator.message(&msg!("(no master)")),
+        names if group.read_only == Some(true) => format!("{names} {}", translator.message(&msg!("(read-only)"))),
+        names => names,
+    });
+    let in_sync = msg!("{} of {}", or_unknown(group.in_sync.map(|count| count.to_string())), group.replicas);
+    let oldest = group.oldest_message_seconds.map_or_else(|| "-".into(), duration);
+    let oldest = group.retention_hours.map(|hours| translator.message(&msg!("{} (retention: {} h)", oldest, hours)));
+    [
+        group.name.clone(),
+        or_unknown(masters),
+        translator.message(&in_sync),
+        or_unknown(group.disk_percent.map(|percent| format!("{percent}%"))),
+        or_unknown(oldest),
+    ]
+}
+
+/// Returns what the report does not cover: failed requests, unknown facts, and inapplicable or ignored checks.
+pub fn coverage(status: &Status, translator: Translator) -> String {
+    let section = |title: Message, lines: Vec<Message>| {
+        let lines: String =
+            lines.iter().flat_map(|line| ["  ".to_owned(), translator.message(line), "\n".into()]).collect();
+        if lines.is_empty() { lines } else { format!("{}\n{lines}", translator.message(&title)) }
+    };
+    let mut failures: Vec<Message> =
+        status.failed_requests.iter().take(MAX_LISTED_FAILURES).map(failure_line).collect();
+    let omitted = status.failed_requests.len().saturating_sub(MAX_LISTED_FAILURES);
+    failures.extend((omitted > 0).then(|| msg!("{} more failures are not shown", omitted)));
+    failures.extend(status.hints.iter().map(|hint| msg!("help: {}", hint)));
+    let ignored = status.checks.iter().filter(|check| check.state == CheckState::Ignored);
+    paragraphs(&[
+        section(msg!("Failed requests:"), failures),
+        section(msg!("Could not be checked:"), gap_lines(status, |check| &check.unknown)),
+        section(msg!("Not applicable:"), gap_lines(status, |check| &check.not_applicable)),
+        section(msg!("Ignored:"), ignored.map(|check| format!("{} {}", check.code, check.code.name).into()).collect()),
+    ])
+}
+
+fn failure_line(failed: &FailedRequests) -> Message {
+    let cause =
+        if failed.detail.is_empty() { failed.kind.clone() } else { format!("{}: {}", failed.kind, failed.detail) };
+    let requests = match failed.count {
+        1 => failed.request.clone(),
+        count => format!("{} +{}", failed.request, count - 1),
+    };
+    format!("{} ({requests}): {cause}", failed.address).trim_start().into()
+}
+
+/// Returns one line for each gap, with the codes of all checks that share it.
+fn gap_lines(status: &Status, gaps: fn(&Check) -> &Vec<Gap>) -> Vec<Message> {
+    let (mut lines, mut positions) = (Vec::<(Vec<String>, &Gap)>::new(), BTreeMap::new());
+    for (code, gap) in status.checks.iter().flat_map(|check| gaps(check).iter().map(|gap| (check.code, gap))) {
+        let position = *positions.entry((&gap.reason, &gap.subjects)).or_insert(lines.len());
+        match lines.get_mut(position) {
+            Some((codes, _)) => codes.push(code.to_string()),
+            None => lines.push((vec![code.to_string()], gap)),
+        }
+    }
+    let line = |(codes, gap): (Vec<String>, &Gap)| {
+        let with_subjects = || msg!("{}: {}", gap.reason, list(gap.subjects.iter().map(String::as_str)));
+        msg!("{}: {}", codes.join(", "), if gap.subjects.is_empty() { gap.reason.clone() } else { with_subjects() })
+    };
+    lines.into_iter().map(line).collect()
+}
+
+/// Joins the non-empty texts with empty lines.
+fn paragraphs(texts: &[String]) -> String {
+    let texts = texts.iter().map(|text| text.trim_end()).filter(|text| !text.is_empty());
+    texts.map(|text| format!("{text}\n")).collect::<Vec<_>>().join("\n")
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Document<'a> {
+    health: Health,
+    summary: String,
+    time: i64,
+    broker_groups: &'a [BrokerGroupStatus],
+    findings: Vec<Finding<'a>>,
+    checks: Vec<CheckEntry<'a>>,
+    failed_requests: &'a [FailedRequests],
+    hints: &'a [Message],
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct CheckEntry<'a> {
+    code: String,
+    name: &'static str,
+    state: CheckState,
+    unknown: &'a [Gap],
+    not_applicable: &'a [Gap],
+}
+
+/// Returns the report as one JSON document, in English.
+pub fn json(status: &Status) -> String {
+    let checks = status.checks.iter().map(|check| CheckEntry {
+        code: check.code.to_string(),
+        name: check.code.name,
+        state: check.state,
+        unknown: &check.unknown,
+        not_applicable: &check.not_applicable,
+    });
+    json::document(&Document {
+        health: status.health,
+        summary: status.summary.iter().map(Message::as_str).collect::<Vec<_>>().join(" "),
+        time: status.time,
+        broker_groups: &status.broker_groups,
+        findings: json::findings(&Sources::new(), &status.findings),
+        checks: checks.collect(),
+        failed_requests: &status.failed_requests,
+        hints: &status.hints,
+    })
+}
