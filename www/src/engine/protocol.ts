@@ -200,6 +200,15 @@ export interface LintCoverage {
   tool: "helm" | "kustomize" | null;
 }
 
+/** The assessment of a snapshot. The cluster's problems are the response's diagnostics. */
+export interface ClusterStatus {
+  health: "healthy" | "problem" | "unknown";
+  /** The verdict line and the table of broker groups. */
+  overview: string;
+  /** The failed requests, and the checks that are unknown or do not apply. */
+  coverage: string;
+}
+
 /** What a change does to a running cluster. */
 export type Effect = "none" | "rolling-restart" | "full-restart" | "immutable";
 
@@ -255,6 +264,7 @@ export interface Calls {
   reach: [{ cluster: ClusterInput; from: string }, Result<{ output: string; reach: Reachability; reasonZh: string; remedyZh: string | null }>];
   plan: [{ old: SourceFile; new: SourceFile; name?: string; namespace?: string; language: "en" | "zh" }, Result<{ output: string }>];
   lint: [{ files: SourceFile[]; language?: "en" | "zh" }, Result<LintCoverage>];
+  status: [{ snapshot: SourceFile; language?: "en" | "zh" }, Result<ClusterStatus>];
   postRender: [
     { stream: SourceFile; harden: boolean; namespace?: string; language: "en" | "zh" },
     Result<PostRenderResult>,

@@ -93,6 +93,8 @@ export const en = {
   noRocketmq: "These manifests contain no RocketMQ components, so nothing was checked.",
   nothingChecked: "Nothing was checked",
   partlyChecked: "No findings, but some config was not checked",
+  healthUnknown: "No findings, but some checks could not be completed",
+  clusterHealth: "Cluster health",
   notChecked: "Not checked: ",
   needsHelm: "This is a file from another Helm chart, not a manifest. Paste the output of this command instead:",
   needsKustomize: "This is a kustomization, not a manifest. Paste the output of this command instead:",
@@ -187,7 +189,7 @@ export const en = {
   fileUnreadable: "Cannot read {0}: it was moved or changed, or is a directory.",
   fileNotUtf8: "Cannot open {0}: it is not UTF-8. Save it as UTF-8 (PowerShell's > writes UTF-16).",
   streamLabel: "Manifests as YAML",
-  streamHint: "Paste or drop the output of `helm template` or `kubectl get -o yaml`. It stays in this browser.",
+  streamHint: "Paste or drop the output of `helm template` or `kubectl get -o yaml`, or a snapshot for `rmq status`. It stays in this browser.",
   harden: "Harden RocketMQ workloads",
   streamEmpty: "Paste manifests to see the findings and rmq's changes.",
   // The form view of the values.

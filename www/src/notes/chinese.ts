@@ -2,11 +2,12 @@
 
 import connectorCatalogue from "../../../src/i18n/chinese/connectors.txt?raw";
 import messageCatalogue from "../../../src/i18n/chinese/diagnostics.txt?raw";
+import statusCatalogue from "../../../src/i18n/chinese/status.txt?raw";
 import type { Finding, Message } from "../engine/protocol";
 import { toSentence } from "./note";
 
 /** The catalogues' lines. Each English line is followed by its Chinese translation. */
-const LINES = [messageCatalogue, connectorCatalogue].flatMap((table) => table.split("\n").filter((line) => line !== ""));
+const LINES = [messageCatalogue, connectorCatalogue, statusCatalogue].flatMap((table) => table.split("\n").filter((line) => line !== ""));
 const TRANSLATIONS = new Map(LINES.flatMap((line, index) => (index % 2 === 0 ? [[line, LINES[index + 1] ?? ""] as const] : [])));
 
 /** Translates a text of a finding into a full sentence. Falls back to English if the catalogue lacks it. */

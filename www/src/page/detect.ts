@@ -1,4 +1,4 @@
-/** Detects the type of an input. Values select cluster mode; manifests and config files select post-render mode. */
+/** Detects the type of an input. Values select cluster mode; manifests, config files and snapshots select post-render mode. */
 
 import { EngineError, type Engine } from "../engine/engine";
 import type { Mode } from "../state/state";
@@ -7,6 +7,9 @@ import { VALUES_FILE } from "./context";
 /** Matches a top-level `apiVersion`, except `rmq.dev`: a resource of that API group holds values. */
 export const MANIFEST_PATTERN = /^(\{\s*)?"?apiVersion"?\s*:(?!\s*["']?rmq\.dev)/m;
 
+/** Matches the start of a snapshot for `rmq status`. Lines from kubectl may precede it. */
+export const SNAPSHOT_PATTERN = /^[ \t\uFEFF]*\{\s*"rmqSnapshot"/m;
+
 /** Returns true if the text may contain Kubernetes objects. Config files and plain values do not. */
 export function mayContainK8sObjects(text: string): boolean {
   return text.includes("apiVersion");
@@ -14,7 +17,7 @@ export function mayContainK8sObjects(text: string): boolean {
 
 /** Returns `cluster` for rmq values, even invalid ones, and `post-render` for any other text. */
 export async function detectMode(engine: Engine, text: string): Promise<Mode> {
-  if (MANIFEST_PATTERN.test(text)) return "post-render";
+  if (MANIFEST_PATTERN.test(text) || SNAPSHOT_PATTERN.test(text)) return "post-render";
   const files = [{ name: VALUES_FILE, text }];
   try {
     const error = (await engine.run("render", { cluster: { values: files } })).diagnostics.find(({ severity }) => severity === "error");

@@ -1,6 +1,7 @@
 /** The left pane in post-render mode: an editor for third-party manifests, which are pasted, dropped or opened. */
 
 import { checkbox, h, renderInlineCode } from "../dom";
+import type { MessageKey } from "../i18n/index";
 import { renderNote } from "../notes/note";
 import { MANIFESTS_FILE, type AppContext } from "./context";
 import { FilePicker } from "./file-picker";
@@ -28,8 +29,15 @@ export class ManifestsPane {
 
   show(preview: Preview): void {
     if (preview.state.mode !== "post-render") return;
-    const { seen = 0, unseen = [] } = preview.result?.kind === "stream" ? preview.result.lintCoverage : {};
-    this.#statusBar.show(preview.findings, seen === 0 ? "nothingChecked" : unseen.length > 0 ? "partlyChecked" : null);
+    this.#statusBar.show(preview.findings, coverageCaveat(preview));
     this.#context.manifestsEditor.showFindings(preview.findings, MANIFESTS_FILE, (finding) => renderNote(this.#context, finding));
   }
+}
+
+/** Returns the message that replaces "No findings" if the input was not checked completely. */
+function coverageCaveat({ result }: Preview): MessageKey | null {
+  if (result?.kind !== "stream") return "nothingChecked";
+  if (result.status !== undefined) return result.status.health === "healthy" ? null : "healthUnknown";
+  const { seen = 0, unseen = [] } = result.lintCoverage;
+  return seen === 0 ? "nothingChecked" : unseen.length > 0 ? "partlyChecked" : null;
 }

@@ -1,13 +1,13 @@
 /** Recomputes the preview (the output and its findings) whenever the inputs change, and discards outdated previews. */
 
 import { EngineError, type Engine } from "../engine/engine";
-import type { Finding, LintCoverage, PostRenderResult, RenderedObject } from "../engine/protocol";
+import type { ClusterStatus, Finding, LintCoverage, PostRenderResult, RenderedObject } from "../engine/protocol";
 import type { Language, State } from "../state/state";
 import type { Store } from "../state/store";
 import type { MessageKey } from "../i18n/index";
 import { additionalFindings } from "../tabs/components";
 import { toClusterInput, MANIFESTS_FILE } from "./context";
-import { mayContainK8sObjects } from "./detect";
+import { mayContainK8sObjects, SNAPSHOT_PATTERN } from "./detect";
 
 /**
  * The output of a preview. Kind `manifests` holds the objects that were rendered from values.
@@ -22,6 +22,8 @@ export type PreviewResult =
     postRendered: PostRenderResult | null;
     /** The diagnostics that post-rendering reports in addition to `rmq lint`. Only the Report tab shows them. */
     postRenderFindings: Finding[];
+    /** Present if the input is a snapshot for `rmq status`. It has no fields if the snapshot is unusable. */
+    status?: Partial<ClusterStatus>;
   };
 
 export interface Preview {
@@ -91,6 +93,7 @@ export class PreviewSource {
 
   async #previewManifests(state: State): Promise<Preview> {
     if (state.stream.trim() === "") return { state, findings: [], error: null, result: null };
+    if (SNAPSHOT_PATTERN.test(state.stream)) return this.#previewSnapshot(state);
     const namespace = state.namespace === "" ? {} : { namespace: state.namespace };
     const request = { stream: { name: MANIFESTS_FILE, text: state.stream }, harden: state.harden, language: this.language(), ...namespace };
     const [lint, response] = await Promise.all([
@@ -101,6 +104,11 @@ export class PreviewSource {
     const postRendered = output === undefined ? null : { output, report, sections };
     const postRenderFindings = additionalFindings(diagnostics, lint.diagnostics);
     return { state, findings: lint.diagnostics, error: null, result: { kind: "stream", input: state.stream, lintCoverage: lint, postRendered, postRenderFindings } };
+  }
+
+  async #previewSnapshot(state: State): Promise<Preview> {
+    const status = await this.engine.run("status", { snapshot: { name: "snapshot.json", text: state.stream }, language: this.language() }, "lint");
+    return { state, findings: status.diagnostics, error: null, result: { kind: "stream", input: state.stream, lintCoverage: {}, postRendered: null, postRenderFindings: [], status } };
   }
 }
 

@@ -1,7 +1,7 @@
 /** Lists the findings of manifests by severity, with links to their lines and to the Diff tab. */
 
 import { button, h, renderInlineCode } from "../dom";
-import type { Finding } from "../engine/protocol";
+import type { ClusterStatus, Finding } from "../engine/protocol";
 import { renderNote } from "../notes/note";
 import { revealInEditor, type AppContext } from "../page/context";
 import type { PreviewResult } from "../page/preview";
@@ -20,12 +20,7 @@ const RENDER_TOOL_HINTS = {
 /** Renders each finding as a note. If there are no findings, renders a message on whether anything was checked. */
 export function renderFindings(context: AppContext, findings: readonly Finding[], { input, lintCoverage, postRendered }: PostRenderPreview): HTMLElement[] {
   const { t, store } = context;
-  const notes = SEVERITY_ORDER.flatMap((severity) => findings.filter((finding) => finding.severity === severity)).map((finding) => {
-    const note = renderNote(context, finding);
-    const { line } = finding;
-    if (line !== undefined) note.querySelector(".do")?.prepend(button(t("goTo", line), () => revealInEditor(context, finding), { class: "link" }));
-    return note;
-  });
+  const notes = renderNotes(context, findings);
   if (lintCoverage.tool != null) return [...notes, h("p", {}, t(RENDER_TOOL_HINTS[lintCoverage.tool][0])), commandBlock(context, RENDER_TOOL_HINTS[lintCoverage.tool][1])];
   const isChanged = postRendered !== null && postRendered.output !== input;
   return [
@@ -33,4 +28,22 @@ export function renderFindings(context: AppContext, findings: readonly Finding[]
     ...(lintCoverage.unseen ?? []).map((reason) => h("p", { class: "unchecked" }, h("strong", {}, t("notChecked")), ...renderInlineCode(reason))),
     ...(notes.length > 0 ? notes : [h("p", {}, t(lintCoverage.seen === 0 ? "noRocketmq" : "lintClean"))]),
   ];
+}
+
+/** Renders the report of `rmq status`: the verdict, the broker groups, the findings, and what was not checked. */
+export function renderStatus(context: AppContext, findings: readonly Finding[], { overview = "", coverage = "" }: Partial<ClusterStatus>): HTMLElement {
+  const [verdict = "", table = ""] = overview.split("\n\n");
+  const preformatted = (text: string) => text !== "" && h("pre", { tabindex: 0 }, text);
+  return h("section", { class: "health" },
+    h("h2", {}, context.t("clusterHealth")), verdict !== "" && h("p", {}, h("strong", {}, ...renderInlineCode(verdict))),
+    preformatted(table), ...renderNotes(context, findings), preformatted(coverage));
+}
+
+function renderNotes(context: AppContext, findings: readonly Finding[]): HTMLElement[] {
+  return SEVERITY_ORDER.flatMap((severity) => findings.filter((finding) => finding.severity === severity)).map((finding) => {
+    const note = renderNote(context, finding);
+    const { line } = finding;
+    if (line !== undefined) note.querySelector(".do")?.prepend(button(context.t("goTo", line), () => revealInEditor(context, finding), { class: "link" }));
+    return note;
+  });
 }

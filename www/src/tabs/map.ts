@@ -8,7 +8,7 @@ import { NodesForm } from "../nodes/form";
 import { setFindingsTooltip } from "../notes/note";
 import { toClusterInput, revealInEditor, currentInputFile, type AppContext } from "../page/context";
 import type { Preview } from "../page/preview";
-import { renderFindings } from "./findings";
+import { renderFindings, renderStatus } from "./findings";
 import { FailureSimulationPanel } from "./failures";
 import type { Tab, TabView } from "./tab";
 
@@ -27,6 +27,8 @@ class MapView implements TabView {
   readonly #failurePanel: FailureSimulationPanel;
   readonly #details = h("section", { class: "left" });
   readonly #nodesForm: NodesForm;
+  /** The children of `element`, except while it shows a snapshot, which has no map. */
+  readonly #mapElements: HTMLElement[];
   #preview: Preview | null = null;
   #lastRevealedFinding: Finding | undefined;
 
@@ -35,13 +37,16 @@ class MapView implements TabView {
     this.#diagram = new Diagram(context.engine, context.language, (item) => this.#onActivate(item), (title, item) => setFindingsTooltip(context.language, title, this.#findingsAt(item)));
     this.#failurePanel = new FailureSimulationPanel(context);
     this.#nodesForm = new NodesForm(context);
-    this.element.append(this.#nodesForm.element, this.#failurePanel.banner, this.#diagram.host, h("div", { class: "below" }, this.#failurePanel.element, this.#details));
+    this.#mapElements = [this.#nodesForm.element, this.#failurePanel.banner, this.#diagram.host, h("div", { class: "below" }, this.#failurePanel.element, this.#details)];
+    this.element.append(...this.#mapElements);
   }
 
   async show(preview: Preview): Promise<void> {
     this.#preview = preview;
     const { state, result } = preview;
     const isPostRender = result?.kind === "stream";
+    if (isPostRender && result.status !== undefined) return setChildren(this.element, renderStatus(this.#context, preview.findings, result.status));
+    if (!this.element.contains(this.#details)) setChildren(this.element, ...this.#mapElements);
     const input = isPostRender ? { files: [currentInputFile(state)] } : { cluster: toClusterInput(state), examples: hasExampleNodes(this.#context.store.state) };
     const [response] = await Promise.all([this.#diagram.show(input, this.#failurePanel.failedNames), isPostRender ? null : this.#showPrerequisites(preview)]);
     this.#nodesForm.show(this.#context.store.state);
