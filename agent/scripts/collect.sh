@@ -12,7 +12,7 @@ fail() {
 }
 
 find_java() {
-  for java in "$(command -v java)" "${JAVA_HOME:-}/bin/java" "${JAVA_HOME:-}/jre/bin/java"; do
+  for java in "$(command -v java)" "${JAVA_HOME:+$JAVA_HOME/bin/java}" "${JAVA_HOME:+$JAVA_HOME/jre/bin/java}"; do
     if [ -f "$java" ] && [ -x "$java" ]; then return; fi
   done
   fail "java is not on the PATH or in JAVA_HOME. Run this script in a container with Java, such as a broker."

@@ -2,8 +2,9 @@ package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
 import dev.rmq.agent.remoting.Response;
-import java.util.List;
+
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /** One broker's configuration, statistics and replication status. */
@@ -11,11 +12,11 @@ final class Broker {
     /** The full configuration contains passwords, so only these keys are kept. */
     private static final String CONFIG_KEYS =
             "brokerId brokerRole brokerPermission enableControllerMode enableDLegerCommitLog"
-                    + " dLegerPeers controllerAddr namesrvAddr allAckInSyncStateSet inSyncReplicas"
-                    + " minInSyncReplicas totalReplicas fileReservedTime diskMaxUsedSpaceRatio"
-                    + " diskSpaceCleanForciblyRatio diskSpaceWarningLevelRatio cleanFileForciblyEnable"
-                    + " deleteFileBatchMax mappedFileSizeCommitLog flushDiskType"
-                    + " waitTimeMillsInSendQueue osPageCacheBusyTimeOutMills";
+                + " dLegerPeers controllerAddr namesrvAddr allAckInSyncStateSet inSyncReplicas"
+                + " minInSyncReplicas totalReplicas fileReservedTime diskMaxUsedSpaceRatio"
+                + " diskSpaceCleanForciblyRatio diskSpaceWarningLevelRatio cleanFileForciblyEnable"
+                + " deleteFileBatchMax mappedFileSizeCommitLog flushDiskType"
+                + " waitTimeMillsInSendQueue osPageCacheBusyTimeOutMills";
 
     private static final String STATS_KEYS =
             "brokerVersionDesc bootTimestamp commitLogDiskRatio commitLogMinOffset"
@@ -54,10 +55,11 @@ final class Broker {
             return;
         }
         long later = servers.tasks.elapsed() + servers.timing.sampleInterval;
-        servers.tasks.start(() -> {
-            servers.tasks.sleepUntil(later);
-            laterStats = askStats();
-        });
+        servers.tasks.start(
+                () -> {
+                    servers.tasks.sleepUntil(later);
+                    laterStats = askStats();
+                });
         if (isVersion5() && !setting("enableDLegerCommitLog").equals("true")) {
             ha = servers.ask(new Call(address, Query.GET_BROKER_HA_STATUS), Broker::readHa);
         }
@@ -85,14 +87,16 @@ final class Broker {
     }
 
     private Map<String, Object> askStats() {
-        return servers.ask(new Call(address, Query.GET_BROKER_RUNTIME_INFO), response -> {
-            Json table = Fields.required(response.json().get("table"));
-            Fields kept = new Fields();
-            for (String key : STATS_KEYS.split(" ")) {
-                kept.with(key, table.get(key).text(null));
-            }
-            return kept.members;
-        });
+        return servers.ask(
+                new Call(address, Query.GET_BROKER_RUNTIME_INFO),
+                response -> {
+                    Json table = Fields.required(response.json().get("table"));
+                    Fields kept = new Fields();
+                    for (String key : STATS_KEYS.split(" ")) {
+                        kept.with(key, table.get(key).text(null));
+                    }
+                    return kept.members;
+                });
     }
 
     private static Map<String, Object> readHa(Response response) {
@@ -101,18 +105,35 @@ final class Broker {
         Fields status = new Fields().with("isMaster", isMaster);
         if (!isMaster) {
             Json client = body.get("haClientRuntimeInfo");
-            return status.with("maxOffset", client.get("maxOffset")).with("masterAddress", client.get("masterAddr")).members;
+            return status.with("maxOffset", client.get("maxOffset"))
+                    .with("masterAddress", client.get("masterAddr"))
+                    .members;
         }
         List<Object> replicas = new ArrayList<>();
         for (Json replica : body.get("haConnectionInfo").items()) {
-            replicas.add(new Fields().with("address", replica.get("addr")).with("offset", replica.get("slaveAckOffset")).with("inSync", replica.get("inSync")).members);
+            replicas.add(
+                    new Fields()
+                            .with("address", replica.get("addr"))
+                            .with("offset", replica.get("slaveAckOffset"))
+                            .with("inSync", replica.get("inSync"))
+                            .members);
         }
-        return status.with("maxOffset", body.get("masterCommitLogMaxOffset")).with("replicas", replicas).members;
+        return status.with("maxOffset", body.get("masterCommitLogMaxOffset"))
+                .with("replicas", replicas)
+                .members;
     }
 
     Map<String, Object> toJson() {
-        return new Fields().with("address", address).with("cluster", cluster).with("group", group)
-                .with("responded", servers.hasResponded(address)).with("config", config).with("stats", stats)
-                .with("laterStats", laterStats).with("ha", ha).with("hasConsumerStats", hasConsumerStats).members;
+        return new Fields()
+                .with("address", address)
+                .with("cluster", cluster)
+                .with("group", group)
+                .with("responded", servers.hasResponded(address))
+                .with("config", config)
+                .with("stats", stats)
+                .with("laterStats", laterStats)
+                .with("ha", ha)
+                .with("hasConsumerStats", hasConsumerStats)
+                .members;
     }
 }

@@ -2,13 +2,14 @@ package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
 import dev.rmq.agent.remoting.Response;
-import java.util.List;
+
 import java.util.ArrayList;
-import java.util.Map;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.Collections;
 
 /** A consumer's own report of its subscriptions and assigned queues. */
 final class ClientReport {
@@ -28,19 +29,28 @@ final class ClientReport {
         }
         for (String key : body.get("mqTable").members().keySet()) {
             Json queue = Json.parse(key);
-            assigned.computeIfAbsent(queue.get("brokerName").text("").intern(), name -> new TreeMap<>())
-                    .computeIfAbsent(queue.get("topic").text("").intern(), topic -> new ArrayList<>())
+            assigned.computeIfAbsent(
+                            queue.get("brokerName").text("").intern(), name -> new TreeMap<>())
+                    .computeIfAbsent(
+                            queue.get("topic").text("").intern(), topic -> new ArrayList<>())
                     .add(Fields.integer(queue.get("queueId")));
         }
     }
 
     List<Object> queuesOn(String brokerGroup) {
         List<Object> queues = new ArrayList<>();
-        assigned.getOrDefault(brokerGroup, Collections.emptyMap()).forEach((topic, ids) -> {
-            for (long id : new TreeSet<>(ids)) {
-                queues.add(new Fields().with("topic", topic).with("brokerGroup", brokerGroup).with("queue", id).members);
-            }
-        });
+        assigned.getOrDefault(brokerGroup, Collections.emptyMap())
+                .forEach(
+                        (topic, ids) -> {
+                            for (long id : new TreeSet<>(ids)) {
+                                queues.add(
+                                        new Fields()
+                                                .with("topic", topic)
+                                                .with("brokerGroup", brokerGroup)
+                                                .with("queue", id)
+                                                .members);
+                            }
+                        });
         return queues;
     }
 }

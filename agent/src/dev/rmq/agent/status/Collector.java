@@ -5,23 +5,24 @@ import dev.rmq.agent.remoting.Client;
 import dev.rmq.agent.remoting.Response;
 import dev.rmq.agent.remoting.Signer;
 import dev.rmq.agent.remoting.Transport;
-import java.io.IOException;
-import java.io.Writer;
+
 import java.io.BufferedWriter;
+import java.io.IOException;
 import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Paths;
 import java.security.GeneralSecurityException;
-import java.util.List;
 import java.util.ArrayList;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.TreeMap;
 import java.util.Collections;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -45,24 +46,37 @@ public final class Collector {
     private final Map<String, CompletableFuture<Void>> firstSamples = new HashMap<>();
 
     /** {@code lookup} returns the address of each server behind a name server address. */
-    Collector(Settings settings, Transport transport, Timing timing, Function<String, List<String>> lookup) {
+    Collector(
+            Settings settings,
+            Transport transport,
+            Timing timing,
+            Function<String, List<String>> lookup) {
         this.settings = settings;
         this.lookup = lookup;
         servers = new Servers(transport, timing, new Failures(settings));
-        controllers = new Controllers(servers, (peer, address) -> addBroker(address, peer.cluster, peer.group, false));
+        controllers =
+                new Controllers(
+                        servers,
+                        (peer, address) -> addBroker(address, peer.cluster, peer.group, false));
     }
 
     /** Prints a snapshot. The exit status is 0 even if no server responds. */
     public static void main(String[] args) throws IOException, GeneralSecurityException {
         Settings settings = new Settings(System.getenv(), Paths.get("/"));
         if (settings.nameServers.isEmpty()) {
-            System.err.println("rmq collector: no name server address found. Set RMQ_NAMESRV or NAMESRV_ADDR to HOST:9876.");
+            System.err.println(
+                    "rmq collector: no name server address found. Set RMQ_NAMESRV or NAMESRV_ADDR"
+                            + " to HOST:9876.");
             System.exit(2);
         }
         List<String> keys = settings.credentials;
-        Client client = new Client(settings.usesTls, keys.isEmpty() ? null : new Signer(keys.get(0), keys.get(1)));
+        Client client =
+                new Client(
+                        settings.usesTls,
+                        keys.isEmpty() ? null : new Signer(keys.get(0), keys.get(1)));
         Writer out = new BufferedWriter(new OutputStreamWriter(System.out, StandardCharsets.UTF_8));
-        new Collector(settings, client, new Timing(1000, settings.usesTls), Collector::resolveAll).collect(out);
+        new Collector(settings, client, new Timing(1000, settings.usesTls), Collector::resolveAll)
+                .collect(out);
         out.flush();
     }
 
@@ -90,19 +104,34 @@ public final class Collector {
         long time = System.currentTimeMillis();
         Tasks tasks = servers.tasks;
         for (String name : settings.nameServers) {
-            tasks.start(() -> {
-                Future<List<String>> addresses = tasks.detach(() -> lookup.apply(name));
-                for (String address : Tasks.await(addresses, servers.timing.timeout / 3, Collections.singletonList(name))) {
-                    tasks.start(() -> askNameServer(address));
-                }
-            });
+            tasks.start(
+                    () -> {
+                        Future<List<String>> addresses = tasks.detach(() -> lookup.apply(name));
+                        for (String address :
+                                Tasks.await(
+                                        addresses,
+                                        servers.timing.timeout / 3,
+                                        Collections.singletonList(name))) {
+                            tasks.start(() -> askNameServer(address));
+                        }
+                    });
         }
         tasks.awaitAll();
-        String head = Json.write(new Fields().with("rmqSnapshot", FORMAT_VERSION).with("time", time)
-                .with("nameServers", nameServers.values()).with("controllers", controllers.finish())
-                .with("syncStates", controllers.syncStates())
-                .with("brokers", brokers.values().stream().map(Broker::toJson).collect(Collectors.toList()))
-                .with("consumerGroupCount", consumerGroups.count()).members);
+        String head =
+                Json.write(
+                        new Fields()
+                                .with("rmqSnapshot", FORMAT_VERSION)
+                                .with("time", time)
+                                .with("nameServers", nameServers.values())
+                                .with("controllers", controllers.finish())
+                                .with("syncStates", controllers.syncStates())
+                                .with(
+                                        "brokers",
+                                        brokers.values().stream()
+                                                .map(Broker::toJson)
+                                                .collect(Collectors.toList()))
+                                .with("consumerGroupCount", consumerGroups.count())
+                                .members);
         out.write(head.substring(0, head.length() - 1) + ",\"consumerGroups\":[");
         consumerGroups.write(out);
         out.write("],\"failures\":" + Json.write(servers.failures.toJson()) + "}\n");
@@ -110,35 +139,64 @@ public final class Collector {
 
     private void askNameServer(String address) {
         Call call = servers.sendBalanced(address, Query.GET_BROKER_CLUSTER_INFO);
-        nameServers.put(address, new Fields().with("address", address).with("responded", call.isAnswered())
-                .with("groups", servers.read(call, this::readGroups)).members);
+        nameServers.put(
+                address,
+                new Fields()
+                        .with("address", address)
+                        .with("responded", call.isAnswered())
+                        .with("groups", servers.read(call, this::readGroups))
+                        .members);
     }
 
     private List<Object> readGroups(Response response) {
         List<Object> groups = new ArrayList<>();
-        new TreeMap<>(Fields.required(response.json().get("brokerAddrTable")).members()).forEach((name, group) -> {
-            String cluster = Fields.required(group.get("cluster")).text("");
-            Json addresses = Fields.required(group.get("brokerAddrs"));
-            addresses.members().forEach((id, address) -> addBroker(address.text(""), cluster, name, id.equals("0")));
-            groups.add(new Fields().with("cluster", cluster).with("name", name).with("brokers", addresses).members);
-        });
+        new TreeMap<>(Fields.required(response.json().get("brokerAddrTable")).members())
+                .forEach(
+                        (name, group) -> {
+                            String cluster = Fields.required(group.get("cluster")).text("");
+                            Json addresses = Fields.required(group.get("brokerAddrs"));
+                            addresses
+                                    .members()
+                                    .forEach(
+                                            (id, address) ->
+                                                    addBroker(
+                                                            address.text(""),
+                                                            cluster,
+                                                            name,
+                                                            id.equals("0")));
+                            groups.add(
+                                    new Fields()
+                                            .with("cluster", cluster)
+                                            .with("name", name)
+                                            .with("brokers", addresses)
+                                            .members);
+                        });
         return groups;
     }
 
-    private synchronized void addBroker(String address, String cluster, String group, boolean isMaster) {
-        Broker broker = brokers.computeIfAbsent(address, key -> new Broker(servers, address, cluster, group));
-        CompletableFuture<Void> firstSample = firstSamples.computeIfAbsent(address, key -> servers.tasks.start(() -> {
-            broker.sample();
-            controllers.discover(broker);
-        }));
+    private synchronized void addBroker(
+            String address, String cluster, String group, boolean isMaster) {
+        Broker broker =
+                brokers.computeIfAbsent(
+                        address, key -> new Broker(servers, address, cluster, group));
+        CompletableFuture<Void> firstSample =
+                firstSamples.computeIfAbsent(
+                        address,
+                        key ->
+                                servers.tasks.start(
+                                        () -> {
+                                            broker.sample();
+                                            controllers.discover(broker);
+                                        }));
         if (isMaster && broker.hasConsumerStats == null) {
             broker.hasConsumerStats = false;
-            servers.tasks.start(() -> {
-                firstSample.join();
-                if (servers.hasResponded(address)) {
-                    new ConsumerScan(servers, broker, consumerGroups).run();
-                }
-            });
+            servers.tasks.start(
+                    () -> {
+                        firstSample.join();
+                        if (servers.hasResponded(address)) {
+                            new ConsumerScan(servers, broker, consumerGroups).run();
+                        }
+                    });
         }
     }
 }

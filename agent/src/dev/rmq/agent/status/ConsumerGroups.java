@@ -1,16 +1,17 @@
 package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
+
 import java.io.IOException;
 import java.io.Writer;
-import java.util.List;
 import java.util.ArrayList;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.HashSet;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The consumer groups of all masters. */
@@ -43,7 +44,8 @@ final class ConsumerGroups {
     void write(Writer out) throws IOException {
         String separator = "";
         for (Map.Entry<String, List<GroupView>> group : views.entrySet()) {
-            if (group.getValue().stream().anyMatch(view -> !view.queues.isEmpty() || !view.clientIds().isEmpty())) {
+            if (group.getValue().stream()
+                    .anyMatch(view -> !view.queues.isEmpty() || !view.clientIds().isEmpty())) {
                 out.write(separator + Json.write(toJson(group.getKey(), group.getValue())));
                 separator = ",";
             }
@@ -53,7 +55,9 @@ final class ConsumerGroups {
     private Map<String, Object> toJson(String name, List<GroupView> all) {
         // If a broker group has two masters, the stale one has the older consumer offsets.
         Map<String, GroupView> current = new TreeMap<>();
-        all.sort(Comparator.comparing(view -> view.lag, Comparator.nullsLast(Comparator.<Long>naturalOrder())));
+        all.sort(
+                Comparator.comparing(
+                        view -> view.lag, Comparator.nullsLast(Comparator.<Long>naturalOrder())));
         all.forEach(view -> current.putIfAbsent(view.master.group, view));
         Fields group = new Fields().with("name", name);
         List<LaggingQueue> queues = new ArrayList<>();
@@ -76,16 +80,30 @@ final class ConsumerGroups {
             }
         }
         return group.with("lag", lag)
-                .with("queues", lag == null ? null : queues.stream().sorted(LaggingQueue.WORST_FIRST).limit(LaggingQueue.MAX_PER_GROUP).map(LaggingQueue::toJson).collect(Collectors.toList()))
-                .with("clients", areClientsKnown || !clients.isEmpty() ? clients : null).members;
+                .with(
+                        "queues",
+                        lag == null
+                                ? null
+                                : queues.stream()
+                                        .sorted(LaggingQueue.WORST_FIRST)
+                                        .limit(LaggingQueue.MAX_PER_GROUP)
+                                        .map(LaggingQueue::toJson)
+                                        .collect(Collectors.toList()))
+                .with("clients", areClientsKnown || !clients.isEmpty() ? clients : null)
+                .members;
     }
 
     private Map<String, Object> toJson(GroupView view, String[] connection) {
-        Fields client = new Fields().with("id", connection[0]).with("address", connection[1])
-                .with("brokerGroup", view.master.group).with("language", connection[2]);
+        Fields client =
+                new Fields()
+                        .with("id", connection[0])
+                        .with("address", connection[1])
+                        .with("brokerGroup", view.master.group)
+                        .with("language", connection[2]);
         ClientReport report = reports.get(view.name + " " + connection[0]);
         if (report != null) {
-            client.with("subscriptions", report.subscriptions).with("queues", report.queuesOn(view.master.group));
+            client.with("subscriptions", report.subscriptions)
+                    .with("queues", report.queuesOn(view.master.group));
         }
         return client.members;
     }

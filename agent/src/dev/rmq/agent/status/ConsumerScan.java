@@ -2,14 +2,15 @@ package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
 import dev.rmq.agent.remoting.Response;
-import java.util.List;
+
 import java.util.ArrayList;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.TreeMap;
-import java.util.Set;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -22,8 +23,9 @@ import java.util.regex.Pattern;
  */
 final class ConsumerScan {
     private static final Pattern SYSTEM_GROUP =
-            Pattern.compile("CID_RMQ_SYS_.*|CID_ONSAPI_(OWNER|PERMISSION|PULL)|CID_ONS-HTTP-PROXY"
-                    + "|CID_DefaultHeartBeatSyncerTopic|(TOOLS|SCHEDULE|FILTERSRV|__MONITOR)_CONSUMER|SELF_TEST_C_GROUP");
+            Pattern.compile(
+                    "CID_RMQ_SYS_.*|CID_ONSAPI_(OWNER|PERMISSION|PULL)|CID_ONS-HTTP-PROXY"
+                        + "|CID_DefaultHeartBeatSyncerTopic|(TOOLS|SCHEDULE|FILTERSRV|__MONITOR)_CONSUMER|SELF_TEST_C_GROUP");
 
     private static final int MAX_CLIENT_REQUESTS = 2_000;
 
@@ -47,7 +49,8 @@ final class ConsumerScan {
     }
 
     void run() {
-        List<GroupView> views = servers.ask(call(Query.GET_ALL_SUBSCRIPTIONGROUP_CONFIG), this::readGroups);
+        List<GroupView> views =
+                servers.ask(call(Query.GET_ALL_SUBSCRIPTIONGROUP_CONFIG), this::readGroups);
         if (views == null) {
             return;
         }
@@ -62,37 +65,52 @@ final class ConsumerScan {
         if (!views.isEmpty()) {
             Timing timing = servers.timing;
             boolean isSuspect = views.stream().anyMatch(ConsumerScan::looksStalled);
-            servers.tasks.sleepUntil(sampledAt + (isSuspect ? timing.commitInterval : timing.sampleInterval));
-            servers.ask(call(Query.GET_ALL_CONSUMER_OFFSET), response -> readProgress(views, response));
+            servers.tasks.sleepUntil(
+                    sampledAt + (isSuspect ? timing.commitInterval : timing.sampleInterval));
+            servers.ask(
+                    call(Query.GET_ALL_CONSUMER_OFFSET), response -> readProgress(views, response));
         }
     }
 
     private List<GroupView> readGroups(Response response) {
         List<GroupView> views = new ArrayList<>();
-        Json.forEachMember(response.body, "subscriptionGroupTable", (name, config) -> {
-            if (!SYSTEM_GROUP.matcher(name).matches()) {
-                views.add(new GroupView(name.intern(), master));
-            }
-        });
+        Json.forEachMember(
+                response.body,
+                "subscriptionGroupTable",
+                (name, config) -> {
+                    if (!SYSTEM_GROUP.matcher(name).matches()) {
+                        views.add(new GroupView(name.intern(), master));
+                    }
+                });
         return views;
     }
 
     private void sample(GroupView view) {
-        view.lag = servers.ask(call(Query.GET_CONSUME_STATS).forGroup(view.name), view::readOffsets);
-        view.connections = servers.ask(call(Query.GET_CONSUMER_CONNECTION_LIST).forGroup(view.name), view::readConnections);
+        view.lag =
+                servers.ask(call(Query.GET_CONSUME_STATS).forGroup(view.name), view::readOffsets);
+        view.connections =
+                servers.ask(
+                        call(Query.GET_CONSUMER_CONNECTION_LIST).forGroup(view.name),
+                        view::readConnections);
         groups.add(view);
     }
 
     private void examineLag(GroupView view) {
         Map<String, LaggingQueue> topics = new TreeMap<>();
         view.queues.forEach(queue -> topics.put(queue.topic, queue));
-        boolean mayUseProxy = master.isVersion5() && view.connections != null && view.connections.isEmpty();
-        topics.forEach((topic, queue) -> {
-            servers.ask(call(Query.QUERY_CONSUME_TIME_SPAN).forGroup(view.name).with("topic", topic), response -> readTimeSpans(view, topic, response));
-            if (mayUseProxy && !view.hasUnregisteredConsumer) {
-                findUnregisteredConsumer(view, queue);
-            }
-        });
+        boolean mayUseProxy =
+                master.isVersion5() && view.connections != null && view.connections.isEmpty();
+        topics.forEach(
+                (topic, queue) -> {
+                    servers.ask(
+                            call(Query.QUERY_CONSUME_TIME_SPAN)
+                                    .forGroup(view.name)
+                                    .with("topic", topic),
+                            response -> readTimeSpans(view, topic, response));
+                    if (mayUseProxy && !view.hasUnregisteredConsumer) {
+                        findUnregisteredConsumer(view, queue);
+                    }
+                });
     }
 
     private static GroupView readTimeSpans(GroupView view, String topic, Response response) {
@@ -112,11 +130,22 @@ final class ConsumerScan {
      * subscription of a POP request for ten minutes, and includes it in this response.
      */
     private void findUnregisteredConsumer(GroupView view, LaggingQueue queue) {
-        // The response has a body only if the index exists. It lists no entry, because the count is 0.
-        Call call = call(Query.QUERY_CONSUME_QUEUE).forGroup(view.name).with("topic", queue.topic).with("queueId", queue.id)
-                .with("index", queue.consumerOffset + queue.lag - 1).with("count", 0);
-        Boolean isPolled = servers.ask(call, response -> response.json().get("subscriptionData").isPresent());
+        // The response has a body only if the index exists. It lists no entry, because the count is
+        // 0.
+        Call call =
+                call(Query.QUERY_CONSUME_QUEUE)
+                        .forGroup(view.name)
+                        .with("topic", queue.topic)
+                        .with("queueId", queue.id)
+                        .with("index", queue.consumerOffset + queue.lag - 1)
+                        .with("count", 0);
+        Boolean isPolled =
+                servers.ask(call, response -> response.json().get("subscriptionData").isPresent());
         view.hasUnregisteredConsumer = Boolean.TRUE.equals(isPolled);
+        if (isPolled == null) {
+            // An empty list would claim that the group has no consumer.
+            view.connections = null;
+        }
     }
 
     private void askClients(List<GroupView> views) {
@@ -127,7 +156,11 @@ final class ConsumerScan {
             if (ids.size() > 1 || !view.queues.isEmpty()) {
                 for (String id : ids) {
                     if (groups.claim(view.name, id)) {
-                        calls.add(call(Query.GET_CONSUMER_RUNNING_INFO).forGroup(view.name).with("clientId", id).with("jstackEnable", false));
+                        calls.add(
+                                call(Query.GET_CONSUMER_RUNNING_INFO)
+                                        .forGroup(view.name)
+                                        .with("clientId", id)
+                                        .with("jstackEnable", false));
                     }
                 }
             }
@@ -142,7 +175,8 @@ final class ConsumerScan {
         } else if (clientTimeouts.get() >= MAX_CLIENT_TIMEOUTS) {
             servers.failures.add(call, "skipped", "too many clients did not respond");
         } else if (clientRequests.incrementAndGet() > MAX_CLIENT_REQUESTS) {
-            servers.failures.add(call, "skipped", "the limit is " + MAX_CLIENT_REQUESTS + " clients per master");
+            servers.failures.add(
+                    call, "skipped", "the limit is " + MAX_CLIENT_REQUESTS + " clients per master");
         } else {
             ClientReport report = servers.ask(call, ClientReport::new);
             if (report != null) {
@@ -159,22 +193,32 @@ final class ConsumerScan {
     private static boolean looksStalled(GroupView view) {
         long limit = System.currentTimeMillis() - STALE_MS;
         return (view.hasUnregisteredConsumer || !view.clientIds().isEmpty())
-                && view.queues.stream().anyMatch(queue -> queue.oldestUnconsumed != null && queue.oldestUnconsumed < limit);
+                && view.queues.stream()
+                        .anyMatch(
+                                queue ->
+                                        queue.oldestUnconsumed != null
+                                                && queue.oldestUnconsumed < limit);
     }
 
     private static List<GroupView> readProgress(List<GroupView> views, Response response) {
         Map<String, List<LaggingQueue>> byKey = new HashMap<>();
         for (GroupView view : views) {
             for (LaggingQueue queue : view.queues) {
-                byKey.computeIfAbsent(queue.topic + "@" + view.name, key -> new ArrayList<>()).add(queue);
+                byKey.computeIfAbsent(queue.topic + "@" + view.name, key -> new ArrayList<>())
+                        .add(queue);
             }
         }
-        Json.forEachMember(response.body, "offsetTable", (key, offsets) -> {
-            for (LaggingQueue queue : byKey.getOrDefault(key, Collections.emptyList())) {
-                // The first sample also reports an offset that was never committed as 0.
-                queue.hasProgressed = Math.max(0, offsets.get(Long.toString(queue.id)).number(0)) != queue.consumerOffset;
-            }
-        });
+        Json.forEachMember(
+                response.body,
+                "offsetTable",
+                (key, offsets) -> {
+                    for (LaggingQueue queue : byKey.getOrDefault(key, Collections.emptyList())) {
+                        // The first sample also reports an offset that was never committed as 0.
+                        queue.hasProgressed =
+                                Math.max(0, offsets.get(Long.toString(queue.id)).number(0))
+                                        != queue.consumerOffset;
+                    }
+                });
         return views;
     }
 

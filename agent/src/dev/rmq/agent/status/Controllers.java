@@ -2,16 +2,17 @@ package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
 import dev.rmq.agent.remoting.Response;
-import java.util.List;
+
 import java.util.ArrayList;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.Collections;
 import java.util.Collection;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
 /** The controllers' Raft status, and the SyncStateSet of each broker group. */
@@ -39,7 +40,9 @@ final class Controllers {
         }
         for (String address : broker.setting("controllerAddr").split("[;\\s]+")) {
             if (!address.isEmpty()) {
-                configured.computeIfAbsent(broker.group, key -> ConcurrentHashMap.newKeySet()).add(address);
+                configured
+                        .computeIfAbsent(broker.group, key -> ConcurrentHashMap.newKeySet())
+                        .add(address);
                 visit(broker, address);
             }
         }
@@ -49,18 +52,28 @@ final class Controllers {
         if (!visited.add(broker.group + " " + address)) {
             return;
         }
-        CompletableFuture<Call> pending = metadata.computeIfAbsent(address,
-                key -> servers.tasks.detach(() -> servers.sendBalanced(address, Query.CONTROLLER_GET_METADATA_INFO)));
-        servers.tasks.start(() -> {
-            Json fields = pending.join().response.fields;
-            Set<String> peers = peers(fields);
-            peers.forEach(peer -> visit(broker, peer));
-            // Behind a Service, the next request could reach a follower.
-            if (isLeader(fields) && (peers.isEmpty() || peers.contains(address))) {
-                String body = Json.write(Collections.singleton(broker.group));
-                servers.ask(new Call(address, Query.CONTROLLER_GET_SYNC_STATE_DATA, body), response -> readSyncState(broker, response));
-            }
-        });
+        CompletableFuture<Call> pending =
+                metadata.computeIfAbsent(
+                        address,
+                        key ->
+                                servers.tasks.detach(
+                                        () ->
+                                                servers.sendBalanced(
+                                                        address,
+                                                        Query.CONTROLLER_GET_METADATA_INFO)));
+        servers.tasks.start(
+                () -> {
+                    Json fields = pending.join().response.fields;
+                    Set<String> peers = peers(fields);
+                    peers.forEach(peer -> visit(broker, peer));
+                    // Behind a Service, the next request could reach a follower.
+                    if (isLeader(fields) && (peers.isEmpty() || peers.contains(address))) {
+                        String body = Json.write(Collections.singleton(broker.group));
+                        servers.ask(
+                                new Call(address, Query.CONTROLLER_GET_SYNC_STATE_DATA, body),
+                                response -> readSyncState(broker, response));
+                    }
+                });
     }
 
     private static boolean isLeader(Json fields) {
@@ -82,16 +95,28 @@ final class Controllers {
         Json group = response.json().get("replicasInfoTable").get(broker.group);
         Set<String> inSync = addresses(Fields.required(group.get("inSyncReplicas")));
         Set<String> outOfSync = addresses(group.get("notInSyncReplicas"));
-        // A broker that registered twice, for example with a new disk, is also listed by its old ID.
+        // A broker that registered twice, for example with a new disk, is also listed by its old
+        // ID.
         outOfSync.removeAll(inSync);
         String master = group.get("masterAddress").text("");
         long epoch = Fields.integer(group.get("masterEpoch"));
-        Fields state = new Fields().with("group", broker.group)
-                .with("master", master.isEmpty() || group.get("masterBrokerId").number(0) < 0 ? null : master)
-                .with("masterEpoch", epoch).with("inSync", inSync).with("outOfSync", outOfSync);
+        Fields state =
+                new Fields()
+                        .with("group", broker.group)
+                        .with(
+                                "master",
+                                master.isEmpty() || group.get("masterBrokerId").number(0) < 0
+                                        ? null
+                                        : master)
+                        .with("masterEpoch", epoch)
+                        .with("inSync", inSync)
+                        .with("outOfSync", outOfSync);
         synchronized (syncStates) {
             // A deposed leader can still respond, with an older epoch.
-            syncStates.merge(broker.group, state.members, (known, next) -> (Long) known.get("masterEpoch") > epoch ? known : next);
+            syncStates.merge(
+                    broker.group,
+                    state.members,
+                    (known, next) -> (Long) known.get("masterEpoch") > epoch ? known : next);
         }
         inSync.forEach(address -> onReplica.accept(broker, address));
         outOfSync.forEach(address -> onReplica.accept(broker, address));
@@ -102,7 +127,13 @@ final class Controllers {
         Set<String> addresses = new TreeSet<>();
         for (Json replica : replicas.items()) {
             // RocketMQ 5.0 and 5.1.0 use the shorter name.
-            addresses.add(Fields.required(replica.get(replica.get("address").isPresent() ? "address" : "brokerAddress")).text(""));
+            addresses.add(
+                    Fields.required(
+                                    replica.get(
+                                            replica.get("address").isPresent()
+                                                    ? "address"
+                                                    : "brokerAddress"))
+                            .text(""));
         }
         return addresses;
     }
@@ -122,12 +153,17 @@ final class Controllers {
         List<Object> controllers = new ArrayList<>();
         for (String address : addresses) {
             Call call = metadata.get(address).join();
-            Fields controller = new Fields().with("address", address).with("responded", call.isAnswered());
-            servers.read(call, response -> {
-                String leader = response.fields.get("controllerLeaderAddress").text("");
-                return controller.with("leader", leader.isEmpty() ? null : leader)
-                        .with("isLeader", isLeader(response.fields)).with("peers", peers(response.fields));
-            });
+            Fields controller =
+                    new Fields().with("address", address).with("responded", call.isAnswered());
+            servers.read(
+                    call,
+                    response -> {
+                        String leader = response.fields.get("controllerLeaderAddress").text("");
+                        return controller
+                                .with("leader", leader.isEmpty() ? null : leader)
+                                .with("isLeader", isLeader(response.fields))
+                                .with("peers", peers(response.fields));
+                    });
             controllers.add(controller.members);
         }
         return controllers;

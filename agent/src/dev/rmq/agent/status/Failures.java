@@ -2,12 +2,13 @@ package dev.rmq.agent.status;
 
 import dev.rmq.agent.remoting.Response;
 import dev.rmq.agent.remoting.Response.Outcome;
-import java.util.List;
+
 import java.util.ArrayList;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.TreeMap;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The requests that failed or were skipped. No entry contains a credential. */
 final class Failures {
@@ -26,7 +27,9 @@ final class Failures {
         this.settings = settings;
     }
 
-    /** Records a call that did not succeed. {@code isKnown} is true if the server responded before. */
+    /**
+     * Records a call that did not succeed. {@code isKnown} is true if the server responded before.
+     */
     void add(Call call, boolean isKnown, int timeoutMillis) {
         Response response = call.response;
         if (response.isAnswered()) {
@@ -34,23 +37,40 @@ final class Failures {
         } else if (response.outcome == Outcome.UNRESOLVED) {
             add(call, "dns", "the host name does not resolve");
         } else if (response.isConnectFailure()) {
-            add(call, "unreachable", response.outcome == Outcome.REFUSED ? "connection refused" : "cannot connect to the host");
+            add(
+                    call,
+                    "unreachable",
+                    response.outcome == Outcome.REFUSED
+                            ? "connection refused"
+                            : "cannot connect to the host");
         } else if (call.isLate) {
             add(call, "timeout", "no response within " + timeoutMillis / 1000 + " s");
         } else if (isKnown) {
-            add(call, "error", "the connection was closed, or the response is invalid or too large");
+            add(
+                    call,
+                    "error",
+                    "the connection was closed, or the response is invalid or too large");
         } else {
-            add(call, "tls", "the server closed the connection: it may " + (settings.usesTls ? "not support TLS" : "require TLS"));
+            add(
+                    call,
+                    "tls",
+                    "the server closed the connection: it may "
+                            + (settings.usesTls ? "not support TLS" : "require TLS"));
         }
     }
 
     private void addRejection(Call call) {
         Response response = call.response;
         // ACL 1.0 reports a generic error. The remarks of both versions name the user.
-        if (response.code == NO_PERMISSION || response.remark.matches("(?s).*(Acl|Authentication|Authorization)Exception.*")) {
-            add(call, "denied", settings.credentials.isEmpty()
-                    ? "the server requires ACL credentials, and none were found"
-                    : "the server rejected the ACL credentials, or the user lacks permission");
+        if (response.code == NO_PERMISSION
+                || response.remark.matches("(?s).*(Acl|Authentication|Authorization)Exception.*")) {
+            add(
+                    call,
+                    "denied",
+                    settings.credentials.isEmpty()
+                            ? "the server requires ACL credentials, and none were found"
+                            : "the server rejected the ACL credentials, or the user lacks"
+                                    + " permission");
             return;
         }
         String remark = response.remark;
@@ -61,7 +81,9 @@ final class Failures {
             remark = remark.replace(secret, "***");
         }
         String detail = "code " + response.code + ": " + remark.split("\n", 2)[0];
-        add(call, response.code == REQUEST_CODE_NOT_SUPPORTED ? "unsupported" : "error",
+        add(
+                call,
+                response.code == REQUEST_CODE_NOT_SUPPORTED ? "unsupported" : "error",
                 detail.substring(0, Math.min(detail.length(), MAX_DETAIL_LENGTH)));
     }
 
@@ -69,13 +91,19 @@ final class Failures {
         String key = call.address + " " + call.query + " " + kind;
         List<Fields> alike = entries.computeIfAbsent(key, absent -> new ArrayList<>());
         int excess = counts.merge(key, 1, Integer::sum) - MAX_ALIKE;
-        Fields entry = new Fields().with("address", call.address).with("request", call.query.name()).with("kind", kind);
+        Fields entry =
+                new Fields()
+                        .with("address", call.address)
+                        .with("request", call.query.name())
+                        .with("kind", kind);
         if (excess > 1) {
             alike.remove(MAX_ALIKE);
         }
-        alike.add(excess > 0
-                ? entry.with("detail", detail + " (" + excess + " more)").with("count", excess)
-                : entry.with("detail", detail).with("consumerGroup", call.consumerGroup));
+        alike.add(
+                excess > 0
+                        ? entry.with("detail", detail + " (" + excess + " more)")
+                                .with("count", excess)
+                        : entry.with("detail", detail).with("consumerGroup", call.consumerGroup));
     }
 
     synchronized List<Object> toJson() {

@@ -1,8 +1,9 @@
 package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
-import java.util.Map;
+
 import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** A JSON object of the snapshot. A fact that is unknown is left out. */
 final class Fields {

@@ -2,11 +2,12 @@ package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
 import dev.rmq.agent.remoting.Response;
-import java.util.List;
+
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.Comparator;
 
 /** What one master knows about one consumer group. */
 final class GroupView {
@@ -34,12 +35,15 @@ final class GroupView {
     /** Keeps the queues that were consumed longest ago, and returns the total lag. */
     Long readOffsets(Response response) {
         List<LaggingQueue> lagging = new ArrayList<>();
-        Json.forEachMember(response.body, "offsetTable", (key, offsets) -> {
-            LaggingQueue queue = new LaggingQueue(master.group, Json.parse(key), offsets);
-            if (queue.lag > 0) {
-                lagging.add(queue);
-            }
-        });
+        Json.forEachMember(
+                response.body,
+                "offsetTable",
+                (key, offsets) -> {
+                    LaggingQueue queue = new LaggingQueue(master.group, Json.parse(key), offsets);
+                    if (queue.lag > 0) {
+                        lagging.add(queue);
+                    }
+                });
         lagging.sort(Comparator.comparingLong(queue -> queue.lastConsumed));
         queues.addAll(lagging.subList(0, Math.min(lagging.size(), LaggingQueue.MAX_PER_GROUP)));
         return lagging.stream().mapToLong(queue -> queue.lag).sum();
@@ -52,11 +56,12 @@ final class GroupView {
         }
         Json body = response.json();
         for (Json connection : Fields.required(body.get("connectionSet")).items()) {
-            found.add(new String[] {
-                Fields.required(connection.get("clientId")).text("").intern(),
-                connection.get("clientAddr").text("").intern(),
-                connection.get("language").text("").intern()
-            });
+            found.add(
+                    new String[] {
+                        Fields.required(connection.get("clientId")).text("").intern(),
+                        connection.get("clientAddr").text("").intern(),
+                        connection.get("language").text("").intern()
+                    });
         }
         found.sort(Comparator.comparing(connection -> connection[0] + " " + connection[1]));
         consumeType = body.get("consumeType").text(null);

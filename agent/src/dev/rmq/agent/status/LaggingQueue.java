@@ -1,8 +1,9 @@
 package dev.rmq.agent.status;
 
 import dev.rmq.agent.json.Json;
-import java.util.Map;
+
 import java.util.Comparator;
+import java.util.Map;
 
 /** A queue in which a consumer group has unconsumed messages. */
 final class LaggingQueue {
@@ -11,8 +12,11 @@ final class LaggingQueue {
 
     /** Stalled queues come first, then those with the oldest message, then the longest. */
     static final Comparator<LaggingQueue> WORST_FIRST =
-            Comparator.<LaggingQueue, Boolean>comparing(queue -> Boolean.TRUE.equals(queue.hasProgressed))
-                    .thenComparing(queue -> queue.oldestUnconsumed, Comparator.nullsLast(Comparator.<Long>naturalOrder()))
+            Comparator.<LaggingQueue, Boolean>comparing(
+                            queue -> Boolean.TRUE.equals(queue.hasProgressed))
+                    .thenComparing(
+                            queue -> queue.oldestUnconsumed,
+                            Comparator.nullsLast(Comparator.<Long>naturalOrder()))
                     .thenComparingLong(queue -> -queue.lag);
 
     final String topic;
@@ -49,8 +53,14 @@ final class LaggingQueue {
     }
 
     Map<String, Object> toJson() {
-        return new Fields().with("topic", topic).with("brokerGroup", brokerGroup).with("queue", id).with("lag", lag)
-                .with("oldestUnconsumed", oldestUnconsumed).with("lastConsumed", lastConsumed > 0 ? lastConsumed : null)
-                .with("hasProgressed", hasProgressed).members;
+        return new Fields()
+                .with("topic", topic)
+                .with("brokerGroup", brokerGroup)
+                .with("queue", id)
+                .with("lag", lag)
+                .with("oldestUnconsumed", oldestUnconsumed)
+                .with("lastConsumed", lastConsumed > 0 ? lastConsumed : null)
+                .with("hasProgressed", hasProgressed)
+                .members;
     }
 }

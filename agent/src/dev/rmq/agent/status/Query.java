@@ -1,6 +1,5 @@
 package dev.rmq.agent.status;
 
-
 /** Every request that the collector sends, named as in RocketMQ. All of them are read-only. */
 enum Query {
     GET_BROKER_CONFIG(26),

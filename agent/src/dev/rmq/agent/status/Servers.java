@@ -2,12 +2,13 @@ package dev.rmq.agent.status;
 
 import dev.rmq.agent.remoting.Response;
 import dev.rmq.agent.remoting.Transport;
-import java.util.List;
+
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
@@ -37,9 +38,12 @@ final class Servers {
         return responded.contains(address);
     }
 
-    /** Sends a request and returns what {@code reader} extracts, or null after recording a failure. */
+    /**
+     * Sends a request and returns what {@code reader} extracts, or null after recording a failure.
+     */
     <T> T ask(Call call, Function<Response, T> reader) {
-        Semaphore permit = permits.computeIfAbsent(call.address, key -> new Semaphore(MAX_IN_FLIGHT));
+        Semaphore permit =
+                permits.computeIfAbsent(call.address, key -> new Semaphore(MAX_IN_FLIGHT));
         permit.acquireUninterruptibly();
         try {
             if (silent.contains(call.address)) {
@@ -72,24 +76,31 @@ final class Servers {
         List<CompletableFuture<Call>> attempts = new ArrayList<>();
         do {
             int remaining = (int) Math.max(1, deadline - tasks.elapsed());
-            CompletableFuture<Call> attempt = tasks.detach(() -> {
-                Call call = new Call(address, query);
-                send(call, remaining);
-                if (call.isAnswered()) {
-                    answered.complete(call);
-                }
-                return call;
-            });
+            CompletableFuture<Call> attempt =
+                    tasks.detach(
+                            () -> {
+                                Call call = new Call(address, query);
+                                send(call, remaining);
+                                if (call.isAnswered()) {
+                                    answered.complete(call);
+                                }
+                                return call;
+                            });
             attempts.add(attempt);
             Tasks.await(CompletableFuture.anyOf(attempt, answered), timing.timeout / 8, null);
         } while (!answered.isDone() && attempts.size() < MAX_ATTEMPTS);
-        CompletableFuture.anyOf(answered, CompletableFuture.allOf(attempts.toArray(new CompletableFuture<?>[0]))).join();
+        CompletableFuture.anyOf(
+                        answered,
+                        CompletableFuture.allOf(attempts.toArray(new CompletableFuture<?>[0])))
+                .join();
         return (answered.isDone() ? answered : attempts.get(0)).join();
     }
 
     /** Returns what {@code reader} extracts from a response, or null after recording a failure. */
     <T> T read(Call call, Function<Response, T> reader) {
-        boolean isOffline = call.query == Query.GET_CONSUMER_CONNECTION_LIST && call.response.code == CONSUMER_NOT_ONLINE;
+        boolean isOffline =
+                call.query == Query.GET_CONSUMER_CONNECTION_LIST
+                        && call.response.code == CONSUMER_NOT_ONLINE;
         if (!call.response.isSuccess() && !isOffline) {
             failures.add(call, hasResponded(call.address), timeout(call));
             return null;
@@ -113,6 +124,8 @@ final class Servers {
     }
 
     private int timeout(Call call) {
-        return call.query == Query.GET_CONSUMER_RUNNING_INFO ? timing.clientTimeout : timing.timeout;
+        return call.query == Query.GET_CONSUMER_RUNNING_INFO
+                ? timing.clientTimeout
+                : timing.timeout;
     }
 }

@@ -5,12 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.LinkedHashSet;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -48,8 +48,12 @@ final class Settings {
                 return variable(name);
             }
         }
-        String option = find("-Drocketmq\\.(?:config\\.namesrvAddr|namesrv\\.addr)=(\\S+)", jvmOptions());
-        String configs = read("/etc/rocketmq/" + variable("POD_NAME") + ".conf") + "\n" + readConf("broker.conf");
+        String option =
+                find("-Drocketmq\\.(?:config\\.namesrvAddr|namesrv\\.addr)=(\\S+)", jvmOptions());
+        String configs =
+                read("/etc/rocketmq/" + variable("POD_NAME") + ".conf")
+                        + "\n"
+                        + readConf("broker.conf");
         return option.isEmpty() ? find("(?m)^ *namesrvAddr *= *(\\S+)", configs) : option;
     }
 
@@ -78,7 +82,8 @@ final class Settings {
     }
 
     private static String yamlValue(String key, String yaml) {
-        return find("(?m)^ *" + key + ": *(\"[^\"]*\"|'[^']*'|\\S+)", yaml).replaceAll("^([\"'])(.*)\\1$", "$2");
+        return find("(?m)^ *" + key + ": *(\"[^\"]*\"|'[^']*'|\\S+)", yaml)
+                .replaceAll("^([\"'])(.*)\\1$", "$2");
     }
 
     /** collect.sh moves the options that are meant for RocketMQ's JVMs into this variable. */
@@ -94,7 +99,10 @@ final class Settings {
 
     private String read(String path) {
         try {
-            Path file = path.startsWith("/") ? root.resolve(path.replaceAll("^/+", "")) : Paths.get(path);
+            Path file =
+                    path.startsWith("/")
+                            ? root.resolve(path.replaceAll("^/+", ""))
+                            : Paths.get(path);
             return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         } catch (IOException absent) {
             return "";

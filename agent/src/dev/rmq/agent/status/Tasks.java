@@ -1,16 +1,17 @@
 package dev.rmq.agent.status;
 
 import dev.rmq.agent.remoting.Client;
+
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -41,14 +42,17 @@ final class Tasks {
         }
     }
 
-    /** Processes the items in order, {@link Servers#MAX_IN_FLIGHT} at a time, and waits for them. */
+    /**
+     * Processes the items in order, {@link Servers#MAX_IN_FLIGHT} at a time, and waits for them.
+     */
     <T> void forEach(Collection<T> items, Consumer<T> action) {
         Queue<T> queue = new ConcurrentLinkedQueue<>(items);
-        Runnable worker = () -> {
-            for (T item = queue.poll(); item != null; item = queue.poll()) {
-                action.accept(item);
-            }
-        };
+        Runnable worker =
+                () -> {
+                    for (T item = queue.poll(); item != null; item = queue.poll()) {
+                        action.accept(item);
+                    }
+                };
         CompletableFuture<?>[] workers = new CompletableFuture<?>[Servers.MAX_IN_FLIGHT];
         Arrays.setAll(workers, index -> start(worker));
         CompletableFuture.allOf(workers).join();

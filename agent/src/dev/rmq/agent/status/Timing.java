@@ -1,6 +1,5 @@
 package dev.rmq.agent.status;
 
-
 /** The collector's deadlines and intervals, in milliseconds. Tests shorten them. */
 final class Timing {
     /** The deadline of one request. */
@@ -34,8 +33,9 @@ final class Timing {
                 return 17 * second;
             case QUERY_CONSUME_TIME_SPAN:
             case QUERY_CONSUME_QUEUE:
-            case GET_CONSUMER_RUNNING_INFO:
                 return 20 * second;
+            case GET_CONSUMER_RUNNING_INFO:
+                return 22 * second;
             default:
                 return 24 * second;
         }
