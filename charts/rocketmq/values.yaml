@@ -22,6 +22,14 @@ version: "5.5.0"
 # # nodes:
 # # - {name: "node1", address: "192.168.1.176"}
 
+# # The number of availability zones to spread the brokers of each group, the controllers, the name
+# # servers and the proxies across. Surviving a zone outage requires 3. If unset, zones are ignored.
+# # Existing volumes stay in their zone: see docs/guides/zones.md.
+# # zones: 3
+# # The expected load. `rmq` warns if the volumes cannot hold it for the whole retention period. It
+# # does not change the manifests. See docs/sizing.md.
+# # traffic: {perSecond: 50, size: 1Ki}
+
 # # Container image settings.
 # image:
 #   # A private registry or mirror for all images. If empty, images are pulled from their public
@@ -56,8 +64,8 @@ version: "5.5.0"
 #     type: claim
 #     # The StorageClass of the PVCs. If empty, the default StorageClass is used.
 #     storageClass: ""
-#     # The size of each broker's volume. Allow 1.5 times the data that its broker group receives
-#     # during the retention period (`fileReservedTime`, 72 hours by default).
+#     # The size of each broker's volume. At 85% usage, a broker deletes its oldest messages, even
+#     # unconsumed ones. Set `traffic` to calculate the size that you need.
 #     size: 20Gi
 
 # # Access for clients outside the Kubernetes cluster. See docs/addresses.md.

@@ -40,6 +40,7 @@ mod rules {
     mod ineffective_broker_key;
     mod inside_address;
     mod join_unfit;
+    mod large_deletion_batch;
     mod load_balancer_unknown;
     mod log_volume_too_small;
     mod loopback_address;
@@ -71,6 +72,7 @@ mod rules {
     mod raft_id;
     mod removed_api;
     mod request_above_limit;
+    mod retention_exceeds_volume;
     mod role_and_id;
     mod roles_behind_service;
     mod roles_in_one_pod;
@@ -81,6 +83,7 @@ mod rules {
     mod shared_node;
     mod shell_in_front;
     mod slave_without_master;
+    mod spread_without_selector;
     mod standalone_copies;
     mod storage_ephemeral;
     mod store_not_writable;
@@ -99,4 +102,5 @@ mod rules {
     mod version_unfit;
     mod versions_apart;
     mod vulnerable_version;
+    mod zone_count;
 }

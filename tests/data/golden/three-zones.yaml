@@ -1095,6 +1095,303 @@ spec:
       app.kubernetes.io/name: rocketmq
       rmq.dev/group: "0"
 ---
+# Source: rmq/templates/config.yaml.j2
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rocketmq-proxy-config-v2
+  namespace: default
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+data:
+  rmq-proxy.json: |
+    {
+      "grpcServerPort": 8081,
+      "grpcShutdownTimeSeconds": 3,
+      "metricsExporterType": "PROM",
+      "metricsPromExporterHost": "0.0.0.0",
+      "metricsPromExporterPort": 5557,
+      "namesrvAddr": "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876",
+      "proxyMode": "CLUSTER",
+      "remotingAccessAddr": "rocketmq-proxy.default.svc.cluster.local",
+      "remotingListenPort": 8080,
+      "rocketMQClusterName": "DefaultCluster",
+      "topicRouteServiceCacheRefreshSeconds": 3,
+      "useEndpointPortFromRequest": true
+    }
+  rmq.proxy.logback.xml: |
+    <?xml version="1.0" encoding="UTF-8"?>
+    <configuration>
+      <appender name="file" class="ch.qos.logback.core.rolling.RollingFileAppender">
+        <file>/home/rocketmq/logs/proxy.log</file>
+        <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
+          <fileNamePattern>/home/rocketmq/logs/proxy.%i.log</fileNamePattern>
+          <minIndex>1</minIndex>
+          <maxIndex>7</maxIndex>
+        </rollingPolicy>
+        <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
+          <maxFileSize>131072KB</maxFileSize>
+        </triggeringPolicy>
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
+        <encoder>
+          <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5p [%t] %c{0} - %m%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="RocketmqColdCtr" level="WARN"/>
+      <logger name="RocketmqPop" level="WARN"/>
+      <logger name="RocketmqRemoting" level="WARN"/>
+      <logger name="RocketmqTraffic" level="WARN"/>
+      <logger name="RocketmqWaterMark" level="WARN"/>
+      <logger name="RocketmqProxyWatermark" level="WARN"/>
+      <root level="INFO">
+        <appender-ref ref="file"/>
+        <appender-ref ref="stdout"/>
+      </root>
+    </configuration>
+  proxy.sh: |
+    exec bash /opt/rmq-agent/probe.sh "$@"
+---
+# Source: rmq/templates/proxy-service.yaml.j2
+apiVersion: v1
+kind: Service
+metadata:
+  name: rocketmq-proxy
+  namespace: default
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  type: ClusterIP
+  selector:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/name: rocketmq
+  ports:
+  - name: grpc
+    port: 8081
+    targetPort: 8081
+    protocol: TCP
+  # The port numbers must match: the proxies advertise the port that they listen on.
+  - name: remoting
+    port: 8080
+    targetPort: 8080
+    protocol: TCP
+---
+# Source: rmq/templates/proxy-deployment.yaml.j2
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: rocketmq-proxy
+  namespace: default
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  replicas: 2
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: proxy
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: proxy
+        app.kubernetes.io/instance: rocketmq
+        app.kubernetes.io/name: rocketmq
+      annotations:
+        rmq.dev/config-checksum: be9e12bb175a26bcc7a1c4fea85638cb
+    spec:
+      serviceAccountName: rocketmq
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 60
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 3000
+        runAsGroup: 3000
+        fsGroup: 3000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - weight: 100
+            podAffinityTerm:
+              topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: proxy
+                  app.kubernetes.io/instance: rocketmq
+                  app.kubernetes.io/name: rocketmq
+      topologySpreadConstraints:
+      - maxSkew: 1
+        minDomains: 3
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: DoNotSchedule
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: proxy
+            app.kubernetes.io/instance: rocketmq
+            app.kubernetes.io/name: rocketmq
+        matchLabelKeys:
+        - pod-template-hash
+      containers:
+      - name: proxy
+        image: apache/rocketmq:5.5.0
+        imagePullPolicy: IfNotPresent
+        command:
+        - java
+        args:
+        - "-Xms512m"
+        - "-Xmx512m"
+        - "-XX:+UseG1GC"
+        - "-XX:+ExitOnOutOfMemoryError"
+        - "-XX:-UsePerfData"
+        - "-Dsun.net.inetaddr.ttl=5"
+        - "-Duser.home=/home/rocketmq"
+        - "-Duser.timezone=UTC"
+        - "-Dtls.server.mode=disabled"
+        - "-Drmq.logback.configurationFile=/etc/rocketmq/rmq.proxy.logback.xml"
+        - "-Drocketmq.client.localOffsetStoreDir=/tmp/offsets"
+        - "-javaagent:/opt/rmq-agent/rmq-agent.jar=proxy"
+        - "-cp"
+        - "/home/rocketmq/rocketmq-5.5.0/conf:/home/rocketmq/rocketmq-5.5.0/lib/*"
+        - org.apache.rocketmq.proxy.ProxyStartup
+        - "-pc"
+        - /etc/rocketmq/rmq-proxy.json
+        env:
+        - name: TZ
+          value: UTC
+        - name: ROCKETMQ_HOME
+          value: /home/rocketmq/rocketmq-5.5.0
+        - name: NAMESRV_ADDR
+          value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: CLUSTER_NAME
+          value: DefaultCluster
+        - name: REMOTING_PORT
+          value: "8080"
+        ports:
+        - name: grpc
+          containerPort: 8081
+          protocol: TCP
+        - name: remoting
+          containerPort: 8080
+          protocol: TCP
+        - name: metrics
+          containerPort: 5557
+          protocol: TCP
+        startupProbe:
+          tcpSocket:
+            port: 8081
+          periodSeconds: 5
+          timeoutSeconds: 5
+          failureThreshold: 720
+        livenessProbe:
+          tcpSocket:
+            port: 8081
+          periodSeconds: 20
+          timeoutSeconds: 5
+          failureThreshold: 6
+        readinessProbe:
+          exec:
+            command:
+            - bash
+            - /opt/rmq-agent/probe.sh
+            - ready
+          periodSeconds: 3
+          timeoutSeconds: 5
+          failureThreshold: 3
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - sleep
+              - "5"
+        resources:
+          requests:
+            cpu: 500m
+            memory: 1Gi
+        securityContext:
+          allowPrivilegeEscalation: false
+          readOnlyRootFilesystem: true
+          capabilities:
+            drop:
+            - ALL
+        volumeMounts:
+        - name: config
+          mountPath: /etc/rocketmq
+          readOnly: true
+        - name: logs
+          mountPath: /home/rocketmq/logs
+        - name: tmp
+          mountPath: /tmp
+        - name: rmq-agent
+          mountPath: /opt/rmq-agent
+          readOnly: true
+      volumes:
+      - name: config
+        configMap:
+          name: rocketmq-proxy-config-v2
+      - name: logs
+        emptyDir:
+          sizeLimit: 2Gi
+      - name: tmp
+        emptyDir:
+          sizeLimit: 256Mi
+      - name: rmq-agent
+        configMap:
+          name: rocketmq-agent-0000000000
+---
+# Source: rmq/templates/disruption-budget.yaml.j2
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: rocketmq-proxy
+  namespace: default
+  labels:
+    app.kubernetes.io/component: proxy
+    app.kubernetes.io/instance: rocketmq
+    app.kubernetes.io/managed-by: rmq
+    app.kubernetes.io/name: rocketmq
+    app.kubernetes.io/version: "5.5.0"
+  annotations:
+    argocd.argoproj.io/sync-wave: "3"
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: proxy
+      app.kubernetes.io/instance: rocketmq
+      app.kubernetes.io/name: rocketmq
+---
 # Source: rmq/templates/console-service.yaml.j2
 apiVersion: v1
 kind: Service
