@@ -3,6 +3,7 @@
 use super::kind::{
     SkippedFile, is_acl_file, is_config, is_config_map_without_kind, is_third_party_values, is_values_key,
 };
+use crate::analysis::status;
 use crate::diagnostic::source::Sources;
 use crate::k8s::documents;
 use crate::values::Mode;
@@ -33,6 +34,10 @@ pub fn is_relevant(text: &str) -> bool {
 pub(crate) fn classify_relevance(file_name: &str, text: &str) -> Relevance {
     if text.trim().is_empty() {
         return Relevance::Empty;
+    }
+    // A saved snapshot of `rmq status` mentions RocketMQ, but is not deployed.
+    if status::is_snapshot(text) {
+        return Relevance::Unrelated;
     }
     let may_have_config_keys = || documents::may_contain_config_file(text.as_bytes());
     let has_config_file_name =

@@ -1,5 +1,7 @@
 //! The facts that the three consumer checks share.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::format::printable;
 use super::outcome::Outcome;
 use super::snapshot::{Client, ConsumerGroup, Queue};
@@ -14,14 +16,16 @@ pub(super) fn assessable<'a>(topology: &Topology<'a>, outcome: &mut Outcome) -> 
         return Vec::new();
     }
     let snapshot = topology.snapshot;
+    let mut is_complete = true;
     for group in topology.groups.values() {
-        let is_complete = group.master().is_some_and(|master| master.has_consumer_stats == Some(true));
-        if !is_complete || snapshot.consumer_groups.is_none() {
+        let has_offsets = group.master().is_some_and(|master| master.has_consumer_stats == Some(true));
+        if !has_offsets || snapshot.consumer_groups.is_none() {
+            is_complete = false;
             outcome.unknown(msg!("the consumer offsets of these broker groups are missing"), Some(group.name));
         }
     }
     let groups = snapshot.consumer_groups.as_deref().unwrap_or_default();
-    if groups.is_empty() && snapshot.consumer_group_count == Some(0) {
+    if is_complete && groups.is_empty() && snapshot.consumer_group_count == Some(0) {
         outcome.not_applicable(msg!("the cluster has no consumer groups"), None);
     }
     let mut assessable = Vec::new();
@@ -39,6 +43,16 @@ pub(super) fn assessable<'a>(topology: &Topology<'a>, outcome: &mut Outcome) -> 
         }
     }
     assessable
+}
+
+/// Returns a client ID that several clients use, with their addresses.
+pub(super) fn duplicate_id(clients: &[Client]) -> Option<(&str, BTreeSet<&str>)> {
+    // A client has one connection to each master, so only connections to the same master are compared.
+    let mut connections: BTreeMap<(&str, &str), BTreeSet<&str>> = BTreeMap::new();
+    for client in clients {
+        connections.entry((&client.id, &client.broker_group)).or_default().insert(&client.address);
+    }
+    connections.into_iter().find(|(_, addresses)| addresses.len() > 1).map(|((id, _), addresses)| (id, addresses))
 }
 
 /// How long a queue's oldest unconsumed message has waited.

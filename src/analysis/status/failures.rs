@@ -38,8 +38,8 @@ pub(super) fn hints(snapshot: &Snapshot) -> Vec<Message> {
             msg!("the credentials are missing or wrong: set `RMQ_ACCESS_KEY` and `RMQ_SECRET_KEY` for the collector")
         }),
         has_kind(snapshot, "tls")
-            .then(|| msg!("the TLS handshake failed: pass `--tls` only if the servers use TLS, and check the CA")),
-        (!has_routes).then(|| msg!("check the name server addresses (`--namesrv`), and pass `--tls` if they need TLS")),
+            .then(|| msg!("the TLS settings differ: pass `--tls` if the servers require TLS, and otherwise omit it")),
+        (!has_routes).then(|| msg!("check that the name servers are running, and check their addresses (`--namesrv`)")),
         (!is_reachable && !snapshot.brokers.is_empty() && !has_kind(snapshot, "denied"))
             .then(|| msg!("check that the brokers are running, and that the collector can reach their addresses")),
         has_kind(snapshot, "skipped").then(|| msg!("the collector reached its time or size limit: run it again")),

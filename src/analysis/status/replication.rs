@@ -34,6 +34,8 @@ pub(super) struct Replication<'a> {
     pub(super) unknown: usize,
     /// The number of replicas that have all messages, but no replication connection to the master.
     pub(super) disconnected: usize,
+    /// True if the master still waits for a replica that is down, so that sends time out until it is removed.
+    pub(super) awaits_dead_replica: bool,
     /// The number of in-sync brokers that the master needs to acknowledge a message; `None` without its config.
     pub(super) required: Option<usize>,
 }
@@ -52,7 +54,11 @@ impl<'a> Replication<'a> {
         let disconnected = connections.map_or(0, |connections| caught_up.saturating_sub(connections.len()));
         let required = required_in_sync(master);
         let configured = count_setting(master, "totalReplicas").max(required).unwrap_or(1);
+        let is_awaited = |(address, state): &(&str, ReplicaState)| {
+            *state == ReplicaState::Down && sync_set.as_ref().is_some_and(|set| set.contains(address))
+        };
         Self {
+            awaits_dead_replica: master.is_enabled("allAckInSyncStateSet") && replicas.iter().any(is_awaited),
             expected: group.members.len().max(dledger_peers(master)).max(configured),
             in_sync: 1 + caught_up - disconnected,
             replicas,
@@ -83,14 +89,14 @@ fn replica_state(
     if topology.is_broker_down(address) {
         return ReplicaState::Down;
     }
+    let is_candidate =
+        |peer: &Broker| peer.is_enabled("enableDLegerCommitLog") && peer.setting("brokerId") == Some("-1");
     let by_offsets = replica.and_then(|replica| compare_offsets(master, replica));
     match (sync_set.map(|set| set.contains(address)), by_offsets) {
         (Some(true), _) => ReplicaState::InSync,
         (Some(false), Some(behind @ ReplicaState::Behind(_))) => behind,
         (Some(false), _) => ReplicaState::Excluded,
-        (None, _) if dledger_peers(master) > 0 && replica.and_then(|peer| peer.setting("brokerId")) == Some("-1") => {
-            ReplicaState::WithoutLeader
-        }
+        (None, _) if replica.is_some_and(is_candidate) => ReplicaState::WithoutLeader,
         (None, state) => state.unwrap_or(ReplicaState::Unknown),
     }
 }

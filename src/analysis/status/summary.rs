@@ -50,7 +50,8 @@ fn effect_on_producers(topology: &Topology<'_>, outcomes: &[Outcome]) -> Message
     let mut without_spare = Vec::new();
     for group in topology.groups.values() {
         let master = group.master().filter(|master| group.masters.len() == 1 && master.disk_percent().is_some());
-        match master.map(|master| Replication::new(topology, group, master)) {
+        let replication = master.map(|master| Replication::new(topology, group, master));
+        match replication.filter(|state| !state.awaits_dead_replica) {
             Some(state) if state.has_no_spare() => without_spare.push(group.name),
             Some(state) if state.required.is_some_and(|required| state.in_sync >= required) => {}
             _ => return msg!("Degraded: producers may be affected."),

@@ -11,7 +11,8 @@ use crate::cli::emit::{Session, colour_mode};
 use crate::cli::io;
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, code, msg};
 use crate::k8s::documents;
-use crate::{output, pipeline};
+use crate::output;
+use crate::pipeline;
 
 pub(super) const COMMAND: Subcommand = Subcommand {
     name: "status",
@@ -24,7 +25,7 @@ Examples:
 
 The collector only reads. A snapshot contains no passwords and no message bodies.
 
-Exit codes: 0 healthy; 1 a problem was found; 2 the input is not a usable snapshot; 3 some checks could not be completed.",
+Exit codes: 0 healthy; 1 a problem was found; 2 the input is not a usable snapshot; 3 a check could not be completed.",
     define,
     validate,
     run,

@@ -12,9 +12,9 @@ use crate::diagnostic::{Code, Diagnostic, Message, msg};
 
 pub(super) const CODE: Code = Code { number: 810, name: "consumer-stalled" };
 
-/// The age of an unconsumed message from which its queue counts as stalled. It is far above the 5 s between offset
+/// The age of an unconsumed message from which its queue counts as stalled. It is well above the 5 s between offset
 /// commits, and the 20 s between rebalances.
-const STALL_SECONDS: u64 = 120;
+const STALL_SECONDS: u64 = 60;
 
 /// A client's filter expression for each topic.
 type Subscriptions = BTreeMap<String, String>;
@@ -37,6 +37,9 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             (None, None) => {
                 outcome.pass();
                 continue;
+            }
+            (Some(stall), None) if consumers::duplicate_id(clients).is_some() => {
+                stall.help(msg!("first give each client of this group its own ID"))
             }
             (Some(stall), None) => stall.help(msg!(
                 "look for a blocked thread or a message that keeps failing: `{}`",

@@ -1,7 +1,5 @@
 //! Two consumers of one group that have the same client ID.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use crate::analysis::status::consumers;
 use crate::analysis::status::format::{list, printable};
 use crate::analysis::status::outcome::Outcome;
@@ -12,12 +10,7 @@ pub(super) const CODE: Code = Code { number: 809, name: "duplicate-client-id" };
 
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for (group, clients) in consumers::assessable(topology, outcome) {
-        // A client has one connection to each master, so only connections to the same master are compared.
-        let mut connections: BTreeMap<(&str, &str), BTreeSet<&str>> = BTreeMap::new();
-        for client in clients {
-            connections.entry((&client.id, &client.broker_group)).or_default().insert(&client.address);
-        }
-        let Some(((id, _), addresses)) = connections.iter().find(|(_, addresses)| addresses.len() > 1) else {
+        let Some((id, addresses)) = consumers::duplicate_id(clients) else {
             outcome.pass();
             continue;
         };
