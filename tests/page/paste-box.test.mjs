@@ -74,6 +74,19 @@ export const tests = {
     assert.match(await readValues(page), /^broker:/);
   },
 
+  "a pasted snapshot shows the cluster's health": async ({ serve, open }) => {
+    const { page } = await open((await serve()).url);
+    await pasteIntoBox(page, `Defaulted container "toolbox" out of: toolbox\n${readRepoFile("tests/data/status/faulty-consumers-5.5.0.json")}`);
+    await page.locator('#panel .health [data-code="RMQ809"]').waitFor();
+    await page.locator("#panel .health").getByText("4 consumer groups have problems.").waitFor();
+    assert.match(await page.locator("#panel .health pre").first().innerText(), /^rocketmq-broker .* 2 of 2 /m);
+    assert.equal(await page.locator(".input-place .strip").getAttribute("data-errors"), "4");
+    // Other input brings the map back.
+    await loadThroughBox(page, NAME_SERVER_MANIFESTS);
+    await page.locator("#panel .below").waitFor();
+    assert.equal(await page.locator("#panel .health").count(), 0);
+  },
+
   "errors in manifests are counted, underlined and shown on the map": async ({ serve, open, screenshot }) => {
     const { page } = await open((await serve()).url);
     await page.locator('.box input[type="file"]').setInputFiles(join(ROOT, "tests/data/lint/addresses-inside.yaml"));

@@ -29,6 +29,7 @@ fn rule_codes_are_sorted_and_unique() {
     assert!(CODES.is_sorted_by_key(|code| code.number), "{CODES:?}");
     let codes: Vec<Code> =
         INPUT_CODES.iter().chain(MANIFEST_CODES).map(|(code, _)| *code).chain(rule_codes()).collect();
+    let codes = [codes.as_slice(), rmq::analysis::status::CODES].concat();
     assert_eq!(codes.iter().map(|code| code.number).collect::<BTreeSet<_>>().len(), codes.len());
     assert_eq!(codes.iter().map(|code| code.name).collect::<BTreeSet<_>>().len(), codes.len());
     for code in codes {

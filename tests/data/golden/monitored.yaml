@@ -1602,7 +1602,7 @@ spec:
       annotations:
         summary: "Broker group rocketmq-broker has no master: producers cannot send to it."
         summary_zh: "Broker 组 rocketmq-broker 没有主 Broker：生产者无法向它发送消息。"
-        command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
         runbook: "docs/metrics.md, RocketMQNoMaster"
     - alert: RocketMQCopyMissing
       expr: |-
@@ -1617,7 +1617,7 @@ spec:
       annotations:
         summary: "Broker group rocketmq-broker has at most one in-sync replica: messages are lost if that replica fails."
         summary_zh: "Broker 组 rocketmq-broker 最多只剩一个同步副本：该副本再故障就会丢失消息。"
-        command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
         runbook: "docs/metrics.md, RocketMQCopyMissing"
     - alert: RocketMQCopyMissing
       expr: |-
@@ -1632,7 +1632,7 @@ spec:
       annotations:
         summary: "Only {{ $value }} of 3 replicas in broker group rocketmq-broker are in sync."
         summary_zh: "Broker 组 rocketmq-broker 的 3 个副本中只有 {{ $value }} 个处于同步状态。"
-        command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
         runbook: "docs/metrics.md, RocketMQCopyMissing"
     - alert: RocketMQSendsRefused
       expr: |-
@@ -1647,7 +1647,7 @@ spec:
       annotations:
         summary: "Broker group {{ $labels.node_id }} rejects or fails to acknowledge {{ $value | humanizePercentage }} of send requests."
         summary_zh: "Broker 组 {{ $labels.node_id }} 拒绝或未能确认 {{ $value | humanizePercentage }} 的发送请求。"
-        command: "kubectl -n default logs --tail=50 --prefix -l app.kubernetes.io/instance=rocketmq,app.kubernetes.io/component=broker"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
         runbook: "docs/metrics.md, RocketMQSendsRefused"
     - alert: RocketMQDiskAlmostFull
       expr: |-
@@ -1682,7 +1682,7 @@ spec:
       annotations:
         summary: "Consumer group {{ $labels.consumer_group }} is about to lose messages of topic {{ $labels.topic }}: the broker will soon delete them unconsumed."
         summary_zh: "消费组 {{ $labels.consumer_group }} 即将丢失主题 {{ $labels.topic }} 的消息：它们尚未消费，很快会被 Broker 删除。"
-        command: "kubectl -n default exec deploy/rocketmq-toolbox -- sh mqadmin consumerProgress"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
         runbook: "docs/metrics.md, RocketMQUnconsumedNearDeletion"
     - alert: RocketMQRetentionShort
       expr: |-
@@ -1718,7 +1718,7 @@ spec:
       annotations:
         summary: "Consumer group {{ $labels.consumer_group }} is lagging on topic {{ $labels.topic }}: the oldest unconsumed message is {{ $value | humanizeDuration }} old."
         summary_zh: "消费组 {{ $labels.consumer_group }} 在主题 {{ $labels.topic }} 上有消息堆积，最早的未消费消息已等待 {{ $value | humanizeDuration }}。"
-        command: "kubectl -n default exec deploy/rocketmq-toolbox -- sh mqadmin consumerProgress"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
         runbook: "docs/metrics.md, RocketMQConsumersBehind"
     - alert: RocketMQConsumersGone
       expr: |-
@@ -1732,7 +1732,7 @@ spec:
       annotations:
         summary: "Consumer group {{ $labels.consumer_group }} has no connected consumers: it is not consuming topic {{ $labels.topic }}."
         summary_zh: "消费组 {{ $labels.consumer_group }} 没有在线的消费者：已停止消费主题 {{ $labels.topic }}。"
-        command: "kubectl -n default exec deploy/rocketmq-toolbox -- sh mqadmin consumerProgress"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
         runbook: "docs/metrics.md, RocketMQConsumersGone"
     - alert: RocketMQProxyFailing
       expr: |-
@@ -1760,7 +1760,7 @@ spec:
       annotations:
         summary: "Only {{ $value }} of 3 controllers are up: without a quorum, no new master can be elected."
         summary_zh: "3 个控制器中只有 {{ $value }} 个在线：失去多数派后无法选出新的主 Broker。"
-        command: "kubectl -n default get pods -o wide -l app.kubernetes.io/instance=rocketmq"
+        command: "rmq status --collector | kubectl -n default exec -i deploy/rocketmq-toolbox -- sh | rmq status -"
         runbook: "docs/metrics.md, RocketMQControllerMissing"
 ---
 # Source: rmq/templates/config.yaml.j2

@@ -1,0 +1,95 @@
+//! The checks of controllers and name servers.
+
+use rmq::CheckState::{Failed, NotApplicable, Passed, Unknown};
+use rmq::Health;
+use serde_json::{Value, json};
+
+use crate::{REPLICA, add_failure, assert_check, assess, healthy, push, remove, seconds_ago, set_stat, with};
+
+/// Adds three controllers named `{prefix}-0` to `{prefix}-2`, of which the first `running` respond.
+fn add_controllers(snapshot: &mut Value, prefix: &str, running: usize, leader: Option<usize>) {
+    let peers = [0, 1, 2].map(|number| format!("{prefix}-{number}.headless:9878"));
+    for (number, address) in peers.iter().enumerate() {
+        let mut controller = json!({"address": address, "responded": number < running});
+        if number < running {
+            (controller["peers"], controller["isLeader"]) = (json!(peers), json!(leader == Some(number)));
+            controller["leader"] = json!(leader.map(|leader| &peers[leader]));
+        } else {
+            add_failure(snapshot, address, "unreachable");
+        }
+        push(&mut snapshot["controllers"], controller);
+    }
+}
+
+fn with_controllers(running: usize, leader: Option<usize>) -> Value {
+    with(&healthy(), |snapshot| {
+        snapshot["controllers"] = json!([]);
+        add_controllers(snapshot, "controller", running, leader);
+    })
+}
+
+#[test]
+fn controller_quorum() {
+    assert_check(&with_controllers(3, Some(1)), 804, Passed, "Healthy");
+    assert_check(&with_controllers(2, Some(1)), 804, Failed, "warning[RMQ804]");
+    assert_check(&with_controllers(1, None), 804, Failed, "error[RMQ804]");
+    assert_check(&with_controllers(1, None), 804, Failed, "no response from `controller-1`, `controller-2`");
+    // The leader may be hidden only from the collector.
+    assert_check(&with_controllers(1, Some(2)), 804, Unknown, "RMQ804");
+    assert_check(&with_controllers(0, None), 804, Unknown, "RMQ804");
+    assert_check(&with(&healthy(), |snapshot| snapshot["controllers"] = json!([])), 804, Unknown, "RMQ804");
+}
+
+#[test]
+fn the_controllers_of_two_clusters_are_assessed_separately() {
+    let joined = |running, leader| with(&healthy(), |snapshot| add_controllers(snapshot, "other", running, leader));
+    assert_check(&joined(3, Some(0)), 804, Passed, "Healthy");
+    assert_check(&joined(1, None), 804, Failed, "1 of 3 controllers respond");
+}
+
+fn with_second_name_server(change: impl FnOnce(&mut Value)) -> Value {
+    with(&healthy(), |snapshot| {
+        let mut second = with(&snapshot["nameServers"][0], change);
+        second["address"] = "namesrv-1.headless:9876".into();
+        push(&mut snapshot["nameServers"], second);
+    })
+}
+
+#[test]
+fn name_servers() {
+    assert_check(&healthy(), 805, NotApplicable, "only one name server");
+    assert_check(&with_second_name_server(|_| ()), 805, Passed, "Healthy");
+    let lacking = with_second_name_server(|server| remove(&mut server["groups"][0]["brokers"], "2"));
+    assert_check(&lacking, 805, Failed, "`namesrv-1` has a missing or outdated route for `127.0.0.1:29901`");
+    assert_check(&with_second_name_server(|server| server["groups"] = json!([])), 805, Failed, "`namesrv-1`");
+    let starting = with(&lacking, |snapshot| {
+        let time = seconds_ago(snapshot, 10).to_string();
+        set_stat(snapshot, REPLICA, "bootTimestamp", &time);
+    });
+    assert_check(&starting, 805, Unknown, "still registering");
+    let no_routes = with_second_name_server(|server| remove(server, "groups"));
+    let failed = |kind| with(&no_routes, |snapshot| add_failure(snapshot, "namesrv-1.headless:9876", kind));
+    assert_check(&failed("timeout"), 805, Failed, "name server `namesrv-1` does not respond");
+    assert_check(&failed("error"), 805, Unknown, "did not list their brokers");
+}
+
+#[test]
+fn a_cluster_may_use_only_some_of_the_name_servers() {
+    let shared = with(&with_second_name_server(|_| ()), |snapshot| {
+        let group = json!({"cluster": "Other", "name": "other", "brokers": {"0": "other-0:10911"}});
+        push(&mut snapshot["nameServers"][0]["groups"], group);
+        let mut broker = snapshot["brokers"][crate::MASTER].clone();
+        (broker["address"], broker["group"]) = ("other-0:10911".into(), "other".into());
+        push(&mut snapshot["brokers"], broker);
+    });
+    assert_check(&shared, 805, Passed, "these clusters use only some of the name servers: `Other`");
+}
+
+#[test]
+fn nothing_passes_if_no_name_server_responds() {
+    let mut snapshot = json!({"rmqSnapshot": 1, "time": 1, "nameServers": [{"address": "a:9876"}], "failures": []});
+    add_failure(&mut snapshot, "a:9876", "dns");
+    let status = assess(&snapshot);
+    assert_eq!(status.health, Health::Unknown);
+    assert_eq!(status.checks.iter().map(|check| check.state).collect::<Vec<_>>(), [Unknown; 10]);
+}
