@@ -1,8 +1,8 @@
 use crate::rmq;
 
 /// Returns the JSON report of `rmq survives` for a file, whether the verdict passes (exit code 0) or fails (1).
-fn json_report(file: &str) -> String {
-    let output = rmq(["survives", "-q", "-o", "json", "-f", file]).run();
+fn json_report(file: &str, flags: &[&str]) -> String {
+    let output = rmq([&["survives", "-q", "-o", "json", "-f", file], flags].concat()).run();
     assert!([0, 1].contains(&output.code), "{file}: {}", output.stderr);
     output.stdout
 }
@@ -13,7 +13,10 @@ fn manifests_get_the_same_verdict_as_their_values() {
     let mut count = 0;
     for values in examples.filter(|path| path.extension().is_some_and(|extension| extension == "yaml")) {
         let manifests = format!("tests/data/golden/{}", values.file_name().unwrap().to_string_lossy());
-        assert_eq!(json_report(&manifests), json_report(&values.to_string_lossy()), "{manifests}");
+        // `zones` in the values implies `--zone`.
+        let has_zones = std::fs::read_to_string(&values).unwrap().contains("\nzones:");
+        let flags: &[&str] = if has_zones { &["--zone"] } else { &[] };
+        assert_eq!(json_report(&manifests, flags), json_report(&values.to_string_lossy(), &[]), "{manifests}");
         count += 1;
     }
     // Guards against a directory scan that finds no examples.

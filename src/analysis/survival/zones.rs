@@ -32,6 +32,11 @@ impl ZoneSpread {
         let zones = u64::from(zones.max(self.min_domains).max(1));
         (u64::from(self.pods) + (zones - 1) * u64::from(self.max_skew)) / zones
     }
+
+    /// Returns the largest number of Pods in one zone, however few zones the Kubernetes cluster has.
+    fn max_pods_in_any_cluster(self) -> u64 {
+        self.max_pods_per_zone(1)
+    }
 }
 
 impl Setup {
@@ -90,7 +95,7 @@ impl Setup {
     }
 
     /// Returns true if a required zone spread leaves a Pod of the group running when the nodes of `failure` fail.
-    /// A node runs no more of the Pods than its zone does.
+    /// Uses the maximum number of Pods per zone as an upper bound for the Pods on each failed node.
     pub(super) fn zone_spread_keeps_a_pod(&self, pod_group: &PodGroup, failure: &Failure) -> bool {
         let nodes = match failure {
             Failure::OneNode => 1,
@@ -100,7 +105,7 @@ impl Setup {
         let spread = pod_group.pods.first().and_then(|pod| self.status.zone_rules.get(pod)?.spread);
         let pods = u64::from(saturating_u32(pod_group.pods.len()));
         let are_all_ready = self.status.unready.is_empty() && self.status.unready_counts.is_empty();
-        are_all_ready && spread.is_some_and(|spread| spread.max_pods_per_zone(1).saturating_mul(nodes.into()) < pods)
+        are_all_ready && spread.is_some_and(|spread| spread.max_pods_in_any_cluster().saturating_mul(nodes.into()) < pods)
     }
 
     fn node_zones(&self) -> BTreeSet<&str> {
@@ -272,7 +277,7 @@ impl<'a> ZonePlacer<'a> {
             self.status.unready.insert(pod.to_owned());
             return false;
         }
-        if (!has_nodes || rule.has_node_constraint) && limit < spread.max_pods_per_zone(1) {
+        if (!has_nodes || rule.has_node_constraint) && limit < spread.max_pods_in_any_cluster() {
             self.assumed_zones = self.assumed_zones.max(Some(zones));
         }
         let fits = used.in_failed_zones < limit.saturating_mul(saturating_u32(self.failed_zones.len()).into());

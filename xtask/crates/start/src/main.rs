@@ -30,7 +30,7 @@ usage: cargo xtask TASK
   bench --helm-plugin    measures the size and latency of the WebAssembly plugin for Helm 4
   bench --growth         checks that `lint`, `import` and `plan` take linear time and memory on repetitive input
   bench --cluster        compares the throughput of a rendered cluster with that of stock RocketMQ
-  agent                  builds agent/rmq-agent.jar reproducibly from agent/src (needs a JDK and Maven)
+  agent                  builds the jars in agent/ reproducibly from agent/src (needs a JDK and Maven)
   agent fmt [FILE…]      formats the agent's Java files
   agent test [CLASS…]    runs the agent's JUnit tests; -DKEY=VALUE sets a system property
   agent check            checks formatting, lints and the committed jar, and runs the tests

@@ -6,7 +6,7 @@ use super::{ModelCheck, Rule};
 use crate::cluster::retention::{Retention, approximate_duration};
 use crate::cluster::{Cluster, Fact};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, msg};
-use crate::values::Traffic;
+use crate::values::{PersistenceType, Traffic};
 
 pub(crate) const CODE: Code = Code { number: 608, name: "retention-exceeds-volume" };
 
@@ -73,6 +73,8 @@ fn check_volume(cluster: &Cluster, traffic: &Fact<Traffic>, rate: u32) -> Option
             "check `traffic`, add broker groups, or lower `fileReservedTime`: each broker would need {}Ti",
             needed_gib >> 10
         )
+    } else if cluster.brokers.persistence.r#type == PersistenceType::Local {
+        msg!("provide {}Gi of disk space for each broker; for a new cluster, also set `broker.persistence.size`", needed)
     } else {
         msg!("set `broker.persistence.size: {}Gi`, add broker groups, or lower `fileReservedTime`", needed_gib)
     };
