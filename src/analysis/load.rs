@@ -7,10 +7,12 @@ use std::collections::BTreeSet;
 
 use super::discovery::{ConfigText, Finder, Inventory, Workload};
 use super::lint::{self, SkippedFile};
+use super::status;
 use crate::cluster::{Fact, Role};
 use crate::collect::CollectOrdered;
-use crate::diagnostic::Diagnostics;
+use crate::diagnostic::shell::shell_quote;
 use crate::diagnostic::source::{Location, SourceId, Sources, Span};
+use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::documents::{self, Document, is_manifest};
 use crate::yaml::{Entry, Mapping, Node, mapping};
 
@@ -34,7 +36,7 @@ pub(crate) enum InputItem {
     Manifest(usize),
     /// A kustomize patch. Discovery skips it, because it is an incomplete workload.
     Patch,
-    /// A file or document that is not valid YAML.
+    /// A file or document that is not valid YAML, or a snapshot of `rmq status`.
     Invalid(Diagnostics),
     /// A YAML file without Kubernetes objects, with its parsed documents: Helm values of `rmq` or of another chart.
     Values(SourceId, Vec<Node>),
@@ -74,8 +76,9 @@ impl<'a> LoadedInput<'a> {
     /// Returns `None` if the input has items other than manifests and invalid YAML, because [`discover`] would then
     /// give a different result.
     pub(crate) fn into_discovered(self) -> Option<(Inventory, Vec<Node>)> {
-        let is_same = self.items.iter().all(|item| matches!(item, InputItem::Manifest(_) | InputItem::Invalid(_)));
-        is_same.then_some((self.inventory, self.trees))
+        let equals_discover_result =
+            self.items.iter().all(|item| matches!(item, InputItem::Manifest(_) | InputItem::Invalid(_)));
+        equals_discover_result.then_some((self.inventory, self.trees))
     }
 
     /// Removes each workload that a later document of the same file redefines. Returns them in reverse input order.
@@ -98,6 +101,14 @@ impl<'a> LoadedInput<'a> {
 
     fn add_file(&mut self, sources: &'a Sources, file: SourceId) {
         let (name, text) = (sources.get(file).map_or("", |source| &source.name), sources.text(file));
+        if status::is_snapshot(text) {
+            let error = Diagnostic::error(code::OTHER_FORMAT, msg!("`{}` is a status snapshot, not a manifest", name));
+            let help = msg!(
+                "check the snapshot with `rmq status {}`",
+                shell_quote(if name == "<stdin>" { "-" } else { name })
+            );
+            return self.items.push(InputItem::Invalid(error.help(help).into()));
+        }
         if sources.get(file).is_some() && self.add_config_file(file, name, text) {
             return;
         }

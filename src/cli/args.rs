@@ -21,6 +21,8 @@ const EXIT_OK: u8 = 0;
 const EXIT_FINDINGS: u8 = 1;
 /// The exit code if the command could not complete, or the command line is invalid.
 const EXIT_FAILURE: u8 = 2;
+/// The exit code if `status` found no problem, but could not complete every check.
+const EXIT_INCONCLUSIVE: u8 = 3;
 
 /// kubectl flags that select a cluster. They are accepted only to explain that `rmq` never contacts a cluster.
 const CLUSTER_FLAGS: [&str; 2] = ["context", "kubeconfig"];
@@ -37,7 +39,7 @@ Examples:
   {program} render -f values.yaml -n mq         print the manifests
   {program} render -f values.yaml -n mq | kubectl apply --server-side -f -
 
-Exit codes: 0 success, possibly with warnings; 1 `lint`, `survives` or `plan` found a problem; 2 failure, with nothing on stdout.",
+Exit codes: 0 success, possibly with warnings; 1 a check found a problem; 2 failure, with nothing on stdout; 3 `status` cannot tell.",
     define: |command| command.version(env!("CARGO_PKG_VERSION")).args(global_args()),
     subcommands: commands::ALL,
     ..Subcommand::EMPTY
@@ -64,7 +66,7 @@ pub(crate) fn build_root_command(program: &str) -> Command {
     build_clap_command(&ROOT_COMMAND, program, program)
 }
 
-/// Builds the clap definition of a command. For `rmq coredns merge`, `parent_name` is `rmq coredns`.
+/// Builds the clap definition of a command. For the `full_name` `rmq coredns merge`, `parent_name` is `rmq coredns`.
 fn build_clap_command(command: &Subcommand, parent_name: &str, full_name: &str) -> Command {
     let is_group = !command.subcommands.is_empty();
     (command.define)(Command::new(command.name))
@@ -97,15 +99,15 @@ fn expand_examples(examples: &str, program: &str) -> String {
 
 /// Selects the subcommand that `args` names, and parses its arguments. The first argument is the program name.
 fn parse(program: &str, mut args: &[OsString]) -> ParsedCommand {
-    let (mut command, mut program, mut invocation) = (&ROOT_COMMAND, program.to_owned(), program.to_owned());
+    let (mut command, mut parent_name, mut invocation) = (&ROOT_COMMAND, program.to_owned(), program.to_owned());
     while let [_, arg, ..] = args
         && let Some(child) = arg.to_str().and_then(|arg| command.find(arg))
     {
-        program.clone_from(&invocation);
+        parent_name.clone_from(&invocation);
         invocation = format!("{invocation} {}", child.name);
         (command, args) = (child, &args[1..]);
     }
-    let mut definition = build_clap_command(command, &program, &invocation);
+    let mut definition = build_clap_command(command, &parent_name, &invocation);
     if command.name != ROOT_COMMAND.name {
         definition = definition.args(global_args());
     }
@@ -150,7 +152,11 @@ fn execute_subcommand(caller: Caller, command: &Subcommand, matches: &ArgMatches
         session.emit(diagnostics);
         return EXIT_FAILURE;
     }
-    if session.has_failing_findings { EXIT_FINDINGS } else { EXIT_OK }
+    match (session.has_failing_findings, session.is_inconclusive) {
+        (true, _) => EXIT_FINDINGS,
+        (false, true) => EXIT_INCONCLUSIVE,
+        (false, false) => EXIT_OK,
+    }
 }
 
 /// Prints clap's help to stdout, or its usage error to stderr, and returns the exit code.

@@ -18,14 +18,17 @@ macro_rules! pages {
 
 // `cargo xtask codegen` writes this list.
 pages! {
-    201 202 301 302 303 304 305 306 307 308 309 310 311 312 313 401 402 403 404 405 406 407 408 409 412
-    501 502 503 504 505 506 507 508 601 602 603 604 607 701 702 708 709
+    201 202 301 302 303 304 305 306 307 308 309 310 311 312 313 339 340 401 402 403 404 405 406 407 408
+    409 412 501 502 503 504 505 506 507 508 601 602 603 604 607 608 609 701 702 708 709 801 802 803 804
+    805 806 807 808 809 810
 }
 
 /// The lint reference in English and Chinese. Rules that check only manifests have a section here instead of a page.
 const LINT_PAGES: [&str; 2] = [include_str!("../../docs/lint.md"), include_str!("../../docs/zh/lint.md")];
 
-/// Returns the documentation of a code or rule name, or `None` if `name` is neither.
+/// Returns the documentation of a diagnostic code or lint rule name, or `None` if `name` is neither.
+///
+/// Uses the rule's own page, else its section in the lint reference, else the description in `diagnostic::code`.
 pub(crate) fn documentation(name: &str, language: Language) -> Option<String> {
     let code = lint::find_code(name)?;
     let (heading, number) = (code.to_string(), code.number);
@@ -49,8 +52,8 @@ pub(crate) fn documentation(name: &str, language: Language) -> Option<String> {
 /// Returns `[summary, full page]` for a rule. SARIF viewers display both.
 pub(crate) fn summary_and_page(code: &str, language: Language) -> [String; 2] {
     let page = documentation(code, language).unwrap_or_default();
-    let is_text = |line: &&str| !["#", "Severity: ", "级别："].iter().any(|start| line.starts_with(start));
-    let summary = page.lines().skip(1).filter(is_text).find(|line| !line.is_empty());
+    let is_body_line = |line: &&str| !["#", "Severity: ", "级别："].iter().any(|start| line.starts_with(start));
+    let summary = page.lines().skip(1).filter(is_body_line).find(|line| !line.is_empty());
     let summary = summary.and_then(|line| line.split(language.pick("Fix: ", "解决办法：")).next());
     [summary.unwrap_or(code).trim_end().to_owned(), page]
 }
@@ -62,6 +65,7 @@ mod tests {
     #[test]
     fn every_code_has_a_page_with_a_fix_in_both_languages() {
         let codes = lint::MODEL_RULES.iter().map(|rule| rule.code).chain(lint::CODES.iter().copied());
+        let codes = codes.chain(crate::analysis::status::CODES.iter().copied());
         for code in codes.chain(code::INPUT_CODES.iter().chain(code::MANIFEST_CODES).map(|(code, _)| *code)) {
             for language in [Language::English, Language::Chinese] {
                 let fix = language.pick("Fix", "解决办法");

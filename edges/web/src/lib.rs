@@ -16,6 +16,8 @@ mod utf16;
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 /// Declares functions exported to JavaScript. Each one calls `handle` in the `calls` submodule of the same name.
+/// `$group` is the parent module (`start` or `later`), `$on_error` is an `OnError` variant, and `$js` is the name in
+/// JavaScript.
 macro_rules! exports {
     ($group:ident, $on_error:ident: $($(#[$doc:meta])* $name:ident as $js:ident;)+) => {$(
         $(#[$doc])*
@@ -83,4 +85,6 @@ exports! { later, Drop:
 exports! { later, Keep:
     /// Lints third-party manifests and config files, as `rmq lint` does.
     lint as lint;
+    /// Assesses a snapshot of a running cluster, as `rmq status` does.
+    status as status;
 }

@@ -1,11 +1,12 @@
 //! Finds a code by any spelling of its number or its rule name.
 
 use super::{CODES, MODEL_RULES};
+use crate::analysis::status;
 use crate::diagnostic::{Code, code, nearest};
 
 fn all_codes() -> impl Iterator<Item = Code> {
     let inputs = code::INPUT_CODES.iter().chain(code::MANIFEST_CODES).map(|(code, _)| *code);
-    inputs.chain(MODEL_RULES.iter().map(|rule| rule.code)).chain(CODES.iter().copied())
+    inputs.chain(MODEL_RULES.iter().map(|rule| rule.code)).chain(CODES.iter().chain(status::CODES).copied())
 }
 
 /// Looks up a code by its number or rule name. Accepts `RMQ510`, `rmq-510`, `510`, `error[RMQ510]`, `loopback-address`
@@ -21,6 +22,7 @@ pub(crate) fn nearest_rule_name(text: &str) -> Option<&'static str> {
     nearest(&normalize_code_name(text), all_codes().map(|code| code.name))
 }
 
+/// Converts a code or rule name to lowercase with hyphens, and strips a wrapper such as `error[…]`.
 fn normalize_code_name(text: &str) -> String {
     let text = text.rsplit('[').next().unwrap_or_default();
     text.trim_matches(|ch: char| !ch.is_alphanumeric()).to_lowercase().replace(['_', ' '], "-")

@@ -18,6 +18,7 @@ mod plan;
 mod post_render;
 mod render;
 mod schema;
+mod status;
 mod survives;
 mod version;
 
@@ -54,6 +55,7 @@ impl Subcommand {
         subcommands: &[],
     };
 
+    /// Returns the nested subcommand with this name.
     pub(crate) fn find(&self, name: &str) -> Option<&'static Self> {
         self.subcommands.iter().copied().find(|command| command.name == name)
     }
@@ -72,6 +74,7 @@ pub(crate) const ALL: &[&Subcommand] = &[
     &addresses::COMMAND,
     &survives::COMMAND,
     &plan::COMMAND,
+    &status::COMMAND,
     &import::COMMAND,
     &images::COMMAND,
     &schema::COMMAND,

@@ -24,8 +24,8 @@ use crate::sys::closed::{Stream, is_closed};
 pub(crate) use directory::{write_directory, write_new_files};
 pub(crate) use file::{ensure_absent, overwrite_file, write_new_file, write_secret_file};
 pub(crate) use input::{
-    CLUSTER_INPUT_LIMITS, InputLimits, MANIFEST_LIMITS, TEXT_LIMITS, is_stdin, read, read_file, read_file_prefix,
-    read_stdin_line,
+    CLUSTER_INPUT_LIMITS, InputLimits, MANIFEST_LIMITS, SNAPSHOT_LIMITS, TEXT_LIMITS, is_stdin, read, read_file,
+    read_file_prefix, read_stdin_line,
 };
 pub(crate) use tree::search_directory;
 
@@ -125,6 +125,7 @@ pub(crate) fn write_stdout_bytes(bytes: &[u8]) -> Result<(), Diagnostics> {
     write_all([bytes.into()])
 }
 
+/// Writes the chunks to stdout and flushes it. A closed stdout is an error, but a broken pipe is not.
 fn write_all<'a>(chunks: impl IntoIterator<Item = Cow<'a, [u8]>>) -> Result<(), Diagnostics> {
     if is_closed(Stream::Stdout) {
         let help = "remove `>&-`; to discard the output, use `> /dev/null`";
@@ -168,6 +169,7 @@ fn io_error(message: impl Into<Message>, help: &str) -> Diagnostics {
 const ELOOP: i32 = match () {
     () if cfg!(target_os = "linux") => 40,
     () if cfg!(target_os = "wasi") => 32,
+    // macOS and the BSDs.
     () => 62,
 };
 
@@ -192,6 +194,7 @@ fn describe_io_error(error: &io::Error) -> String {
     }
 }
 
+/// Returns the help text for an I/O error on the file `name`.
 fn io_error_help(name: &str, error: &io::Error) -> String {
     #[cfg(target_os = "wasi")]
     if sandbox::is_outside_sandbox(error) {

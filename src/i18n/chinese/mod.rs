@@ -10,6 +10,7 @@
 //! | manifest_rules.txt | lint rules that check only manifests, so that the web UI need not load them early |
 //! | cli.txt | `--help`, usage errors, prompts, tables and reports |
 //! | plan.txt, import.txt | `rmq plan` and `rmq import` |
+//! | status.txt | the findings and the report of `rmq status`; the web UI also loads this file |
 //! | clap.txt | the text that clap generates |
 //! | codes.txt | the descriptions of the codes in `diagnostic::code` |
 
@@ -25,6 +26,7 @@ pub use matcher::translate_formatted;
 
 const CLAP_TRANSLATIONS: &str = include_str!("clap.txt");
 
+/// The catalogue files whose templates the matcher may try. Each alternates English and Chinese lines.
 const TRANSLATION_TABLES: [&str; 6] = [
     include_str!("diagnostics.txt"),
     include_str!("cli.txt"),
@@ -38,14 +40,20 @@ const TRANSLATION_TABLES: [&str; 6] = [
 /// because the matcher would match them against almost any text.
 const CONNECTOR_TRANSLATIONS: &str = include_str!("connectors.txt");
 
+/// Translations for `rmq status`. They are not in `TRANSLATION_TABLES`, because some are as short as `{} of {}`.
+const STATUS_TRANSLATIONS: &str = include_str!("status.txt");
+
 /// Translations of the diagnostic code descriptions. The web UI never shows these descriptions. A separate constant
 /// lets the linker omit them from its module.
 const CODE_TRANSLATIONS: &str = include_str!("codes.txt");
 
 /// All message translations as (English template, Chinese), sorted by template for binary search.
 static CATALOGUE: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
-    let mut catalogue: Vec<_> =
-        TRANSLATION_TABLES.into_iter().chain([CONNECTOR_TRANSLATIONS]).flat_map(parse_entries).collect();
+    let mut catalogue: Vec<_> = TRANSLATION_TABLES
+        .into_iter()
+        .chain([CONNECTOR_TRANSLATIONS, STATUS_TRANSLATIONS])
+        .flat_map(parse_entries)
+        .collect();
     catalogue.sort_unstable();
     catalogue
 });
@@ -107,7 +115,7 @@ fn fill_placeholders(
     args: &[impl AsRef<str>],
     translate_arg: impl Fn(&str) -> Option<String>,
 ) -> String {
-    let (mut text, mut rest, mut next) = (CjkSpacingBuffer::default(), chinese, 0);
+    let (mut text, mut rest, mut next_index) = (CjkSpacingBuffer::default(), chinese, 0);
     while let Some((before, after)) = rest.split_once('{') {
         text.push(before);
         let number = after.split_once('}').filter(|(number, _)| number.chars().all(|ch| ch.is_ascii_digit()));
@@ -117,8 +125,8 @@ fn fill_placeholders(
             rest = after;
             continue;
         };
-        let index = number.parse().unwrap_or(next);
-        next += usize::from(number.is_empty());
+        let index = number.parse().unwrap_or(next_index);
+        next_index += usize::from(number.is_empty());
         let arg = args.get(index).map_or("", AsRef::as_ref);
         // Text between backticks is user input.
         let translated = if text.is_inside_backticks() { None } else { translate_arg(arg) };
@@ -149,6 +157,7 @@ impl CjkSpacingBuffer {
     }
 }
 
+/// Returns true for a Chinese character in the Unicode block CJK Unified Ideographs.
 fn is_ideograph(ch: char) -> bool {
     ('\u{4e00}'..='\u{9fff}').contains(&ch)
 }

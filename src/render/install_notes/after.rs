@@ -5,7 +5,7 @@ use crate::clients::code::topic_command;
 use crate::cluster::reach::Access;
 use crate::cluster::{Cluster, Console, Login, Role, naming};
 use crate::i18n::Localized;
-use crate::render::{deadline, shell_quote};
+use crate::render::{deadline, shell_quote, status_command};
 use crate::values::{Exposure, ServiceType};
 
 pub(super) const SMOKE_TEST_TITLE: Localized = Localized("Send and consume a test message", "发送并消费一条消息");
@@ -47,14 +47,20 @@ pub(super) fn smoke_test_step(cluster: &Cluster, create_command: &str) -> Step {
     step(Phase::Try, SMOKE_TEST_TITLE, &[], text)
 }
 
+/// Returns the step that checks the cluster's health. `program` is the command that runs `rmq`.
+pub(super) fn status_step(cluster: &Cluster, program: &str) -> Option<Step> {
+    let description = Localized("Check that the cluster is healthy", "检查集群是否健康");
+    Some(step(Phase::Try, description, &[], status_command(cluster, program)?))
+}
+
 /// Returns the names of the `LoadBalancer` Services whose addresses must be set in the values.
 fn load_balancer_services(cluster: &Cluster) -> Vec<String> {
     let release = &cluster.release.name;
     let uses_load_balancers = *cluster.external.exposure == Exposure::LoadBalancer;
-    let members = cluster.groups.iter().flat_map(|group| &group.members).map(|member| member.pod.clone());
-    let servers = [naming::name_servers(release)].into_iter();
+    let broker_services = cluster.groups.iter().flat_map(|group| &group.members).map(|member| member.pod.clone());
+    let name_server_service = [naming::name_servers(release)].into_iter();
     let proxies = cluster.proxies.iter().filter(|proxies| *proxies.service == ServiceType::LoadBalancer);
-    let services = if uses_load_balancers { servers.chain(members).collect() } else { Vec::new() };
+    let services = if uses_load_balancers { name_server_service.chain(broker_services).collect() } else { Vec::new() };
     services.into_iter().chain(proxies.map(|_| naming::proxies(release))).collect()
 }
 
@@ -84,6 +90,7 @@ pub(super) fn load_balancer_address_step(cluster: &Cluster) -> Option<Step> {
     Some(step(Phase::Apply, description, &[namespace], text))
 }
 
+/// Returns the step that waits for the topics Job, or `None` if the cluster has no such Job.
 fn wait_for_topics_step(cluster: &Cluster) -> Option<Step> {
     cluster.topics.as_ref()?;
     let description = Localized(

@@ -38,9 +38,9 @@ pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Langu
         after::smoke_test_step(cluster, &format!("{} --only smoke-test | kubectl create -f -", invocation.render)),
     ];
     let mut steps = before::prerequisite_steps(cluster);
-    steps.extend(
-        tool_steps.into_iter().chain(after::load_balancer_address_step(cluster)).chain(after::first_use_steps(cluster)),
-    );
+    let program = invocation.render.split_once(" render").map_or("rmq", |(program, _)| program);
+    steps.extend(tool_steps.into_iter().chain(after::status_step(cluster, program)));
+    steps.extend(after::load_balancer_address_step(cluster).into_iter().chain(after::first_use_steps(cluster)));
     let mut text = cluster_summary(cluster, language);
     for (index, step) in steps.iter().enumerate() {
         text.push_str(&format_numbered_step(index + 1, step, language));
@@ -49,6 +49,7 @@ pub fn next_steps(cluster: &Cluster, invocation: &ApplyCommands, language: Langu
     text
 }
 
+/// Formats a step as a numbered description with indented commands. Translates the "every node" label before a command.
 fn format_numbered_step(number: usize, step: &Step, language: Language) -> String {
     let format_line = |line| match str::strip_prefix(line, EVERY_NODE.text(Language::English)) {
         Some(command) => ["\n   ", EVERY_NODE.text(language), command],
@@ -87,6 +88,7 @@ fn grpc_address_line(access: &Access, language: Language) -> Option<String> {
     Some(line.format(language, &[inside, &outside.unwrap_or_default()]))
 }
 
+/// Returns the lines that list the addresses for in-cluster and external clients, and any names that must resolve.
 fn client_address_lines(cluster: &Cluster, access: &Access, language: Language) -> String {
     let inside = Localized("\nIn-cluster clients: {}\n", "\n集群内的客户端：{}\n");
     let mut text = inside.format(language, &[&cluster.name_servers.address_list]);

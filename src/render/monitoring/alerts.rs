@@ -3,6 +3,7 @@
 use super::{QueryBuilder, controller_container, retention};
 use crate::cluster::{BrokerGroup, Cluster, Role, naming};
 use crate::render::objects::CLAIM_TEMPLATE_NAME;
+use crate::render::status_command;
 use crate::values::PersistenceType;
 use crate::values::schema::format;
 
@@ -65,11 +66,12 @@ fn no_master_alert(cluster: &Cluster, queries: &QueryBuilder, group: &BrokerGrou
         summary: format!("Broker group {name} has no master: producers cannot send to it."),
         summary_zh: format!("Broker 组 {name} 没有主 Broker：生产者无法向它发送消息。"),
         group: Some(name.to_owned()),
-        command: pods_command(cluster),
+        command: diagnosis_command(cluster),
     }
 }
 
-/// Returns the alerts for missing in-sync replicas. A broker Pod is ready while it is the master or in sync.
+/// Returns the alerts for missing in-sync replicas: critical below two, and a warning below the full replica count.
+/// A broker Pod is ready while it is the master or in sync.
 fn replicas_missing_alerts(cluster: &Cluster, queries: &QueryBuilder, group: &BrokerGroup) -> Vec<Alert> {
     let (name, replicas) = (group.broker_name.as_str(), *cluster.brokers.replicas);
     let pods_of_group = format!("container=\"broker\", pod=~\"{}-[0-9]+\", ready=\"true\"", group.stateful_set);
@@ -82,7 +84,7 @@ fn replicas_missing_alerts(cluster: &Cluster, queries: &QueryBuilder, group: &Br
         summary,
         summary_zh,
         group: Some(name.to_owned()),
-        command: pods_command(cluster),
+        command: diagnosis_command(cluster),
     };
     let critical = || {
         let summary =
@@ -127,12 +129,12 @@ fn sends_rejected_alert(cluster: &Cluster, queries: &QueryBuilder) -> Alert {
         summary_zh: "Broker 组 {{ $labels.node_id }} 拒绝或未能确认 {{ $value | humanizePercentage }} 的发送请求。"
             .to_owned(),
         group: None,
-        command: logs_command(cluster),
+        command: status_command(cluster, "rmq").unwrap_or_else(|| logs_command(cluster)),
     }
 }
 
-/// The default, minimum and maximum of `diskSpaceWarningLevelRatio` (see `store/.../DefaultMessageStore.java`).
-/// That key sets the disk usage in percent at which a broker rejects messages.
+/// The `(default, minimum, maximum)` of `diskSpaceWarningLevelRatio`: the disk usage in percent at which a broker
+/// rejects messages. RocketMQ clamps the key to this range (see `store/.../DefaultMessageStore.java`).
 const DISK_FULL_PERCENT_BOUNDS: (u32, u32, u32) = (90, 35, 90);
 
 /// The disk alert fires this many percentage points below the broker's disk usage limit.
@@ -142,7 +144,7 @@ const ALERT_MARGIN_PERCENT: u32 = 5;
 ///
 /// Returns `None` for `hostPath` and `emptyDir` volumes, because the kubelet reports volume metrics only for PVCs.
 pub(super) fn disk_usage_query(cluster: &Cluster) -> Option<String> {
-    let kind = cluster.brokers.persistence.r#type;
+    let persistence_type = cluster.brokers.persistence.r#type;
     let claims = naming::claim(
         CLAIM_TEMPLATE_NAME,
         &format!("{}(-g[0-9]+)?-[0-9]+", naming::broker_group(&cluster.release.name, 0)),
@@ -150,8 +152,8 @@ pub(super) fn disk_usage_query(cluster: &Cluster) -> Option<String> {
     let claims = format!("namespace=\"{}\", persistentvolumeclaim=~\"{claims}\"", cluster.release.namespace);
     let bytes = |kind: &str| format!("kubelet_volume_stats_{kind}_bytes{{{claims}}}");
     let (used, free) = (bytes("used"), bytes("available"));
-    let is_claim = matches!(kind, PersistenceType::Claim | PersistenceType::Local);
-    is_claim.then(|| format!("{used}\n/ ({used} + {free})"))
+    let has_pvcs = matches!(persistence_type, PersistenceType::Claim | PersistenceType::Local);
+    has_pvcs.then(|| format!("{used}\n/ ({used} + {free})"))
 }
 
 fn disk_almost_full_alert(cluster: &Cluster) -> Option<Alert> {
@@ -194,7 +196,7 @@ fn consumer_lag_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert
              unconsumed message is {{ $value | humanizeDuration }} old.".to_owned(),
         summary_zh: "消费组 {{ $labels.consumer_group }} 在主题 {{ $labels.topic }} 上有消息堆积，最早的未消费消息已等待 {{ $value | humanizeDuration }}。".to_owned(),
         group: None,
-        command: mqadmin_command(cluster, "consumerProgress"),
+        command: diagnosis_command(cluster),
     })
 }
 
@@ -205,6 +207,7 @@ fn no_consumers_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert
     let lag = queries.select("rocketmq_consumer_lag_messages", "is_system=\"false\"");
     let interval = format::seconds(&cluster.monitoring.pod_monitor.interval)?;
     let seconds = format::seconds(delay)?;
+    // A consumer group counts if its series existed for longer than `delay`. The alert looks back one hour further.
     let (scrapes, lookback_seconds) = (seconds / interval, seconds.saturating_add(3600));
     Some(Alert {
         name: "RocketMQConsumersGone",
@@ -220,7 +223,7 @@ fn no_consumers_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert
         summary_zh: "消费组 {{ $labels.consumer_group }} 没有在线的消费者：已停止消费主题 {{ $labels.topic }}。"
             .to_owned(),
         group: None,
-        command: mqadmin_command(cluster, "consumerProgress"),
+        command: diagnosis_command(cluster),
     })
 }
 
@@ -255,7 +258,7 @@ fn controllers_missing_alert(cluster: &Cluster, queries: &QueryBuilder) -> Optio
         ),
         summary_zh: format!("{replicas} 个控制器中只有 {{{{ $value }}}} 个在线：失去多数派后无法选出新的主 Broker。"),
         group: None,
-        command: pods_command(cluster),
+        command: diagnosis_command(cluster),
     })
 }
 
@@ -276,14 +279,7 @@ fn logs_command(cluster: &Cluster) -> String {
     format!("{} logs --tail=50 --prefix -l {labels}", kubectl_prefix(cluster))
 }
 
-/// Returns the command that runs `mqadmin` in the toolbox. Without a toolbox, returns the command that lists the Pods.
-pub(super) fn mqadmin_command(cluster: &Cluster, command: &str) -> String {
-    if cluster.toolbox.is_none() {
-        return pods_command(cluster);
-    }
-    format!(
-        "{} exec deploy/{} -- sh mqadmin {command}",
-        kubectl_prefix(cluster),
-        naming::toolbox(&cluster.release.name)
-    )
+/// Returns the command that runs `rmq status`. Without a toolbox, returns the command that lists the Pods.
+pub(super) fn diagnosis_command(cluster: &Cluster) -> String {
+    status_command(cluster, "rmq").unwrap_or_else(|| pods_command(cluster))
 }

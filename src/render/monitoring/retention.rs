@@ -1,7 +1,7 @@
 //! The alerts that fire before a broker deletes unconsumed messages.
 
 use super::QueryBuilder;
-use super::alerts::{Alert, disk_usage_query, kubectl_prefix, mqadmin_command};
+use super::alerts::{Alert, diagnosis_command, disk_usage_query, kubectl_prefix};
 use crate::cluster::Cluster;
 use crate::cluster::retention::Retention;
 use crate::render::objects::CLAIM_TEMPLATE_NAME;
@@ -12,6 +12,7 @@ const OLDEST_MESSAGE_METRIC: &str = "rocketmq_storage_message_reserve_time_milli
 /// A disk counts as filling up from this many percentage points below the usage at which deletion starts.
 const FILLING_MARGIN_PERCENT: u64 = 15;
 
+/// Returns the two retention alerts: unconsumed messages are about to be deleted, and the volumes are too small.
 pub(super) fn alerts(cluster: &Cluster, queries: &QueryBuilder) -> [Alert; 2] {
     let retention = Retention::new(cluster);
     let oldest = queries.select(OLDEST_MESSAGE_METRIC, "");
@@ -30,6 +31,9 @@ pub(super) fn alerts(cluster: &Cluster, queries: &QueryBuilder) -> [Alert; 2] {
 }
 
 /// Alerts when a consumer group's oldest unconsumed message is close to the messages that the next deletion removes.
+///
+/// `oldest` is the query for the age of each broker's oldest message. `is_deleting` is the query that selects the
+/// brokers that delete messages or soon will.
 fn unconsumed_near_deletion_alert(cluster: &Cluster, queries: &QueryBuilder, oldest: &str, is_deleting: &str) -> Alert {
     let retention = Retention::new(cluster);
     let retention_ms = retention.seconds() * 1000;
@@ -53,12 +57,15 @@ fn unconsumed_near_deletion_alert(cluster: &Cluster, queries: &QueryBuilder, old
         summary_zh: "消费组 {{ $labels.consumer_group }} 即将丢失主题 {{ $labels.topic }} 的消息：它们尚未消费，很快会被 Broker 删除。"
             .to_owned(),
         group: None,
-        command: mqadmin_command(cluster, "consumerProgress"),
+        command: diagnosis_command(cluster),
     }
 }
 
 /// Alerts when a master's volume holds less than half of the configured retention. Unlike the lag-based alert, this
 /// one also protects consumer groups that have no connected consumers.
+///
+/// `oldest` is the query for the age of each broker's oldest message. `is_deleting` is the query that selects the
+/// brokers that delete messages or soon will.
 fn retention_short_alert(cluster: &Cluster, queries: &QueryBuilder, oldest: &str, is_deleting: &str) -> Alert {
     let retention = Retention::new(cluster);
     let hours = retention.hours;

@@ -2,11 +2,12 @@
 
 import connectorCatalogue from "../../../src/i18n/chinese/connectors.txt?raw";
 import messageCatalogue from "../../../src/i18n/chinese/diagnostics.txt?raw";
+import statusCatalogue from "../../../src/i18n/chinese/status.txt?raw";
 import type { Finding, Message } from "../engine/protocol";
 import { toSentence } from "./note";
 
 /** The catalogues' lines. Each English line is followed by its Chinese translation. */
-const LINES = [messageCatalogue, connectorCatalogue].flatMap((table) => table.split("\n").filter((line) => line !== ""));
+const LINES = [messageCatalogue, connectorCatalogue, statusCatalogue].flatMap((table) => table.split("\n").filter((line) => line !== ""));
 const TRANSLATIONS = new Map(LINES.flatMap((line, index) => (index % 2 === 0 ? [[line, LINES[index + 1] ?? ""] as const] : [])));
 
 /** Translates a text of a finding into a full sentence. Falls back to English if the catalogue lacks it. */
@@ -19,14 +20,15 @@ export function toChinese(english: string, { sentences = [] }: Finding): string 
 function translate({ template, gaps }: Message): string | null {
   const translation = TRANSLATIONS.get(template);
   if (translation === undefined) return null;
-  let next = 0;
+  let nextArgIndex = 0;
   let text = "";
   for (const piece of translation.split(/(\{\d*\})/)) {
-    const number = /^\{(\d*)\}$/.exec(piece)?.[1];
-    const arg = number === undefined ? piece : (gaps[number === "" ? next++ : Number(number)] ?? "");
+    // A piece is literal text, `{}` for the next argument, or `{N}` for argument N.
+    const placeholderIndex = /^\{(\d*)\}$/.exec(piece)?.[1];
+    const arg = placeholderIndex === undefined ? piece : (gaps[placeholderIndex === "" ? nextArgIndex++ : Number(placeholderIndex)] ?? "");
     // Text between backticks is user input. Do not translate it, even if it matches a catalogue entry.
     const isCode = text.split("`").length % 2 === 0;
-    const added = typeof arg !== "string" ? (translate(arg) ?? arg.text) : number === undefined || isCode ? arg : (TRANSLATIONS.get(arg) ?? arg);
+    const added = typeof arg !== "string" ? (translate(arg) ?? arg.text) : placeholderIndex === undefined || isCode ? arg : (TRANSLATIONS.get(arg) ?? arg);
     text += (!isCode && needsSpace(text, added) ? " " : "") + added;
   }
   return text;

@@ -7,7 +7,7 @@ import { hasExampleNodes } from "../nodes/examples";
 import { toSentence } from "../notes/note";
 import type { AppContext } from "../page/context";
 
-const ID = "map";
+const MAP_TAB_ID = "map";
 
 export class FailureSimulationPanel {
   /** The banner above the map. It shows the failures, their outcome and a reset button, or else a usage hint. */
@@ -27,7 +27,7 @@ export class FailureSimulationPanel {
 
   /** The names of the zones, nodes and Pods whose failure is simulated. */
   get failedNames(): string[] {
-    return this.#context.store.option(ID, "without", "").split(",").filter((name) => name !== "");
+    return this.#context.store.option(MAP_TAB_ID, "without", "").split(",").filter((name) => name !== "");
   }
 
   /** Starts or ends the simulated failure of a zone, a node or a Pod. */
@@ -36,6 +36,7 @@ export class FailureSimulationPanel {
     this.#setFailed(failedNames.includes(name) ? failedNames.filter((other) => other !== name) : [...failedNames, name]);
   }
 
+  /** Shows the outcome of the simulated failures. The first line of `outcome` is a summary; the rest are reasons. */
   show({ outcome = "", isSurvived = null, without = [] }: MapResponse, diagram: Diagram): void {
     const { t, store, language } = this.#context;
     this.element.hidden = outcome === "";
@@ -61,7 +62,7 @@ export class FailureSimulationPanel {
   }
 
   #setFailed(failedNames: readonly string[]): void {
-    this.#context.store.setOption(ID, "without", failedNames.join(","));
+    this.#context.store.setOption(MAP_TAB_ID, "without", failedNames.join(","));
   }
 
   /** Renders a toggle for each zone, node and failed Pod, and a Pod selector. Returns the labels of what is down. */

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 use rmq::analysis::lint::{CODES, MODEL_RULES};
+use rmq::analysis::status;
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::source::Sources;
 use rmq::diagnostic::{Code, Diagnostics};
@@ -17,7 +18,10 @@ use rmq::values::Input;
 use super::{GeneratedFiles, index};
 
 const RULES_DIR: &str = "src/analysis/lint/rules";
+const STATUS_RULES_DIR: &str = "src/analysis/status/rules";
+/// The source file whose `pages!` call lists the rules that have a documentation page.
 const EMBEDDED_PAGES_PATH: &str = "src/cli/pages.rs";
+/// The generated file that declares every rule module, so that rustfmt finds them.
 const RUSTFMT_MODULES_PATH: &str = "src/analysis/lint/rustfmt_modules.rs";
 
 pub fn generate(root: &Path) -> Result<GeneratedFiles> {
@@ -27,6 +31,10 @@ pub fn generate(root: &Path) -> Result<GeneratedFiles> {
         let directory = docs_directory(language);
         files.insert(format!("{directory}/README.md"), index::render(root, language)?);
         files.extend(rules.iter().map(|rule| (format!("{directory}/{}.md", rule.code), rule.render_page(language))));
+        for code in status::CODES {
+            let page = format!("# {code} {}\n\n{}", code.name, read_rule_doc(root, *code, language)?);
+            files.insert(format!("{directory}/{code}.md"), page);
+        }
         let path = language.pick("docs/lint.md", "docs/zh/lint.md");
         files.insert(path.to_owned(), with_rule_sections(&read(&root.join(path))?, root, language)?);
     }
@@ -40,7 +48,8 @@ fn read(path: &Path) -> Result<String> {
 }
 
 pub(super) fn read_rule_doc(root: &Path, code: Code, language: Language) -> Result<String> {
-    read(&root.join(RULES_DIR).join(module_name(code)).join(language.pick("doc.md", "doc.zh.md")))
+    let directory = if status::CODES.contains(&code) { STATUS_RULES_DIR } else { RULES_DIR };
+    read(&root.join(directory).join(module_name(code)).join(language.pick("doc.md", "doc.zh.md")))
 }
 
 /// Returns the name of a rule's Rust module, which is also the name of its directory.
@@ -62,7 +71,8 @@ fn with_rule_sections(page: &str, root: &Path, language: Language) -> Result<Str
 fn with_rule_numbers(source: &str) -> Result<String> {
     let (before, rest) = source.split_once("\npages! {\n").context("pages.rs does not call `pages!`")?;
     let (_, after) = rest.split_once("}\n").context("the call of `pages!` is not closed")?;
-    let numbers: Vec<String> = MODEL_RULES.iter().map(|rule| rule.code.number.to_string()).collect();
+    let codes = MODEL_RULES.iter().map(|rule| rule.code).chain(status::CODES.iter().copied());
+    let numbers: Vec<String> = codes.map(|code| code.number.to_string()).collect();
     let lines: Vec<String> = numbers.chunks(25).map(|line| line.join(" ")).collect();
     Ok(format!("{before}\npages! {{\n    {}\n}}\n{after}", lines.join("\n    ")))
 }
@@ -80,6 +90,7 @@ const RUSTFMT_HEADER: &str = "\
 #[path = \"rules\"]
 ";
 
+/// Returns the directory of the rule pages in this language, relative to the repository root.
 pub fn docs_directory(language: Language) -> &'static str {
     language.pick("docs/rules", "docs/zh/rules")
 }
@@ -98,13 +109,19 @@ struct RuleDocs {
 impl RuleDocs {
     fn read(root: &Path, code: Code) -> Result<Self> {
         let directory = root.join(RULES_DIR).join(module_name(code));
-        let read = |name: &str| read(&directory.join(name));
+        let read_rule_file = |name: &str| read(&directory.join(name));
         let mut names: Vec<String> = fs::read_dir(&directory)?
             .map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()))
             .collect::<Result<_>>()?;
         names.retain(|name| Path::new(name).extension().is_some_and(|extension| extension == "snap"));
-        let findings = names.iter().map(|name| read(name)).collect::<Result<_>>()?;
-        Ok(Self { code, doc: read("doc.md")?, doc_zh: read("doc.zh.md")?, example: read("bad.yaml")?, findings })
+        let findings = names.iter().map(|name| read_rule_file(name)).collect::<Result<_>>()?;
+        Ok(Self {
+            code,
+            doc: read_rule_file("doc.md")?,
+            doc_zh: read_rule_file("doc.zh.md")?,
+            example: read_rule_file("bad.yaml")?,
+            findings,
+        })
     }
 
     /// Returns the severities that occur in the snapshots, highest first.

@@ -15,6 +15,7 @@ use crate::values::PersistenceType;
 const PREFERRED_AFFINITY_FIELD: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 const REQUIRED_AFFINITY_FIELD: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
+/// Assesses a changed scheduling field, such as `affinity` or `tolerations`. `path` is relative to the Pod spec.
 pub(super) fn assess_change(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
     // List items are keyed by their index, unless they have an invalid `name` field.
     let is_index = |key: &str| key.parse::<usize>().is_ok();
@@ -92,7 +93,7 @@ fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict
     unknown_scheduling_verdict()
 }
 
-/// Returns the effect of cordoned nodes on a restart.
+/// Returns a verdict if a cordoned node can leave a restarted Pod Pending, or else `None`.
 pub(super) fn assess_cordoned_nodes(context: &Context<'_>) -> Option<Verdict> {
     let (status, new) = (&context.pair.old.side.status, context.new);
     if status.cordoned_nodes.is_empty() {
