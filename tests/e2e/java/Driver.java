@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
  * ID produce TOPIC stop
  * ID acknowledged TOPIC SINCE_MS                  counts what was acknowledged at or after an instant
  * ID consume TOPIC GROUP start|hang|stop          reads as a push consumer, or hangs after the first messages
+ * ID consume-fixed-id TOPIC GROUP                 consumes with a client ID that is the same in every driver
  * ID drain TOPIC PATIENCE_S                       reads every queue from its first to its last message
  * ID mixture start KIND,KIND                      sends messages of these kinds and reads them, until stopped
  * ID mixture stop PATIENCE_S                      ends that, when everything was read
@@ -100,6 +101,8 @@ public final class Driver {
                 return journal(words[2]).since(Long.parseLong(words[3]));
             case "consume 3":
                 return words[4].equals("stop") ? stopConsuming(words[2], words[3]) : consume(words);
+            case "consume-fixed-id 2":
+                return FixedIdConsumer.start(clients, words[2], words[3]);
             case "drain 2":
                 return new Drain(clients, words[2], Integer.parseInt(words[3])).run();
             case "mixture 2":

@@ -64,6 +64,7 @@ mod rolling_restart;
 mod services;
 mod shell;
 mod standalone;
+mod status;
 mod store_emptied;
 mod survives;
 mod tasks;
@@ -203,6 +204,8 @@ pub const ALL: &[&Scenario] = &[
     &address_unpinned::SCENARIO,
     &two_groups::SCENARIO,
     &topics::SCENARIO,
+    &status::SCENARIO,
+    &status::OTHER_CHART,
     &files_deleted::SCENARIO,
     &files_deleted::WITH_CONTROLLERS,
     &placement::MORE_BROKERS_THAN_NODES,
