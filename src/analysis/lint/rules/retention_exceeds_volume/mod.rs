@@ -76,7 +76,7 @@ fn check_volume(cluster: &Cluster, traffic: &Fact<Traffic>, rate: u32) -> Option
     } else if cluster.brokers.persistence.r#type == PersistenceType::Local {
         msg!(
             "provide {}Gi of disk space for each broker; for a new cluster, also set `broker.persistence.size`",
-            needed
+            needed_gib
         )
     } else {
         msg!("set `broker.persistence.size: {}Gi`, add broker groups, or lower `fileReservedTime`", needed_gib)
