@@ -34,8 +34,8 @@ impl Traffic {
     pub(crate) fn new(cluster: &Cluster) -> Option<Self> {
         let per_second = cluster.messages_per_second()?;
         Some(Self {
-            release: cluster.release.name.to_string(),
-            namespace: cluster.release.namespace.to_string(),
+            release: cluster.release.name.clone(),
+            namespace: cluster.release.namespace.clone(),
             per_second,
             message_bytes: cluster.message_bytes(),
             bytes_per_second: cluster
