@@ -254,7 +254,11 @@ fn resolve_process(
     }
     let is_server = matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
     let zones = input.values.zones.filter(|_| is_server).map(|zones| input.field_fact("zones", zones));
-    let workload = values::Workload { zones, ..workload.clone() };
+    let mut workload = values::Workload { zones, ..workload.clone() };
+    // Decoding the values drops source locations, which findings about these constraints need.
+    for (index, constraint) in workload.topology_spread.iter_mut().enumerate() {
+        constraint.location = input.loaded.location(&format!("{}.topologySpread[{index}].topologyKey", role.section()));
+    }
     Process { role, image, origin, memory: Memory { resources, jvm }, workload }
 }
 
