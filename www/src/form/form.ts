@@ -12,7 +12,8 @@ import { SECTIONS_BY_ELEMENT } from "./section";
 export class Form {
   readonly element: HTMLElement;
   readonly #context: AppContext;
-  readonly #body = h("div", { class: "form-body" });
+  /** Hidden until the controls have their values. "Add" on a list that is still empty would overwrite its first item. */
+  readonly #body = h("div", { class: "form-body", hidden: true });
   readonly #notice = h("p", { class: "banner", hidden: true });
   /** The focused field's help text. It has a fixed position, because showing it inline would shift click targets. */
   readonly #helpText = h("p", { class: "about quiet", "aria-hidden": "true" });
@@ -55,6 +56,7 @@ export class Form {
     }
     const values = (tree ?? {}) as Record<string, unknown>;
     if (readable) for (const [field, control] of this.#controls) control.set(values[field.name]);
+    this.#body.hidden = false;
   }
 
   /** Sets the value at `path` in the YAML, as if the user had changed its form control. */
