@@ -5,8 +5,8 @@ use rmq::Health;
 use serde_json::{Value, json};
 
 use crate::{
-    MASTER, MASTER_ADDRESS, REPLICA, REPLICA_ADDRESS, assert_check, assess, fail_broker, healthy, remove, seconds_ago,
-    set_stat, with,
+    MASTER, MASTER_ADDRESS, REPLICA, REPLICA_ADDRESS, assert_check, assess, fail_broker, healthy, remove, report,
+    seconds_ago, set_stat, with,
 };
 
 /// Returns the healthy cluster with fixed roles instead of controllers.
@@ -38,6 +38,28 @@ fn no_master() {
     assert_check(&read_only, 801, Failed, "(read-only)");
     let denied = with(&healthy(), |snapshot| fail_broker(snapshot, MASTER, "denied"));
     assert_check(&denied, 801, Unknown, "did not report their role");
+}
+
+#[test]
+fn an_expected_group_without_brokers_has_no_master() {
+    assert_check(&healthy(), 801, Passed, "a fully stopped broker group is detected only with `RMQ_BROKER_GROUPS`");
+    let complete = with(&healthy(), |snapshot| snapshot["expectedGroups"] = json!({"rocketmq-broker": 2}));
+    assert_eq!(assess(&complete).health, Health::Healthy);
+    assert!(!report(&complete).contains("RMQ_BROKER_GROUPS"));
+    let stopped = with(&complete, |snapshot| snapshot["expectedGroups"]["second"] = 3.into());
+    assert_check(&stopped, 801, Failed, "Degraded: producers cannot send to `second`.");
+    assert_check(&stopped, 801, Failed, "none of its brokers is registered");
+    let status = assess(&stopped);
+    assert_eq!((status.findings.iter().count(), status.broker_groups[1].replicas), (1, 3));
+}
+
+#[test]
+fn a_stopped_slave_is_detected_by_the_expected_group_size() {
+    assert_check(&replicated(), 803, Passed, "a stopped slave in these groups is detected only with");
+    let expecting =
+        |size: u16| with(&replicated(), |snapshot| snapshot["expectedGroups"] = json!({"rocketmq-broker": size}));
+    assert!(!report(&expecting(2)).contains("RMQ_BROKER_GROUPS"));
+    assert_check(&expecting(3), 803, Failed, "has only 2 of 3 brokers registered");
 }
 
 #[test]

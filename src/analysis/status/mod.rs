@@ -91,7 +91,7 @@ pub struct BrokerGroupStatus {
     pub read_only: Option<bool>,
     /// The number of in-sync brokers, including the master.
     pub in_sync: Option<usize>,
-    /// The number of known brokers, including the master.
+    /// The number of known or expected brokers, including the master.
     pub replicas: usize,
     /// The highest commit log disk usage of the group's brokers.
     pub disk_percent: Option<u64>,

@@ -53,7 +53,7 @@ impl<'a> Replication<'a> {
         let connections = master.ha.as_ref().and_then(|ha| ha.replicas.as_ref()).filter(|_| dledger_peers(master) == 0);
         let disconnected = connections.map_or(0, |connections| caught_up.saturating_sub(connections.len()));
         let required = required_in_sync(master);
-        let configured = count_setting(master, "totalReplicas").max(required).unwrap_or(1);
+        let configured = count_setting(master, "totalReplicas").max(required).max(group.declared_size).unwrap_or(1);
         let is_awaited = |(address, state): &(&str, ReplicaState)| {
             *state == ReplicaState::Down && sync_set.as_ref().is_some_and(|set| set.contains(address))
         };

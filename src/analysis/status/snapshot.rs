@@ -14,6 +14,9 @@ pub(super) const VERSION: u64 = 1;
 pub(super) struct Snapshot {
     /// The collector's clock, which may differ from the brokers' clocks.
     pub(super) time: i64,
+    /// The number of brokers that each broker group should have. Empty if the collector was not told.
+    #[serde(default)]
+    pub(super) expected_groups: BTreeMap<String, u16>,
     pub(super) name_servers: Vec<NameServer>,
     #[serde(default)]
     pub(super) controllers: Vec<Controller>,

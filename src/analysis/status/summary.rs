@@ -79,7 +79,7 @@ pub(super) fn row(topology: &Topology<'_>, group: &Group<'_>) -> BrokerGroupStat
         masters: are_masters_known.then(|| group.masters.iter().map(|one| topology.name(&one.address)).collect()),
         read_only: master.and_then(Broker::is_read_only),
         in_sync: replication.as_ref().filter(|state| state.unknown == 0).map(|state| state.in_sync),
-        replicas: replication.map_or(group.members.len(), |state| state.expected),
+        replicas: replication.map_or(group.members.len().max(group.declared_size.unwrap_or(0)), |state| state.expected),
         disk_percent: group.brokers().filter_map(Broker::disk_percent).max(),
         oldest_message_seconds: master.and_then(|master| topology.stat_age(master, "earliestMessageTimeStamp")),
         retention_hours: master.and_then(|master| master.setting_number("fileReservedTime")),

@@ -41,6 +41,8 @@ pub(super) struct Group<'a> {
     /// The brokers that report being the master.
     pub(super) masters: Vec<&'a Broker>,
     pub(super) sync_state: Option<&'a SyncState>,
+    /// The number of brokers that the collector was told to expect.
+    pub(super) declared_size: Option<usize>,
 }
 
 impl<'a> Topology<'a> {
@@ -126,6 +128,12 @@ fn join_groups(snapshot: &Snapshot) -> BTreeMap<&str, Group<'_>> {
         group.members.insert(&broker.address, Some(broker));
         if group.cluster.is_empty() {
             group.cluster = &broker.cluster;
+        }
+    }
+    // A cluster without any broker gets one finding instead of one for each expected group.
+    if !groups.is_empty() {
+        for (name, size) in &snapshot.expected_groups {
+            groups.entry(name).or_default().declared_size = Some(usize::from(*size));
         }
     }
     for (name, group) in &mut groups {

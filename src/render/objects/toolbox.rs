@@ -15,7 +15,8 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     let settings = PodSettings { grace_period: 1, ..PodSettings::new(toolbox) };
     let env = Env::default()
         .set("ROCKETMQ_HOME", &cluster.image.home)
-        .set("NAMESRV_ADDR", &cluster.name_servers.address_list);
+        .set("NAMESRV_ADDR", &cluster.name_servers.address_list)
+        .set("RMQ_TOOLBOX_BROKER_GROUPS", &broker_group_sizes(cluster));
     let container = ContainerSettings {
         working_dir: format!("{}/bin", cluster.image.home),
         command: ["sleep", "infinity"].map(str::to_owned).to_vec(),
@@ -25,4 +26,10 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     joined::script_config_map(cluster, COMPONENT).map_or(Ok(()), |config| renderer.emit(config?))?;
     let name = naming::toolbox(&cluster.release.name);
     renderer.emit(workload_object("toolbox-deployment.yaml.j2", cluster, name, settings, container, context! {}))
+}
+
+/// Lists each broker group as `NAME=BROKERS`. Name servers forget a stopped broker, so `rmq status` needs this list.
+fn broker_group_sizes(cluster: &Cluster) -> String {
+    let sizes = cluster.groups.iter().map(|group| format!("{}={}", group.broker_name.as_str(), group.members.len()));
+    sizes.collect::<Vec<_>>().join(",")
 }

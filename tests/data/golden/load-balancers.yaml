@@ -1737,6 +1737,8 @@ spec:
           value: /home/rocketmq/rocketmq-5.5.0
         - name: NAMESRV_ADDR
           value: "rocketmq-namesrv-0.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-1.rocketmq-namesrv-headless.default.svc.cluster.local:9876;rocketmq-namesrv-2.rocketmq-namesrv-headless.default.svc.cluster.local:9876"
+        - name: RMQ_TOOLBOX_BROKER_GROUPS
+          value: "rocketmq-broker=3"
         resources:
           requests:
             cpu: 100m

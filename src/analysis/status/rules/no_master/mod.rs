@@ -18,6 +18,9 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for group in topology.groups.values() {
         check_group(topology, group, outcome);
     }
+    if topology.snapshot.expected_groups.is_empty() {
+        outcome.not_applicable(msg!("a fully stopped broker group is detected only with `RMQ_BROKER_GROUPS`"), None);
+    }
     // One read-only group is normal while it is being drained.
     if topology.groups.values().all(|group| group.master().is_some_and(|master| master.is_read_only() == Some(true))) {
         outcome.blocked_groups.extend(topology.groups.keys().map(|name| (*name).to_owned()));
@@ -39,6 +42,9 @@ fn check_group(topology: &Topology<'_>, group: &Group<'_>, outcome: &mut Outcome
     let elected = group.sync_state.and_then(|state| state.master.as_deref());
     if let Some(down) = registered().chain(elected).find(|address| topology.is_broker_down(address)) {
         finding = finding.note(msg!("its last master, `{}`, does not respond", topology.name(down)));
+    }
+    if group.members.is_empty() {
+        finding = finding.note(msg!("none of its brokers is registered with the name servers"));
     }
     if group.sync_state.is_some() && elected.is_none() {
         finding = finding.note(msg!("the controllers elect only an in-sync replica, and none is available"));

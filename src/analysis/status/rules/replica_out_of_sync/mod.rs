@@ -25,8 +25,11 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             outcome.unknown(msg!("the controllers did not report on these broker groups"), Some(group.name));
         } else if replication.expected == 1 {
             outcome.not_applicable(msg!("these broker groups have no registered replica"), Some(group.name));
-        } else if !master.is_enabled("enableControllerMode") && !master.is_enabled("enableDLegerCommitLog") {
-            let reason = msg!("a stopped slave is not detected, so check the number of brokers in these groups");
+        } else if group.declared_size.is_none()
+            && !master.is_enabled("enableControllerMode")
+            && !master.is_enabled("enableDLegerCommitLog")
+        {
+            let reason = msg!("a stopped slave in these groups is detected only with `RMQ_BROKER_GROUPS`");
             outcome.not_applicable(reason, Some(group.name));
         }
         check_group(group, &replication, outcome);

@@ -69,6 +69,12 @@ public final class Collector {
                             + " to HOST:9876.");
             System.exit(2);
         }
+        if (!settings.hasValidGroups) {
+            System.err.println(
+                    "rmq collector: RMQ_BROKER_GROUPS is invalid. List each group with its number"
+                            + " of brokers, as in broker-a=3,broker-b=3.");
+            System.exit(2);
+        }
         List<String> keys = settings.credentials;
         Client client =
                 new Client(
@@ -122,6 +128,7 @@ public final class Collector {
                         new Fields()
                                 .with("rmqSnapshot", FORMAT_VERSION)
                                 .with("time", time)
+                                .with("expectedGroups", settings.expectedGroups)
                                 .with("nameServers", nameServers.values())
                                 .with("controllers", controllers.finish())
                                 .with("syncStates", controllers.syncStates())

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,6 +27,12 @@ final class Settings {
     /** The access key and the secret key, or empty. */
     final List<String> credentials;
 
+    /** The number of brokers that each broker group should have, or empty. */
+    final Map<String, Integer> expectedGroups = new TreeMap<>();
+
+    /** False if an entry in the list of expected broker groups is not NAME=BROKERS. */
+    final boolean hasValidGroups;
+
     private final Map<String, String> environment;
     private final Path root;
 
@@ -40,6 +47,24 @@ final class Settings {
         }
         usesTls = findTls();
         credentials = findCredentials();
+        hasValidGroups = readExpectedGroups();
+    }
+
+    private boolean readExpectedGroups() {
+        String list = variable("RMQ_BROKER_GROUPS");
+        // The toolbox's list does not describe the cluster behind other name servers.
+        if (list.isEmpty() && variable("RMQ_NAMESRV").isEmpty()) {
+            list = variable("RMQ_TOOLBOX_BROKER_GROUPS");
+        }
+        for (String entry : list.split("[\\s;,]+")) {
+            if (entry.matches("[^=]+=[1-9]\\d{0,3}")) {
+                String[] parts = entry.split("=");
+                expectedGroups.put(parts[0], Integer.valueOf(parts[1]));
+            } else if (!entry.isEmpty()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private String findNameServers() {

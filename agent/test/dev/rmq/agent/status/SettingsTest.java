@@ -59,6 +59,18 @@ public class SettingsTest {
     }
 
     @Test
+    public void expectsTheToolboxGroupsOnlyInItsOwnCluster() {
+        assertEquals("{a=3}", with("RMQ_TOOLBOX_BROKER_GROUPS", "a=3").expectedGroups.toString());
+        assertEquals("{}", with("RMQ_NAMESRV", "other").expectedGroups.toString());
+        assertEquals(
+                "{b=2, c=1}", with("RMQ_BROKER_GROUPS", "c=1, b=2;").expectedGroups.toString());
+        assertTrue(with("RMQ_BROKER_GROUPS", " ").hasValidGroups);
+        for (String invalid : new String[] {"b", "b=0", "=2", "b=2=2", "b=99999999999"}) {
+            assertFalse(invalid, with("RMQ_BROKER_GROUPS", invalid).hasValidGroups);
+        }
+    }
+
+    @Test
     public void usesTlsAsTheToolboxDoes() {
         assertFalse(with("RMQ_TLS", "").usesTls);
         assertTrue(with("RMQ_JVM_OPTIONS", "-Dtls.enable=true").usesTls);
