@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use super::harness::{BROKER_GROUP, Harness, check_smoke_test};
 use super::traffic::{ClientKind, Traffic};
-use super::{RunTier, Scenario, placement, topics};
+use super::{RunTier, Scenario, placement, status, topics};
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::audit::audit_topic;
@@ -37,5 +37,6 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     measured.record_reconciliation(&audit.reconciliation);
     Assertion::NothingLost.check(audit.reconciliation.lost.is_empty(), || audit.reconciliation.describe_lost())?;
     topics::await_topics_created(&with_topics)?;
-    check_smoke_test(release)
+    check_smoke_test(release)?;
+    status::expect_healthy(release, measured)
 }

@@ -10,7 +10,7 @@ use serde_json::json;
 
 use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::Traffic;
-use super::{ROCKETMQ_5, RunTier, Scenario, message_kinds};
+use super::{ROCKETMQ_5, RunTier, Scenario, message_kinds, status};
 use crate::process::{capture_stdout, wait_for};
 use crate::progress::log_progress;
 use crate::release::Release;
@@ -57,6 +57,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     capture_stdout(Command::new("fallocate").args(["-l", &bytes_until_full(store)?.to_string()]).arg(&filler))?;
     wait_for("rejected message", DISK_CHECK_TIMEOUT, || Ok((!is_writable(&clients)?).then_some(())))?;
     thread::sleep(OUTAGE_TIME);
+    status::expect_problem(&release, "RMQ806", "Unavailable", measured)?;
     log_progress("the disk has room again");
     std::fs::remove_file(&filler)?;
     wait_for("acknowledged message", DISK_CHECK_TIMEOUT, || Ok(is_writable(&clients)?.then_some(())))?;

@@ -1,6 +1,7 @@
 //! Runs the commands of the README and the guides verbatim.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 
@@ -9,6 +10,7 @@ use super::shell::{Shell, create_symlink};
 use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::manifest;
 use crate::node::NodeMode;
+use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -55,6 +57,8 @@ const DRY_RUN_MARKER: &str = "<!-- runs: dry -->";
 const LOG_MARKER: &str = "<!-- prints: smoke-test -->";
 /// The namespace for commands that do not specify a namespace.
 const NAMESPACE: &str = "default";
+/// How long `rmq status` may report problems after an installation.
+const HEALTH_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// A command that creates a stub of Argo CD's repo server Deployment, which `gitops.md` patches.
 /// The stub has no replicas, but has the volumes that plugins mount.
@@ -118,6 +122,12 @@ fn run_command(testbed: &Arc<Testbed>, shell: &Shell, command: &str) -> Result<(
     }
     if command.starts_with("kubectl -n argocd create") {
         shell.run(CREATE_ARGO_CD_STUB, 0)?;
+    }
+    if command.starts_with("rmq status") {
+        // A new broker needs up to 30 s to register with every name server. The last run reports any failure.
+        if wait_for("healthy cluster", HEALTH_TIMEOUT, || Ok(shell.run(command, 0).ok())).is_ok() {
+            return Ok(());
+        }
     }
     if !command.starts_with("kubectl logs") {
         return shell.run(command, 0).map(drop);

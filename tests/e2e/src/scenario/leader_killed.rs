@@ -5,7 +5,7 @@ use anyhow::Result;
 use super::faults;
 use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{RunTier, Scenario};
+use super::{RunTier, Scenario, status};
 use crate::report::measured::Measurements;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -35,6 +35,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     pod.kill();
     faults::await_failover(release, BROKER_GROUP, &master_address)?;
     traffic.await_acknowledgements()?;
+    status::expect_problem(release, "RMQ803", "Degraded: producers can send, but one more broker failure", measured)?;
     pod.allow_restart();
     faults::await_healthy(release, BROKER_GROUP, 3)?;
     let (_, pod) = faults::await_master(release, BROKER_GROUP)?;
@@ -42,5 +43,6 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     faults::kill_and_await_restart(release, &pod)?;
     traffic.await_acknowledgements()?;
     faults::await_healthy(release, BROKER_GROUP, 3)?;
+    status::expect_healthy(release, measured)?;
     traffic.verify(measured)
 }

@@ -210,6 +210,7 @@ pub const ALL: &[&Scenario] = &[
     &topics::SCENARIO,
     &status::SCENARIO,
     &status::OTHER_CHART,
+    &status::scale::SCENARIO,
     &files_deleted::SCENARIO,
     &files_deleted::WITH_CONTROLLERS,
     &placement::MORE_BROKERS_THAN_NODES,
@@ -308,7 +309,7 @@ mod tests {
             select(&[], false, NodeMode::Simulated).unwrap().iter().all(|scenario| scenario.tier == RunTier::Always)
         );
         let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], true, nodes).unwrap()).concat();
-        let named_tier_count = 4;
+        let named_tier_count = 5;
         assert!(all.len() + named_tier_count == ALL.len());
         assert!(all.iter().all(|scenario| scenario.tier != RunTier::Named));
     }

@@ -7,7 +7,7 @@ use anyhow::Result;
 use super::faults;
 use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{ROCKETMQ_5, RunTier, Scenario};
+use super::{ROCKETMQ_5, RunTier, Scenario, status};
 use crate::network::Host;
 use crate::release::Release;
 use crate::report::measured::Measurements;
@@ -73,5 +73,6 @@ fn partition_master_and_verify(
     heal(&host)?;
     faults::await_healthy(release, BROKER_GROUP, 3)?;
     traffic.await_acknowledgements()?;
+    status::expect_healthy(release, measured)?;
     traffic.verify(measured)
 }

@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use super::clients::{CLIENT_LOCATIONS, SampleClientRun};
 use super::faults;
 use super::harness::{BROKER_GROUP, Harness};
-use super::{ROCKETMQ_5, RunTier, Scenario, topics};
+use super::{ROCKETMQ_5, RunTier, Scenario, status, topics};
 use crate::parallel;
 use crate::process::wait_for;
 use crate::progress::log_progress;
@@ -34,6 +34,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     topics::await_topics_created(&release)?;
     await_ready(&release)?;
     run_clients(&release, "first", &["java", "java-grpc", "go-grpc", "python", "node", "spring"])?;
+    status::expect_healthy(&release, measured)?;
     let master = faults::kill_master(&release, BROKER_GROUP)?;
     run_clients(&release, "second", &["java-grpc"])?;
     master.allow_restart();

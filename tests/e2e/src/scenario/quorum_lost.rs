@@ -7,7 +7,7 @@ use anyhow::Result;
 use super::faults;
 use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
-use super::{RunTier, Scenario};
+use super::{RunTier, Scenario, status};
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 
@@ -40,6 +40,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let acknowledged = traffic.acknowledged_during(QUORUM_OUTAGE_TIME)?;
     Assertion::Quorum
         .check(acknowledged == 0, || format!("{acknowledged} messages were acknowledged by one member of three"))?;
+    status::expect_problem(release, "RMQ801", "Unavailable", measured)?;
     for pod in &replicas {
         pod.allow_restart();
     }

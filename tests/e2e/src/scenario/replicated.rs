@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use super::harness::{BROKER_GROUP, Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
-use super::{ROCKETMQ_5, RunTier, Scenario, faults};
+use super::{ROCKETMQ_5, RunTier, Scenario, faults, status};
 use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
@@ -39,6 +39,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_consumed(MESSAGE_COUNT)?;
     let rejected = traffic.driver().send(traffic.topic(), 1, Duration::ZERO, Duration::from_mins(1))?;
     Assertion::Quorum.check(rejected.acknowledged == 0, || "a message was taken without a master".to_owned())?;
+    status::expect_problem(&release, "RMQ801", "Unavailable", measured)?;
     let replicas = [1, 2].map(|ordinal| release.pod(&format!("{BROKER_GROUP}-{ordinal}")));
     let replicas: Vec<_> = replicas.into_iter().collect::<Result<_>>()?;
     for pod in &replicas {
@@ -52,12 +53,14 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let has_only_errors = without_replicas.acknowledged == 0 && without_replicas.other_statuses.is_empty();
     Assertion::Quorum
         .check(has_only_errors, || format!("no replica, and not only errors: {}", without_replicas.summary()))?;
-    for pod in &replicas {
-        pod.allow_restart();
-    }
+    status::expect_problem(&release, "RMQ803", "Unavailable", measured)?;
+    replicas[0].allow_restart();
+    status::expect_problem(&release, "RMQ803", "Degraded: producers can send", measured)?;
+    replicas[1].allow_restart();
     faults::await_healthy(&release, BROKER_GROUP, 3)?;
     traffic.driver().start_producing(traffic.topic(), Duration::from_millis(5), None)?;
     traffic.await_acknowledgements()?;
+    status::expect_healthy(&release, measured)?;
     let resumed = traffic.driver().stop_producing(traffic.topic())?;
     let read = audit_topic(traffic.driver(), traffic.topic(), &[resumed.file], Duration::from_mins(1))?;
     measured.record_reconciliation(&read.reconciliation);

@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use super::harness::{Harness, await_groups};
 use super::traffic::{ClientKind, Traffic};
-use super::{RunTier, Scenario, faults};
+use super::{RunTier, Scenario, faults, status};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -43,11 +43,16 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Assertion::Quorum
         .check(acknowledged == 0, || format!("{acknowledged} messages were acknowledged by one of three"))?;
     first.await_acknowledgements()?;
-    for pod in &replicas {
+    // Without its last broker, the name servers no longer list the group.
+    master.block_restart();
+    master.kill();
+    status::expect_problem(&release, "RMQ801", "Degraded: producers cannot send to `rocketmq-broker-g1`", measured)?;
+    for pod in replicas.iter().chain([&master]) {
         pod.allow_restart();
     }
     faults::await_healthy(&release, BROKER_GROUPS[1], 3)?;
     second.await_acknowledgements()?;
+    status::expect_healthy(&release, measured)?;
     second.verify(measured)?;
     first.verify(measured)?;
     harness.delete_release(&release)

@@ -1,6 +1,8 @@
 //! Compares the reports of `rmq status` with the real state of healthy and faulty clusters.
 
+mod expect;
 mod pipeline;
+pub mod scale;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -24,6 +26,7 @@ use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::driver::Driver;
 use crate::tools::Tool;
+pub use expect::{expect_healthy, expect_problem};
 use pipeline::{StatusPipeline, StatusRun};
 
 pub const SCENARIO: Scenario = Scenario {
@@ -74,10 +77,8 @@ const EXIT_UNKNOWN: i32 = 3;
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (release, authority) = accounts::install(harness, &CLUSTER_ARGS, measured)?;
     topics::await_topics_created(&release)?;
-    let toolbox = wait_for("ready toolbox", TIMEOUT, || {
-        Ok(release.pods("toolbox").into_iter().find(|pod| pod.snapshot().is_ready))
-    })?;
-    let status = StatusPipeline { testbed: &release.testbed, pod: &toolbox, collector_args: &[] };
+    let toolbox = expect::await_toolbox(&release)?;
+    let status = StatusPipeline::new(&release.testbed, &toolbox);
     let mut record = |state: &str, run: &StatusRun| measured.notes.push(format!("{state}: {}", run.summary()));
     let kind = ClientKind::Secured { credentials: ADMIN_CREDENTIALS, ca_bundle: authority.certificate_pem()? };
 
@@ -85,6 +86,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     start_workload(&first)?;
     let healthy = check_healthy(&release, &status)?;
     check_no_password(&release, &healthy)?;
+    compare_with_mqadmin(&release, &status, &healthy)?;
     record("healthy", &healthy);
 
     first.driver().stop_consuming(TOPIC, ABANDONED_GROUP)?;
@@ -137,6 +139,16 @@ fn check_healthy(release: &Release, status: &StatusPipeline) -> Result<StatusRun
     let mut groups = snapshot["consumerGroups"].as_array().into_iter().flatten();
     run.check("a connected consumer in the snapshot", groups.any(|group| group["clients"][0].is_object()))?;
     Ok(run)
+}
+
+/// Fails unless `mqadmin clusterList` shows the same master and the same number of brokers as the report.
+fn compare_with_mqadmin(release: &Release, status: &StatusPipeline, run: &StatusRun) -> Result<()> {
+    let table = status.run_in_pod("sh mqadmin clusterList")?;
+    // The columns start with the cluster, the broker group, the broker ID and the address.
+    let rows = table.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
+    let brokers: Vec<_> = rows.filter(|row| row.len() > 3 && row[1] == BROKER_GROUP).collect();
+    let master = brokers.iter().find(|row| row[2] == "0").with_context(|| format!("no master in:\n{table}"))?;
+    run.check_table(release.pod_advertising(master[3])?.as_ref(), brokers.len())
 }
 
 /// Fails if the snapshot contains the password of a Secret in the release's namespace.
@@ -232,7 +244,7 @@ fn run_on_other_chart(harness: &mut Harness, measured: &mut Measurements) -> Res
     let address = |pod: &Arc<PodHandle>| format!("{}.rocketmq-namesrv-headless:{NAME_SERVER_PORT}", pod.name);
     let addresses = name_servers.iter().map(address).collect::<Vec<_>>().join(";");
     let collector_args = ["--namesrv", addresses.as_str()];
-    let status = StatusPipeline { testbed, pod: &name_servers[0], collector_args: &collector_args };
+    let status = StatusPipeline { collector_args: &collector_args, ..StatusPipeline::new(testbed, &name_servers[0]) };
 
     let traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;

@@ -26,6 +26,8 @@ pub struct StatusPipeline<'a> {
     pub pod: &'a PodHandle,
     /// Additional arguments of `rmq status --collector`.
     pub collector_args: &'a [&'a str],
+    /// The codes for `--ignore`.
+    pub ignored_checks: &'a [&'a str],
 }
 
 /// The result of one run of the pipeline.
@@ -65,7 +67,12 @@ pub struct Finding {
     pub notes: Vec<String>,
 }
 
-impl StatusPipeline<'_> {
+impl<'a> StatusPipeline<'a> {
+    /// Returns the pipeline without any options.
+    pub fn new(testbed: &'a Testbed, pod: &'a PodHandle) -> Self {
+        Self { testbed, pod, collector_args: &[], ignored_checks: &[] }
+    }
+
     /// Collects and assesses one snapshot.
     pub fn run(&self) -> Result<StatusRun> {
         let begin = Instant::now();
@@ -101,15 +108,21 @@ impl StatusPipeline<'_> {
     fn collect(&self) -> Result<String> {
         let mut rmq = Command::new(&self.testbed.tools.rmq);
         let script = String::from_utf8(capture_stdout(rmq.args(["status", "--collector"]).args(self.collector_args))?)?;
+        self.run_in_pod(&script)
+    }
+
+    /// Runs a shell script in the Pod, and returns its output.
+    pub fn run_in_pod(&self, script: &str) -> Result<String> {
         // The simulated kubelet does not serve `kubectl exec`, so enter the container directly.
         let shell = self.pod.snapshot().exec_handle.and_then(|handle| handle.exec(&["sh".to_owned()]));
         let mut shell = shell.with_context(|| format!("Pod {} has no running container", self.pod.name))?;
-        Ok(String::from_utf8(output_with_stdin(&mut shell, &script)?)?)
+        Ok(String::from_utf8(output_with_stdin(&mut shell, script)?)?)
     }
 
     fn assess(&self, snapshot: &Path, format: &str) -> Result<Output> {
         let mut rmq = Command::new(&self.testbed.tools.rmq);
-        rmq.args(["status", "-o", format, "-"]).stdin(File::open(snapshot)?).output().context("cannot start rmq")
+        rmq.args(["status", "-o", format, "-"]).args(self.ignored_checks.iter().flat_map(|code| ["--ignore", code]));
+        rmq.stdin(File::open(snapshot)?).output().context("cannot start rmq")
     }
 }
 
