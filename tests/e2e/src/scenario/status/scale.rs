@@ -1,4 +1,4 @@
-//! Measures the time and memory of `rmq status` on a large cluster, and its effect on a producer.
+//! Measures the duration of `rmq status` on a large cluster, and its effect on a producer.
 
 use std::time::{Duration, SystemTime};
 
@@ -65,7 +65,6 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         measured.notes.push(format!("send latency {name}: {}", describe_latencies(latencies)?));
     }
     measured.notes.push(format!("producer: {}", sent.summary()));
-    measured.notes.push(format!("toolbox peak memory: {} MiB", toolbox.peak_memory() / 1024));
     drop(traffic);
     harness.delete_shared_cluster()
 }
