@@ -1,6 +1,6 @@
 // The setup wizard: the native rmq checks the values generated for every combination of answers.
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
+import { execFile } from "node:child_process";
 import { importSource } from "./source.mjs";
 import { completeWizard, waitForResult, openTab, readValues } from "./user.mjs";
 
@@ -10,19 +10,27 @@ function answerCombinations({ QUESTIONS, DEFAULT_ANSWERS, applyConstraints }) {
   return all.filter((answers) => QUESTIONS.every(({ id }) => applyConstraints(answers)[id] === answers[id]));
 }
 
+/** Returns the program's stdout. It must not block: the concurrent test's server and timeouts share the event loop. */
+function readOutput(program, args, input) {
+  return new Promise((resolve, reject) => {
+    const onExit = (error, stdout) => (error === null || typeof error.code === "number" ? resolve(stdout) : reject(error));
+    execFile(program, args, { maxBuffer: Infinity }, onExit).stdin.end(input);
+  });
+}
+
 /** Asserts that the generated values in `text` pass `rmq lint` and describe the cluster that the answers ask for. */
-function assertMatchesAnswers(rmq, { loss, zones, clients, data, library, accounts }, text) {
-  const run = (...args) => spawnSync(rmq, args, { input: text, encoding: "utf8" }).stdout;
-  const json = (command, ...args) => JSON.parse(run(command, "-f", "-", "-o", "json", ...args));
-  assert.equal(run("lint", "--message-format", "concise", "-"), "");
-  const { items } = json("render");
+async function assertMatchesAnswers(rmq, { loss, zones, clients, data, library, accounts }, text) {
+  const run = (...args) => readOutput(rmq, args, text);
+  const json = async (command, ...args) => JSON.parse(await run(command, "-f", "-", "-o", "json", ...args));
+  assert.equal(await run("lint", "--message-format", "concise", "-"), "");
+  const { items } = await json("render");
   const find = (kind, component) => items.filter((item) => item.kind === kind && item.metadata.labels["app.kubernetes.io/component"] === component);
 
   const [brokers, ...otherGroups] = find("StatefulSet", "broker");
   assert.deepEqual([brokers.spec.replicas, otherGroups.length], [loss === "no" ? 3 : 1, 0]);
   assert.deepEqual(brokers.spec.template.spec.topologySpreadConstraints?.map(({ minDomains }) => minDomains), zones === "three" ? [3] : undefined);
   if (loss === "no") {
-    const { sending, messages, cutOff } = json("survives");
+    const { sending, messages, cutOff } = await json("survives");
     // Proxies on node ports advertise a single node's address. A comment in the values mentions this.
     const isPinned = clients === "nodes" && library === "any";
     assert.deepEqual([sending, messages, cutOff], ["goes-on", "kept", isPinned ? ["at-proxies"] : []]);
@@ -31,7 +39,7 @@ function assertMatchesAnswers(rmq, { loss, zones, clients, data, library, accoun
   if (loss === "trial") {
     const needsOwnNode = ({ spec }) => spec?.replicas > 1 && spec.template.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
     assert.deepEqual(items.filter(needsOwnNode), []);
-    assert.equal(run("addresses", "-f", "-", "-o", "svg").match(/data-node=/g).length, 1);
+    assert.equal((await run("addresses", "-f", "-", "-o", "svg")).match(/data-node=/g).length, 1);
   }
 
   assert.equal(find("PersistentVolume", "broker").length, data === "local" ? brokers.spec.replicas : 0);
@@ -40,7 +48,7 @@ function assertMatchesAnswers(rmq, { loss, zones, clients, data, library, accoun
   const type = { inside: "ClusterIP", nodes: "NodePort", balancers: "LoadBalancer" }[clients];
   const exposed = items.filter(({ kind, spec }) => kind === "Service" && (spec.type ?? "ClusterIP") !== "ClusterIP");
   assert.deepEqual([...new Set(exposed.map(({ spec }) => spec.type))], clients === "inside" ? [] : [type]);
-  const { verdict, grpc } = json("addresses", "--from", clients === "inside" ? "other-namespace" : "outside");
+  const { verdict, grpc } = await json("addresses", "--from", clients === "inside" ? "other-namespace" : "outside");
   assert.equal(verdict, "works");
   assert.equal(grpc != null, library === "any");
 
@@ -56,7 +64,7 @@ export const tests = {
       const [english, chinese] = ["en", "zh"].map((language) => generateValues(answers, translator(language)));
       assert.equal(chinese.replaceAll(/#.*/g, ""), english.replaceAll(/#.*/g, ""));
       try {
-        assertMatchesAnswers(rmq, answers, english);
+        await assertMatchesAnswers(rmq, answers, english);
       } catch (error) {
         throw new Error(`${english}\n${error.stack}`);
       }
