@@ -3,8 +3,8 @@
 //! Each export accepts a JSON request and returns a JSON response. The request mirrors the CLI arguments, and the
 //! response has the same output, findings and exit code as the CLI. Offsets are UTF-16 code units, as in JavaScript.
 //!
-//! The module is built twice. The full build has all calls. The build without the `later` feature has only the startup
-//! calls, and the web UI loads it first.
+//! The module is built twice. The full build has all calls. The build without the `later` feature has only
+//! `render`, and the web UI loads it first.
 //!
 //! An export throws only for a malformed request, which is a bug in the caller. Invalid user input produces findings.
 
@@ -35,12 +35,6 @@ macro_rules! exports {
 exports! { start, Drop:
     /// Renders the manifests of a cluster, as `rmq render` does.
     render as render;
-    /// Returns the values that a file sets explicitly.
-    given as given;
-    /// Edits one value in place.
-    edit as edit;
-    /// Returns the range of a value in a values file.
-    locate as locate;
 }
 
 #[cfg(feature = "later")]
@@ -51,6 +45,12 @@ exports! { later, Drop:
     reasons as reasons;
     /// Lists every field in the values schema, for the form.
     fields as fields;
+    /// Returns the values that a file sets explicitly.
+    given as given;
+    /// Edits one value in place.
+    edit as edit;
+    /// Returns the range of a value in a values file.
+    locate as locate;
     /// Returns the completions at a cursor position.
     complete as complete;
     /// Returns the documentation of the key at a cursor position.

@@ -1,4 +1,4 @@
-//! The calls that the web UI loads on demand: cluster analysis and editor assistance.
+//! The calls that the web UI loads on demand: cluster analysis, edits of the values, and editor assistance.
 
 pub(crate) mod addresses;
 pub(crate) mod choices;
@@ -8,11 +8,14 @@ pub(crate) mod complete;
 pub(crate) mod coredns;
 pub(crate) mod coredns_custom;
 pub(crate) mod coredns_merge;
+pub(crate) mod edit;
 pub(crate) mod fields;
+pub(crate) mod given;
 pub(crate) mod hosts;
 pub(crate) mod hover;
 mod keyword;
 pub(crate) mod lint;
+pub(crate) mod locate;
 pub(crate) mod map;
 pub(crate) mod plan;
 pub(crate) mod post_render;
@@ -28,6 +31,7 @@ use rmq::diagnostic::source::Sources;
 use rmq::i18n::Language;
 use rmq::output::report::Translator;
 use rmq::pipeline;
+use rmq::yaml::FieldPath;
 use serde::{Deserialize, Serialize};
 
 use crate::request;
@@ -39,6 +43,23 @@ pub(crate) struct Cursor {
     text: String,
     /// The offset in UTF-16 code units.
     offset: usize,
+}
+
+/// One segment of a field path.
+#[derive(Debug, Deserialize)]
+#[serde(untagged)]
+enum PathSegment {
+    /// A list index.
+    Index(usize),
+    /// A mapping key.
+    Key(String),
+}
+
+fn to_field_path(segments: Vec<PathSegment>) -> FieldPath {
+    segments.into_iter().fold(FieldPath::root(), |path, segment| match segment {
+        PathSegment::Index(index) => path.index(index),
+        PathSegment::Key(name) => path.key(name),
+    })
 }
 
 /// A response that consists only of text.
