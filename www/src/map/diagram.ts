@@ -51,7 +51,8 @@ svg[data-width="narrow"] { max-width: 400px; }
 function readItem({ dataset }: SVGElement, kind: MapItem["kind"]): MapItem {
   // The attribute holds space-separated references, each `CODE` or `CODE:LINE`.
   const refs = (dataset["findings"] ?? dataset["finding"])?.split(" ").map((ref) => ref.split(":")) ?? [];
-  return { kind, name: dataset[kind] ?? "", findings: refs.map(([code = "", line]) => ({ code, line: line === undefined ? null : Number(line) })) };
+  const findings = refs.map(([code = "", line]) => ({ code, line: line === undefined ? null : Number(line) }));
+  return { kind, name: dataset[kind] ?? "", findings };
 }
 
 /** The clickable SVG map of a cluster. It can draw nodes and Pods as failed. */
@@ -84,27 +85,29 @@ export class Diagram {
     this.#lastRequest = last;
     // Measure only before the first draw. Measuring at every keystroke would force a layout.
     if (this.#root.firstChild === null) this.#updateLayout();
-    const response = await this.#request(last, this.#requestKey);
+    const response = await this.#requestSvg(last, this.#requestKey);
     if (this.#lastRequest === last) this.#draw(response, failuresChanged);
     return response;
   }
 
-  #request({ input, without }: { input: MapInput; without: string[] }, key: string): Promise<MapResponse> {
+  /** Renders the map of values (`map`) or of third-party manifests (`survey`). `without` lists what has failed. */
+  #requestSvg({ input, without }: { input: MapInput; without: string[] }, key: string): Promise<MapResponse> {
     const options = { width: this.#layout, language: this.#language, without };
     return "cluster" in input ? this.#engine.run("map", { ...input, ...options }, key) : this.#engine.run("survey", { ...input, ...options }, key);
   }
 
   /** The nodes on the map. */
   get nodes(): MapNode[] {
-    return this.#headers("node");
+    return this.#labelledItems("node");
   }
 
   /** The zones on the map. There are none unless the values set `zones`. */
   get zones(): MapNode[] {
-    return this.#headers("zone");
+    return this.#labelledItems("zone");
   }
 
-  #headers(kind: "node" | "zone"): MapNode[] {
+  /** Returns the name and the heading text of each node, or each zone, that the SVG draws. */
+  #labelledItems(kind: "node" | "zone"): MapNode[] {
     const elements = [...this.#root.querySelectorAll<SVGElement>(`[data-${kind}]`)];
     return elements.map((element) => ({ name: element.dataset[kind] ?? "", label: element.querySelector(".head")?.textContent?.trim() ?? "" }));
   }
@@ -171,10 +174,11 @@ export class Diagram {
     return this.#layout !== before;
   }
 
+  /** Redraws the map if the new width changes its layout. */
   #onResize(): void {
     const last = this.#lastRequest;
     if (!this.#updateLayout() || last === null) return;
     // Use a separate request key, so that this redraw does not supersede a request that `show` is waiting for.
-    this.#request(last, `${this.#requestKey} again`).then((response) => this.#lastRequest === last && this.#draw(response), () => undefined);
+    this.#requestSvg(last, `${this.#requestKey} again`).then((response) => this.#lastRequest === last && this.#draw(response), () => undefined);
   }
 }

@@ -10,7 +10,7 @@ export interface Node {
 
 export const EXAMPLE_DOMAIN = "mq.example.com";
 
-/** A key in `state.options`. It records that the user's real nodes match the placeholder names or addresses. */
+/** The key in `state.options` that records the user's confirmation that nodes resembling the placeholders are real. */
 export const NODES_OPTION = "nodes";
 
 /** Returns the placeholder nodes that the examples use: `node1` at 192.168.1.176, and so on. */
@@ -22,17 +22,22 @@ export function isExampleAddress(address: unknown): boolean {
   return exampleNodes(3).some((node) => node.address === address);
 }
 
-/** Returns the text of the placeholder addresses, or of the name `node1` if there are no addresses. Empty if none. */
+/**
+ * Returns a string that identifies the placeholder nodes in values YAML, or "" if there are none.
+ * It consists of the placeholder `address:` entries, or of `name: node1` if the values have no addresses.
+ */
 export function exampleNodesSignature(text: string): string {
   const values = withoutComments(text);
   const hasAddresses = /\baddress: /.test(values);
-  return values.match(hasAddresses ? /\baddress: *["']?192\.168\.1\.17[678]\b/g : /\bname: *node1 *$/m)?.join() ?? "";
+  const placeholderPattern = hasAddresses ? /\baddress: *["']?192\.168\.1\.17[678]\b/g : /\bname: *node1 *$/m;
+  return values.match(placeholderPattern)?.join() ?? "";
 }
 
 /** Returns true if the values still contain the placeholder nodes of the examples. */
 export function hasExampleNodes({ mode, values, options }: State): boolean {
   if (mode !== "cluster") return false;
   const signature = exampleNodesSignature(values);
+  // The `own` option holds the signature of the nodes that the user has confirmed as real.
   const isConfirmedByUser = signature === options[NODES_OPTION]?.["own"];
   return signature !== "" && !isConfirmedByUser;
 }

@@ -53,6 +53,7 @@ export class NodesForm {
     this.element.append(this.#controls, this.#statusArea);
   }
 
+  /** Shows the input while the values have placeholder nodes, and the selected nodes just after they are replaced. */
   show(state: State): void {
     const isDone = !hasExampleNodes(state);
     if (this.#appliedValues !== null && this.#appliedValues !== state.values) {
@@ -69,6 +70,7 @@ export class NodesForm {
     const { engine, editor, t } = this.#context;
     let requirements: NodeRequirements;
     try {
+      // `given` parses the values as the user wrote them.
       const { tree } = await engine.run("given", { text: editor.text });
       requirements = { ...nodeRequirements((tree ?? {}) as Values), allowsControlPlane: this.#allowsControlPlane };
     } catch (error) {
@@ -79,8 +81,10 @@ export class NodesForm {
     const selection = selectNodes(this.#nodeListInput.value, requirements);
     const { selected, skipped } = selection;
     const isEnough = selected.length === requirements.count;
-    this.#controlPlaneCheckbox.hidden = !this.#allowsControlPlane && (isEnough || skipped.every(({ reason }) => reason !== "controlPlane"));
-    const problem = selected.length + skipped.length === 0 ? t("nodesNone") : isEnough ? null : t("nodesTooFew", requirements.count, selected.length);
+    const couldUseControlPlane = !isEnough && skipped.some(({ reason }) => reason === "controlPlane");
+    this.#controlPlaneCheckbox.hidden = !this.#allowsControlPlane && !couldUseControlPlane;
+    const shortage = isEnough ? null : t("nodesTooFew", requirements.count, selected.length);
+    const problem = selected.length + skipped.length === 0 ? t("nodesNone") : shortage;
     setChildren(this.#statusArea, problem !== null && h("p", { class: "bad" }, ...renderInlineCode(problem)), ...this.#renderSelection(selection));
     return isEnough ? selected : null;
   }
@@ -98,6 +102,7 @@ export class NodesForm {
     return lines.map((line) => h("p", {}, ...renderInlineCode(line)));
   }
 
+  /** Replaces the placeholder nodes in the values with the selected nodes. */
   async #apply(): Promise<void> {
     const { editor, store } = this.#context;
     const nodes = await this.#previewSelection();
@@ -116,12 +121,16 @@ function nodeRequirements({ nodes, proxy }: Values): Omit<NodeRequirements, "all
   return { count: Math.max(listed.length, 1), needsAddress: isExampleAddress(proxy?.address) || listed.some((node) => node?.address !== undefined) };
 }
 
-/** Returns edits that replace the `nodes` entries and a placeholder proxy address. They add no new `address` key. */
-function nodeReplacementEdits({ nodes: old, proxy }: Values, nodes: readonly Node[]): ValueEdit[] {
+/**
+ * Returns the edits that put `nodes` in place of the existing `nodes` entries, and of a placeholder proxy address.
+ * An entry gets an `address` only if it already had one.
+ */
+function nodeReplacementEdits({ nodes: oldNodes, proxy }: Values, nodes: readonly Node[]): ValueEdit[] {
   return nodes.flatMap(({ name, address }, index) => {
-    const listed = old?.[index];
+    const oldNode = oldNodes?.[index];
+    const newNode = oldNode?.address === undefined ? { name } : { name, address };
     return [
-      ...(listed == null ? [] : [{ path: ["nodes", index], value: listed.address === undefined ? { name } : { name, address } }]),
+      ...(oldNode == null ? [] : [{ path: ["nodes", index], value: newNode }]),
       ...(index === 0 && isExampleAddress(proxy?.address) ? [{ path: ["proxy", "address"], value: address }] : []),
     ];
   });

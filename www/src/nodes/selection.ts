@@ -46,6 +46,7 @@ interface NodeRow extends Node {
 function parseRows(text: string): NodeRow[] {
   const rows = new Map<string, NodeRow>();
   for (const line of text.split("\n")) {
+    // The columns are NAME, STATUS, ROLES, AGE, VERSION and INTERNAL-IP.
     const [name = "", status = "", roles = "", , , address = ""] = line.trim().split(/\s+/);
     if (!/^(Ready|NotReady|Unknown)(,\w+)*$/.test(status)) continue;
     const isControlPlane = roles.split(",").some((role) => /^(control-?plane|master|etcd)$/.test(role));

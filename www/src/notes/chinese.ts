@@ -8,16 +8,19 @@ import { toSentence } from "./note";
 
 /** The catalogues' lines. Each English line is followed by its Chinese translation. */
 const LINES = [messageCatalogue, connectorCatalogue, statusCatalogue].flatMap((table) => table.split("\n").filter((line) => line !== ""));
+/** Maps each English line of the catalogues (even index) to the Chinese line that follows it. */
 const TRANSLATIONS = new Map(LINES.flatMap((line, index) => (index % 2 === 0 ? [[line, LINES[index + 1] ?? ""] as const] : [])));
 
 /** Translates a text of a finding into a full sentence. Falls back to English if the catalogue lacks it. */
 export function toChinese(english: string, { sentences = [] }: Finding): string {
-  const text = translate(sentences.find((message) => message.text === english) ?? { text: english, template: english, gaps: [] });
+  // `sentences` holds the template and the arguments (`gaps`) of each formatted text of the finding.
+  const formatted = sentences.find((message) => message.text === english);
+  const text = translate(formatted ?? { text: english, template: english, gaps: [] });
   return text === null ? toSentence(english) : text + (/[。？！：）]$/.test(text) ? "" : "。");
 }
 
 /** Translates a message, or returns null if its template has no translation. Mirrors src/i18n/chinese/mod.rs. */
-function translate({ template, gaps }: Message): string | null {
+function translate({ template, gaps: args }: Message): string | null {
   const translation = TRANSLATIONS.get(template);
   if (translation === undefined) return null;
   let nextArgIndex = 0;
@@ -25,10 +28,14 @@ function translate({ template, gaps }: Message): string | null {
   for (const piece of translation.split(/(\{\d*\})/)) {
     // A piece is literal text, `{}` for the next argument, or `{N}` for argument N.
     const placeholderIndex = /^\{(\d*)\}$/.exec(piece)?.[1];
-    const arg = placeholderIndex === undefined ? piece : (gaps[placeholderIndex === "" ? nextArgIndex++ : Number(placeholderIndex)] ?? "");
     // Text between backticks is user input. Do not translate it, even if it matches a catalogue entry.
     const isCode = text.split("`").length % 2 === 0;
-    const added = typeof arg !== "string" ? (translate(arg) ?? arg.text) : placeholderIndex === undefined || isCode ? arg : (TRANSLATIONS.get(arg) ?? arg);
+    let added = piece;
+    if (placeholderIndex !== undefined) {
+      const arg = args[placeholderIndex === "" ? nextArgIndex++ : Number(placeholderIndex)] ?? "";
+      if (typeof arg === "string") added = isCode ? arg : (TRANSLATIONS.get(arg) ?? arg);
+      else added = translate(arg) ?? arg.text;
+    }
     text += (!isCode && needsSpace(text, added) ? " " : "") + added;
   }
   return text;

@@ -23,7 +23,10 @@ export function showFindingMessage(language: Language, element: HTMLElement, fin
   setChildren(element, ...renderInlineCode(finding?.message ?? ""));
   const english = element.textContent;
   if (language !== "zh" || finding === undefined) return;
-  import("./chinese").then(({ toChinese }) => element.textContent === english && setChildren(element, ...renderInlineCode(toChinese(finding.message, finding))), () => undefined);
+  // Keep the text if the catalogue fails to load, or if the element has been given another message meanwhile.
+  import("./chinese").then(({ toChinese }) => {
+    if (element.textContent === english) setChildren(element, ...renderInlineCode(toChinese(finding.message, finding)));
+  }, () => undefined);
 }
 
 /** Fills an SVG title with one line for each finding. A title cannot hold markup, so backticks are dropped. */

@@ -29,8 +29,8 @@ export const VALUES_FILE = "values.yaml";
 export const MANIFESTS_FILE = "manifests.yaml";
 
 /** Returns the input of the current mode: the values or the manifests. */
-export function currentInputFile({ mode, values, stream }: State): SourceFile {
-  return mode === "cluster" ? { name: VALUES_FILE, text: values } : { name: MANIFESTS_FILE, text: stream };
+export function currentInputFile({ mode, values, stream: manifests }: State): SourceFile {
+  return mode === "cluster" ? { name: VALUES_FILE, text: values } : { name: MANIFESTS_FILE, text: manifests };
 }
 
 /** Builds the `cluster` argument of WebAssembly calls from the UI state. */

@@ -4,7 +4,7 @@ import { button, h } from "../dom";
 import type { AppContext } from "./context";
 
 /** Larger files are rejected without being read. */
-const MAX_FILE_BYTES = 64 << 20;
+const MAX_FILE_BYTES = 64 * 1024 * 1024;
 
 export class FilePicker {
   /** The button and its hidden file input. */
@@ -69,6 +69,7 @@ export class FilePicker {
     }
   }
 
+  /** Shows why a file was rejected. Always returns null, so that a caller can return it in place of the text. */
   #reject(reason: string): null {
     this.error.textContent = reason;
     this.error.hidden = false;

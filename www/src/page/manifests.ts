@@ -34,10 +34,11 @@ export class ManifestsPane {
   }
 }
 
-/** Returns the message that replaces "No findings" if the input was not checked completely. */
+/** Returns the message that replaces "No findings" if the manifests were not checked completely, and otherwise null. */
 function coverageCaveat({ result }: Preview): MessageKey | null {
   if (result?.kind !== "stream") return "nothingChecked";
   if (result.status !== undefined) return result.status.health === "healthy" ? null : "healthUnknown";
-  const { seen = 0, unseen = [] } = result.lintCoverage;
-  return seen === 0 ? "nothingChecked" : unseen.length > 0 ? "partlyChecked" : null;
+  const { seen: checkedCount = 0, unseen: uncheckedReasons = [] } = result.lintCoverage;
+  if (checkedCount === 0) return "nothingChecked";
+  return uncheckedReasons.length > 0 ? "partlyChecked" : null;
 }

@@ -23,8 +23,9 @@ import { engineStatusBanner } from "./notice";
 import { renderHeader } from "./header";
 import { ValuesPane } from "./values";
 
-/** The `history.state` values of the setup wizard and of the main screen. */
+/** The `history.state` value of the setup wizard. */
 const WIZARD_SCREEN = "questions";
+/** The `history.state` value of the main screen. */
 const MAIN_SCREEN = "cluster";
 
 /** The root component of the web UI. It switches between the setup wizard and the main screen. */
@@ -80,6 +81,11 @@ export class Page {
     this.#applyPreferences();
     history.replaceState(MAIN_SCREEN, "");
     this.#render();
+  }
+
+  /** The setup wizard replaces the panes while it is open. */
+  get #isWizardOpen(): boolean {
+    return this.#valuesPane === null;
   }
 
   /** Renders the main screen in the user's language. */
@@ -152,9 +158,9 @@ export class Page {
 
   /** Switches the mode. Switching to post-render mode opens the editor tab if there are no manifests yet. */
   #switchMode(mode: Mode): void {
-    const isEmpty = mode === "post-render" && this.#store.state.stream.trim() === "";
-    this.#store.update({ mode, ...(isEmpty ? { tab: VALUES_TAB } : {}) });
-    if (this.#valuesPane === null) this.#leaveWizard();
+    const needsManifests = mode === "post-render" && this.#store.state.stream.trim() === "";
+    this.#store.update({ mode, ...(needsManifests ? { tab: VALUES_TAB } : {}) });
+    if (this.#isWizardOpen) this.#leaveWizard();
   }
 
   #createContext(): AppContext {
@@ -196,7 +202,7 @@ export class Page {
     this.#preferences = preferences;
     savePreferences(preferences);
     this.#applyPreferences();
-    if (this.#valuesPane === null) this.#showWizard();
+    if (this.#isWizardOpen) this.#showWizard();
     else this.#render();
   }
 
@@ -235,10 +241,11 @@ export class Page {
       button(t("linkBack"), () => this.#session.restoreBackup()), " ", button(t("dismiss"), dismiss));
   }
 
+  /** Shows the notices about the WebAssembly module, a broken share link, and a restorable backup. */
   #updateNotices(): void {
     const status = engineStatusBanner(this.#createContext(), this.#engine.status, () => {
       this.#engine.start();
-      if (this.#valuesPane !== null) this.#render();
+      if (!this.#isWizardOpen) this.#render();
     });
     const broken = this.#session.isLinkBroken ? h("p", { class: "notice", role: "alert" }, this.#createContext().t("linkBroken")) : null;
     setChildren(this.#noticeArea, status, broken, this.#session.hasBackup ? this.#renderBackupNotice() : null);

@@ -4,7 +4,7 @@ import { button, h, renderInlineCode, uniqueId } from "../dom";
 import type { AppContext } from "./context";
 import { FilePicker } from "./file-picker";
 
-/** The actions that the paste box can trigger. */
+/** The actions of the paste box, where the user enters existing values, manifests or a config file. */
 export interface InputActions {
   openWizard(): void;
   /** Loads a text; `file` is absent if it was pasted or typed. */

@@ -78,6 +78,7 @@ export class PreviewSource {
     }
   }
 
+  /** Notifies the listeners, unless the inputs have changed since `preview` was computed. */
   #publish(preview: Preview): void {
     if (inputsDiffer(preview.state, this.store.state)) return;
     this.current = preview;
@@ -87,10 +88,11 @@ export class PreviewSource {
   async #previewValues(state: State): Promise<Preview> {
     const response = await this.engine.run("render", { cluster: toClusterInput(state) }, "preview");
     const { output, objects, diagnostics: findings } = response;
-    const isResult = output !== undefined && objects !== undefined;
-    return { state, findings, error: null, result: isResult ? { kind: "manifests", output, objects } : null };
+    const hasOutput = output !== undefined && objects !== undefined;
+    return { state, findings, error: null, result: hasOutput ? { kind: "manifests", output, objects } : null };
   }
 
+  /** Lints and post-renders the third-party manifests in `state.stream`. */
   async #previewManifests(state: State): Promise<Preview> {
     if (state.stream.trim() === "") return { state, findings: [], error: null, result: null };
     if (SNAPSHOT_PATTERN.test(state.stream)) return this.#previewSnapshot(state);
@@ -106,6 +108,7 @@ export class PreviewSource {
     return { state, findings: lint.diagnostics, error: null, result: { kind: "stream", input: state.stream, lintCoverage: lint, postRendered, postRenderFindings } };
   }
 
+  /** Runs `rmq status` on the cluster snapshot in `state.stream`. */
   async #previewSnapshot(state: State): Promise<Preview> {
     const status = await this.engine.run("status", { snapshot: { name: "snapshot.json", text: state.stream }, language: this.language() }, "lint");
     return { state, findings: status.diagnostics, error: null, result: { kind: "stream", input: state.stream, lintCoverage: {}, postRendered: null, postRenderFindings: [], status } };

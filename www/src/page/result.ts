@@ -17,6 +17,7 @@ type Freshness = "pending" | "fresh" | "stale" | "none";
 /** The media query that matches a narrow screen. */
 const NARROW_QUERY = "(max-width: 760px)";
 
+/** The right pane: the result tabs, and a banner if their content is out of date. */
 export class ResultPane {
   readonly element: HTMLElement;
   readonly #context: AppContext;
@@ -65,8 +66,9 @@ export class ResultPane {
     const tab = this.#currentTab;
     this.#updateCounts(preview);
     if (preview.result === null) {
-      const isCleared = preview.error === null && preview.findings.length === 0;
-      this.#setFreshness(this.#hasResult && this.#shownTab === tab && !isCleared ? "stale" : "none", preview);
+      const isInputEmpty = preview.error === null && preview.findings.length === 0;
+      const keepsOldResult = this.#hasResult && this.#shownTab === tab && !isInputEmpty;
+      this.#setFreshness(keepsOldResult ? "stale" : "none", preview);
       return;
     }
     const view = this.#getOrCreateView(tab);
@@ -121,6 +123,7 @@ export class ResultPane {
     if (this.#panel.firstElementChild !== view.element) setChildren(this.#panel, view.element);
   }
 
+  /** Marks how current the panel is, and explains a stale or missing result in the banner. `none` clears the panel. */
   #setFreshness(freshness: Freshness, preview: Preview | null = null): void {
     this.element.dataset["state"] = freshness;
     this.#panel.dataset["state"] = freshness;
@@ -139,10 +142,10 @@ export class ResultPane {
     const { t, store } = this.#context;
     if (store.state.mode === "post-render" && store.state.stream.trim() === "") return [t("streamEmpty")];
     if (error !== null) return [t(error satisfies MessageKey)];
-    const first = findings.find((finding) => finding.severity === "error");
-    if (first?.line === undefined || first.file !== VALUES_FILE) return [icon("error"), " ", t(freshness === "stale" ? "stale" : "noResult")];
-    const message = t(freshness === "stale" ? "staleAt" : "noResultAt", first.line);
-    return [icon("error"), " ", message, " ", button(t("goTo", first.line), () => revealInEditor(this.#context, first), { class: "link" })];
+    const firstError = findings.find((finding) => finding.severity === "error");
+    if (firstError?.line === undefined || firstError.file !== VALUES_FILE) return [icon("error"), " ", t(freshness === "stale" ? "stale" : "noResult")];
+    const message = t(freshness === "stale" ? "staleAt" : "noResultAt", firstError.line);
+    return [icon("error"), " ", message, " ", button(t("goTo", firstError.line), () => revealInEditor(this.#context, firstError), { class: "link" })];
   }
 
   #renderTabs(): void {

@@ -2,11 +2,14 @@
 
 import { h } from "../dom";
 
-const [MIN_PANE_WIDTH_PX, MAX_PANE_WIDTH_PX, ARROW_KEY_STEP_PX] = [320, 960, 24];
+const MIN_PANE_WIDTH_PX = 320;
+const MAX_PANE_WIDTH_PX = 960;
+const INITIAL_PANE_WIDTH_PX = 472;
+const ARROW_KEY_STEP_PX = 24;
 
 /** Creates the divider, which sets the width of the left pane. */
 export function createSplitter(label: string): HTMLElement {
-  let width = 472;
+  let width = INITIAL_PANE_WIDTH_PX;
   const splitter = h("div", { class: "grip", role: "separator", tabindex: 0, "aria-orientation": "vertical", "aria-label": label, "aria-valuemin": MIN_PANE_WIDTH_PX, "aria-valuemax": MAX_PANE_WIDTH_PX });
   const setWidth = (requested: number) => {
     width = Math.min(Math.max(requested, MIN_PANE_WIDTH_PX), MAX_PANE_WIDTH_PX);

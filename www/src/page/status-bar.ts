@@ -13,6 +13,9 @@ const SEVERITIES: readonly (readonly [Finding["severity"], MessageKey, MessageKe
   ["info", "oneHint", "hints"],
 ];
 
+const ANNOUNCE_DELAY_MS = 700;
+
+/** The bar below an editor. It shows the finding counts, and announces them to screen readers. */
 export class StatusBar {
   readonly element: HTMLElement;
   readonly #counts = h("span", { class: "counts" });
@@ -43,9 +46,9 @@ export class StatusBar {
       return element;
     }), counts.length === 0 ? h("span", { class: caveat === null ? "good" : "quiet" }, emptyText) : null);
     this.element.dataset["errors"] = String(counts.find(({ severity }) => severity === "error")?.count ?? 0);
-    const first = findings.find((finding) => finding.severity === "error");
+    const firstError = findings.find((finding) => finding.severity === "error");
     const text = counts.length === 0 ? emptyText : counts.map((entry) => entry.text).join(", ");
-    this.#announce(first === undefined ? text : `${text}. ${first.message}`);
+    this.#announce(firstError === undefined ? text : `${text}. ${firstError.message}`);
   }
 
   /** Announces `text` once typing pauses, so that a screen reader is not interrupted at every keystroke. */
@@ -55,6 +58,6 @@ export class StatusBar {
     this.#announceTimer = setTimeout(() => {
       this.#lastAnnouncement = text;
       this.#liveRegion.textContent = text;
-    }, 700);
+    }, ANNOUNCE_DELAY_MS);
   }
 }

@@ -23,6 +23,7 @@ export interface FileActions extends InputActions {
 /** Inline findings appear after typing pauses for this long, so that lines do not shift at every keystroke. */
 const NOTES_DELAY_MS = 500;
 
+/** The left pane in cluster mode: the values as YAML or as a form, with inline findings. */
 export class ValuesPane {
   readonly element: HTMLElement;
   readonly #context: AppContext;

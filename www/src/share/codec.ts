@@ -11,7 +11,7 @@ export type LinkTarget = keyof typeof PREFIXES;
 /** The maximum length of a share link. Other programs do not reliably preserve longer URLs. */
 export const MAX_LINK_LENGTH = 30_000;
 /** Limits the decompressed size, to guard against decompression bombs. */
-const MAX_STATE_BYTES = 32 << 20;
+const MAX_STATE_BYTES = 32 * 1024 * 1024;
 
 /** Encodes the state for a share link. Omits the Plan tab's baseline, which can hold passwords that were removed. */
 export function encodeFragment(state: State, target: LinkTarget): string {

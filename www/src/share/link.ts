@@ -9,6 +9,7 @@ import { encodeFragment, MAX_LINK_LENGTH, type LinkTarget } from "./codec";
 /** How long the status message stays visible after a link is copied. */
 const STATUS_DURATION_MS = 12_000;
 
+/** Copies a link that encodes the UI state to the clipboard, and reports the outcome in `status`. */
 export class ShareLink {
   readonly status = h("p", { class: "said", role: "status" });
   #timer: ReturnType<typeof setTimeout> | undefined;

@@ -4,6 +4,7 @@ import { translator } from "../i18n/index";
 import { exampleNodes } from "../nodes/examples";
 import { DEFAULT_STATE, type Language, type State } from "./state";
 
+/** Returns the state for a first visit: example values for a three-node cluster, with comments in `language`. */
 export function initialState(language: Language): State {
   const t = translator(language);
   const values = `# ${t("commentCluster")}

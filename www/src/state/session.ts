@@ -27,7 +27,8 @@ export class Session {
     this.isConnectionCardOnly = linkState !== null && isConnectionCardLink(location.hash);
     const savedState = this.isConnectionCardOnly ? null : loadState();
     const linkMatchesSaved = linkState !== null && savedState !== null && hasSameInput(savedState, linkState);
-    if (linkState !== null && savedState !== null && !linkMatchesSaved && !hasSameInput(savedState, initial)) saveBackup(savedState);
+    const hasSavedEdits = savedState !== null && !hasSameInput(savedState, initial);
+    if (linkState !== null && hasSavedEdits && !linkMatchesSaved) saveBackup(savedState);
     this.isLinkBroken = linkState === null && isShareLink(location.hash);
     // The Share button puts its link into the address bar. Links omit `baseline`, so reload it from storage.
     this.store = new Store(linkMatchesSaved ? { ...linkState, baseline: savedState.baseline } : (linkState ?? savedState ?? initial));

@@ -17,6 +17,7 @@ export interface Baseline {
   file?: string;
 }
 
+/** The state of the web UI: the user's input and selections. */
 export interface State {
   mode: Mode;
   /** The values as YAML. The form and the editor both edit this text. */

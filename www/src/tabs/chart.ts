@@ -23,12 +23,16 @@ export function buildChartArchive(): Uint8Array<ArrayBuffer> {
 function tarHeader(name: string, size: number): Uint8Array {
   const block = new Uint8Array(TAR_BLOCK_SIZE);
   const octal = (number: number, digits: number) => `${number.toString(8).padStart(digits, "0")}\0`;
-  const [mode, owner, time, checksumPlaceholder] = [octal(0o644, 7), octal(0, 7), octal(0, 11), " ".repeat(8)];
+  const mode = octal(0o644, 7);
+  const rootId = octal(0, 7);
+  const mtime = octal(0, 11);
+  const checksumPlaceholder = " ".repeat(8);
   const [modeOffset, checksumOffset, magicOffset] = [100, 148, 257];
   block.set(strToU8(name));
   // The fields from the mode to the type flag are adjacent. Type `0` is a regular file.
-  block.set(strToU8(`${mode}${owner}${owner}${octal(size, 11)}${time}${checksumPlaceholder}0`), modeOffset);
+  block.set(strToU8(`${mode}${rootId}${rootId}${octal(size, 11)}${mtime}${checksumPlaceholder}0`), modeOffset);
   block.set(strToU8("ustar\u000000"), magicOffset);
-  block.set(strToU8(octal(block.reduce((sum, byte) => sum + byte, 0), 6)), checksumOffset);
+  const checksum = block.reduce((sum, byte) => sum + byte, 0);
+  block.set(strToU8(octal(checksum, 6)), checksumOffset);
   return block;
 }

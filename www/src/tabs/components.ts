@@ -7,6 +7,8 @@ import type { Finding } from "../engine/protocol";
 import { renderNote } from "../notes/note";
 import type { AppContext } from "../page/context";
 
+const COPIED_LABEL_DURATION_MS = 1500;
+
 /** Creates a button that copies the current result of `getText`, and briefly confirms it. */
 export function copyButton(context: AppContext, getText: () => string): HTMLButtonElement {
   const { t } = context;
@@ -14,7 +16,7 @@ export function copyButton(context: AppContext, getText: () => string): HTMLButt
   async function onClick(): Promise<void> {
     if (!(await copy(getText()))) return;
     element.textContent = t("copied");
-    setTimeout(() => (element.textContent = t("copy")), 1500);
+    setTimeout(() => (element.textContent = t("copy")), COPIED_LABEL_DURATION_MS);
   }
   return element;
 }

@@ -29,6 +29,7 @@ const LOCATION_LABELS: Record<string, MessageKey> = {
 
 export const connect: Tab = { id: TAB_ID, title: "tabConnect", mode: "both", create: (context) => new ConnectView(context) };
 
+/** The Connect tab: whether a client can reach the cluster from its location, sample code, and all addresses. */
 class ConnectView implements TabView {
   readonly element = h("div", { class: "sheet" });
   readonly #context: AppContext;
@@ -89,7 +90,10 @@ class ConnectView implements TabView {
   async #targetsExternalClients(state: State): Promise<boolean> {
     const { engine } = this.#context;
     const { reach } = await engine.run("reach", { cluster: toClusterInput(state), from: "outside" }, "outside");
-    if (reach?.verdict !== "fails" || state.mode !== "cluster") return reach !== undefined && reach.verdict !== "fails";
+    if (reach === undefined) return false;
+    if (reach.verdict !== "fails") return true;
+    if (state.mode !== "cluster") return false;
+    // `given` parses the values as the user wrote them.
     const { tree } = await engine.run("given", { text: state.values }, "given outside");
     return (tree as { external?: { type?: unknown } | null } | null)?.external?.type === "loadBalancer";
   }
@@ -97,8 +101,9 @@ class ConnectView implements TabView {
   #renderControls(choices: SelectorOptions): void {
     const { t, store } = this.#context;
     const toOptions = (names: readonly string[]) => names.map((name) => ({ value: name, label: name }));
-    const positions = choices.positions.map((name) => ({ value: name, label: t(LOCATION_LABELS[name] ?? "from") }));
-    setChildren(this.#locationChooser, toggleGroup(t("from"), positions, this.#clientLocation, (value) => store.setOption(TAB_ID, "from", value)));
+    const locations = choices.positions.map((name) => ({ value: name, label: t(LOCATION_LABELS[name] ?? "from") }));
+    setChildren(this.#locationChooser, toggleGroup(t("from"), locations, this.#clientLocation, (value) => store.setOption(TAB_ID, "from", value)));
+    // The language and format selectors are created only once.
     if (this.#sampleCodeControls.hasChildNodes()) return;
     const languages = labelledSelect(t("languageOfProgram"), toOptions(choices.languages), store.option(TAB_ID, "language", "java"), (value) => store.setOption(TAB_ID, "language", value));
     setChildren(this.#sampleCodeControls, languages, h("span", { class: "files" }));
@@ -117,11 +122,14 @@ class ConnectView implements TabView {
     this.#details.hidden = reach === undefined;
     // These notes appear only for third-party manifests. If reachability is unknown, they explain why.
     // Otherwise they are the lint findings about addresses.
-    const relevant = reach === undefined ? diagnostics : preview.findings.filter(({ code, from }) => diagnostics.some((diagnostic) => diagnostic.code === code && diagnostic.from === from));
+    const addressFindings = preview.findings.filter(({ code, from }) =>
+      diagnostics.some((diagnostic) => diagnostic.code === code && diagnostic.from === from));
+    const relevant = reach === undefined ? diagnostics : addressFindings;
     const notes = (preview.state.mode === "cluster" ? [] : relevant).map((finding) => renderNote(this.#context, finding));
     if (reach === undefined) return void setChildren(this.#reachabilitySection, ...(mayContainK8sObjects(preview.state.stream) ? notes : [h("p", {}, t("reachUnknown"))]));
     const [reason, remedy] = language === "zh" ? [`${reasonZh ?? reach.reason}。`, remedyZh ?? reach.remedy] : [toSentence(reach.reason), reach.remedy];
     const caveat = reachabilityCaveat(reach, store.state, preview);
+    // A caveat borrows the style of the `works-with-names` verdict, which marks a conditional success.
     const [verdict, label] = caveat === null ? [reach.verdict, t(VERDICT_LABELS[reach.verdict])] : ["works-with-names", t(caveat)];
     setChildren(this.#reachabilitySection, h("p", {}, h("strong", { class: `verdict ${verdict}` }, label, language === "zh" ? "：" : ": "), ...renderInlineCode(reason)),
       remedy == null ? null : h("p", {}, ...renderInlineCode(language === "zh" ? `${remedy}。` : toSentence(remedy))), ...notes, ...connectionCard(this.#context, reach));
@@ -133,8 +141,9 @@ class ConnectView implements TabView {
     const request = { cluster: toClusterInput(preview.state), language: store.option(TAB_ID, "language", "java"), from: this.#clientLocation };
     const response = await engine.run("client", request, "client");
     const files = response.files ?? [];
-    // By default, show the file that contains the name server address.
-    const selected = files.find((file) => file.name === store.option(TAB_ID, "file", "")) ?? files.find(({ text }) => nameServerAddress !== undefined && text.includes(nameServerAddress)) ?? files[0];
+    const chosenByUser = files.find((file) => file.name === store.option(TAB_ID, "file", ""));
+    const withAddress = files.find(({ text }) => nameServerAddress !== undefined && text.includes(nameServerAddress));
+    const selected = chosenByUser ?? withAddress ?? files[0];
     const names = files.map((file) => ({ value: file.name, label: file.name }));
     const chooser = this.#sampleCodeControls.querySelector(".files");
     if (chooser !== null) setChildren(chooser, selected === undefined ? null : labelledSelect(t("file"), names, selected.name, (value) => store.setOption(TAB_ID, "file", value)));

@@ -9,6 +9,7 @@ import type { AppContext } from "../page/context";
 
 const MAP_TAB_ID = "map";
 
+/** Lets the user fail zones, nodes and Pods on the cluster map, and shows the outcome. */
 export class FailureSimulationPanel {
   /** The banner above the map. It shows the failures, their outcome and a reset button, or else a usage hint. */
   readonly banner = h("p", { hidden: true });
@@ -45,14 +46,22 @@ export class FailureSimulationPanel {
     this.#title.textContent = t(hasZones ? "failZoneTitle" : "failTitle");
     this.#toggleButtons.setAttribute("aria-label", this.#title.textContent);
     const [summary = "", ...reasons] = outcome.split("\n").filter((line) => line !== "");
-    this.#updateBanner(this.#renderControls(without, diagram), hasZones, isSurvived, isSurvived === null ? t("failUnknown") : toSentence(summary.replace(/^.*?(: |：)/, "")));
+    const failedLabels = this.#renderControls(without, diagram);
+    const summaryAfterColon = summary.replace(/^.*?(: |：)/, "");
+    const consequence = isSurvived === null ? t("failUnknown") : toSentence(summaryAfterColon);
+    this.#updateBanner(failedLabels, hasZones, isSurvived, consequence);
     // The reason why the outcome is unknown has no translation, so only the English UI shows it.
     if (isSurvived === null) return setChildren(this.#outcome, h("p", {}, t("failUnknown")), language === "en" && h("p", { class: "quiet" }, ...renderInlineCode(toSentence(outcome))));
-    const state = !isSurvived ? "bad" : hasExampleNodes(store.state) ? "" : "good";
-    setChildren(this.#outcome, h("p", { class: state }, state !== "" && icon(isSurvived ? "good" : "error"), " ", ...renderInlineCode(summary)),
+    // With placeholder nodes, a survived failure is not highlighted as a success.
+    const style = !isSurvived ? "bad" : hasExampleNodes(store.state) ? "" : "good";
+    setChildren(this.#outcome, h("p", { class: style }, style !== "" && icon(isSurvived ? "good" : "error"), " ", ...renderInlineCode(summary)),
       ...reasons.map((reason) => h("p", { class: "quiet" }, ...renderInlineCode(reason.trim()))));
   }
 
+  /**
+   * Shows what has failed (`labels`) and the `result`, or a usage hint if nothing has failed.
+   * `isSurvived` is null if the outcome is unknown.
+   */
   #updateBanner(labels: readonly string[], hasZones: boolean, isSurvived: boolean | null, result: string): void {
     const { t } = this.#context;
     this.banner.className = labels.length === 0 ? "on" : `off ${isSurvived === null ? "unknown" : isSurvived ? "survived" : "outage"}`;
@@ -68,9 +77,9 @@ export class FailureSimulationPanel {
   /** Renders a toggle for each zone, node and failed Pod, and a Pod selector. Returns the labels of what is down. */
   #renderControls(failedNames: readonly string[], diagram: Diagram): string[] {
     const { t } = this.#context;
-    const places = [...diagram.zones, ...diagram.nodes];
-    const failedPods = failedNames.filter((name) => places.every((place) => place.name !== name));
-    const all: MapNode[] = [...places, ...failedPods.map((name) => ({ name, label: name }))];
+    const zonesAndNodes = [...diagram.zones, ...diagram.nodes];
+    const failedPods = failedNames.filter((name) => zonesAndNodes.every((item) => item.name !== name));
+    const all: MapNode[] = [...zonesAndNodes, ...failedPods.map((name) => ({ name, label: name }))];
     const pods = ["", ...diagram.pods.filter((name) => !failedNames.includes(name))];
     const signature = JSON.stringify([all, pods]);
     if (signature !== this.#renderedControlsJson) {

@@ -7,6 +7,7 @@ import { revealInEditor, type AppContext } from "../page/context";
 import type { PreviewResult } from "../page/preview";
 import { commandBlock } from "./components";
 
+/** The preview result for third-party manifests. */
 type PostRenderPreview = Extract<PreviewResult, { kind: "stream" }>;
 
 const SEVERITY_ORDER: readonly Finding["severity"][] = ["error", "warning", "info"];
@@ -21,12 +22,16 @@ const RENDER_TOOL_HINTS = {
 export function renderFindings(context: AppContext, findings: readonly Finding[], { input, lintCoverage, postRendered }: PostRenderPreview): HTMLElement[] {
   const { t, store } = context;
   const notes = renderNotes(context, findings);
-  if (lintCoverage.tool != null) return [...notes, h("p", {}, t(RENDER_TOOL_HINTS[lintCoverage.tool][0])), commandBlock(context, RENDER_TOOL_HINTS[lintCoverage.tool][1])];
+  const { tool: renderTool, seen: checkedCount, unseen: uncheckedReasons } = lintCoverage;
+  if (renderTool != null) {
+    const [hint, command] = RENDER_TOOL_HINTS[renderTool];
+    return [...notes, h("p", {}, t(hint)), commandBlock(context, command)];
+  }
   const isChanged = postRendered !== null && postRendered.output !== input;
   return [
     ...(isChanged ? [button(t("seeChanges"), () => store.update({ tab: "changes" }), { class: "link" })] : []),
-    ...(lintCoverage.unseen ?? []).map((reason) => h("p", { class: "unchecked" }, h("strong", {}, t("notChecked")), ...renderInlineCode(reason))),
-    ...(notes.length > 0 ? notes : [h("p", {}, t(lintCoverage.seen === 0 ? "noRocketmq" : "lintClean"))]),
+    ...(uncheckedReasons ?? []).map((reason) => h("p", { class: "unchecked" }, h("strong", {}, t("notChecked")), ...renderInlineCode(reason))),
+    ...(notes.length > 0 ? notes : [h("p", {}, t(checkedCount === 0 ? "noRocketmq" : "lintClean"))]),
   ];
 }
 
@@ -39,6 +44,7 @@ export function renderStatus(context: AppContext, findings: readonly Finding[], 
     preformatted(table), ...renderNotes(context, findings), preformatted(coverage));
 }
 
+/** Renders the findings, most severe first, each with a link to its line in the editor. */
 function renderNotes(context: AppContext, findings: readonly Finding[]): HTMLElement[] {
   return SEVERITY_ORDER.flatMap((severity) => findings.filter((finding) => finding.severity === severity)).map((finding) => {
     const note = renderNote(context, finding);

@@ -42,11 +42,12 @@ class InstallView implements TabView {
 
   async show(preview: Preview): Promise<void> {
     const { engine, store } = this.#context;
-    const { ways = [] } = await engine.run("commands", { cluster: toClusterInput(preview.state) }, "commands");
-    const method = ways.find(({ word }) => word === store.option(TAB_ID, "way", "")) ?? ways[0];
+    const { ways: methods = [] } = await engine.run("commands", { cluster: toClusterInput(preview.state) }, "commands");
+    const selectedId = store.option(TAB_ID, "way", "");
+    const method = methods.find(({ word: id }) => id === selectedId) ?? methods[0];
     if (method === undefined) return;
     this.#nodesForm.show(store.state);
-    this.#renderControls(ways, method, preview);
+    this.#renderControls(methods, method, preview);
     const signature = JSON.stringify(method);
     if (signature === this.#renderedMethodJson) return;
     this.#renderedMethodJson = signature;
@@ -56,7 +57,7 @@ class InstallView implements TabView {
 
   #renderControls(methods: readonly InstallMethod[], method: InstallMethod, { result }: Preview): void {
     const { t, store } = this.#context;
-    const options = methods.map(({ word, title }) => ({ value: word, label: title }));
+    const options = methods.map(({ word: id, title }) => ({ value: id, label: title }));
     const files = () => (result?.kind === "manifests" ? toObjectFiles(result) : []);
     setChildren(this.#methodChooser, toggleGroup(t("tool"), options, method.word, (name) => store.setOption(TAB_ID, "way", name)),
       button(t("downloadZip"), () => downloadZip("manifests.zip", files())));
@@ -70,19 +71,24 @@ class InstallView implements TabView {
       h("ol", { start }, ...steps.map((step) => this.#renderStep(method, step))));
   }
 
+  /** Renders an installation step: its description (`about`), its downloads, and its commands (`text`). */
   #renderStep(method: InstallMethod, step: InstallStep): HTMLElement {
     const isChinese = this.#context.language === "zh";
-    const punctuation = step.text === "" ? (isChinese ? "。" : ".") : isChinese ? "：" : ":";
+    const [fullStop, colon] = isChinese ? ["。", "："] : [".", ":"];
+    const punctuation = step.text === "" ? fullStop : colon;
     const { t } = this.#context;
-    const machines = (step.machines ?? []).flatMap(({ node, text }) => [
+    const perNodeCommands = (step.machines ?? []).flatMap(({ node, text }) => [
       h("p", { class: "quiet" }, node === null ? t("onEveryNode") : t("onNode", node)), commandBlock(this.#context, text.trimEnd())]);
-    const commands = machines.length > 0 ? machines : step.text === "" ? [] : [commandBlock(this.#context, step.text)];
+    const commands = perNodeCommands.length > 0 || step.text === ""
+      ? perNodeCommands
+      : [commandBlock(this.#context, step.text)];
     return h("li", {}, h("p", {}, ...renderInlineCode((isChinese ? step.aboutZh : step.about) + punctuation)), this.#downloadButtons(method, step), ...commands);
   }
 
   /** Returns a download button for each file that `step` uses, unless an earlier step already uses the file. */
   #downloadButtons(method: InstallMethod, step: InstallStep): HTMLElement {
     const { t } = this.#context;
+    // The step that creates the Argo CD Application names its file in the description, not in a command.
     const filesIn = ({ about, text }: InstallStep): string[] => (about.includes(ARGOCD_APPLICATION_FILE) ? about : text).match(FILE_NAME_PATTERN) ?? [];
     const firstUsed = [...new Set(filesIn(step))].filter((name) => method.steps.find((other) => filesIn(other).includes(name)) === step);
     return h("div", { class: "actions" },

@@ -62,6 +62,7 @@ class ManifestsView implements TabView {
     this.#viewer.destroy();
   }
 
+  /** The `Kind/name` of the selected object, or "" if all objects are shown. */
   get #selectedKey(): string {
     return this.#context.store.option(TAB_ID, "object", "");
   }
@@ -115,7 +116,8 @@ class ManifestsView implements TabView {
     // The selection may have changed during the request.
     if (objectKey(object) !== this.#selectedKey) return;
     // Skip the first two lines in the viewer: the document separator and the comment that names the template.
-    const headerLength = this.#viewer.text.indexOf("\n", this.#viewer.text.indexOf("\n") + 1) + 1;
+    const secondLineStart = this.#viewer.text.indexOf("\n") + 1;
+    const headerLength = this.#viewer.text.indexOf("\n", secondLineStart) + 1;
     this.#viewer.showNotes(reasons.map((reason) => ({
       offset: headerLength + reason.from,
       key: `${language} ${reason.text}`,

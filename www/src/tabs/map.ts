@@ -62,9 +62,9 @@ class MapView implements TabView {
   /** Shows the prerequisite steps of the installation. */
   async #showPrerequisites({ state }: Preview): Promise<void> {
     const { engine, store, language, t } = this.#context;
-    const { ways = [] } = await engine.run("commands", { cluster: toClusterInput(state) }, "commands");
-    const before = ways[0]?.steps.filter((step) => step.phase === "before") ?? [];
-    const items = before.map((step) => h("li", {}, h("span", {}, ...renderInlineCode(language === "zh" ? step.aboutZh : step.about))));
+    const { ways: installMethods = [] } = await engine.run("commands", { cluster: toClusterInput(state) }, "commands");
+    const prerequisites = installMethods[0]?.steps.filter((step) => step.phase === "before") ?? [];
+    const items = prerequisites.map((step) => h("li", {}, h("span", {}, ...renderInlineCode(language === "zh" ? step.aboutZh : step.about))));
     if (items.length === 0) return setChildren(this.#details);
     setChildren(this.#details, h("h2", {}, t("leftToDo")), h("ol", {}, ...items), button(t("allSteps"), () => store.update({ tab: "install" }), { class: "link" }));
   }
@@ -72,16 +72,20 @@ class MapView implements TabView {
   /** Returns the findings of a map badge, in the badge's order. */
   #findingsAt({ findings: refs }: MapItem): Finding[] {
     const all = this.#preview?.findings ?? [];
-    return [...new Set(refs.flatMap(({ code, line }) => all.filter((finding) => finding.code === code && (line === null || (finding.line ?? 1) === line))))];
+    const matching = refs.flatMap(({ code, line }) =>
+      all.filter((finding) => finding.code === code && (line === null || (finding.line ?? 1) === line)));
+    return [...new Set(matching)];
   }
 
   /** Selects the next finding of a map badge in the editor. Repeated clicks cycle through the badge's findings. */
   #revealNextFinding(badge: MapItem): void {
     const all = this.#findingsAt(badge);
-    this.#lastRevealedFinding = all[(all.findIndex((finding) => finding === this.#lastRevealedFinding) + 1) % all.length];
+    const lastIndex = all.findIndex((finding) => finding === this.#lastRevealedFinding);
+    this.#lastRevealedFinding = all[(lastIndex + 1) % all.length];
     revealInEditor(this.#context, this.#lastRevealedFinding ?? {});
   }
 
+  /** Handles a click on a map item. A client location opens the Connect tab for that location. */
   #onActivate(item: MapItem): void {
     const { kind, name } = item;
     const { store } = this.#context;
@@ -113,7 +117,8 @@ class MapView implements TabView {
   /** Selects the name of a Pod's workload in the third-party manifests. */
   #revealWorkload(pod: string): void {
     const { stream } = this.#context.store.state;
-    const line = [...stream.matchAll(/^[ \t-]*name: *["']?([\w.-]+)["']? *$/gm)].find(([, name = ""]) => workloadNames(pod).includes(name));
+    const nameLines = [...stream.matchAll(/^[ \t-]*name: *["']?([\w.-]+)["']? *$/gm)];
+    const line = nameLines.find(([, name = ""]) => workloadNames(pod).includes(name));
     if (line !== undefined) revealInEditor(this.#context, { from: line.index, to: line.index + line[0].length });
   }
 }

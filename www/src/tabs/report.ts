@@ -53,10 +53,10 @@ class ReportView implements TabView {
 function renderSection({ object, template, recognised, expanded, changes, added, skipped, isRewritten }: ReportSection, t: Translate): HTMLElement {
   const list = (title: MessageKey, items: HTMLElement[]) => (items.length === 0 ? [] : [h("h3", {}, t(title)), h("ul", {}, ...items)]);
   const effectLine = (effect: Effect, pass: string) => h("p", { class: "quiet" }, h("span", { class: `tag ${effect}` }, t(EFFECT_LABELS[effect])), " ", pass);
-  const roles = recognised.map(({ role, container, because }) => {
+  const roles = recognised.map(({ role, container, because: evidence }) => {
     const key = role === null ? "roleUnknown" : ROLE_LABELS[role];
     const name = `${key === undefined ? role : t(key)}${container === null ? "" : t("reportContainer", container)}`;
-    return h("p", { class: "quiet" }, ...renderInlineCode(t("reportRecognised", name, because)));
+    return h("p", { class: "quiet" }, ...renderInlineCode(t("reportRecognised", name, evidence)));
   });
   return h("section", {},
     h("h2", {}, object), template !== null && h("p", { class: "quiet" }, h("code", {}, template)), ...roles,

@@ -98,7 +98,7 @@ export function needsLocalDisks({ clients }: Answers): boolean {
   return clients === "nodes";
 }
 
-/** Returns true if the answers ask for a single broker, which cannot be spread across zones. */
+/** Returns true if the user accepts message loss, and so gets a single broker that cannot be spread across zones. */
 export function isStandalone({ loss }: Answers): boolean {
   return loss !== "no";
 }

@@ -28,10 +28,12 @@ export function generateValues(selected: Answers, t: Translate): string {
 /** Returns the placeholder `nodes` for local disks: three if no message may be lost, and otherwise one. */
 function nodesSection({ loss, clients, data }: Answers, t: Translate): YamlLine[] {
   if (data !== "local") return [];
-  const entries = exampleNodes(loss === "no" ? 3 : 1).flatMap(({ name, address }): YamlLine[] => [`- name: ${name}`, clients === "nodes" && `  address: ${address}`]);
+  const nodeCount = loss === "no" ? 3 : 1;
+  const entries = exampleNodes(nodeCount).flatMap(({ name, address }): YamlLine[] => [`- name: ${name}`, clients === "nodes" && `  address: ${address}`]);
   return [`# ${t("commentNodes")}`, "nodes:", ...entries];
 }
 
+/** Returns the `external` values, which expose the brokers. Empty if all clients run inside Kubernetes. */
 function externalSection({ clients, domain }: Answers, t: Translate): YamlLine[] {
   if (clients === "inside") return [];
   if (clients === "nodes") return ["external:", "  type: nodePort", "  advertise: address"];
@@ -58,6 +60,7 @@ function proxySection({ loss, clients, library }: Answers, t: Translate): YamlLi
   ];
 }
 
+/** Returns the values that enable ACL, with an example user and a NetworkPolicy. Empty if ACL was declined. */
 function aclSection({ accounts: enabled }: Answers): YamlLine[] {
   if (enabled === "no") return [];
   return [

@@ -51,7 +51,9 @@ export class Wizard {
     const answers = applyConstraints(this.#answers);
     for (const radio of this.#form.querySelectorAll<HTMLInputElement>("[type=radio]")) {
       radio.checked = QUESTIONS.some(({ id }) => id === radio.name && answers[id] === radio.value);
-      radio.disabled = !radio.checked && ((radio.name === "data" && needsLocalDisks(answers)) || (radio.name === "zones" && isStandalone(answers)));
+      const isForcedByOtherAnswers =
+        (radio.name === "data" && needsLocalDisks(answers)) || (radio.name === "zones" && isStandalone(answers));
+      radio.disabled = isForcedByOtherAnswers && !radio.checked;
     }
     this.#localDiskHint.hidden = !needsLocalDisks(answers);
     this.#standaloneHint.hidden = !isStandalone(answers);

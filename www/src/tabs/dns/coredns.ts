@@ -12,6 +12,7 @@ import type { TabView } from "../tab";
 const VIEW_ID = "coredns";
 const COREFILE_NAME = "Corefile";
 
+/** Shows CoreDNS config for the broker names: a snippet, a distribution's manifest, or the user's merged Corefile. */
 export class CorednsView implements TabView {
   readonly element = h("div", { class: "column" });
   readonly #context: AppContext;
@@ -91,6 +92,7 @@ export class CorednsView implements TabView {
     this.#showOutput(preview, response, "rmq.Corefile");
   }
 
+  /** Shows the manifest that adds the broker names to CoreDNS on a Kubernetes distribution. */
   async #showDistributionConfig(preview: Preview, distribution: string): Promise<void> {
     const request = {
       cluster: toClusterInput(preview.state),
@@ -100,10 +102,12 @@ export class CorednsView implements TabView {
       language: this.#context.language,
     };
     const response = await this.#context.engine.run("corednsCustom", request, VIEW_ID);
-    const output = response.output === undefined ? undefined : (response.beside ?? "") + response.output;
+    const explanatoryComments = response.beside ?? "";
+    const output = response.output === undefined ? undefined : explanatoryComments + response.output;
     this.#showOutput(preview, { ...response, ...(output === undefined ? {} : { output }) }, `coredns-${distribution}.yaml`);
   }
 
+  /** Shows the user's Corefile with the DNS entries of `rmq` added (`put`) or removed, and the diff. */
   async #showMerge(preview: Preview): Promise<void> {
     const { t } = this.#context;
     const text = this.#corefileInput.value;

@@ -19,6 +19,7 @@ const DEFAULT_BROKER_REPLICAS = 3;
 /** The start of the default NodePort range in Kubernetes. */
 const FIRST_NODE_PORT = 30000;
 
+/** Explains why the values need no DNS entries, and offers to make the brokers advertise host names. */
 export class NoDnsEntriesView {
   readonly element: HTMLElement;
   readonly #context: AppContext;
@@ -54,21 +55,26 @@ function editsToAdvertiseNames(tree: unknown, defaults: [string, unknown][]): Va
   const values = tree as Values;
   const { nodes, external, broker } = values;
   const replicas = broker?.replicas ?? Number(new Map(defaults).get("broker.replicas") ?? DEFAULT_BROKER_REPLICAS);
-  const missing = exampleNodes(Math.max(replicas, nodes?.length ?? 0)).flatMap((example, index): ValueEdit[] => {
+  const nodeEdits = exampleNodes(Math.max(replicas, nodes?.length ?? 0)).flatMap((example, index): ValueEdit[] => {
     const listed = nodes?.[index];
     if (listed === undefined) return [{ path: ["nodes", index], value: example }];
     return (listed.address ?? "") === "" ? [{ path: ["nodes", index, "address"], value: example.address }] : [];
   });
-  const isPortTooLow = (broker?.port ?? FIRST_NODE_PORT) < Number.parseInt(external?.nodePortRange ?? `${FIRST_NODE_PORT}`);
+  const nodePortRangeStart = Number.parseInt(external?.nodePortRange ?? `${FIRST_NODE_PORT}`);
+  const isPortTooLow = (broker?.port ?? FIRST_NODE_PORT) < nodePortRangeStart;
   return [
-    ...missing,
+    ...nodeEdits,
     { path: ["external"], value: { type: "nodePort", advertise: "name" } },
+    // An edit without a value removes the key.
     ...(isPortTooLow ? [{ path: ["broker", "port"] }] : []),
     ...removeUnusedLoadBalancers(values),
   ];
 }
 
-/** Returns edits that remove the load balancers of brokers and name servers, but not of proxies or the dashboard. */
+/**
+ * Returns edits that remove the load balancers of brokers and name servers, but not of proxies or the dashboard
+ * (`console`). An edit that has only a `path` removes that key.
+ */
 function removeUnusedLoadBalancers({ external, proxy, console }: Values): ValueEdit[] {
   const path = ["external", "loadBalancer"];
   if (proxy?.service !== "LoadBalancer" && console?.service !== "LoadBalancer") return [{ path }];

@@ -11,10 +11,10 @@ use crate::tools;
 
 const JAVA_8_FLAGS: [&str; 5] = ["--release", "8", "-encoding", "UTF-8", "-proc:none"];
 
-/// The package that is in the collector's jar, and not in the agent's.
+/// The Java package of the status collector. It is built into `rmq-collector.jar`, and left out of `rmq-agent.jar`.
 const COLLECTOR_PACKAGE: &str = "src/dev/rmq/agent/status";
 
-/// Compiles `agent/src` without the collector.
+/// Compiles `agent/src` into `output`, except the status collector, which has its own jar.
 pub fn compile_agent_classes(output: &Path) -> Result<()> {
     let collector = project::agent_path(COLLECTOR_PACKAGE);
     let mut files = project::find_files(&project::agent_path("src"), "java")?;

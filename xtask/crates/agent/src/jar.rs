@@ -8,10 +8,12 @@ use crate::project::{self, ScratchDir};
 use crate::zip::Method;
 use crate::{compile, zip};
 
-type Build = fn() -> Result<Vec<u8>>;
+/// Builds a jar and returns its bytes.
+type BuildJar = fn() -> Result<Vec<u8>>;
 
-/// The collector has its own jar, because any change to the agent's jar restarts all brokers.
-const JARS: [(&str, Build); 2] = [("rmq-agent.jar", build_agent), ("rmq-collector.jar", build_collector)];
+/// The file name and build function of each jar. The status collector has its own jar, because any change to the
+/// agent's jar restarts all brokers.
+const JARS: [(&str, BuildJar); 2] = [("rmq-agent.jar", build_agent), ("rmq-collector.jar", build_collector)];
 
 /// The agent's entry class. It loads all other classes from a nested jar, which is compressed as a whole.
 const LAUNCHER_CLASS_PATH: &str = "dev/rmq/agent/Launcher.class";
@@ -52,6 +54,8 @@ pub fn verify_committed_jars() -> Result<()> {
     Ok(())
 }
 
+/// Builds the agent's jar: the manifest, the launcher class, and a nested jar with all other classes.
+/// The nested jar is stored uncompressed, so that the outer jar compresses it as a whole.
 fn build_agent() -> Result<Vec<u8>> {
     let entries = class_entries(compile::compile_agent_classes)?;
     let (launcher, nested): (Vec<_>, Vec<_>) = entries.into_iter().partition(|(name, _)| name == LAUNCHER_CLASS_PATH);
@@ -67,7 +71,7 @@ fn build_collector() -> Result<Vec<u8>> {
     zip::build_archive(&entries, Method::Deflated)
 }
 
-/// This entry must be first: `JarInputStream` finds the manifest only at the start of the archive.
+/// Returns the path and contents of a jar manifest. It must be the first entry, or `JarInputStream` misses it.
 fn manifest_entry(text: &str) -> (String, Vec<u8>) {
     ("META-INF/MANIFEST.MF".to_owned(), text.into())
 }

@@ -16,7 +16,8 @@ pub fn run(args: &[&str]) -> Result<()> {
     let (properties, names): (Vec<&str>, Vec<&str>) = args.iter().partition(|arg| arg.starts_with("-D"));
     let (classes, files): (Vec<_>, Vec<_>) = select_classes(test_classes()?, &names)?.into_iter().unzip();
     let output = ScratchDir::new("test")?;
-    compile::compile_tests(&if names.is_empty() { project::java_files()? } else { files }, output.path())?;
+    let files_to_compile = if names.is_empty() { project::java_files()? } else { files };
+    compile::compile_tests(&files_to_compile, output.path())?;
 
     let mut class_path = tools::JUNIT.fetch_jars()?;
     class_path.push(output.path().to_owned());
@@ -56,17 +57,17 @@ fn select_classes<T>(mut classes: Vec<(String, T)>, names: &[&str]) -> Result<Ve
 mod tests {
     use super::*;
 
-    /// Selects from two sample classes, and returns their numbers: 1 for `JsonTest`, 2 for `ClientTest`.
-    fn selected(names: &[&str]) -> Result<Vec<u8>> {
-        let classes = vec![("a.JsonTest".to_owned(), 1), ("a.b.ClientTest".to_owned(), 2)];
-        Ok(select_classes(classes, names)?.into_iter().map(|(_, number)| number).collect())
+    /// Returns the qualified names of the sample classes that `names` selects.
+    fn selected(names: &[&str]) -> Result<Vec<String>> {
+        let classes = vec![("a.JsonTest".to_owned(), ()), ("a.b.ClientTest".to_owned(), ())];
+        Ok(select_classes(classes, names)?.into_iter().map(|(class, ())| class).collect())
     }
 
     #[test]
     fn selects_by_simple_or_qualified_name() {
-        assert_eq!(selected(&[]).unwrap(), [1, 2]);
-        assert_eq!(selected(&["ClientTest"]).unwrap(), [2]);
-        assert_eq!(selected(&["a.JsonTest"]).unwrap(), [1]);
+        assert_eq!(selected(&[]).unwrap(), ["a.JsonTest", "a.b.ClientTest"]);
+        assert_eq!(selected(&["ClientTest"]).unwrap(), ["a.b.ClientTest"]);
+        assert_eq!(selected(&["a.JsonTest"]).unwrap(), ["a.JsonTest"]);
     }
 
     #[test]
