@@ -179,6 +179,7 @@ fn omitted_findings_note(count: usize) -> Diagnostic {
     Diagnostic::info(code::TOO_MANY_FINDINGS, msg!("{} more findings are not shown", count))
 }
 
+/// Enables colour for a terminal, or if `CLICOLOR_FORCE` is set. `NO_COLOR` overrides both.
 pub(crate) fn colour_mode(is_terminal: bool) -> Colour {
     let forced = io::env_var("CLICOLOR_FORCE").is_some_and(|value| value != "0");
     match io::env_var("NO_COLOR") {

@@ -47,6 +47,7 @@ impl Caller {
 /// Runs the command given by the arguments of this process.
 pub fn main() -> ExitCode {
     let mut arguments: Vec<OsString> = std::env::args_os().collect();
+    // Helm starts a post-renderer without arguments, so the executable's name selects the subcommand.
     if executable_name(arguments.first()) == Some(POST_RENDERER_EXECUTABLE)
         && arguments.get(1).is_none_or(|argument| argument != POST_RENDER_SUBCOMMAND)
     {
@@ -66,6 +67,7 @@ fn detect_caller(argv0: Option<&OsString>) -> Caller {
         return Caller::helm(HELM_PLUGIN_NAME);
     }
     let program = match executable_name(argv0).and_then(|name| name.strip_prefix("kubectl-")) {
+        // kubectl maps `_` in the name of a plugin's executable to `-` in the command.
         Some(plugin) => format!("kubectl {}", plugin.replace('_', "-")),
         None => "rmq".to_owned(),
     };

@@ -8,6 +8,7 @@ use crate::i18n::chinese;
 /// Embeds the generated English and Chinese documentation pages of the listed lint rules.
 macro_rules! pages {
     ($($number:literal)+) => {
+        /// Each entry is (code number, English page, Chinese page).
         const PAGES: &[(u16, &str, &str)] = &[$((
             $number,
             include_str!(concat!("../../docs/rules/RMQ", $number, ".md")),
@@ -37,22 +38,23 @@ pub(crate) fn documentation(name: &str, language: Language) -> Option<String> {
     }
     let [english, chinese] = LINT_PAGES;
     let section = language.pick(english, chinese).split("\n### ").find(|section| section.starts_with(&heading));
-    let descriptions = code::INPUT_CODES.iter().chain(code::MANIFEST_CODES);
-    let description = || descriptions.clone().find(|(code, _)| code.number == number);
-    section.map(|section| format!("{}\n", section.trim_end())).or_else(|| {
-        let (code, description) = description()?;
-        let english = description.trim();
-        let description = language.pick(english, chinese::code_description(*code).unwrap_or(english));
-        let label = language.pick("Fix: ", "解决办法：");
-        let (problem, fix) = description.split_once(label)?;
-        Some(format!("{code} {}\n{}\n{label}{fix}\n", code.name, problem.trim_end()))
-    })
+    if let Some(section) = section {
+        return Some(format!("{}\n", section.trim_end()));
+    }
+    let mut descriptions = code::INPUT_CODES.iter().chain(code::MANIFEST_CODES);
+    let (code, description) = descriptions.find(|(code, _)| code.number == number)?;
+    let english = description.trim();
+    let description = language.pick(english, chinese::code_description(*code).unwrap_or(english));
+    let label = language.pick("Fix: ", "解决办法：");
+    let (problem, fix) = description.split_once(label)?;
+    Some(format!("{code} {}\n{}\n{label}{fix}\n", code.name, problem.trim_end()))
 }
 
 /// Returns `[summary, full page]` for a rule. SARIF viewers display both.
 pub(crate) fn summary_and_page(code: &str, language: Language) -> [String; 2] {
     let page = documentation(code, language).unwrap_or_default();
     let is_body_line = |line: &&str| !["#", "Severity: ", "级别："].iter().any(|start| line.starts_with(start));
+    // The summary is the first line of prose after the title, without the "Fix:" part.
     let summary = page.lines().skip(1).filter(is_body_line).find(|line| !line.is_empty());
     let summary = summary.and_then(|line| line.split(language.pick("Fix: ", "解决办法：")).next());
     [summary.unwrap_or(code).trim_end().to_owned(), page]

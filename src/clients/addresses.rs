@@ -83,16 +83,13 @@ impl Address {
     }
 
     /// Adds the address for external clients, who connect to `host` and `port`.
-    fn with_external(
-        self,
-        host: &str,
-        ExternalEndpoint { at, address, is_node, .. }: &ExternalEndpoint,
-        port: u32,
-    ) -> Self {
+    fn with_external(self, host: &str, external: &ExternalEndpoint, port: u32) -> Self {
+        let ExternalEndpoint { at: node_or_service, address, is_node, .. } = external;
+        let name = node_or_service.clone();
         Self {
             outside: Some(format!("{host}:{port}")),
             test: port_test_command(address, port),
-            node: Some(ExternalPort { name: at.clone(), address: address.clone(), port, is_node: *is_node }),
+            node: Some(ExternalPort { name, address: address.clone(), port, is_node: *is_node }),
             ..self
         }
     }
@@ -105,18 +102,20 @@ fn port_test_command(host: &str, port: u32) -> String {
 /// Returns the rows for one endpoint: its main port, followed by the ports that other RocketMQ servers use.
 fn endpoint_addresses(access: &Access, endpoint: &Endpoint) -> Vec<Address> {
     let in_cluster_row = |traffic: SourceAndPurpose, port: u32| Address::in_cluster(endpoint, traffic, port);
-    let (outside, main) = (endpoint.outside.as_ref(), in_cluster_row(main_port_traffic(endpoint), endpoint.port));
+    let outside = endpoint.outside.as_ref();
+    let main_row = in_cluster_row(main_port_traffic(endpoint), endpoint.port);
     let mut rows = vec![match outside {
         Some(outside) => {
             // Clients reach a name server by its address, but a broker by the host that the broker advertises.
             let host = if endpoint.role == Role::Broker { outside.host() } else { &outside.address };
-            main.with_external(host, outside, outside.port)
+            main_row.with_external(host, outside, outside.port)
         }
-        None => main,
+        None => main_row,
     }];
     // On the host network, brokers reach each other only through node addresses.
     let is_on_host_network = access.external.is_on_host_network();
-    rows.extend(endpoint.inner.iter().filter(|_| endpoint.role != Role::Proxy).map(|(listener, port)| {
+    let server_to_server_ports = endpoint.inner.iter().filter(|_| endpoint.role != Role::Proxy);
+    rows.extend(server_to_server_ports.map(|(listener, port)| {
         let (traffic, uses_external_address) = match listener {
             Listener::Vip => (TOPIC_SYNC_TRAFFIC, access.external.brokers_use_external_addresses()),
             Listener::Controller => (CONTROLLER_TRAFFIC, false),

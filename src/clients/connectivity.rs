@@ -42,7 +42,7 @@ pub struct Answer {
     #[serde(flatten)]
     pub reach: Reach,
     /// The client sources that a NetworkPolicy or load balancer allows; empty if there is no restriction. A restriction
-    /// also sets `reach.is_unsure`.
+    /// also marks the verdict as uncertain (`reach.is_unsure`).
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) only_from: Vec<AllowedSource>,
     /// The Kubernetes objects, such as NetworkPolicies, that block or restrict the connection.
@@ -129,8 +129,8 @@ impl Obstacle {
         if matches!(worse.effect, ObstacleEffect::OnlyFrom(_)) && worse.effect != lesser.effect {
             worse.effect = ObstacleEffect::Unknown;
         }
-        for object in lesser.objects.into_iter().filter(|_| has_same_cause) {
-            if worse.objects.len() < MAX_LISTED_OBJECTS && !worse.objects.contains(&object) {
+        for object in lesser.objects {
+            if has_same_cause && worse.objects.len() < MAX_LISTED_OBJECTS && !worse.objects.contains(&object) {
                 worse.objects.push(object);
             }
         }
@@ -140,23 +140,27 @@ impl Obstacle {
 
 impl Connectivity {
     /// Returns whether a remoting client can connect: directly to brokers, or through proxies if that works better.
+    ///
+    /// The result also contains the address for gRPC clients, if they can connect.
     pub fn answer(&self, position: Position) -> Answer {
-        let grpc = self.answer_via_grpc(position).reach.connections.pop();
-        let brokers = self.answer_via_brokers(position);
-        let proxy = self.access.reach_by_proxy(position).map(|reach| {
+        let grpc_connection = self.answer_via_grpc(position).reach.connections.pop();
+        let direct = self.answer_via_brokers(position);
+        let via_proxy = self.access.reach_by_proxy(position).map(|reach| {
+            // An obstacle replaces the reason. If the verdict is uncertain, keep the original reason as a note.
             let extra_note = Localized(reach.reason, reach.reason_zh);
             let answer = Answer::new(reach, self.obstacles_at(position).remoting.as_ref());
             Answer { extra_note: answer.reach.is_unsure.then_some(extra_note), ..answer }
         });
-        let is_better = |proxy: &Answer| match (brokers.reach.verdict, proxy.reach.verdict) {
+        let is_better = |proxy: &Answer| match (direct.reach.verdict, proxy.reach.verdict) {
             (_, Verdict::Fails) => false,
             (Verdict::Fails, _) => true,
             // If the brokers' external addresses are unknown, external clients can only be given the proxy addresses.
             _ if !position.is_in_cluster() && self.access.reach_brokers(position).is_unsure => true,
-            _ => brokers.reach.is_unsure && !proxy.reach.is_unsure,
+            // Otherwise, prefer the route whose verdict is certain.
+            _ => direct.reach.is_unsure && !proxy.reach.is_unsure,
         };
-        let mut answer = proxy.filter(is_better).unwrap_or(brokers);
-        answer.reach.grpc = grpc;
+        let mut answer = via_proxy.filter(is_better).unwrap_or(direct);
+        answer.reach.grpc = grpc_connection;
         answer
     }
 
@@ -193,10 +197,12 @@ impl Answer {
                 (reach.verdict, reach.is_unsure, reach.remedy, reach.remedy_zh) = (Verdict::Fails, false, None, None);
                 (reach.name_servers, reach.names, reach.connections) = (Vec::new(), Vec::new(), Vec::new());
             }
+            // A lesser obstacle changes nothing if the connection already fails, and otherwise makes it uncertain.
             _ if reach.verdict == Verdict::Fails => return answer,
             _ => reach.is_unsure = true,
         }
-        (reach.reason, reach.reason_zh) = (reason.text.0, reason.text.1);
+        let Localized(english_reason, chinese_reason) = reason.text;
+        (reach.reason, reach.reason_zh) = (english_reason, chinese_reason);
         // The obstacle's remedy, if it has one, replaces the original remedy, which then becomes the extra note.
         answer.extra_note = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| Localized(english, chinese));
         if let Some(Localized(english, chinese)) = reason.remedy.or_else(|| answer.extra_note.take()) {

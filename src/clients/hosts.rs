@@ -87,11 +87,11 @@ pub fn upsert(access: &Access, sources: &Sources, file: SourceId) -> Result<Stri
     let records = records_with_addresses(access)?;
     let text = validated_text(sources, file)?;
     let markers = Markers::new(&access.release);
-    let managed =
+    let managed_range =
         markers.block_range(text).map_err(|marker| broken_marker_error(file, &marker, &markers))?.unwrap_or(0..0);
-    let unmanaged = managed_block::lines(text).filter(|(_, bytes)| !managed.contains(&bytes.start));
+    let user_lines = managed_block::lines(text).filter(|(_, range)| !managed_range.contains(&range.start));
     let conflicts: Diagnostics =
-        unmanaged.filter_map(|(line, bytes)| find_conflict(&records, line, bytes.start, file)).collect();
+        user_lines.filter_map(|(line, range)| find_conflict(&records, line, range.start, file)).collect();
     if !conflicts.is_empty() {
         return Err(conflicts);
     }
@@ -124,10 +124,10 @@ pub fn remove(access: &Access, sources: &Sources, file: SourceId) -> Report<Stri
 fn validated_text(sources: &Sources, file: SourceId) -> Result<&str, Diagnostics> {
     let text = sources.text(file);
     let is_invalid =
-        |(at, byte): (usize, u8)| byte == 0 || (byte == b'\r' && text.as_bytes().get(at + 1) != Some(&b'\n'));
-    let Some(at) = text.bytes().enumerate().position(is_invalid) else { return Ok(text) };
+        |(offset, byte): (usize, u8)| byte == 0 || (byte == b'\r' && text.as_bytes().get(offset + 1) != Some(&b'\n'));
+    let Some(offset) = text.bytes().enumerate().position(is_invalid) else { return Ok(text) };
     let message = "not a hosts file: it contains a NUL byte, or a carriage return without a line feed";
-    let location = Location { source: file, span: Span::new(at, at + 1) };
+    let location = Location { source: file, span: Span::new(offset, offset + 1) };
     Err(Diagnostic::error(code::UNREADABLE_FILE, message)
         .at(location)
         .help("pass a hosts file, such as `/etc/hosts`")
@@ -148,6 +148,7 @@ fn format_entry((address, record): &(Ipv4Addr, Record)) -> String {
 /// `start` is the byte offset of `line` in `file`.
 fn find_conflict(records: &[(Ipv4Addr, Record)], line: &str, start: usize, file: SourceId) -> Option<Diagnostic> {
     let mut fields = line.split('#').next().unwrap_or_default().split_ascii_whitespace();
+    // The first line of the file may start with a byte order mark.
     let address = fields.next()?.trim_start_matches('\u{feff}');
     let names: Vec<&str> = fields.collect();
     let is_named = |record: &Record| names.iter().any(|name| name.eq_ignore_ascii_case(&record.name));

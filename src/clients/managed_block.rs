@@ -101,6 +101,7 @@ impl Markers {
                 continue;
             }
             match (is_begin, open.take()) {
+                // The only valid sequence is one begin marker followed by one end marker.
                 (true, None) if complete.is_none() => open = Some(range),
                 (false, Some(begin)) => complete = Some(begin.start..range.end),
                 _ => return ManagedBlock::Broken(range),
@@ -114,7 +115,7 @@ impl Markers {
     }
 }
 
-/// Returns the text with a byte range removed.
+/// Returns the text with a byte range removed, or unchanged if `block` is `None`.
 pub(crate) fn remove_range(text: &str, block: Option<Range<usize>>) -> String {
     let mut rest = text.to_owned();
     rest.replace_range(block.unwrap_or(0..0), "");
@@ -129,8 +130,8 @@ pub(crate) fn include_added_line_break(text: &str, block: Range<usize>) -> Range
         return block;
     }
     let before = text.get(..block.start).unwrap_or_default();
-    let kept = before.strip_suffix('\n').map_or(before, |kept| kept.strip_suffix('\r').unwrap_or(kept));
-    kept.len()..block.end
+    let without_line_break = before.strip_suffix("\r\n").or_else(|| before.strip_suffix('\n')).unwrap_or(before);
+    without_line_break.len()..block.end
 }
 
 /// Returns each line with its byte range. The range includes the line break.

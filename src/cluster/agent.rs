@@ -13,6 +13,7 @@ pub(crate) const MIN_HEAP_MIB: u64 = 16;
 impl Cluster {
     /// Returns true if the Pods of a role mount the Java agent's ConfigMap.
     pub(crate) fn mounts_agent(&self, role: Role) -> bool {
+        // `joined` lists the name servers of another RocketMQ cluster (`namesrv.join`).
         let joins_other_cluster = !self.name_servers.joined.is_empty();
         match role {
             Role::Broker => self.has_broker_agent() || joins_other_cluster,

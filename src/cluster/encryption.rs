@@ -11,6 +11,7 @@ impl Cluster {
 
     /// Returns true if the components use TLS to connect to each other.
     pub fn uses_internal_tls(&self) -> bool {
+        // In mode `Offered`, servers accept TLS from clients, but connect to each other without it.
         self.tls.as_ref().is_some_and(|tls| tls.mode != Encryption::Offered)
     }
 }

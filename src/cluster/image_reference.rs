@@ -14,8 +14,9 @@ pub fn mirrored(registry: &str, reference: &str) -> String {
     if registry.is_empty() || strip_registry(registry, reference).is_some() {
         return reference.to_owned();
     }
-    let current = Reference::parse(reference).and_then(|parsed| parsed.registry);
-    format!("{registry}/{}", current.and_then(|current| strip_registry(current, reference)).unwrap_or(reference))
+    let old_registry = Reference::parse(reference).and_then(|parsed| parsed.registry);
+    let without_registry = old_registry.and_then(|old| strip_registry(old, reference)).unwrap_or(reference);
+    [registry, without_registry].join("/")
 }
 
 /// Returns an image reference without its `registry/` prefix, or `None` if it uses another registry.

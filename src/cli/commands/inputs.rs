@@ -71,14 +71,15 @@ pub(super) fn requested_release(matches: &ArgMatches, session: &Session) -> Requ
 ///
 /// Returns ` …` if the inputs include stdin, which cannot be read again, or `--set` values, which may be passwords.
 pub(super) fn format_input_args(matches: &ArgMatches) -> String {
-    let is_set = SET_FLAGS.iter().any(|flag| matches.contains_id(flag));
+    let has_set_flag = SET_FLAGS.iter().any(|flag| matches.contains_id(flag));
     let files: Vec<&PathBuf> = matches.get_many("values").into_iter().flatten().collect();
-    if is_set || files.iter().any(|path| is_stdin(path)) {
+    if has_set_flag || files.iter().any(|path| is_stdin(path)) {
         return " …".to_owned();
     }
-    let files = files.iter().map(|path| ("-f ", path.display().to_string()));
-    let arg = |flag, name| string_arg(matches, name).map(|arg| (flag, arg.to_owned()));
-    let args = arg("", "name").into_iter().chain(arg("-n ", "namespace")).chain(files);
+    let name_arg = string_arg(matches, "name").map(|name| ("", name.to_owned()));
+    let namespace_arg = string_arg(matches, "namespace").map(|namespace| ("-n ", namespace.to_owned()));
+    let file_args = files.iter().map(|path| ("-f ", path.display().to_string()));
+    let args = name_arg.into_iter().chain(namespace_arg).chain(file_args);
     args.flat_map(|(flag, arg)| [" ".to_owned(), flag.to_owned(), shell_quote(&arg)]).collect()
 }
 
@@ -107,9 +108,9 @@ pub(super) fn warn_if_all_empty(session: &Session, inputs: &[Input]) {
         );
         is_empty.then(|| Diagnostic::warning(code::EMPTY_STREAM, message).help(help))
     };
-    if let Some(warnings) =
-        inputs.iter().map(warning_if_empty).collect::<Option<Diagnostics>>().filter(|all| !all.is_empty())
-    {
+    // Collecting into an `Option` gives `None` if any input has content.
+    let warnings: Option<Diagnostics> = inputs.iter().map(warning_if_empty).collect();
+    if let Some(warnings) = warnings.filter(|warnings| !warnings.is_empty()) {
         session.emit(warnings);
     }
 }
@@ -136,6 +137,7 @@ fn load_with_limits(matches: &ArgMatches, session: &mut Session, limits: &io::In
                 "set-json" => Ok(Input::SetJson(source)),
                 "set" => Ok(Input::Set(source)),
                 "set-string" => Ok(Input::SetString(source)),
+                // The remaining flag is `--set-file`.
                 _ => read_set_file_contents(source, expression).map(|contents| Input::SetFile { source, contents }),
             });
         }
@@ -180,13 +182,13 @@ fn emit_notices(session: &Session, (source, diagnostics): LoadedSource) -> Resul
 }
 
 /// Reads a file that may contain manifests. Fails if the file has no objects, for example because all templates of a
-/// chart are disabled.
+/// chart are disabled. Returns the file's ID, and the diagnostics about pasted terminal output that was removed.
 pub(super) fn read_manifests(session: &mut Session, path: &Path) -> Result<LoadedSource, Diagnostics> {
     let (source, notices) = read_text(session, path, &io::MANIFEST_LIMITS)?;
     let text = session.sources.text(source);
-    let location = if text.is_empty() { Some(0..0) } else { documents::disabled_template_comment(text) };
-    match location {
-        Some(location) => Err(no_objects_error(Location { source, span: Span::new(location.start, location.end) })),
+    let error_range = if text.is_empty() { Some(0..0) } else { documents::disabled_template_comment(text) };
+    match error_range {
+        Some(range) => Err(no_objects_error(Location { source, span: Span::new(range.start, range.end) })),
         None => Ok((source, notices)),
     }
 }

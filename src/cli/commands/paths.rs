@@ -13,7 +13,7 @@ pub(super) fn mark_input_file(arg: Arg) -> Arg {
 
 /// Marks an argument as an input file or a directory to search.
 ///
-/// clap has no value hint for this case, so `ExecutablePath` is reused as a tag for the launcher.
+/// clap has no value hint for this case, so `ExecutablePath` is reused as a tag for the WebAssembly launcher.
 pub(super) fn mark_search_path(arg: Arg) -> Arg {
     arg.value_parser(ValueParser::path_buf()).value_hint(ValueHint::ExecutablePath)
 }
@@ -29,6 +29,8 @@ pub(super) fn mark_output_directory(arg: Arg) -> Arg {
 }
 
 /// Marks an argument as a `PATH=FILE` expression, as in `--set-file`, that names input files.
+///
+/// clap has no value hint for this case, so `Other` is used as a tag for the WebAssembly launcher.
 pub(super) fn mark_file_expression(arg: Arg) -> Arg {
     arg.value_hint(ValueHint::Other)
 }

@@ -73,6 +73,7 @@ fn validate(matches: &ArgMatches) -> Option<Message> {
     are_both_stdin.then(|| "only one of OLD and NEW can be read from stdin".into())
 }
 
+/// Compares OLD with NEW and prints the plan. `--fail-on` and `--fail-on-unknown` determine the exit code.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let mut read = |name: &str| {
         let path = matches.get_one::<PathBuf>(name).cloned().unwrap_or_default();
@@ -80,15 +81,17 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     };
     let (old, new) = (read("old")?, read("new")?);
     session.inputs = vec![old.clone(), new.clone()];
+    // Check OLD and NEW separately, so that one empty file is enough for a warning.
     for one_input in session.inputs.chunks(1) {
         inputs::warn_if_all_empty(session, one_input);
     }
     let release = inputs::requested_release(matches, session);
     let assessment = session.report_to_result(pipeline::assess(&session.sources, &old, &new, &release))?;
     let (plan, fail_on) = (&assessment.plan, string_arg(matches, "fail-on").and_then(parse_severity));
-    session.has_failing_findings = fail_on
-        .is_some_and(|threshold| plan.effects.iter().any(|effect| effect.severity >= threshold))
-        || (matches.get_flag("fail-on-unknown") && !plan.unknown.is_empty());
+    let reaches_threshold =
+        fail_on.is_some_and(|threshold| plan.effects.iter().any(|effect| effect.severity >= threshold));
+    let fails_on_unknown = matches.get_flag("fail-on-unknown") && !plan.unknown.is_empty();
+    session.has_failing_findings = reaches_threshold || fails_on_unknown;
     io::write_stdout(&match string_arg(matches, "output") {
         Some("json") => output::assessment::json(&assessment),
         Some("markdown") => output::assessment::markdown(&assessment, io::language()),

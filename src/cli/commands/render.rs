@@ -56,10 +56,11 @@ fn validate(matches: &ArgMatches) -> Option<Message> {
     }
     let manifest_flags = [("output-dir", "--output-dir"), ("only", "--only")];
     let given_flag = manifest_flags.into_iter().find(|(name, _)| matches.contains_id(name)).map(|(_, flag)| flag);
-    let flag = given_flag.or((format != "yaml").then_some("-o"))?;
+    let format_flag = (format != "yaml").then_some("-o");
+    let conflicting_flag = given_flag.or(format_flag)?;
     matches
         .get_flag("show-values")
-        .then(|| msg!("`--show-values` prints no manifests; it cannot be used with `{}`", flag))
+        .then(|| msg!("`--show-values` prints no manifests; it cannot be used with `{}`", conflicting_flag))
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {

@@ -74,6 +74,7 @@ fn name_servers(addresses: &str) -> String {
     split_list(addresses).collect::<Vec<_>>().join(";")
 }
 
+/// Assesses the snapshot in FILE and prints the cluster's health. Without FILE, prints the collector script.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let Some(path) = matches.get_one::<PathBuf>("file") else {
         let addresses = string_arg(matches, "namesrv").map(name_servers);
@@ -93,6 +94,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     io::write_stdout(&report.replace(documents::is_byte_placeholder, "\u{fffd}"))
 }
 
+/// Returns the codes of the checks that `--ignore` names. Fails for a name that is not a check of `rmq status`.
 fn ignored_checks(matches: &ArgMatches) -> Result<Vec<Code>, Diagnostics> {
     let find = |name: &str| {
         lint::find_code(name).filter(|code| status::CODES.contains(code)).ok_or_else(|| {

@@ -40,6 +40,7 @@ fn define(command: Command) -> Command {
 
 /// Reads the `-f` and `--set` inputs. Each file may hold manifests, so the larger manifest size limit applies.
 fn load_inputs(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
+    // Remove the `-f` files from a copy of the arguments, so that `load_values` reads only the `--set` flags.
     let mut remaining_args = matches.clone();
     let files: Vec<PathBuf> = remaining_args.remove_many("values").into_iter().flatten().collect();
     // Stdin can be read only once. Let `load_values` handle a repeated `-f -`.

@@ -53,11 +53,12 @@ fn check_and_write_files(
 /// Renames all temporary files to their final names. If one rename fails, the others still run.
 fn persist_all(directory: &Path, temp_files: Vec<(&ManifestFile, TempFile)>) -> Result<(), Diagnostics> {
     let total = temp_files.len();
-    let persist = |(file, temp_file): (&ManifestFile, TempFile)| {
+    let persist_or_failure = |(file, temp_file): (&ManifestFile, TempFile)| {
         let path = directory.join(&file.name);
-        temp_file.persist(&path, |temp_file, path| fs::rename(temp_file, path)).err().map(|error| (path, error))
+        let result = temp_file.persist(&path, |from, to| fs::rename(from, to));
+        result.err().map(|error| (path, error))
     };
-    let failed: Vec<_> = temp_files.into_iter().filter_map(persist).collect();
+    let failed: Vec<_> = temp_files.into_iter().filter_map(persist_or_failure).collect();
     if failed.is_empty() {
         return Ok(());
     }

@@ -11,7 +11,7 @@ use super::{file_write_error, io_error};
 use crate::sys::atomic_write;
 
 /// Fails if `path` exists or its parent directory is missing. Commands call this early, before they prompt the user or
-/// start slow work.
+/// start slow work. `help` is the help text of the "already exists" error.
 pub(crate) fn ensure_absent(path: &Path, help: &'static str) -> Result<(), Diagnostics> {
     if fs::symlink_metadata(path).is_ok() {
         return Err(already_exists_error(path, help));

@@ -37,6 +37,7 @@ impl<'a> TempFile<'a> {
     ///
     /// If another process deleted the temporary file, writes it again and retries.
     pub(super) fn persist(mut self, target: &Path, rename: impl Fn(&Path, &Path) -> io::Result<()>) -> io::Result<()> {
+        // The last attempt follows the loop.
         for _ in 1..MAX_RENAME_ATTEMPTS {
             match rename(&self.path, target) {
                 Err(error) if error.kind() == ErrorKind::NotFound => {

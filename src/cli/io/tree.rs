@@ -36,7 +36,7 @@ pub(crate) struct DirectoryListing {
     pub(crate) failed_links: Vec<(PathBuf, String)>,
 }
 
-/// Searches a directory recursively.
+/// Searches a directory recursively, and sorts every path into a category. Linked directories are searched last.
 pub(crate) fn search_directory(root: &Path) -> Result<DirectoryListing, Diagnostics> {
     let (mut listing, mut directories, mut directory_links) =
         (DirectoryListing::default(), vec![root.to_owned()], Vec::new());
@@ -48,7 +48,8 @@ pub(crate) fn search_directory(root: &Path) -> Result<DirectoryListing, Diagnost
             )
         })?;
         for (path, file_type) in entries {
-            directories.extend(listing.add(path, file_type, false, &mut directory_links));
+            let is_in_linked_dir = false;
+            directories.extend(listing.add(path, file_type, is_in_linked_dir, &mut directory_links));
         }
         if listing.files.len() + listing.linked_files.len() > MAX_FILES {
             let message = msg!("found more than {} files under `{}`", MAX_FILES, root.display());
@@ -58,7 +59,7 @@ pub(crate) fn search_directory(root: &Path) -> Result<DirectoryListing, Diagnost
     let mut remaining_entries = MAX_LINKED_ENTRIES;
     for link in directory_links {
         match search_linked_directory(&link, &mut remaining_entries) {
-            Ok(other) => listing.extend(other),
+            Ok(linked_listing) => listing.extend(linked_listing),
             Err(reason) => listing.failed_links.push((link, reason)),
         }
     }
@@ -88,7 +89,8 @@ fn search_linked_directory(link: &Path, remaining_entries: &mut usize) -> Result
         let too_many = || msg!("linked directories contain more than {} entries", MAX_LINKED_ENTRIES).to_string();
         *remaining_entries = remaining_entries.checked_sub(entries.len()).ok_or_else(too_many)?;
         for (path, file_type) in entries {
-            directories.extend(listing.add(path, file_type, true, &mut directory_links));
+            let is_in_linked_dir = true;
+            directories.extend(listing.add(path, file_type, is_in_linked_dir, &mut directory_links));
         }
     }
     Ok(DirectoryListing { nested_links: directory_links, ..listing })
@@ -120,12 +122,12 @@ impl DirectoryListing {
             if file_type.is_symlink() { fs::metadata(&path).map(|target| target.file_type()) } else { Ok(file_type) };
         match target {
             // Skip `.git`, and the `..data` directories of a mounted ConfigMap, whose files are found through symlinks.
-            _ if name == ".git" || name.starts_with("..") && !is_candidate => {}
+            _ if name == ".git" || (name.starts_with("..") && !is_candidate) => {}
             Ok(target) if target.is_dir() && is_excluded => self.excluded_dirs.push(path),
             Ok(target) if target.is_dir() && file_type.is_symlink() => directory_links.push(path),
             Ok(target) if target.is_dir() => return Some(path),
             // Report a broken link if its name suggests a file to lint or a directory to search.
-            Err(error) if is_candidate || !is_excluded && path.extension().is_none() => {
+            Err(error) if is_candidate || (!is_excluded && path.extension().is_none()) => {
                 self.failed_links.push((path, describe_io_error(&error)));
             }
             _ if !is_candidate => self.other_extensions.push(path),

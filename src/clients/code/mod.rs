@@ -151,7 +151,8 @@ pub fn program(connectivity: &Connectivity, language: &Language, position: Posit
     // Generate the program even if a Service or NetworkPolicy blocks the client: it still works as a connection test.
     let is_blocked = answer.reach.verdict == Verdict::Fails;
     let reach = if is_blocked { language.protocol.reach_from(access, position) } else { answer.reach };
-    if is_blocked || reach.is_unsure {
+    let may_be_blocked = reach.is_unsure;
+    if is_blocked || may_be_blocked {
         let message = if is_blocked {
             msg!("the sample client cannot connect from {} until you change the manifests", position.as_str())
         } else {
@@ -188,11 +189,11 @@ fn generate_files(access: &Access, language: &Language, reach: &Reach) -> Result
         tls: uses_tls(access, language),
         advice: troubleshooting_hints(access, reach),
     };
-    let file = |source: &FileSource| match source {
+    let render_file = |source: &FileSource| match source {
         FileSource::Static(name, text) => Ok(File { name, text: (*text).to_owned() }),
         FileSource::Template(name, text) => Ok(File { name, text: template::render(name, text, &context)? }),
     };
-    language.files.iter().map(file).collect()
+    language.files.iter().map(render_file).collect()
 }
 
 /// Returns the command that creates a topic; `None` if there is no toolbox to run it in.
@@ -217,13 +218,18 @@ fn unreachable_error(access: &Access, language: &Language, reach: &Reach) -> Dia
     } else {
         error.note(msg!("clients that can connect: {}", alternatives.join(", ")))
     };
-    reach.remedy.into_iter().fold(error, Diagnostic::help).into()
+    match reach.remedy {
+        Some(remedy) => error.help(remedy).into(),
+        None => error.into(),
+    }
 }
 
 fn uses_tls(access: &Access, language: &Language) -> bool {
-    access.tls != Tls::Nowhere && language.certificate_trust != CertificateTrust::NoTls
+    let cluster_offers_tls = access.tls != Tls::Nowhere;
+    cluster_offers_tls && language.certificate_trust != CertificateTrust::NoTls
 }
 
+/// Returns the error for a client library without TLS support, when the cluster requires TLS.
 fn tls_unsupported_error(access: &Access, language: &Language) -> Diagnostics {
     let message = msg!(
         "a `{}` client cannot connect: its library does not support TLS, and `tls.mode` is `required`",
@@ -270,6 +276,7 @@ fn header_comment(access: &Access, language: &Language, reach: &Reach) -> Vec<St
     lines
 }
 
+/// Returns the checklist that a sample client prints when it fails: ports, DNS names, ACL rules and the topic.
 fn troubleshooting_hints(access: &Access, reach: &Reach) -> Vec<String> {
     let mut lines = vec!["Check that these ports are reachable from this host:".to_owned()];
     lines.extend(
@@ -291,7 +298,7 @@ fn troubleshooting_hints(access: &Access, reach: &Reach) -> Vec<String> {
     lines
 }
 
-/// Returns the DNS names of the brokers. Name server addresses are omitted: the program already contains them.
+/// Returns the broker DNS names that a client must resolve. Omits the name servers, whose addresses are in the program.
 fn broker_names(reach: &Reach) -> impl Iterator<Item = &Name> {
     let is_name_server = |name: &Name| {
         reach.name_servers.iter().any(|server| server.rsplit_once(':').is_some_and(|(host, _)| host == name.name))

@@ -44,6 +44,7 @@ pub(super) fn render(name: &str, text: &str, context: &Context) -> Result<String
 /// Writes a value as a JSON string, which for printable text is also a Java, Go, Python, JavaScript and YAML literal.
 fn write_string_literal(output: &mut Output<'_>, _: &mut State<'_, '_>, value: &Value) -> Result<(), Error> {
     let text = value.as_str().ok_or_else(|| Error::new(ErrorKind::BadEscape, "not a string"))?;
+    // Only the `comment` filter marks a value as safe. Comment text is written without quotes.
     if value.is_safe() {
         return output.write_str(text).map_err(Error::from);
     }
@@ -77,6 +78,7 @@ mod tests {
             Context { about: vec![hostile.to_owned()], server_list: hostile.to_owned(), ..Context::default() };
         let text = "{% for line in about %}\n// {{ line | comment }}\n{% endfor %}\n= {{ server_list }};\n";
         let rendered = render("x", text, &context).unwrap();
+        // In the comment, the backslash and both line breaks are removed. In the literal, the text is JSON-escaped.
         assert_eq!(
             rendered,
             "// a\"; panic(\"u0022)*/ # {{ topic }}\n= \"a\\\"; panic(\\\"\\\\u0022)\\n*/\u{2028} # {{ topic }}\";\n"

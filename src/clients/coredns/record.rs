@@ -43,10 +43,11 @@ pub fn records(access: &Access) -> Result<Vec<Record>, Diagnostics> {
 /// RMQ029 as in [`records`]; RMQ030 if a node's address is a host name, or is missing from the manifests.
 pub fn records_with_addresses(access: &Access) -> Result<Vec<(Ipv4Addr, Record)>, Diagnostics> {
     let all_records = records(access)?;
-    let is_unknown = |endpoint: &Endpoint| {
+    // Manifests can advertise a name without giving the IP address behind it. The address is then a placeholder.
+    let lacks_address = |endpoint: &Endpoint| {
         endpoint.outside.as_ref().is_some_and(|outside| outside.name.is_some() && outside.is_placeholder())
     };
-    if let Some(endpoint) = access.endpoints.iter().find(|endpoint| is_unknown(endpoint)) {
+    if let Some(endpoint) = access.endpoints.iter().find(|endpoint| lacks_address(endpoint)) {
         let message = msg!("the input does not contain the external IP address of `{}`", endpoint.pod);
         let help = "pass the values, which list the addresses of nodes and load balancers";
         return Err(Diagnostic::error(code::NODE_WITHOUT_ADDRESS, message).help(help).into());

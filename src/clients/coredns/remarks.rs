@@ -18,7 +18,8 @@ pub fn check_names(access: &Access, strategy: Strategy) -> Diagnostics {
     diagnostics.into_iter().collect()
 }
 
-/// Returns the diagnostics of [`check_names`]. If none is an error, adds the reminder from [`node_local`].
+/// Returns the diagnostics of [`check_names`]. If none is an error, adds a reminder that `NodeLocal DNSCache` must
+/// also resolve the names.
 pub fn with_node_local(access: &Access, strategy: Strategy) -> Diagnostics {
     let mut diagnostics = check_names(access, strategy);
     if !diagnostics.has_errors() {

@@ -95,12 +95,12 @@ pub(super) fn forwarding_block(
     servers: &str,
 ) -> Result<Vec<String>, Diagnostics> {
     let bind = Some(bind).filter(|bind| !bind.is_empty()).map(|bind| format!("bind {bind}"));
-    let before = ["errors", "cache 30", "reload"].map(str::to_owned);
-    let after = [format!("forward . {servers} {{"), "    force_tcp".to_owned(), "}".to_owned()];
-    server_block(access, port, before.into_iter().chain(bind).chain(after).collect())
+    let plugins = ["errors", "cache 30", "reload"].map(str::to_owned);
+    let forward = [format!("forward . {servers} {{"), "    force_tcp".to_owned(), "}".to_owned()];
+    server_block(access, port, plugins.into_iter().chain(bind).chain(forward).collect())
 }
 
-/// Returns a server block with this `body`. Its keys are the results of `zones`, one per line.
+/// Returns a server block with this `body` that serves the cluster's DNS zones on `port`. Each zone has its own line.
 fn server_block(access: &Access, port: u16, body: Vec<String>) -> Result<Vec<String>, Diagnostics> {
     let keys: Vec<String> = zones(access)?.iter().map(|zone| format!("{zone}:{port}")).collect();
     Ok(braced_block(&keys.join(",\n"), body))

@@ -91,19 +91,22 @@ fn early_end_of_input_is_an_error() {
     assert!(starter.expect_err("an error").iter().any(|error| error.message.contains("no file was written")));
 }
 
+/// The zones prompt is skipped with `--zones`, in standalone mode, and if flags answer all other prompts.
 #[test]
 fn zones_are_prompted_for_only_along_with_other_prompts() {
-    let collect = |flags: &[&str], mode, answers: &[&'static str]| {
+    let prompt_for_zones = |flags: &[&str], mode, answers: &[&'static str]| {
         let mut prompter = ScriptedPrompter { answers: answers.iter().copied().collect(), output: String::new() };
         let matches = define(Command::new("init")).try_get_matches_from([&["init"], flags].concat()).expect("flags");
         (collect_zones(&matches, Some(&mut prompter), mode).expect("an answer"), prompter.output)
     };
-    let (zones, output) = collect(&[], Mode::Controller, &["1", "3"]);
+    let (zones, output) = prompt_for_zones(&[], Mode::Controller, &["1", "3"]);
     assert_eq!(zones, Some(3));
     assert!(output.contains("expected a number of zones from 2 to 9, found `1`"), "{output}");
-    assert_eq!(collect(&[], Mode::Controller, &[""]).0, None);
-    assert_eq!(collect(&["--zones", "3"], Mode::Controller, &[]), (Some(3), String::new()));
-    assert_eq!(collect(&[], Mode::Standalone, &[]), (None, String::new()));
+    let (zones_after_empty_answer, _) = prompt_for_zones(&[], Mode::Controller, &[""]);
+    assert_eq!(zones_after_empty_answer, None);
+    // In the remaining cases, the empty output shows that no prompt was printed.
+    assert_eq!(prompt_for_zones(&["--zones", "3"], Mode::Controller, &[]), (Some(3), String::new()));
+    assert_eq!(prompt_for_zones(&[], Mode::Standalone, &[]), (None, String::new()));
     let every_flag = ["--mode", "controller", "--node", "a=b.example", "--registry", "", "--storage", "claim"];
-    assert_eq!(collect(&every_flag, Mode::Controller, &[]), (None, String::new()));
+    assert_eq!(prompt_for_zones(&every_flag, Mode::Controller, &[]), (None, String::new()));
 }

@@ -31,6 +31,7 @@ pub(super) fn lint(
     for path in &listing.files {
         reader.read(&mut session.sources, path);
     }
+    // Record the content of the regular files, so that a symlink to one of them is not linted twice.
     if !listing.linked_files.is_empty() {
         let texts = reader.files.iter().map(|file| session.sources.text(*file));
         reader.digests = Some(texts.map(digest).collect());
@@ -120,10 +121,13 @@ impl DirectoryReader<'_> {
         };
         // A file that holds the error output of a tool, instead of manifests, must be reported and not skipped.
         let is_failed_export = cleaned.has_tool_error() && self.path_suggests_rocketmq(path);
-        match if is_failed_export { Relevance::RocketMq } else { lint::classify_relevance(&name, &cleaned.text) } {
+        let relevance =
+            if is_failed_export { Relevance::RocketMq } else { lint::classify_relevance(&name, &cleaned.text) };
+        match relevance {
             Relevance::Empty => self.skipped.add(SkipReason::Empty, name),
             Relevance::Unrelated => self.skipped.add(SkipReason::Unrelated, name),
             Relevance::Invalid => self.skipped.add(SkipReason::InvalidYaml, name),
+            // `insert` returns false if a file with the same content was already read.
             _ if self.digests.as_mut().is_some_and(|known| !known.insert(digest(&cleaned.text))) => {
                 self.skipped.add(SkipReason::DuplicateLink, name);
             }
@@ -142,8 +146,8 @@ impl DirectoryReader<'_> {
     fn is_chart_values(&self, path: &Path) -> bool {
         let is_in_chart = |path: &Path| path.parent().is_some_and(|directory| self.chart_dirs.contains(directory));
         let is_values = path.file_name().is_some_and(|name| name.to_string_lossy().contains("values"));
-        is_values && is_in_chart(path)
-            || path.parent().is_some_and(|parent| parent.ends_with("ci") && is_in_chart(parent))
+        let is_in_ci_dir = path.parent().is_some_and(|parent| parent.ends_with("ci") && is_in_chart(parent));
+        (is_values && is_in_chart(path)) || is_in_ci_dir
     }
 
     fn path_suggests_rocketmq(&self, path: &Path) -> bool {
@@ -154,8 +158,8 @@ impl DirectoryReader<'_> {
     /// Reports an unreadable file: as an error if it appears to concern RocketMQ, and otherwise as a warning.
     fn report_unreadable(&mut self, path: &Path, errors: &Diagnostics) {
         let is_too_large = errors.iter().any(|error| error.code == code::INPUT_TOO_LARGE);
-        let is_relevant = self.path_suggests_rocketmq(path)
-            || is_too_large && io::read_file_prefix(path).is_some_and(|start| !documents::is_unrelated(&start));
+        let has_relevant_prefix = || io::read_file_prefix(path).is_some_and(|start| !documents::is_unrelated(&start));
+        let is_relevant = self.path_suggests_rocketmq(path) || (is_too_large && has_relevant_prefix());
         let severity = if is_relevant { Severity::Error } else { Severity::Warning };
         self.findings.extend(errors.iter().map(|error| Diagnostic { severity, ..error.clone() }).collect());
         self.skipped.add(SkipReason::Unreadable, path.display().to_string());

@@ -59,6 +59,7 @@ fn define(command: Command) -> Command {
     command.args([files, values, deny, ignore])
 }
 
+/// Lints the files and directories on the command line, then prints the findings and a summary.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let (mut explicit_files, mut results, mut skipped) = (Vec::new(), Vec::new(), SkippedPaths::default());
     let mut report = LintReport::default();
@@ -115,14 +116,19 @@ fn lint_together(sources: &Sources, files: &[SourceId]) -> Vec<LintReport> {
         directories.entry(directory).or_default().push(*file);
     }
     let lint_directory = |files: &Vec<SourceId>| {
-        let each = || files.iter().map(|file| pipeline::lint(sources, &[*file])).collect();
-        pipeline::lint_unless_duplicates(sources, files).map_or_else(each, |linted| vec![linted])
+        let lint_each_file = || files.iter().map(|file| pipeline::lint(sources, &[*file])).collect();
+        pipeline::lint_unless_duplicates(sources, files).map_or_else(lint_each_file, |report| vec![report])
     };
-    let combined = (directories.len() > 1).then(|| pipeline::lint_unless_duplicates(sources, files)).flatten();
-    combined.map_or_else(|| directories.values().flat_map(lint_directory).collect(), |combined| vec![combined])
+    let combined = if directories.len() > 1 { pipeline::lint_unless_duplicates(sources, files) } else { None };
+    match combined {
+        Some(report) => vec![report],
+        None => directories.values().flat_map(lint_directory).collect(),
+    }
 }
 
 /// Returns the sorted findings that are not suppressed, and the number of suppressed findings.
+///
+/// Also adds findings for skipped files. `explicit_files` are the files that the command line names directly.
 fn filter_findings(
     matches: &ArgMatches,
     sources: &Sources,
@@ -131,8 +137,9 @@ fn filter_findings(
 ) -> (Diagnostics, usize) {
     let explicit_files: BTreeSet<&SourceId> = explicit_files.iter().collect_set();
     let mut reported = report.findings.clone();
-    for (file, skip) in &report.left {
-        let at = Location { source: *file, span: Span::new(0, 0) };
+    let skipped_files = &report.left;
+    for (file, skip) in skipped_files {
+        let file_start = Location { source: *file, span: Span::new(0, 0) };
         if !explicit_files.contains(file)
             && *skip == SkippedFile::ChartValues
             && lint::is_ambiguous_values(sources.text(*file))
@@ -140,7 +147,7 @@ fn filter_findings(
             let message =
                 msg!("this file was not checked: it has several unknown keys, and looks like values for another chart");
             let help = msg!("if these values are for `rmq`, run `rmq render -f FILE` to list the unknown keys");
-            reported.push(Diagnostic::warning(code::FILE_NOT_CHECKED, message).at(at).help(help));
+            reported.push(Diagnostic::warning(code::FILE_NOT_CHECKED, message).at(file_start).help(help));
         }
     }
     let mut kept = lint::apply_ignores(sources, &sources.ids().collect::<Vec<_>>(), &reported);
@@ -156,10 +163,10 @@ fn filter_findings(
         |findings: &Diagnostics| findings.iter().filter(|finding| finding.code != code::IGNORE_WITHOUT_EFFECT).count();
     let ignored = count_without_ignore_warnings(&reported) - count_without_ignore_warnings(&kept);
     let templates: Vec<SourceId> =
-        report.left.iter().filter(|(_, skip)| *skip == SkippedFile::Template).map(|(file, _)| *file).collect();
+        skipped_files.iter().filter(|(_, skip)| *skip == SkippedFile::Template).map(|(file, _)| *file).collect();
     let mut kept = pipeline::add_chart_origins(sources, &kept, &templates);
     // A file that was given explicitly but cannot be checked is an error.
-    for (file, skip) in report.left.iter().filter(|(file, _)| explicit_files.contains(file)) {
+    for (file, skip) in skipped_files.iter().filter(|(file, _)| explicit_files.contains(file)) {
         kept.push(skip.to_error(sources, Location { source: *file, span: Span::new(0, 0) }));
     }
     // If a file contains pasted terminal output, report only that cause, and drop the resulting syntax errors.
@@ -175,12 +182,13 @@ fn filter_findings(
 /// Returns the last lines of the report: the objects with unchecked config keys, the skipped paths, and the counts.
 fn summary_lines(report: &LintReport, skipped: &SkippedPaths, counts: &LintCounts<'_>) -> Vec<String> {
     let mut printed = BTreeSet::new();
-    let unchecked = report.unseen_said.iter().filter(|object| printed.insert(object.as_str()));
+    let (objects_with_unchecked_config, checked_count) = (&report.unseen_said, report.seen);
+    let unchecked = objects_with_unchecked_config.iter().filter(|object| printed.insert(object.as_str()));
     let mut lines: Vec<String> = unchecked
         .map(|object| language::translate_message(&msg!("Config keys were not checked in {}.", object)))
         .collect();
     lines.extend(skipped.lines(io::language()));
-    lines.push(if report.seen == 0 && counts.findings.is_empty() {
+    lines.push(if checked_count == 0 && counts.findings.is_empty() {
         language::translate_message(&msg!("No RocketMQ resources found in these files; nothing was checked."))
     } else {
         counts.summary_line(io::language())

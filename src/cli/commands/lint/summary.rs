@@ -21,9 +21,11 @@ pub(super) enum SkipReason {
     Kustomization,
     ChartValues,
     Compose,
+    /// A symlink to a directory, inside a directory that was itself reached through a symlink.
     NestedLink,
     SpecialFile,
     Empty,
+    /// A symlink to a file that was already checked.
     DuplicateLink,
     Unrelated,
     ExcludedDirectory,
@@ -89,13 +91,13 @@ impl SkippedPaths {
     pub(super) fn lines(&self, language: Language) -> Vec<String> {
         let line = |(reason, paths): (&SkipReason, &Vec<String>)| {
             let listed: Vec<&str> = paths.iter().take(MAX_LISTED_PATHS).map(String::as_str).collect();
-            let (listed, rest) =
-                (listed.join(Localized(", ", "、").text(language)), paths.len().saturating_sub(MAX_LISTED_PATHS));
-            let template = match rest {
+            let listed = listed.join(Localized(", ", "、").text(language));
+            let omitted_count = paths.len().saturating_sub(MAX_LISTED_PATHS);
+            let template = match omitted_count {
                 0 => Localized("Skipped ({}): {}", "已跳过（{}）：{}"),
                 _ => Localized("Skipped ({}): {} and {} more", "已跳过（{}）：{}，另有 {} 个"),
             };
-            template.format(language, &[reason.description().text(language), &listed, &rest.to_string()])
+            template.format(language, &[reason.description().text(language), &listed, &omitted_count.to_string()])
         };
         self.0.iter().map(line).collect()
     }
@@ -121,7 +123,9 @@ impl LintCounts<'_> {
     pub(super) fn summary_line(&self, language: Language) -> String {
         // `plural` is only the English text. Chinese has no plural, so it reuses the Chinese text of `singular`.
         let format_count = |number: usize, singular: Localized, plural: &'static str| {
-            if number == 1 { singular } else { Localized(plural, singular.1) }.format(language, &[&number.to_string()])
+            let chinese = singular.1;
+            let template = if number == 1 { singular } else { Localized(plural, chinese) };
+            template.format(language, &[&number.to_string()])
         };
         let mut files =
             vec![format_count(self.checked, Localized("Checked {} file", "已检查 {} 个文件"), "Checked {} files")];

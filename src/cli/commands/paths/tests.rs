@@ -15,6 +15,8 @@ const ARG_LIST_HEADER: &str = "\
 ";
 
 /// Generates the launcher's argument list from the clap definitions: one line per argument that takes a value.
+///
+/// A line has the form `COMMAND ARGUMENT USAGE`. `*` stands for every command, and `$NAME` for an environment variable.
 fn generate_arg_list() -> String {
     let root = args::build_root_command("rmq");
     let mut list = ARG_LIST_HEADER.to_owned();
@@ -37,6 +39,8 @@ fn append_subcommand_args(list: &mut String, name: &str, command: &Command) {
 }
 
 /// Appends one line to `list` for each spelling of each argument that takes a value. Skips nested subcommands.
+///
+/// A line has the form `COMMAND ARGUMENT USAGE`, such as `render -f read`. `name` is the command.
 fn append_command_args(list: &mut String, name: &str, command: &Command) {
     let mut position = 0;
     let positional_count = command.get_positionals().count();
@@ -78,6 +82,7 @@ fn arg_spellings(arg: &Arg, position: usize) -> Vec<String> {
 /// Returns how `rmq` uses an argument's value, such as `read` or `written`. Panics if a path argument is unmarked.
 fn path_usage(arg: &Arg) -> &'static str {
     let kind = match arg.get_value_hint() {
+        // The `mark_*` functions set these hints as tags, so clap's own meaning of a hint does not apply.
         ValueHint::FilePath => "read",
         ValueHint::ExecutablePath => "searched",
         ValueHint::AnyPath => "written",
@@ -86,8 +91,9 @@ fn path_usage(arg: &Arg) -> &'static str {
         _ => "value",
     };
     let names = arg.get_value_names().unwrap_or_default();
-    let is_file = names.iter().any(|name| ["FILE", "DIR", "FILES", "PATH=FILE", "OLD", "NEW"].contains(&name.as_str()));
-    assert_eq!(is_file, kind != "value", "{}: `{names:?}` is marked as `{kind}`", arg.get_id());
+    let is_named_like_path =
+        names.iter().any(|name| ["FILE", "DIR", "FILES", "PATH=FILE", "OLD", "NEW"].contains(&name.as_str()));
+    assert_eq!(is_named_like_path, kind != "value", "{}: `{names:?}` is marked as `{kind}`", arg.get_id());
     kind
 }
 

@@ -51,6 +51,7 @@ fn is_malformed(pattern: &str) -> bool {
         match chars.next() {
             None | Some('*') => return false,
             Some('[') => return true,
+            // The guard also consumes the escaped character, so `\[` and `\*` have no special meaning.
             Some('\\') if chars.next().is_none() => return true,
             Some(_) => {}
         }

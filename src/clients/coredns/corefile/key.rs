@@ -5,7 +5,7 @@ use std::net::IpAddr;
 
 use super::{ParseError, Token};
 
-/// A zone and port that a server block serves.
+/// A key of a Corefile server block, such as `example.org:53`: a zone and port that the block serves.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Key {
     /// The token, without a trailing comma.
@@ -23,7 +23,7 @@ pub struct Key {
 pub enum Zone {
     /// A lower-case domain with a trailing dot.
     Domain(String),
-    /// The reverse zones of a network.
+    /// The reverse lookup zones of a network, given as a CIDR such as `10.0.0.0/8`.
     Reverse(String),
 }
 
@@ -95,6 +95,7 @@ impl Zone {
 fn split_host_port(text: &str) -> Result<(&str, Option<i64>), &'static str> {
     let (host, port) = match text.rsplit_once(':') {
         Some((_, "")) => return Err("the port after the colon is missing"),
+        // If the text after the last colon is not a number, the colon is part of the host, as in an IPv6 CIDR.
         Some((host, port)) => port.parse().map_or((text, None), |port| (host, Some(port))),
         None => (text, None),
     };
@@ -104,7 +105,8 @@ fn split_host_port(text: &str) -> Result<(&str, Option<i64>), &'static str> {
     if !is_domain(host) {
         return Err("not a valid domain name");
     }
-    if is_cidr(host) && (host.starts_with(':') || (host.starts_with('0') && host.contains(':'))) {
+    let is_ipv6_with_leading_zeros = host.starts_with(':') || (host.starts_with('0') && host.contains(':'));
+    if is_cidr(host) && is_ipv6_with_leading_zeros {
         return Err("the IPv6 CIDR starts with zeros");
     }
     Ok((host, port))
@@ -114,7 +116,10 @@ fn is_cidr(text: &str) -> bool {
     let Some((address, length)) = text.split_once('/') else { return false };
     let is_number = !length.is_empty() && length.bytes().all(|byte| byte.is_ascii_digit());
     match (address.parse::<IpAddr>(), length.parse::<u32>()) {
-        (Ok(address), Ok(length)) if is_number => length <= if address.is_ipv4() { 32 } else { 128 },
+        (Ok(address), Ok(length)) if is_number => {
+            let address_bits = if address.is_ipv4() { 32 } else { 128 };
+            length <= address_bits
+        }
         _ => false,
     }
 }
@@ -149,15 +154,19 @@ fn is_domain(name: &str) -> bool {
                     bytes.get(index + 1..index + 4).is_some_and(|digits| digits.iter().all(u8::is_ascii_digit));
                 let skipped = if is_decimal_escape { 3 } else { 1 };
                 index += skipped;
+                // Move the start too, so that the skipped bytes do not count towards the length of the label.
                 label_start += skipped;
                 was_dot = false;
             }
             b'.' => {
                 is_escaped = false;
                 let label_length = index - label_start;
-                if was_dot || (index == 0 && bytes.len() > 1) || label_length > MAX_LABEL_BYTES {
+                // A leading dot is valid only in the root domain, `.`.
+                let is_empty_label = was_dot || (index == 0 && bytes.len() > 1);
+                if is_empty_label || label_length > MAX_LABEL_BYTES {
                     return false;
                 }
+                // In the DNS wire format, a length byte precedes each label.
                 name_length += 1 + label_length;
                 if name_length > MAX_NAME_BYTES + 1 {
                     return false;

@@ -30,10 +30,12 @@ impl Token {
 /// Splits a text into tokens.
 pub(super) fn tokenize(text: &str) -> Vec<Token> {
     let mut lexer = Lexer { text, chars: text.char_indices().peekable(), line: 1 };
+    // Skip a byte order mark.
     lexer.chars.next_if(|(_, first)| *first == '\u{feff}');
     std::iter::from_fn(|| lexer.next_token()).collect()
 }
 
+/// A cursor over the characters of a Corefile. `line` is the 1-based line of the next character.
 struct Lexer<'a> {
     text: &'a str,
     chars: Peekable<CharIndices<'a>>,
@@ -76,7 +78,9 @@ impl Lexer<'_> {
         (!buffer.is_empty()).then(|| new_token(buffer, line, Span::new(start, end)))
     }
 
-    /// Reads a token up to its closing quote. Only a quote can be escaped.
+    /// Reads a token up to its closing quote. Only a quote can be escaped; other backslashes are kept.
+    ///
+    /// `start` is the offset of the opening quote. An unclosed token runs to the end of the text; `None` if empty.
     fn read_quoted(&mut self, start: usize) -> Option<Token> {
         let (mut buffer, line) = (String::new(), self.line);
         let mut is_escaped = false;
@@ -114,14 +118,19 @@ mod tests {
 
     #[test]
     fn tokens_match_those_of_coredns() {
+        // Each case is (Corefile text, expected (line number, token text) pairs).
         for (text, expected) in [
             ("\u{feff}a b", &[(1, "a"), (1, "b")][..]),
             ("a # b c\nd", &[(1, "a"), (2, "d")]),
+            // A comment that is attached to a token ends at the next whitespace.
             ("a#b c\nd", &[(1, "a"), (1, "c"), (2, "d")]),
+            // A carriage return is dropped, even inside a token.
             ("a\rb\r\nc", &[(1, "ab"), (2, "c")]),
             ("\"a\nb\" c", &[(1, "a\nb"), (2, "c")]),
             (r#""a\"b\c\\" d"#, &[(1, r#"a"b\c\\"#), (1, "d")]),
+            // A quote is special only at the start of a token.
             ("a\"b\" \"c\"d", &[(1, "a\"b\""), (1, "c"), (1, "d")]),
+            // An unclosed quote yields a token only if text follows it.
             ("\"\" \"x", &[(1, ""), (1, "x")]),
             ("x \"", &[(1, "x")]),
             ("a\u{a0}b\u{2003}c", &[(1, "a"), (1, "b"), (1, "c")]),

@@ -76,8 +76,9 @@ impl Corefile {
     pub fn parse(text: &str) -> Result<Self, ParseError> {
         let mut corefile = parser::parse(text)?;
         for block in &mut corefile.blocks {
-            let normalised = block.keys.iter_mut().try_for_each(Key::parse_token);
-            normalised.map_err(|error| block.slash_comment_error().unwrap_or(error))?;
+            let key_result = block.keys.iter_mut().try_for_each(Key::parse_token);
+            // A `//` comment is parsed as an invalid key, so report the comment as the cause.
+            key_result.map_err(|error| block.slash_comment_error().unwrap_or(error))?;
         }
         Ok(corefile)
     }
@@ -90,7 +91,8 @@ pub(crate) fn find_unspaced_brace(text: &str) -> Option<ParseError> {
     let next_lines = tokens.iter().skip(1).map(|next| Some(next.line)).chain([None]);
     let (token, _) = tokens.iter().zip(next_lines).find(|(token, next_line)| {
         let written = text.get(token.span.range()).unwrap_or_default();
-        written.len() > 1 && written.ends_with('{') && *next_line != Some(token.line)
+        let is_last_on_line = *next_line != Some(token.line);
+        written.len() > 1 && written.ends_with('{') && is_last_on_line
     })?;
     let message = "missing space before `{`: it does not open a block, so CoreDNS fails to start";
     Some(ParseError::new(token.span, message, "add a space before `{`"))
@@ -108,12 +110,14 @@ impl Directive {
         !self.name.is_empty() && self.name.bytes().all(is_name_byte)
     }
 
-    /// Returns the first token of each line directly inside the directive's braces.
+    /// Returns the option names: the first token of each line directly inside the directive's braces.
     pub fn options(&self) -> impl Iterator<Item = &Token> {
         let (mut depth, mut previous_line) = (0_usize, 0);
         self.tokens.iter().filter(move |token| {
-            let is_first_on_line = std::mem::replace(&mut previous_line, token.last_line()) != token.line;
+            let is_first_on_line = previous_line != token.line;
+            previous_line = token.last_line();
             match token.text.as_str() {
+                // Lines start at 1, so 0 makes the token after `{` count as the first on its line.
                 "{" => (depth, previous_line) = (depth + 1, 0),
                 "}" => depth = depth.saturating_sub(1),
                 _ => return depth == 1 && is_first_on_line,

@@ -19,7 +19,7 @@ const MAX_IMPORTED_TOKENS: usize = 500_000;
 /// Parses the server blocks of a Corefile.
 pub(super) fn parse(text: &str) -> Result<Corefile, ParseError> {
     let mut remaining_tokens = lexer::tokenize(text);
-
+    // The parser pops tokens from the end.
     remaining_tokens.reverse();
     let mut parser = Parser { remaining_tokens, text_len: text.len(), ..Parser::default() };
     while parser.advance() {
@@ -37,7 +37,9 @@ struct Parser {
     /// The current token. At the end of the file, this stays the file's last token.
     current: Option<Token>,
     previous: Option<Token>,
+    /// The body of each snippet, a reusable `(name) { … }` block, by name.
     snippets: BTreeMap<String, Vec<Token>>,
+    /// The number of snippet imports that were expanded.
     import_count: usize,
     /// The number of tokens that imports have added.
     imported_token_count: usize,
@@ -110,8 +112,9 @@ impl Parser {
         Ok(())
     }
 
-    /// Parses the keys of a server block. Returns false if the file ends after them.
+    /// Parses the keys of a server block, such as `.:53`. Returns true if a body follows, and false if the file ends.
     fn parse_keys(&mut self) -> Result<bool, ParseError> {
+        // True after a key with a trailing comma.
         let mut expects_key = false;
         loop {
             let Some(mut token) = self.current.clone() else { return Ok(false) };
@@ -200,6 +203,7 @@ impl Parser {
         Ok(())
     }
 
+    /// Parses the directives of the current server block, and checks that an opening brace has a closing one.
     fn parse_block_body(&mut self) -> Result<(), ParseError> {
         if !self.current_is("{") {
             // A file with a single server block needs no braces: this token is the first directive.
@@ -215,6 +219,7 @@ impl Parser {
         Ok(())
     }
 
+    /// Parses directives into `self.block`, up to the block's closing brace or the end of the file.
     fn parse_directives(&mut self) -> Result<(), ParseError> {
         while self.advance() {
             if self.current_is("}") {
@@ -230,6 +235,7 @@ impl Parser {
         Ok(())
     }
 
+    /// Parses one directive into `self.block`. It ends at the first line break outside its own braces.
     fn parse_directive(&mut self) -> Result<(), ParseError> {
         let Some(first) = self.current.clone() else { return Ok(()) };
         let mut directive = Directive { name: variables::strip_variables(&first.text), tokens: vec![first] };
@@ -264,9 +270,9 @@ impl Parser {
     }
 
     /// Replaces `import` and its argument with the imported tokens. The token before `import` becomes the current
-    /// token.
+    /// token. An import of files adds no tokens, and is only recorded in `corefile.imports`.
     fn expand_import(&mut self, level: ImportPlace) -> Result<(), ParseError> {
-        let (before, import) = (self.previous.clone(), self.span());
+        let (token_before_import, import_span) = (self.previous.clone(), self.span());
         if !self.advance_on_line() {
             return self.error(
                 "`import` has no argument",
@@ -291,10 +297,10 @@ impl Parser {
             self.remaining_tokens.extend(body.iter().rev().cloned());
         } else {
             import::validate_pattern(&pattern)?;
-            let span = Span { start: import.start, end: pattern.span.end.max(import.start) };
+            let span = Span { start: import_span.start, end: pattern.span.end.max(import_span.start) };
             self.corefile.imports.push(Import { pattern: pattern.text, span, place: level });
         }
-        self.current = before;
+        self.current = token_before_import;
         Ok(())
     }
 }

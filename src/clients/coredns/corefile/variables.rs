@@ -39,10 +39,12 @@ mod tests {
         for (text, expected) in [
             ("{$A}:53", ":53"),
             ("a{%B%}c", "ac"),
+            // An empty name ends the search, so the later reference is kept too.
             ("{$}{$A}", "{$}{$A}"),
             ("{%}", "{%}"),
             ("{%%}", "{%%}"),
             ("{$A", "{$A"),
+            // Removing `{$A}` leaves `{$B}`, which is then removed too.
             ("{{$A}$B}", ""),
             ("{$A}{$A}x", "x"),
             ("$A {", "$A {"),

@@ -32,17 +32,18 @@ const UNTESTED_NOTE: Localized = Localized(
     "不带域的名称放在 zone `.` 中，这在 ACK 上没有测试过：请先在非生产环境试用，或用 `external.domain` 给名称加上域。",
 );
 
+/// Returns the `CustomDNSConfig` with one zone of host entries, preceded by instructions.
 fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let records = records_with_addresses(context.access)?;
     let hosts = records.iter().map(|(address, record)| {
         mapping([("hostName", Value::from(record.name.as_str())), ("ipAddress", Value::from(address.to_string()))])
     });
     let domain = &context.access.external.domain;
-    let zone = if domain.is_empty() { "." } else { domain.as_str() };
-    let zone = mapping([("name", Value::from(zone)), ("hosts", list(hosts))]);
+    let zone_name = if domain.is_empty() { "." } else { domain.as_str() };
+    let zone = mapping([("name", Value::from(zone_name)), ("hosts", list(hosts))]);
     let spec = mapping([("zones", list([zone]))]);
-    let object =
-        object("networking.alibabacloud.com/v1beta1", "CustomDNSConfig", ("default", "default"), ("spec", spec));
+    let (namespace, name) = ("default", "default");
+    let object = object("networking.alibabacloud.com/v1beta1", "CustomDNSConfig", (namespace, name), ("spec", spec));
     let mut comments = vec![
         context.heading(Localized("managed CoreDNS on {}", "{} 的托管 CoreDNS")),
         context.apply_comment(),

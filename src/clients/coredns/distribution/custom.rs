@@ -53,6 +53,7 @@ const PRIVATE_CLUSTER_NOTE: Localized = Localized(
 
 /// Returns the ConfigMap `coredns-custom`. Server-side apply preserves keys that other field managers own.
 fn generate(context: &Context<'_>, notes: &[Localized]) -> Result<DnsConfig, Diagnostics> {
+    // The Corefile imports `*.server` keys as server blocks, and `*.override` keys into its default server block.
     let extension = match context.strategy {
         Strategy::Zone => "server",
         Strategy::Hosts | Strategy::Rewrite => "override",

@@ -35,6 +35,7 @@ const FORWARDING_NOTE: Localized = Localized(
 /// Returns the Ansible variables for kubespray's `group_vars`, preceded by instructions.
 fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     let Snippet { lines, entries, .. } = context.snippet()?;
+    // The heading names only the distribution, because the output is not specific to CoreDNS.
     let mut comments = vec![context.heading(Localized("{}", "{}")), context.localized_comment(USAGE_NOTE, &[])];
     let mut variables = Vec::new();
     if context.strategy == Strategy::Hosts {

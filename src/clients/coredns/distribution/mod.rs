@@ -107,13 +107,16 @@ impl Distribution {
         if let Some((_, reason)) = self.unsupported_strategies.iter().find(|(unsupported, _)| *unsupported == strategy)
         {
             let error = self.unsupported_error(strategy, reason);
+            // Point at the values only if the strategy did not come from the command line.
             let location = if strategy_override.is_none() { access.dns_strategy.location } else { None };
             return Report::failed(error.at(location));
         }
         let node_local = self.node_local;
         let mut diagnostics = remarks::check_names(access, strategy);
         if !diagnostics.has_errors() && !has_node_local_dns && node_local.bypasses_entries(strategy) {
-            diagnostics.push(remarks::node_local(access, "custom"));
+            // Remind the user of `--nodelocaldns`, in case the cluster runs the cache after all.
+            let subcommand = "custom";
+            diagnostics.push(remarks::node_local(access, subcommand));
         }
         let context = Context { name: self.title, access, strategy, has_node_local_dns, node_local, language };
         Report::from((self.generate)(&context)).prepend(diagnostics)
@@ -185,7 +188,7 @@ impl Context<'_> {
 pub struct DnsConfig {
     /// The text to apply or save, starting with comments.
     pub text: String,
-    /// Instructions to print separately if `text` is JSON, which cannot have comments. Empty for other formats.
+    /// The usage instructions, to print separately if `text` is JSON, which cannot have comments. Empty for other formats.
     pub beside: String,
 }
 

@@ -45,5 +45,6 @@ impl Context<'_> {
 pub(super) fn external_zones(access: &Access, server: &str, port_suffix: &str) -> Result<Value, Diagnostics> {
     let zones = list(zones(access)?.into_iter().map(|zone| Value::from(zone + port_suffix)));
     let servers = list([Value::from(server)]);
-    Ok(list([mapping([("zones", zones), ("nameservers", servers), ("cache", Value::from(30_i64))])]))
+    let cache_seconds = Value::from(30_i64);
+    Ok(list([mapping([("zones", zones), ("nameservers", servers), ("cache", cache_seconds)])]))
 }

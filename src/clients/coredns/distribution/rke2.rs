@@ -44,7 +44,7 @@ fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
         context.localized_comment(MERGE_EXISTING_NOTE, &[]),
     ];
     let mut values = Vec::new();
-    let mut body = String::new();
+    let mut config_map_document = String::new();
     match context.strategy {
         Strategy::Zone => {
             values.extend(chart_import_values());
@@ -53,7 +53,7 @@ fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
                 &context.config_map_key("server"),
                 multiline_string(&context.snippet()?.lines),
             );
-            body = "---\n".to_owned() + &to_yaml_document(zone);
+            config_map_document = "---\n".to_owned() + &to_yaml_document(zone);
         }
         Strategy::Hosts | Strategy::Rewrite => {
             comments.push(context.localized_comment(FULL_BLOCK_NOTE, &[]));
@@ -67,7 +67,7 @@ fn generate(context: &Context<'_>) -> Result<DnsConfig, Diagnostics> {
     }
     let spec = mapping([("valuesContent", Value::from(to_yaml_document(mapping(values))))]);
     let config = object("helm.cattle.io/v1", "HelmChartConfig", ("kube-system", "rke2-coredns"), ("spec", spec));
-    Ok(DnsConfig::with_comments(&comments, &(to_yaml_document(config) + &body)))
+    Ok(DnsConfig::with_comments(&comments, &(to_yaml_document(config) + &config_map_document)))
 }
 
 /// Returns the chart values that make the Corefile import server blocks from a ConfigMap.
@@ -89,7 +89,8 @@ fn chart_import_values() -> [(&'static str, Value); 3] {
 
 /// Returns the chart's default server block, with the strategy's plugins added.
 fn server_block(context: &Context<'_>) -> Result<Value, Diagnostics> {
-    let kubernetes = format!("{} in-addr.arpa ip6.arpa", context.access.cluster_domain);
+    let kubernetes_zones = format!("{} in-addr.arpa ip6.arpa", context.access.cluster_domain);
+    // Builds one item of the chart's `plugins` list. Empty arguments are omitted.
     let plugin = |name: &str, parameters: &str, block: &str| {
         let fields = [("name", name), ("parameters", parameters), ("configBlock", block)];
         mapping(fields.into_iter().filter(|(_, text)| !text.is_empty()).map(|(key, text)| (key, Value::from(text))))
@@ -98,7 +99,7 @@ fn server_block(context: &Context<'_>) -> Result<Value, Diagnostics> {
         plugin("errors", "", ""),
         plugin("health", "", "lameduck 10s"),
         plugin("ready", "", ""),
-        plugin("kubernetes", &kubernetes, "pods insecure\nfallthrough in-addr.arpa ip6.arpa\nttl 30"),
+        plugin("kubernetes", &kubernetes_zones, "pods insecure\nfallthrough in-addr.arpa ip6.arpa\nttl 30"),
         plugin("prometheus", "0.0.0.0:9153", ""),
         plugin("forward", ". /etc/resolv.conf", ""),
         plugin("cache", "30", ""),
@@ -108,6 +109,7 @@ fn server_block(context: &Context<'_>) -> Result<Value, Diagnostics> {
     ];
     let Snippet { lines, .. } = context.snippet()?;
     if context.strategy == Strategy::Hosts {
+        // Only the lines between the braces of `hosts { … }` are indented.
         let hosts_body: Vec<&str> = lines.iter().filter_map(|line| line.strip_prefix("    ")).collect();
         plugins.push(plugin("hosts", "", &hosts_body.join("\n")));
     } else {

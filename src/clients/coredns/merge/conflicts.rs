@@ -26,13 +26,8 @@ pub(super) fn check_name_conflicts(block: &ServerBlock, source_map: &SourceMap, 
     for directive in block.directives_of("rewrite") {
         let Some((name, target, span)) = parse_exact_rewrite(directive) else { continue };
         for record in records.iter().filter(|record| super::lowercase_fqdn(&record.name) == name) {
-            diagnostics.push(conflict_diagnostic(
-                source_map,
-                span,
-                record,
-                &target,
-                target == super::lowercase_fqdn(&record.service),
-            ));
+            let is_redundant = target == super::lowercase_fqdn(&record.service);
+            diagnostics.push(conflict_diagnostic(source_map, span, record, &target, is_redundant));
         }
     }
     diagnostics
@@ -65,6 +60,7 @@ fn conflict_diagnostic(
 
 /// Parses a `rewrite` rule that matches a name exactly. Returns `(source name, target name, span of the source name)`.
 fn parse_exact_rewrite(directive: &Directive) -> Option<(String, String, Span)> {
+    // The syntax is `rewrite [continue|stop] name [MATCH_TYPE] FROM TO`.
     let mut tokens = directive.tokens.iter().skip_while(|token| token.text != "name").skip(1);
     let mut from = tokens.next()?;
     match from.text.as_str() {

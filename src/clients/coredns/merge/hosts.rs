@@ -63,11 +63,13 @@ impl<'a> Hosts<'a> {
         if open.text != "{" || open.line != last_header_token.line {
             return Err((open.span, MISPLACED_BRACE));
         }
+        // `open` is a placeholder until the closing brace is found.
         let mut close = open;
         for token in tokens {
             match token.text.as_str() {
                 _ if close.text == "}" => return Err((token.span, TOKEN_AFTER_BLOCK)),
                 "{" => return Err((token.span, MISPLACED_BRACE)),
+                // The closing brace must not share a line with the last entry.
                 "}" if token.line == hosts.last_line().unwrap_or(0) => return Err((token.span, MISPLACED_BRACE)),
                 "}" => close = token,
                 _ => hosts.push_token(token),

@@ -18,11 +18,11 @@ pub(super) fn plan_rewrite_rules<'a>(context: &MergeContext<'a>) -> Result<Inser
     let rewrite_tokens = context.target.block.directives_of("rewrite").filter_map(|directive| directive.tokens.first());
     let first_rule_start =
         rewrite_tokens.filter(|token| !token.is_imported).map(|token| token.span.range().start).next();
-    let (offset, indent) =
-        match first_rule_start.and_then(|start| Some((start, splice::indent_before(context.text, start)?))) {
-            Some((start, indent)) => (splice::line_start(context.text, start), indent.to_owned()),
-            None => append_position(context)?,
-        };
+    let first_rule_indent = first_rule_start.and_then(|start| splice::indent_before(context.text, start));
+    let (offset, indent) = match first_rule_start.zip(first_rule_indent) {
+        Some((start, indent)) => (splice::line_start(context.text, start), indent.to_owned()),
+        None => append_position(context)?,
+    };
     let expected = ExpectedChange::Directives(context.target.index, lines.len());
     Ok(Insertion { lines: context.markers.around(&lines, &indent, context.line_end), offset, expected })
 }
@@ -32,7 +32,9 @@ pub(super) fn plan_zone_block<'a>(
     context: &MergeContext<'a>,
     diagnostics: &mut Diagnostics,
 ) -> Result<Insertion<'a>, Diagnostics> {
-    let (mut lines, bind) = (snippet(context.access, Strategy::Zone, context.port())?.lines, bind_addresses(context));
+    let mut lines = snippet(context.access, Strategy::Zone, context.port())?.lines;
+    // The new block must listen on the same addresses as the existing one.
+    let bind = bind_addresses(context);
     if !bind.is_empty()
         && let Some(open) = lines.iter().position(|line| line.ends_with('{'))
     {
@@ -122,6 +124,7 @@ pub(super) fn append_position(context: &MergeContext<'_>) -> Result<(usize, Stri
     let indent = unimported_names
         .find_map(|token| splice::indent_before(context.text, token.span.range().start))
         .unwrap_or("    ");
+    // A server block without braces extends to the end of the file.
     let Some(open) = &block.open else { return Ok((context.text.len(), indent.to_owned())) };
     let Some(close) = block.close.as_ref().filter(|close| !close.is_imported) else {
         let message = "this server block is not closed: CoreDNS treats a directive's `}` as the end of the block";

@@ -36,20 +36,22 @@ pub(super) fn plan_insertion<'a>(
     }
 }
 
-/// Returns a new `hosts` block that contains the lines.
+/// Returns a new `hosts` block that contains `lines`, between the cluster's marker comments.
 fn new_hosts_block(context: &MergeContext<'_>, lines: &[String], indent: &str) -> String {
     let step = if indent.is_empty() { "    " } else { indent };
-    let inner = format!("{indent}{step}");
-    let [ttl, fallthrough, end] = GENERATED_HOSTS_END;
+    let body_indent = format!("{indent}{step}");
+    let [ttl, fallthrough, closing_brace] = GENERATED_HOSTS_END;
     let line = |indent: &str, text: &str| format!("{indent}{text}{}", context.line_end);
     line(indent, GENERATED_HOSTS_START)
-        + &context.markers.around(lines, &inner, context.line_end)
-        + &line(&inner, ttl)
-        + &line(&inner, fallthrough)
-        + &line(indent, end)
+        + &context.markers.around(lines, &body_indent, context.line_end)
+        + &line(&body_indent, ttl)
+        + &line(&body_indent, fallthrough)
+        + &line(indent, closing_brace)
 }
 
 /// Returns the offset and indentation for new entries in an existing `hosts` block.
+///
+/// Fails if entries cannot be added to the block safely. Adds warnings about the block to `diagnostics`.
 fn insert_position(
     context: &MergeContext<'_>,
     directive: &Directive,
@@ -98,6 +100,7 @@ fn insert_position(
     Ok((splice::line_start(context.text, anchor_start), entry_indent))
 }
 
+/// Reports pitfalls in an existing `hosts` block: no `fallthrough`, lines that CoreDNS ignores, and `no_reverse`.
 fn hosts_block_warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, directive_span: Span) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     if !hosts.has_option("fallthrough") {
@@ -131,6 +134,7 @@ fn hosts_block_warnings(context: &MergeContext<'_>, hosts: &Hosts<'_>, directive
 
 /// Fails if an advertised DNS name is outside the zones of the `hosts` plugin. The plugin would silently ignore it.
 fn check_zones(context: &MergeContext<'_>, hosts: &Hosts<'_>) -> Result<(), Diagnostics> {
+    // Without zones of its own, the plugin serves all zones of the server block.
     let Some(first) = hosts.zones.first() else { return Ok(()) };
     let zones: Vec<Zone> = hosts.zones.iter().map(|zone| Zone::Domain(lowercase_fqdn(&zone.text))).collect();
     let is_outside = |name: &String| !zones.iter().any(|zone| zone.contains(name));
@@ -155,8 +159,8 @@ fn reject_block_imports(context: &MergeContext<'_>) -> Result<(), Diagnostics> {
 fn reject_nested_import(context: &MergeContext<'_>, directive_span: Span) -> Result<(), Diagnostics> {
     let level = ImportPlace::Directive(context.target.index);
     let starts = context.target.block.directives.iter().map(|directive| directive.span().start);
-    let end = starts.filter(|start| *start > directive_span.start).min().unwrap_or(u32::MAX);
-    let is_inside = |span: Span| span.start > directive_span.start && span.start < end;
+    let next_directive_start = starts.filter(|start| *start > directive_span.start).min().unwrap_or(u32::MAX);
+    let is_inside = |span: Span| span.start > directive_span.start && span.start < next_directive_start;
     let inside = context.corefile.imports.iter().find(|import| import.place == level && is_inside(import.span));
     let Some(import) = inside else { return Ok(()) };
     let message = msg!("`import {}` adds `hosts` entries that rmq cannot check", import.pattern);

@@ -25,7 +25,7 @@ const SERVER_SET_FIELDS: [&str; 6] =
 pub struct CorefileInput<'a> {
     /// The Corefile text, extracted from the ConfigMap if there is one.
     pub corefile: String,
-    /// Maps offsets in the Corefile to locations in the input.
+    /// The source map, which converts offsets in the Corefile to locations in the input.
     pub places: SourceMap,
     input: &'a str,
     config_map: Option<ConfigMapSource<'a>>,
@@ -40,7 +40,7 @@ struct ConfigMapSource<'a> {
     path: FieldPath,
 }
 
-/// Finds the Corefile in a text.
+/// Finds the Corefile in `input`, which is either a plain Corefile or manifests with a ConfigMap that holds one.
 ///
 /// # Diagnostics
 ///
@@ -109,10 +109,13 @@ fn select_corefile(mut candidates: Vec<(Identity, CorefileInput<'_>)>) -> Result
     );
     let error =
         Diagnostic::error(code::NO_COREFILE, message).help("pass only the Corefile that serves the Pods' DNS queries");
-    match (candidates.pop(), names.as_slice()) {
-        (Some((_, selected)), [_]) => Ok(selected),
-        (Some((_, last)), _) => Err(last.places.locate_diagnostic(Span::new(0, 0), error).into()),
-        (None, _) => Err(error.into()),
+    match candidates.pop() {
+        Some((_, only)) if names.len() == 1 => Ok(only),
+        Some((_, last)) => {
+            let source_map = &last.places;
+            Err(source_map.locate_diagnostic(Span::new(0, 0), error).into())
+        }
+        None => Err(error.into()),
     }
 }
 
@@ -138,9 +141,9 @@ impl CorefileInput<'_> {
             changes.push(Change::Set(path.clone().key("data").key(COREFILE_KEY), value));
         }
         let edited = documents::rewrite(document, tree, &changes).map_err(|reason| edit_error(document, &reason))?;
-        // `anew` is set if the document had to be reserialized instead of edited in place.
-        if let Some(reason) = edited.anew {
-            return Err(edit_error(document, &reason));
+        // Fail if the document had to be reserialized instead of edited in place.
+        if let Some(reserialize_reason) = edited.anew {
+            return Err(edit_error(document, &reserialize_reason));
         }
         Ok(edit::apply(self.input, &edited.into_edits()))
     }

@@ -69,17 +69,21 @@ pub fn merge(
     let merged = try_merge(access, text, source_map, action, port, &mut diagnostics);
     let merged = merged
         .and_then(|text| if text.len() > MAX_COREFILE_BYTES { Err(too_large_error(source_map)) } else { Ok(text) });
-    let unspaced_brace = (text.len() <= MAX_COREFILE_BYTES).then(|| find_unspaced_brace(text)).flatten();
+    // A `{` without a preceding space, as in `.:53{`, is only a warning if the merge succeeded despite it.
+    let unspaced_brace = if text.len() <= MAX_COREFILE_BYTES { find_unspaced_brace(text) } else { None };
     if let Some(ParseError { span, message, help, .. }) = unspaced_brace.clone().filter(|_| merged.is_ok()) {
         diagnostics
             .push(source_map.locate_diagnostic(span, Diagnostic::warning(code::COREFILE_SYNTAX, message).help(help)));
     }
     let merged = merged.map_err(|errors| {
         let is_parse_error = |error: &Diagnostic| PARSE_ERROR_CODES.contains(&error.code);
-        let wrong_input =
-            errors.iter().all(is_parse_error).then(|| not_found::not_a_corefile_error(text, source_map)).flatten();
+        if errors.iter().all(is_parse_error)
+            && let Some(wrong_input) = not_found::not_a_corefile_error(text, source_map)
+        {
+            return Diagnostics::from(wrong_input);
+        }
         // A `{` without a preceding space opens no block and causes misleading errors, so report only that brace.
-        wrong_input.map(Into::into).or_else(|| Some(syntax_error(source_map, unspaced_brace?))).unwrap_or(errors)
+        unspaced_brace.map_or(errors, |brace_error| syntax_error(source_map, brace_error))
     });
     Report::from(merged).prepend(diagnostics).fail_on_errors()
 }
@@ -97,6 +101,7 @@ fn try_merge(
     if text.len() > MAX_COREFILE_BYTES {
         return Err(too_large_error(source_map));
     }
+    // Report syntax errors in the original text, before the old managed block is cut out.
     parse(text, source_map)?;
     let markers = Markers::new(&access.release);
     let old_block = splice::find_managed_block(text, &markers).map_err(|span| broken_marker_error(source_map, span))?;
@@ -128,16 +133,17 @@ fn try_merge(
         MergeAction::Put(Strategy::Hosts) => into_hosts::plan_insertion(&context, diagnostics)?,
         MergeAction::Put(Strategy::Zone) => into_block::plan_zone_block(&context, diagnostics)?,
         MergeAction::Put(Strategy::Rewrite) => into_block::plan_rewrite_rules(&context)?,
+        // `AskCoreDns` makes NodeLocal DNSCache forward the names to CoreDNS. `Remove` has already returned.
         MergeAction::AskCoreDns | MergeAction::Remove => into_block::plan_forwarding_block(&context, diagnostics)?,
     };
     let previous_offset = old_block.map(|block| block.start);
-    if let Some(owner) = splice::enclosing_block_marker(&base_text, insertion.offset) {
-        return Err(other_cluster_error(&context, owner));
+    if let Some(marker) = splice::enclosing_block_marker(&base_text, insertion.offset) {
+        return Err(other_cluster_error(&context, marker));
     }
     insertion.apply(&context, previous_offset).ok_or_else(|| verification_error(&context))
 }
 
-/// The inputs of a merge. `corefile` and `text` exclude the cluster's managed block.
+/// The inputs of a merge. `corefile` and `text` exclude the managed block: the lines from an earlier merge.
 struct MergeContext<'a> {
     access: &'a Access,
     corefile: &'a Corefile,
@@ -180,7 +186,7 @@ impl Insertion<'_> {
     fn is_valid(&self, context: &MergeContext<'_>, text: &str, inserted: &Range<usize>) -> bool {
         let is_removable = || {
             splice::find_managed_block(text, context.markers)
-                .is_ok_and(|old| old.is_some() && managed_block::remove_range(text, old) == context.text)
+                .is_ok_and(|block| block.is_some() && managed_block::remove_range(text, block) == context.text)
         };
         verify::verify_insertion(context.corefile, text, inserted, &self.expected) && is_removable()
     }
@@ -217,9 +223,9 @@ fn check_plugins(corefile: &Corefile, source_map: &SourceMap) -> Diagnostics {
         let name_token = directive.tokens.first().filter(|token| token.text == directive.name);
         let plugin_finding = name_token.and_then(|token| Some((token, plugins::plugin(&token.text)?)));
         let options = directive.options().filter(|option| !option.has_variable);
-        plugin_finding
-            .into_iter()
-            .chain(options.filter_map(|option| Some((option, plugins::option(&directive.name, &option.text)?))))
+        let option_findings =
+            options.filter_map(|option| Some((option, plugins::option(&directive.name, &option.text)?)));
+        plugin_finding.into_iter().chain(option_findings)
     });
     findings
         .take(MAX_PLUGIN_FINDINGS)
@@ -227,6 +233,7 @@ fn check_plugins(corefile: &Corefile, source_map: &SourceMap) -> Diagnostics {
         .collect()
 }
 
+/// Converts a parse error to a diagnostic. An error that an environment variable causes gets its own message.
 fn syntax_error(source_map: &SourceMap, error: ParseError) -> Diagnostics {
     if error.is_of_variable {
         return variable_key_error(source_map, error.span);
@@ -278,9 +285,10 @@ fn k3s_overwrite_warning(context: &MergeContext<'_>) -> Option<Diagnostic> {
     Some(context.source_map.locate_diagnostic(file.span, warning.help(help)))
 }
 
-/// Returns the error for an insertion point inside another cluster's managed block. `owner` is that block's marker.
-fn other_cluster_error(context: &MergeContext<'_>, owner: &str) -> Diagnostics {
-    let owner = owner.rsplit(' ').next().unwrap_or_default();
+/// Returns the error for an insertion point inside another cluster's managed block. `marker` is its first line.
+fn other_cluster_error(context: &MergeContext<'_>, marker: &str) -> Diagnostics {
+    // The marker has the form `# BEGIN rmq NAMESPACE/NAME`.
+    let owner = marker.rsplit(' ').next().unwrap_or_default();
     let message = msg!("the target block is between the rmq markers of another cluster, {}", owner);
     let help =
         "merge that cluster with `--strategy hosts` first, so that the block can be shared, or use another strategy";

@@ -50,12 +50,13 @@ pub(super) fn no_corefile_in_manifests_error(source: SourceId, input: &str) -> R
 /// Returns an error if the text is not a Corefile at all: it does not start with a server block, and no line or block
 /// starts with a plugin name.
 pub(super) fn not_a_corefile_error(text: &str, source_map: &SourceMap) -> Option<Diagnostic> {
-    let is_skipped = |line: &&str| line.trim().is_empty() || line.starts_with('#');
-    let start = text.split_inclusive('\n').take_while(is_skipped).map(str::len).sum();
+    let is_blank_or_comment = |line: &&str| line.trim().is_empty() || line.starts_with('#');
+    let start = text.split_inclusive('\n').take_while(is_blank_or_comment).map(str::len).sum();
     let line = text.get(start..).and_then(|rest| rest.lines().next()).unwrap_or_default();
-    let is_block = line.trim_end().ends_with('{') && !line.starts_with(['{', '<', '"']);
-    let mut starts = text.split(['\n', '{']).filter_map(|segment| segment.split_whitespace().next());
-    if is_block || starts.any(plugins::is_plugin) {
+    // JSON and XML can also have a line that ends with `{`, but they start with one of these characters.
+    let opens_server_block = line.trim_end().ends_with('{') && !line.starts_with(['{', '<', '"']);
+    let mut first_words = text.split(['\n', '{']).filter_map(|segment| segment.split_whitespace().next());
+    if opens_server_block || first_words.any(plugins::is_plugin) {
         return None;
     }
     let excerpt = match line.char_indices().nth(MAX_EXCERPT_CHARS) {

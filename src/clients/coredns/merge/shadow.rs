@@ -36,16 +36,18 @@ pub(super) fn shadowing_warnings(block: &ServerBlock, source_map: &SourceMap, re
 fn template_matches(directive: &Directive, name: &str) -> bool {
     let line = directive.tokens.first().map(|first| first.line);
     let tokens = directive.tokens.iter().skip(1).take_while(|token| Some(token.line) == line && token.text != "{");
-    let tokens: Vec<&Token> = tokens.collect();
+    let arguments: Vec<&Token> = tokens.collect();
+    let (query_type, zone_tokens) = (arguments.get(1), arguments.iter().skip(2));
     let is_address_query =
-        tokens.get(1).is_none_or(|kind| ADDRESS_QUERY_TYPES.contains(&kind.text.to_ascii_uppercase().as_str()));
-    let mut zones = tokens.iter().skip(2).map(|zone| Zone::Domain(lowercase_fqdn(&zone.text))).peekable();
+        query_type.is_none_or(|token| ADDRESS_QUERY_TYPES.contains(&token.text.to_ascii_uppercase().as_str()));
+    let mut zones = zone_tokens.map(|zone| Zone::Domain(lowercase_fqdn(&zone.text))).peekable();
     is_address_query && (zones.peek().is_none() || zones.any(|zone| zone.contains(name)))
 }
 
 /// Returns true if a `rewrite` rule matches `name` by prefix, suffix or substring. Regular expressions are not
 /// evaluated.
 fn rewrite_matches(directive: &Directive, name: &str) -> bool {
+    // The syntax is `rewrite [continue|stop] name MATCH_TYPE PATTERN REPLACEMENT`.
     let mut tokens =
         directive.tokens.iter().map(|token| token.text.as_str()).skip_while(|token| *token != "name").skip(1);
     let (Some(kind), Some(pattern)) = (tokens.next(), tokens.next()) else { return false };

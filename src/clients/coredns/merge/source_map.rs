@@ -74,13 +74,15 @@ impl SourceMap {
         diagnostic.label(self.location(self.original_span(span)), text)
     }
 
-    /// Converts a span in the Corefile without `removed_range` to the same span in the original Corefile.
+    /// Maps a span in the parsed text, from which `removed_range` was cut out, back to the original Corefile.
     fn original_span(&self, span: Span) -> Span {
-        let moved =
+        let original_offset =
             |offset: usize| if offset >= self.removed_range.start { offset + self.removed_range.len() } else { offset };
         let Range { start, end } = span.range();
-        let start = moved(start);
-        Span::new(start, moved(end.saturating_sub(1)).saturating_add(1).max(start))
+        let start = original_offset(start);
+        // Map the last byte instead of the exclusive end, so that a span that ends at the cut does not grow across it.
+        let last_byte = original_offset(end.saturating_sub(1));
+        Span::new(start, last_byte.saturating_add(1).max(start))
     }
 
     /// Converts a span in the Corefile to a location in the input. In a quoted YAML string, that is the whole string.
@@ -107,14 +109,17 @@ fn block_line_starts(input: &str, scalar_span: Span, corefile: &str) -> Option<V
     let text = input.get(scalar_span.range())?;
     let (header, body) = text.strip_prefix('|')?.split_once('\n')?;
     let mut input_offset = scalar_span.range().start + '|'.len_utf8() + header.len() + '\n'.len_utf8();
-    let mut start = 0;
+    let mut corefile_offset = 0;
     let mut lines = Vec::new();
     let mut raw_lines = body.split_inclusive('\n');
     for line in corefile.split_inclusive('\n') {
-        let (raw, bare) = (raw_lines.next().unwrap_or_default(), line.trim_end_matches(['\r', '\n']));
-        let indent = raw.trim_end_matches(['\r', '\n']).len().saturating_sub(bare.len());
-        lines.push((start, input_offset + indent));
-        (start, input_offset) = (start + line.len(), input_offset + raw.len());
+        // The line in the input is the Corefile line plus the YAML indentation.
+        let raw_line = raw_lines.next().unwrap_or_default();
+        let content = line.trim_end_matches(['\r', '\n']);
+        let indent = raw_line.trim_end_matches(['\r', '\n']).len().saturating_sub(content.len());
+        lines.push((corefile_offset, input_offset + indent));
+        corefile_offset += line.len();
+        input_offset += raw_line.len();
     }
     Some(lines)
 }

@@ -15,7 +15,8 @@ pub(super) const GENERATED_HOSTS_END: [&str; 3] = ["ttl 60", "fallthrough", "}"]
 const BEGIN_MARKER_PREFIX: &str = "# BEGIN rmq ";
 const END_MARKER_PREFIX: &str = "# END rmq ";
 
-/// Returns the byte range of everything that was inserted for one cluster.
+/// Returns the byte range of everything that `rmq` inserted for one cluster: the lines from marker to marker, and the
+/// enclosing `hosts` block if `rmq` created it only for them. Returns `None` if the text has no such markers.
 ///
 /// # Errors
 ///
@@ -47,6 +48,7 @@ fn generated_hosts_range(text: &str, lines: &Range<usize>) -> Option<Range<usize
 /// Returns the new text and the range of the inserted lines.
 pub(super) fn insert(text: &str, offset: usize, lines: &str, line_end: &str) -> Option<(String, Range<usize>)> {
     let (head, tail) = (text.get(..offset)?, text.get(offset..)?);
+    // If the text has no final newline, move the last line break of `lines` to the front, so the result has none.
     let needs_line_break = tail.is_empty() && !head.is_empty() && !head.ends_with('\n');
     let lines =
         if needs_line_break { format!("{line_end}{}", lines.strip_suffix(line_end)?) } else { lines.to_owned() };
@@ -64,8 +66,10 @@ pub(super) fn enclosing_block_marker(text: &str, offset: usize) -> Option<&str> 
             open = None;
         }
     }
-    let end = open?.replacen(BEGIN_MARKER_PREFIX, END_MARKER_PREFIX, 1);
-    text.get(offset..)?.lines().any(|line| line.trim() == end).then_some(open).flatten()
+    let begin_marker = open?;
+    let end_marker = begin_marker.replacen(BEGIN_MARKER_PREFIX, END_MARKER_PREFIX, 1);
+    let is_closed_later = text.get(offset..)?.lines().any(|line| line.trim() == end_marker);
+    is_closed_later.then_some(begin_marker)
 }
 
 /// Returns the start of the line that contains an offset.

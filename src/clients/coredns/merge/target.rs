@@ -22,7 +22,8 @@ impl TargetBlock<'_> {
     }
 }
 
-/// Finds the server block for `names`, which must be lower-case with a trailing dot.
+/// Finds the server block for `names`, which must be lower-case with a trailing dot. One block must serve them all.
+/// `port` defaults to the port that Pods query.
 ///
 /// # Diagnostics
 ///
@@ -46,7 +47,9 @@ pub(super) fn find_block<'a>(
             candidates => return Err(ambiguous_error(source_map, name, candidates)),
         };
         match target {
-            Some((other, _, first)) if other != index => return Err(multiple_blocks_error(source_map, first, key)),
+            Some((previous_index, _, previous_key)) if previous_index != index => {
+                return Err(multiple_blocks_error(source_map, previous_key, key));
+            }
             _ => target = Some((index, block, key)),
         }
     }
@@ -91,15 +94,16 @@ fn is_plain_dns(key: &Key) -> bool {
 /// one whose server block has the `kubernetes` plugin. Otherwise fails.
 fn queried_port(corefile: &Corefile, source_map: &SourceMap, names: &[String]) -> Result<String, Diagnostics> {
     let serves_names = |key: &&Key| is_plain_dns(key) && names.iter().any(|name| key.zone.contains(name));
-    let ports = |include: &dyn Fn(&ServerBlock) -> bool| {
+    let serving_ports = |include: &dyn Fn(&ServerBlock) -> bool| {
         let blocks = corefile.blocks.iter().filter(|block| include(block));
         let ports =
             blocks.flat_map(|block| &block.keys).filter(serves_names).map(|key| key.port.as_str()).collect_set();
         ports.into_iter().collect::<Vec<&str>>()
     };
     let has_kubernetes_plugin = |block: &ServerBlock| block.directives_of("kubernetes").next().is_some();
-    let all_ports = ports(&|_| true);
-    match (all_ports.as_slice(), ports(&has_kubernetes_plugin).as_slice()) {
+    let all_ports = serving_ports(&|_| true);
+    let kubernetes_ports = serving_ports(&has_kubernetes_plugin);
+    match (all_ports.as_slice(), kubernetes_ports.as_slice()) {
         ([port], _) | (_, [port]) => Ok((*port).to_owned()),
         ([], _) => Err(no_block_error(corefile, source_map, names.first().map_or(".", String::as_str), "53")),
         _ => {
@@ -112,15 +116,15 @@ fn queried_port(corefile: &Corefile, source_map: &SourceMap, names: &[String]) -
 }
 
 fn no_block_error(corefile: &Corefile, source_map: &SourceMap, name: &str, port: &str) -> Diagnostics {
-    let all: Vec<&Key> = corefile.blocks.iter().filter_map(|block| block.keys.first()).collect();
-    let (message, help) = match all.as_slice() {
+    let first_keys: Vec<&Key> = corefile.blocks.iter().filter_map(|block| block.keys.first()).collect();
+    let (message, help) = match first_keys.as_slice() {
         [] => ("the Corefile has no server block".into(), "pass the Corefile that CoreDNS uses"),
         _ => (
             msg!("no server block serves `{}` on port {}", display_name(name), port),
             "set `--port` to the port that Pods query, or pass the Corefile that serves their queries",
         ),
     };
-    error_with_labels(source_map, &all, message).help(help).into()
+    error_with_labels(source_map, &first_keys, message).help(help).into()
 }
 
 /// Returns the error for several server blocks that serve the same name on the same port.

@@ -18,6 +18,8 @@ pub(super) enum ExpectedChange<'a> {
 }
 
 /// Returns true if the lines in `inserted` have the expected effect and everything else parses as before.
+///
+/// `before` is the Corefile without the lines, `text` is the merged Corefile, and `inserted` is a byte range of `text`.
 pub(super) fn verify_insertion(
     before: &Corefile,
     text: &str,
@@ -26,9 +28,8 @@ pub(super) fn verify_insertion(
 ) -> bool {
     let Ok(after) = Corefile::parse(text) else { return false };
     let is_inserted = |token: &Token| inserted.contains(&token.span.range().start);
-    if block_tokens(&after, is_inserted) != block_tokens(before, |_| false)
-        || after.imports.len() != before.imports.len()
-    {
+    let are_other_tokens_unchanged = block_tokens(&after, is_inserted) == block_tokens(before, |_| false);
+    if !are_other_tokens_unchanged || after.imports.len() != before.imports.len() {
         return false;
     }
     match expected {
