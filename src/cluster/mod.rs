@@ -136,7 +136,8 @@ impl Cluster {
     /// On the host network each group needs its own port, because several groups can share a node.
     pub fn metrics_port(&self, group: &BrokerGroup) -> Option<u32> {
         let Metrics::Brokers(port) = &self.metrics else { return None };
-        Some(u32::from(*port) + if self.external.is_on_host_network() { group.index } else { 0 })
+        let group_offset = if self.external.is_on_host_network() { group.index } else { 0 };
+        Some(u32::from(*port) + group_offset)
     }
 
     /// Returns the image, resources and Pod settings of every enabled component.
@@ -150,8 +151,8 @@ impl Cluster {
         let controllers = self.controllers.as_ref().and_then(|controllers| controllers.process.as_ref());
         let proxies = self.proxies.as_ref().map(|proxies| &proxies.process);
         let topics = self.topics.as_ref().map(|topics| &topics.process);
-        let optional = topics.into_iter().chain(console).chain(exporter);
-        required.into_iter().chain(controllers).chain(proxies).chain(&self.toolbox).chain(optional)
+        let tools = self.toolbox.iter().chain(topics).chain(console).chain(exporter);
+        required.into_iter().chain(controllers).chain(proxies).chain(tools)
     }
 }
 
@@ -330,7 +331,7 @@ pub struct Proxies {
     pub remoting_port: Fact<u16>,
     /// The type of the Service.
     pub service: Fact<ServiceType>,
-    /// The address for external clients; `None` if the proxies are not exposed or the address is unknown.
+    /// The external address, for clients outside Kubernetes; `None` if it is unknown or the proxies are not exposed.
     pub entrance: Option<ExternalAddress>,
     /// The host that proxies advertise to all remoting clients, in-cluster or external.
     pub remoting_host: String,

@@ -4,7 +4,8 @@ use crate::cluster::{BrokerGroup, Cluster, DEFAULT_NODE_PORT_RANGE, Fact, Listen
 use crate::diagnostic::{Message, msg};
 use crate::values::ServiceType;
 
-/// The minimum port offset between two brokers, so that no main port collides with another broker's VIP port.
+/// The minimum port offset between two brokers, so that no main port collides with another broker's VIP port. The VIP
+/// port is a broker's main port minus 2.
 pub(crate) const MIN_PORT_STEP: u16 = 3;
 
 /// A node port that the cluster uses.
@@ -37,6 +38,7 @@ pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
     );
     for group in cluster.groups.iter().filter(|_| cluster.external.exposure.has_node_ports()) {
         for member in &group.members {
+            // Each broker uses its main port and, if it has replicas, its VIP port: the main port minus 2.
             for port in [member.port].into_iter().chain(group.vip_port(member)) {
                 ports.push(NodePort { port: first.with(port), owner: member.pod.clone(), formula: formula.clone() });
             }

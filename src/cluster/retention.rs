@@ -54,8 +54,9 @@ impl Retention {
         let is_batch_configurable = cluster.version.is_v5() && *cluster.mode != Mode::Dledger;
         let volume_bytes = persistence.size.units();
         let file_bytes = number("mappedFileSizeCommitLog").unwrap_or(DEFAULT_FILE_BYTES).max(1);
-        let tenth_of_volume = (volume_bytes / 10 / file_bytes).min(DEFAULT_BATCH_FILES);
-        let batch_files = number(BATCH_KEY).unwrap_or(tenth_of_volume).max(1);
+        let files_in_tenth_of_volume = volume_bytes / 10 / file_bytes;
+        let batch_files = number(BATCH_KEY).unwrap_or(files_in_tenth_of_volume.min(DEFAULT_BATCH_FILES)).max(1);
+        // Brokers that ignore the batch size key also ignore the key for the disk usage limit.
         let limit_percent = number("diskSpaceCleanForciblyRatio").filter(|_| is_batch_configurable);
         Self {
             volume_bytes,
@@ -124,7 +125,7 @@ impl Retention {
     }
 }
 
-/// Returns the power of ten that leaves two significant digits of `number`.
+/// Returns the rounding step that keeps two significant digits of `number`: 1 for 87, and 100 for 1234.
 fn two_digit_step(number: u64) -> u64 {
     10_u64.pow(number.checked_ilog10().unwrap_or(0).saturating_sub(1))
 }
@@ -161,6 +162,7 @@ impl Cluster {
 pub(crate) fn approximate_duration(seconds: u64) -> Message {
     match seconds {
         0..10 => msg!("less than 10 seconds"),
+        // Seconds up to 5 minutes, minutes up to 3 hours, then hours: rounded to the nearest below 5 hours.
         10..300 => msg!("about {} seconds", seconds),
         300..10_800 => msg!("about {} minutes", seconds / 60),
         10_800..18_000 => msg!("about {} hours", (seconds + 1800) / 3600),

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use crate::diagnostic::{Message, msg};
 
+/// Defines `Role` from lines of the form `Variant = "name in diagnostics", "component label", "values section";`.
 macro_rules! roles {
     ($($(#[doc = $doc:literal])+ $role:ident = $name:literal, $label:literal, $section:literal;)+) => {
         /// The role of a component in a RocketMQ cluster.

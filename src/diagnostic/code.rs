@@ -22,6 +22,8 @@ impl fmt::Display for Code {
     }
 }
 
+/// Defines a `Code` constant for each line `CONSTANT = NUMBER "name";`, and a table that pairs each code with the text
+/// of its doc comment. The first item, `TABLE:`, names the table.
 macro_rules! codes {
     (
         $(#[doc = $about:literal])+ $table:ident:

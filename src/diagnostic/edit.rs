@@ -18,6 +18,7 @@ impl Diagnostic {
     pub fn edit(&self) -> Option<Edit<'_>> {
         let (assignment, _) = self.help.as_deref()?.strip_prefix("set `")?.split_once('`')?;
         let (field, value) = assignment.split_once(": ")?;
+        // A value that is not valid JSON, such as `5.5.0`, is a string.
         Some(Edit { field, value: serde_json::from_str(value).unwrap_or_else(|_| value.into()) })
     }
 }

@@ -38,6 +38,7 @@ impl Message {
         let mut english = pieces.next().unwrap_or_default().to_owned();
         let mut masked_args = Vec::with_capacity(arguments.len());
         for (piece, argument) in pieces.zip(arguments) {
+            // After an odd number of backticks, the placeholder is inside a backtick quote.
             let is_quoted = english.matches('`').count() % 2 == 1;
             let argument = match argument {
                 MessageArg::Text(text) if is_quoted => MessageArg::Text(hide(&text, TextKind::Value)),

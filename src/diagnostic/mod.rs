@@ -89,6 +89,7 @@ impl Diagnostic {
             notes: Vec::new(),
             help: None,
             secret: false,
+            // Keep the message's template and arguments for translation.
             said: vec![message],
         }
     }

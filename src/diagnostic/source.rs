@@ -50,9 +50,10 @@ pub struct Location {
 /// Prefer this function to sorting other types directly: each instantiation of `sort` adds 3 to 6 kB to the WebAssembly
 /// modules.
 pub fn sorted_indexes(keys: impl Iterator<Item = [usize; 3]>) -> Vec<usize> {
-    let mut numbered: Vec<[usize; 4]> = keys.enumerate().map(|(number, [a, b, c])| [a, b, c, number]).collect();
-    numbered.sort_unstable();
-    numbered.into_iter().map(|[.., number]| number).collect()
+    // Appending the index to each key breaks ties, which makes the unstable sort stable.
+    let mut indexed_keys: Vec<[usize; 4]> = keys.enumerate().map(|(index, [a, b, c])| [a, b, c, index]).collect();
+    indexed_keys.sort_unstable();
+    indexed_keys.into_iter().map(|[.., index]| index).collect()
 }
 
 /// A 1-based line and column. The column counts characters.
@@ -162,6 +163,7 @@ mod tests {
     #[test]
     fn positions_are_one_based_and_count_characters() {
         let source = Source { name: "a".into(), text: "ab\n中文: x\n".into() };
+        // Each Chinese character takes three bytes, but one column. Offset 99 is beyond the end of the text.
         for (offset, line, column) in [(0, 1, 1), (2, 1, 3), (3, 2, 1), (6, 2, 2), (11, 2, 5), (99, 3, 1)] {
             assert_eq!(source.position(offset), Position { line, column }, "offset {offset}");
             assert_eq!(LineIndex::new(&source).position(offset), Position { line, column }, "offset {offset}");

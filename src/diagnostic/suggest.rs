@@ -21,6 +21,7 @@ fn edit_distance(a: &str, b: &str) -> usize {
     if a.len().abs_diff(b.len()) > 4 {
         return usize::MAX;
     }
+    // `rows[i][j]` is the distance between the first `i` characters of `a` and the first `j` characters of `b`.
     let mut rows = vec![vec![0; b.len() + 1]; a.len() + 1];
     for (i, row) in rows.iter_mut().enumerate() {
         row[0] = i * 2;
@@ -30,9 +31,11 @@ fn edit_distance(a: &str, b: &str) -> usize {
     }
     for i in 1..=a.len() {
         for j in 1..=b.len() {
+            // The cheapest of a deletion, an insertion and a substitution.
             let mut best = (rows[i - 1][j] + 2)
                 .min(rows[i][j - 1] + 2)
                 .min(rows[i - 1][j - 1] + substitution_cost(a[i - 1], b[j - 1]));
+            // A transposition of two adjacent characters.
             if i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1] {
                 best = best.min(rows[i - 2][j - 2] + 2);
             }

@@ -11,6 +11,6 @@ pub fn hex(bytes: &[u8]) -> String {
 
 /// Returns the SHA-256 of these bytes, as `sha256sum` prints it.
 pub(crate) fn sha256(bytes: &[u8]) -> String {
-    let digits = |byte: &u8| [byte >> 4, byte & 15].map(|digit| char::from_digit(digit.into(), 16).unwrap_or('0'));
-    Sha256::digest(bytes).iter().flat_map(digits).collect()
+    let hex_digit = |nibble: u8| char::from_digit(nibble.into(), 16).unwrap_or('0');
+    Sha256::digest(bytes).iter().flat_map(|byte: &u8| [byte >> 4, byte & 0x0f]).map(hex_digit).collect()
 }

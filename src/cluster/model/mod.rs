@@ -51,6 +51,7 @@ pub struct Model {
 impl Model {
     /// Lists the sets of brokers whose config keys could not be checked. Each entry has the form `label: reason`.
     pub fn unchecked_configs(&self) -> Vec<String> {
+        // The check needs both the config and the RocketMQ version's key list. An `Err` says why one is unknown.
         let reason = |brokers: &Brokers| brokers.config.as_ref().err().or(brokers.keys.as_ref().err()).cloned();
         self.brokers.iter().filter_map(|brokers| Some(format!("{}: {}", brokers.label, reason(brokers)?))).collect()
     }
@@ -97,10 +98,10 @@ pub struct PodGroup {
     pub pods: Vec<String>,
     /// The node of each Pod, if the Pods are pinned to nodes.
     pub nodes: Vec<String>,
-    /// True if Pod anti-affinity spreads the Pods across nodes.
-    /// For name servers and proxies, the anti-affinity is only preferred unless `circle` is set.
+    /// True if the Pods have Pod anti-affinity, which spreads them across nodes.
+    /// For name servers and proxies, it is only preferred, not required, unless the next field is set.
     pub is_apart: bool,
-    /// The anti-affinity group: Pods of all `PodGroup`s with the same value run on distinct nodes.
+    /// The name of the anti-affinity group: Pods of all `PodGroup`s with the same name here run on distinct nodes.
     /// `None` if these Pods may share a node with those of other groups.
     pub circle: Option<String>,
 }
@@ -108,11 +109,12 @@ pub struct PodGroup {
 impl PodGroup {
     /// Pins the Pods to the eligible `nodes`, round-robin, if the scheduler has no choice of nodes.
     ///
-    /// That is the case if only one node is eligible, or if `is_apart` is set and there are fewer nodes than Pods. Pods
-    /// that are already pinned stay unchanged.
+    /// That is the case if only one node is eligible, or if anti-affinity spreads the Pods over fewer nodes than there
+    /// are Pods. Pods that are already pinned stay unchanged.
     pub(crate) fn restrict_to_nodes(&mut self, nodes: &[String]) {
-        let must_share_node = nodes.len() == 1 || (self.is_apart && nodes.len() < self.pods.len());
-        if self.nodes.is_empty() && must_share_node {
+        let has_anti_affinity = self.is_apart;
+        let is_placement_forced = nodes.len() == 1 || (has_anti_affinity && nodes.len() < self.pods.len());
+        if self.nodes.is_empty() && is_placement_forced {
             self.nodes = nodes.iter().cycle().take(self.pods.len()).cloned().collect();
         }
     }
@@ -146,7 +148,7 @@ pub struct Brokers {
     pub anti_affinity: Known<Fact<AntiAffinity>>,
     /// The kind of volume that stores the messages.
     pub store: Known<Fact<PersistenceType>>,
-    /// The store volume's mount path and the directory that the brokers write to, if the volume is at the wrong path.
+    /// Set if the store volume is mounted at the wrong path: (the mount path, the directory that the brokers write to).
     pub misplaced: Option<(Fact<String>, String)>,
     /// The requested PVC size in bytes.
     pub claim_size: Option<Fact<u64>>,
@@ -174,7 +176,11 @@ pub struct WriteQuorum {
 impl Brokers {
     /// Returns the Pods of each broker group, or the reason why they are unknown.
     pub(crate) fn known_pod_groups(&self) -> Known<&[PodGroup]> {
-        self.unknown_teams.clone().map_or(Ok(&self.teams), Err)
+        let Self { teams: pod_groups, unknown_teams: unknown_reason, .. } = self;
+        match unknown_reason {
+            Some(reason) => Err(reason.clone()),
+            None => Ok(pod_groups.as_slice()),
+        }
     }
 
     /// Returns true if the brokers are known to use this replication mode.
@@ -194,7 +200,7 @@ pub struct Group {
     pub name: Fact<String>,
     /// The brokers whose IDs are known.
     pub members: Vec<Member>,
-    /// `dLegerPeers`.
+    /// The Raft peer list (`dLegerPeers`), in DLedger mode.
     pub peers: Option<Fact<String>>,
     /// The number of Pods that share one broker ID because they belong to one workload; `None` if the IDs are unique.
     pub repeated: Option<Fact<u32>>,

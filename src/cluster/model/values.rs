@@ -9,6 +9,7 @@ use crate::values::{Acknowledge, AntiAffinity, Exposure, Mode, PersistenceType};
 impl From<&Cluster> for Model {
     fn from(cluster: &Cluster) -> Self {
         Self {
+            // `road` is the kind of input, and `registries` holds the name server Pods.
             road: ModelSource::Values,
             accepts_data_loss: *cluster.accepts_data_loss,
             name_servers: vec![cluster.name_servers.replicas.clone()],
@@ -25,6 +26,7 @@ impl From<&Cluster> for Model {
     }
 }
 
+/// Builds the lint model of the brokers. Values determine every setting, so each `Known` field is `Ok`.
 fn model_brokers(cluster: &Cluster) -> Brokers {
     let brokers = &cluster.brokers;
     Brokers {
@@ -36,13 +38,15 @@ fn model_brokers(cluster: &Cluster) -> Brokers {
         replicas: Ok(brokers.replicas.clone()),
         anti_affinity: Ok(brokers.anti_affinity.clone()),
         store: Ok(brokers.persistence.with(brokers.persistence.r#type)),
+        // `rmq` always mounts the store volume at the right path.
         misplaced: None,
         claim_size: brokers.claim_size.clone(),
         advertised: Ok(advertised_address_kind(cluster)),
         exposure: *cluster.external.exposure,
+        // The Pods of each broker group, and the write quorum.
         teams: cluster.groups.iter().map(|group| broker_pods(cluster, group)).collect(),
         unknown_teams: None,
-        acknowledged: Ok(cluster.into()),
+        acknowledged: Ok(WriteQuorum::from(cluster)),
     }
 }
 
@@ -65,26 +69,26 @@ fn name_server_pods(cluster: &Cluster) -> PodGroup {
     let pods = pod_names(&name, *cluster.name_servers.replicas);
     let anti_affinity =
         if cluster.has_embedded_controllers() { *cluster.brokers.anti_affinity } else { AntiAffinity::Preferred };
-    let circle = (anti_affinity == AntiAffinity::Required).then(|| name.clone());
-    let pod_group = PodGroup { name, pods, nodes: Vec::new(), is_apart: anti_affinity != AntiAffinity::None, circle };
+    let has_anti_affinity = anti_affinity != AntiAffinity::None;
+    let anti_affinity_group = (anti_affinity == AntiAffinity::Required).then(|| name.clone());
+    let pod_group =
+        PodGroup { name, pods, nodes: Vec::new(), is_apart: has_anti_affinity, circle: anti_affinity_group };
     apply_node_selector(pod_group, &cluster.name_servers.process)
 }
 
 /// Builds the model of the proxies. If exactly one node has their external address, external access depends on that
 /// node. An address that several nodes share is assumed to fail over.
 fn model_proxies(cluster: &Cluster, proxies: &crate::cluster::Proxies) -> Proxies {
-    let address = proxies.entrance.as_ref().filter(|entrance| entrance.is_node).map(|entrance| &entrance.address);
+    let address = proxies.entrance.as_ref().filter(|external| external.is_node).map(|external| &external.address);
     let mut nodes = cluster.nodes.iter().filter(|node| Some(&node.address.value) == address);
     let only_node = nodes.next().filter(|_| nodes.next().is_none());
     let name = naming::proxies(&cluster.release.name);
     let pods = pod_names(&name, *proxies.replicas);
-    Proxies {
-        team: apply_node_selector(
-            PodGroup { name, pods, nodes: Vec::new(), is_apart: true, circle: None },
-            &proxies.process,
-        ),
-        entrance: only_node.map(|node| node.name.value.clone()),
-    }
+    // Proxies always have preferred anti-affinity (`is_apart`), but no required anti-affinity group (`circle`).
+    let pod_group = PodGroup { name, pods, nodes: Vec::new(), is_apart: true, circle: None };
+    let pod_group = apply_node_selector(pod_group, &proxies.process);
+    let entry_node = only_node.map(|node| node.name.value.clone());
+    Proxies { team: pod_group, entrance: entry_node }
 }
 
 /// Returns true if `broker.antiAffinity` is `required`. The setting also applies to the controllers.
@@ -101,6 +105,7 @@ fn broker_pods(cluster: &Cluster, group: &BrokerGroup) -> PodGroup {
         pods: group.members.iter().map(|member| member.pod.clone()).collect(),
         nodes: nodes.filter(|_| is_pinned).map(|node| node.name.value.clone()).collect(),
         is_apart: requires_anti_affinity(cluster),
+        // No anti-affinity group: these Pods may share a node with other broker groups.
         circle: None,
     };
     apply_node_selector(pod_group, &cluster.brokers.process)
@@ -113,6 +118,7 @@ impl From<&Cluster> for WriteQuorum {
             Acknowledge::TwoCopies => 2,
             Acknowledge::OneCopy => 1,
         };
+        // `needs`: the brokers that must be up to accept a message. `holders`: the brokers that normally store it.
         match *cluster.mode {
             Mode::Dledger => Self { needs: replicas / 2 + 1, holders: replicas / 2 + 1 },
             // Every in-sync replica stores the message.
@@ -127,13 +133,17 @@ impl From<&Cluster> for WriteQuorum {
 /// their in-cluster DNS names.
 fn advertised_address_kind(cluster: &Cluster) -> Fact<Advertised> {
     let external = &cluster.external;
-    let lacks_address = cluster.groups.iter().flat_map(|group| &group.members).any(|member| member.entrance.is_none());
-    if *external.exposure == Exposure::LoadBalancer && *external.advertise == Advertised::Address && lacks_address {
+    let mut brokers = cluster.groups.iter().flat_map(|group| &group.members);
+    let lacks_external_address = brokers.any(|broker| broker.entrance.is_none());
+    let advertises_load_balancers =
+        *external.exposure == Exposure::LoadBalancer && *external.advertise == Advertised::Address;
+    if advertises_load_balancers && lacks_external_address {
         return external.exposure.with(Advertised::Service);
     }
     external.advertise.clone()
 }
 
+/// Builds the lint model of the controllers. They use the same persistence type as the brokers.
 fn model_controllers(cluster: &Cluster, controllers: &crate::cluster::Controllers) -> Controllers {
     let persistence = &cluster.brokers.persistence;
     let pod_group = PodGroup {
@@ -141,10 +151,12 @@ fn model_controllers(cluster: &Cluster, controllers: &crate::cluster::Controller
         pods: pod_names(&controllers.stateful_set, *controllers.replicas),
         nodes: Vec::new(),
         is_apart: requires_anti_affinity(cluster),
+        // No anti-affinity group: controllers may share a node with other components.
         circle: None,
     };
-    let pod_group =
-        apply_node_selector(pod_group, controllers.process.as_ref().unwrap_or(&cluster.name_servers.process));
+    // Embedded controllers have no process of their own: they run in the name server Pods.
+    let process = controllers.process.as_ref().unwrap_or(&cluster.name_servers.process);
+    let pod_group = apply_node_selector(pod_group, process);
     Controllers {
         replicas: controllers.replicas.clone(),
         store: Ok(persistence.with(persistence.r#type)),
@@ -152,17 +164,20 @@ fn model_controllers(cluster: &Cluster, controllers: &crate::cluster::Controller
     }
 }
 
+/// Builds the lint model of a broker group. Broker IDs are the ordinals, with the prefix `n` in DLedger mode.
 fn model_group(group: &BrokerGroup) -> Group {
     let label = format!("broker group {}", group.index);
     let (peers, id_prefix) = match &group.replication {
         Replication::Dledger(peers) => (Some(peers.clone()), "n"),
         Replication::Controller | Replication::Replicated | Replication::Standalone => (None, ""),
     };
+    let replication_port = group.copy_port;
     let model_member = |member: &crate::cluster::Member| Member {
         id: format!("{id_prefix}{}", member.ordinal),
-        address: Ok((member.fqdn.clone(), group.copy_port)),
+        address: Ok((member.fqdn.clone(), replication_port)),
     };
     let members = group.members.iter().map(model_member).collect();
+    // All groups use the same name servers, so `registry` needs no name. Broker IDs are never `repeated`.
     Group { label, registry: String::new(), name: group.broker_name.clone(), members, peers, repeated: None }
 }
 
@@ -170,13 +185,16 @@ fn model_container(process: &Process) -> Container {
     Container { name: process.role.section().to_owned(), role: process.role, memory: process.memory.clone() }
 }
 
-/// Builds the model of RocketMQ Dashboard. `is_outside` has the source location of the Ingress or the Service type.
+/// Builds the model of RocketMQ Dashboard. `is_outside` says whether it is exposed outside the Kubernetes cluster, and
+/// has the source location of the Ingress or the Service type.
 fn model_console(console: &crate::cluster::Console) -> Console {
+    let requires_login = console.login != Login::Nobody;
+    let allows_anonymous_access = console.open;
     Console {
         is_outside: match &console.ingress {
             Some(ingress) => ingress.with(true),
             None => console.service.with(console.is_outside()),
         },
-        is_guarded: console.login != Login::Nobody || console.open,
+        is_guarded: requires_login || allows_anonymous_access,
     }
 }

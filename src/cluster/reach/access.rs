@@ -62,9 +62,11 @@ impl From<&Cluster> for Access {
         let members = cluster.groups.iter().flat_map(|group| group.members.iter().map(move |member| (group, member)));
         let brokers = members.map(|(group, member)| {
             let vip_port = group.vip_port(member).map(|port| (Listener::Vip, port));
-            broker_endpoint(cluster, member, vip_port.into_iter().chain(group.copy_port()).collect())
+            let replication_port = group.copy_port();
+            broker_endpoint(cluster, member, vip_port.into_iter().chain(replication_port).collect())
         });
         Self {
+            // The kind of input.
             road: ModelSource::Values,
             release: cluster.release.clone(),
             cluster_name: cluster.cluster_name.clone(),
@@ -79,6 +81,7 @@ impl From<&Cluster> for Access {
                 .chain(console_endpoint(cluster))
                 .chain(metrics_endpoint(cluster))
                 .collect(),
+            // Values fix all node ports, so Kubernetes chooses none.
             has_chosen_ports: false,
             has_toolbox: cluster.toolbox.is_some(),
             has_accounts: cluster.acl.is_some(),
@@ -95,16 +98,18 @@ impl From<&Cluster> for Access {
 impl Access {
     /// Returns the hosts that a TLS certificate must cover. Wildcards replace Pod names, so new Pods are covered too.
     pub fn hosts(&self) -> BTreeSet<String> {
+        // A Pod's FQDN, `POD.SERVICE.…`, becomes `*.SERVICE.…`.
         let wildcard = |endpoint: &Endpoint| endpoint.fqdn.split_once('.').map(|(_, service)| format!("*.{service}"));
         let service_names = |endpoint: &Endpoint| {
             let in_cluster = format!("{}.{}", endpoint.service, self.release.namespace);
             [endpoint.service.clone(), format!("{in_cluster}.svc"), in_cluster, endpoint.fqdn.clone()]
         };
         let endpoints = self.endpoints.iter().chain(&self.services);
-        let outside =
+        let external_hosts =
             endpoints.filter_map(|endpoint| endpoint.outside.as_ref()).map(|outside| outside.host().to_owned());
         let proxies = self.services.iter().filter(|endpoint| endpoint.role == Role::Proxy);
-        self.endpoints.iter().filter_map(wildcard).chain(proxies.flat_map(service_names)).chain(outside).collect()
+        let pod_wildcards = self.endpoints.iter().filter_map(wildcard);
+        pod_wildcards.chain(proxies.flat_map(service_names)).chain(external_hosts).collect()
     }
 }
 
@@ -127,15 +132,16 @@ fn name_server_endpoint(cluster: &Cluster, ordinal: u32) -> Endpoint {
             (stateful_set, address.map(|address| external_endpoint(cluster, &pod, &address, port)))
         }
     };
+    let server_to_server_ports = if cluster.has_embedded_controllers() {
+        vec![(Listener::Controller, u32::from(ports::CONTROLLER))]
+    } else {
+        Vec::new()
+    };
     Endpoint {
         role: Role::NameServer,
         fqdn: naming::pod_fqdn(&pod, &headless, &cluster.release.namespace, &cluster.cluster_domain),
         port,
-        inner: if cluster.has_embedded_controllers() {
-            vec![(Listener::Controller, u32::from(ports::CONTROLLER))]
-        } else {
-            Vec::new()
-        },
+        inner: server_to_server_ports,
         outside,
         service,
         pod,
@@ -150,7 +156,8 @@ fn name_server_node_endpoint(cluster: &Cluster, pod: &str, ordinal: u32) -> Opti
 }
 
 fn node_address(node: &ClusterNode) -> ExternalAddress {
-    ExternalAddress { at: node.name.value.clone(), address: node.address.value.clone(), is_node: true }
+    let node_name = node.name.value.clone();
+    ExternalAddress { at: node_name, address: node.address.value.clone(), is_node: true }
 }
 
 /// Returns one endpoint per controller Pod. Controllers that are embedded in the name servers have none.
@@ -170,7 +177,7 @@ fn controller_endpoints(cluster: &Cluster) -> Vec<Endpoint> {
 
 /// Returns the endpoint of a broker. `inner` lists the ports for traffic between the replicas of its group.
 fn broker_endpoint(cluster: &Cluster, member: &Member, inner: Vec<(Listener, u32)>) -> Endpoint {
-    let outside = |entrance| external_endpoint(cluster, &member.pod, entrance, member.port);
+    let external_address = member.entrance.as_ref();
     Endpoint {
         role: Role::Broker,
         pod: member.pod.clone(),
@@ -178,7 +185,7 @@ fn broker_endpoint(cluster: &Cluster, member: &Member, inner: Vec<(Listener, u32
         fqdn: member.fqdn.clone(),
         port: member.port,
         inner,
-        outside: member.entrance.as_ref().map(outside),
+        outside: external_address.map(|address| external_endpoint(cluster, &member.pod, address, member.port)),
     }
 }
 
@@ -193,16 +200,18 @@ fn external_endpoint(cluster: &Cluster, pod: &str, address: &ExternalAddress, po
 fn proxy_endpoints(cluster: &Cluster) -> Vec<Endpoint> {
     let Some(proxies) = &cluster.proxies else { return Vec::new() };
     let name = naming::proxies(&cluster.release.name);
-    let external_at = |port: u16| Some(ExternalEndpoint::from_address(proxies.entrance.clone()?, u32::from(port)));
-    let grpc = (ports::PROXY_GRPC, external_at(proxies.node_port.as_ref().map_or(ports::PROXY_GRPC, |port| **port)));
-    let remoting = (*proxies.remoting_port, external_at(*proxies.remoting_port));
-    let endpoint = |(port, outside): (u16, Option<ExternalEndpoint>)| Endpoint {
-        outside,
+    let external_address = proxies.entrance.as_ref();
+    let endpoint = |port: u16, external_port: u16| Endpoint {
+        outside: external_address.map(|address| ExternalEndpoint::from_address(address.clone(), external_port.into())),
         ..service_endpoint(cluster, Role::Proxy, name.clone(), port)
     };
-    [grpc, remoting].map(endpoint).into()
+    let external_grpc_port = proxies.node_port.as_ref().map_or(ports::PROXY_GRPC, |port| **port);
+    let remoting_port = *proxies.remoting_port;
+    vec![endpoint(ports::PROXY_GRPC, external_grpc_port), endpoint(remoting_port, remoting_port)]
 }
 
+/// Returns the endpoint of RocketMQ Dashboard, if enabled. Its external address is that of the Ingress, else that of
+/// the first node or the load balancer.
 fn console_endpoint(cluster: &Cluster) -> Option<Endpoint> {
     let console = cluster.console.as_ref()?;
     let name = naming::console(&cluster.release.name);
@@ -213,7 +222,8 @@ fn console_endpoint(cluster: &Cluster) -> Option<Endpoint> {
         }
         (None, ServiceType::ClusterIp) => None,
         (None, ServiceType::NodePort) => {
-            cluster.nodes.first().map(node_address).zip(console.node_port.as_deref().copied())
+            let node_port = console.node_port.as_deref().copied();
+            cluster.nodes.first().map(node_address).zip(node_port)
         }
         (None, ServiceType::LoadBalancer) => {
             cluster.external.load_balancer_at(&name).map(|address| (address, console.port))

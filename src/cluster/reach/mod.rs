@@ -41,8 +41,12 @@ pub struct Endpoint {
 impl Endpoint {
     /// Returns true for the gRPC port of a proxy.
     pub fn is_grpc(&self) -> bool {
-        let by_number = self.port == u32::from(ports::PROXY_GRPC);
-        self.role == Role::Proxy && self.inner.first().map_or(by_number, |(listener, _)| *listener == Listener::Grpc)
+        let serves_grpc = match self.inner.first() {
+            // A proxy on a non-default port records the port's protocol as the first entry of `inner`.
+            Some((listener, _)) => *listener == Listener::Grpc,
+            None => self.port == u32::from(ports::PROXY_GRPC),
+        };
+        self.role == Role::Proxy && serves_grpc
     }
 }
 
@@ -67,8 +71,10 @@ impl ExternalEndpoint {
     /// The placeholder for a load balancer address.
     pub const LOAD_BALANCER: &str = "LOAD-BALANCER";
 
-    fn from_address(ExternalAddress { at, address, is_node }: ExternalAddress, port: u32) -> Self {
-        Self { name: None, at, address, port, is_node }
+    /// Creates an endpoint without an advertised DNS name.
+    fn from_address(external: ExternalAddress, port: u32) -> Self {
+        let ExternalAddress { at: node_or_service, address, is_node } = external;
+        Self { name: None, at: node_or_service, address, port, is_node }
     }
 
     /// Returns true if the address is [`Self::NODE`] or [`Self::LOAD_BALANCER`].

@@ -116,14 +116,15 @@ pub struct Connection {
 impl Reach {
     /// Creates a result without addresses, names or connections.
     pub(super) fn new(position: Position, verdict: Verdict, reason: Localized, remedy: Option<Localized>) -> Self {
+        let Localized(reason, reason_zh) = reason;
         Self {
             position,
             verdict,
             is_unsure: false,
-            reason: reason.0,
-            reason_zh: reason.1,
-            remedy: remedy.map(|remedy| remedy.0),
-            remedy_zh: remedy.map(|remedy| remedy.1),
+            reason,
+            reason_zh,
+            remedy: remedy.map(|Localized(english, _)| english),
+            remedy_zh: remedy.map(|Localized(_, chinese)| chinese),
             name_servers: Vec::new(),
             names: Vec::new(),
             connections: Vec::new(),
@@ -143,11 +144,12 @@ impl Access {
     ///
     /// This considers addresses only. `Connectivity::answer` also checks Services and NetworkPolicies.
     pub fn reach(&self, position: Position) -> Reach {
-        let brokers = self.reach_brokers(position);
-        let needs_proxy = brokers.verdict == Verdict::Fails || (brokers.is_unsure && !position.is_in_cluster());
-        let proxy = needs_proxy.then(|| self.reach_by_proxy(position));
+        let direct = self.reach_brokers(position);
+        let is_uncertain_from_outside = direct.is_unsure && !position.is_in_cluster();
+        let needs_proxy = direct.verdict == Verdict::Fails || is_uncertain_from_outside;
+        let via_proxy = if needs_proxy { self.reach_by_proxy(position) } else { None };
         let grpc = self.reach_by_grpc(position).connections.pop();
-        Reach { grpc, ..proxy.flatten().unwrap_or(brokers) }
+        Reach { grpc, ..via_proxy.unwrap_or(direct) }
     }
 
     /// Returns whether and how a client at `position` can connect directly to the brokers.
@@ -160,6 +162,7 @@ impl Access {
         let has_exposed = name_server_endpoints(reachable).any(|server| server.outside.is_some());
         let is_listed = |server: &&Endpoint| position.is_in_cluster() || !has_exposed || server.outside.is_some();
         Reach {
+            // If the input has no brokers, their advertised addresses are unknown, so success is uncertain.
             is_unsure: verdict != Verdict::Fails && !self.has_brokers(),
             name_servers: deduplicate(
                 name_server_endpoints(reachable).filter(is_listed).map(|server| name_server_address(server, position)),
@@ -176,7 +179,8 @@ impl Access {
 
     /// Returns the verdict, reason and remedy when the brokers' advertised addresses are reachable only from Pods.
     fn internal_address_verdict(&self, position: Position) -> (Verdict, Localized, Option<Localized>) {
-        match (self.road, position.is_in_cluster()) {
+        let input_kind = self.road;
+        match (input_kind, position.is_in_cluster()) {
             (ModelSource::Values, true) => (Verdict::Works, reasons::ADVERTISES_POD_FQDNS, None),
             (ModelSource::Values, false) => {
                 (Verdict::Fails, reasons::POD_FQDNS_UNREACHABLE, Some(reasons::EXPOSE_BROKERS))
@@ -198,17 +202,17 @@ impl Access {
         }
         let uses_load_balancer = *self.external.exposure == Exposure::LoadBalancer;
         let lacks_address = |endpoint: &Endpoint| endpoint.role == Role::Broker && endpoint.outside.is_none();
-        if self.road == ModelSource::Values && uses_load_balancer && self.endpoints.iter().any(lacks_address) {
+        let input_kind = self.road;
+        if input_kind == ModelSource::Values && uses_load_balancer && self.endpoints.iter().any(lacks_address) {
             return if position.is_in_cluster() {
                 (Works, reasons::ADVERTISES_POD_FQDNS, None)
             } else {
                 (Fails, reasons::LOAD_BALANCERS_UNKNOWN, Some(reasons::SET_LOAD_BALANCER_ADDRESSES))
             };
         }
-        // `min` is true only if there are name servers and none of them is exposed.
-        let is_unexposed =
-            name_server_endpoints(&self.endpoints).map(|server| server.outside.is_none()).min().unwrap_or(false);
-        let lacks_external_port = is_unexposed && !position.is_in_cluster();
+        let has_name_servers = name_server_endpoints(&self.endpoints).next().is_some();
+        let is_any_exposed = name_server_endpoints(&self.endpoints).any(|server| server.outside.is_some());
+        let lacks_external_port = has_name_servers && !is_any_exposed && !position.is_in_cluster();
         // `has_chosen_ports` means that Kubernetes allocates the node ports, so the input cannot show them.
         if lacks_external_port && !self.has_chosen_ports {
             return (Fails, reasons::NAME_SERVERS_NOT_EXPOSED, Some(reasons::EXPOSE_NAME_SERVERS));
@@ -229,7 +233,7 @@ impl Access {
                 (Works, reasons::ADVERTISES_LOAD_BALANCERS, None)
             }
             (Advertised::Address, SameNamespace | OtherNamespace) => (Works, reasons::NODE_ADDRESSES_FROM_PODS, None),
-            (Advertised::Address, OtherCluster | Outside) if self.road == ModelSource::Manifests => {
+            (Advertised::Address, OtherCluster | Outside) if input_kind == ModelSource::Manifests => {
                 (Works, reasons::REPLACE_NODE_PLACEHOLDER, None)
             }
             (Advertised::Address, OtherCluster | Outside) => (Works, reasons::ADVERTISES_NODE_ADDRESSES, None),
@@ -255,14 +259,15 @@ impl Access {
         let outside = endpoint.outside.as_ref()?;
         let advertised = outside.name.as_ref().filter(|_| !is_name_server);
         let Some(name) = advertised else { return network_dns_name(outside) };
+        let service = naming::service_fqdn(&endpoint.service, &self.release.namespace, &self.cluster_domain);
+        // Without a domain, the advertised name is that of a Service in the client's own namespace.
         if position == Position::SameNamespace && self.external.domain.is_empty() {
-            let service = naming::service_fqdn(&endpoint.service, &self.release.namespace, &self.cluster_domain);
             return Some(cluster_dns_name(name, &service));
         }
-        let by = if position == Position::Outside { Resolver::HostsFile } else { Resolver::ToldClusterDns };
-        let service = || naming::service_fqdn(&endpoint.service, &self.release.namespace, &self.cluster_domain);
-        let leads_to = if self.uses_dns_rewrite(position) { service() } else { outside.address.clone() };
-        Some(Name { name: name.clone(), leads_to, by })
+        // `ToldClusterDns` is the cluster DNS after it is configured with `rmq coredns`.
+        let resolver = if position == Position::Outside { Resolver::HostsFile } else { Resolver::ToldClusterDns };
+        let target = if self.uses_dns_rewrite(position) { service } else { outside.address.clone() };
+        Some(Name { name: name.clone(), leads_to: target, by: resolver })
     }
 
     /// Returns the TCP connection that a client at `position` opens to reach `endpoint`.
@@ -300,15 +305,17 @@ impl Access {
     }
 }
 
-/// Returns the `Name` entry for a Pod or Service. The cluster DNS resolves such a name without extra configuration.
+/// Returns the requirement that `name` resolves to the Pod or Service `leads_to`. The cluster DNS meets it without
+/// extra configuration.
 pub(super) fn cluster_dns_name(name: &str, leads_to: &str) -> Name {
     Name { name: name.to_owned(), leads_to: leads_to.to_owned(), by: Resolver::ClusterDns }
 }
 
 /// Returns the DNS name of a node or load balancer, if the values specify a name instead of an IP address.
-pub(super) fn network_dns_name(external @ ExternalEndpoint { at, address, .. }: &ExternalEndpoint) -> Option<Name> {
+pub(super) fn network_dns_name(external: &ExternalEndpoint) -> Option<Name> {
+    let ExternalEndpoint { at: node_or_service, address, .. } = external;
     let is_name = address.parse::<IpAddr>().is_err() && !external.is_placeholder();
-    is_name.then(|| Name { name: address.clone(), leads_to: at.clone(), by: Resolver::NetworkDns })
+    is_name.then(|| Name { name: address.clone(), leads_to: node_or_service.clone(), by: Resolver::NetworkDns })
 }
 
 /// Removes duplicates and keeps the order. Several Pods can share one address.
@@ -325,6 +332,7 @@ fn name_server_endpoints(endpoints: &[Endpoint]) -> impl Iterator<Item = &Endpoi
 fn name_server_address(server: &Endpoint, position: Position) -> String {
     match &server.outside {
         Some(ExternalEndpoint { address, port, .. }) if !position.is_in_cluster() => format!("{address}:{port}"),
+        // The input does not show the external address, so print placeholders for the user to replace.
         None if !position.is_in_cluster() => format!("{}:PORT", ExternalEndpoint::NODE),
         _ => format!("{}:{}", server.fqdn, server.port),
     }

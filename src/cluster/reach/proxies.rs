@@ -10,7 +10,8 @@ impl Access {
     pub fn reach_by_grpc(&self, position: Position) -> Reach {
         let unreachable_because =
             |reason: Localized, remedy: Localized| Reach::new(position, Verdict::Fails, reason, Some(remedy));
-        let Some(proxy) = self.find_proxy_endpoint(true) else {
+        let is_grpc = true;
+        let Some(proxy) = self.find_proxy_endpoint(is_grpc) else {
             return unreachable_because(reasons::NO_PROXY, reasons::ENABLE_PROXIES);
         };
         reach_via_proxy(proxy, position)
@@ -19,7 +20,8 @@ impl Access {
 
     /// Returns how a remoting client at `position` connects through a proxy; `None` if no proxy is reachable.
     pub(crate) fn reach_by_proxy(&self, position: Position) -> Option<Reach> {
-        let reach = reach_via_proxy(self.find_proxy_endpoint(false)?, position)?;
+        let is_grpc = false;
+        let reach = reach_via_proxy(self.find_proxy_endpoint(is_grpc)?, position)?;
         let Localized(reason, reason_zh) = reasons::REMOTING_THROUGH_PROXY;
         Some(Reach { reason, reason_zh, ..reach })
     }
@@ -42,6 +44,7 @@ fn reach_via_proxy(proxy: &Endpoint, position: Position) -> Option<Reach> {
         None => return None,
     };
     Some(Reach {
+        // Clients use the proxy's address in place of the name server list.
         name_servers: vec![format!("{host}:{port}")],
         names: name.into_iter().collect(),
         connections: vec![Connection { role: Role::Proxy, pod: proxy.pod.clone(), host: host.clone(), port }],

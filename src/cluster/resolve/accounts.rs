@@ -13,10 +13,11 @@ pub(super) fn check_acl_users(input: &ResolveInput<'_>, namespace: &str, diagnos
         return;
     }
     if acl.admin_secret.is_empty() {
-        let create = secret_command(namespace, "rocketmq-admin", true);
+        let is_admin = true;
+        let create_command = secret_command(namespace, "rocketmq-admin", is_admin);
         let error = input.invalid_value("acl.enabled", "`acl.adminSecret` is required when ACL is enabled");
         let error = error.note("brokers, proxies and tools authenticate with the credentials in this Secret");
-        diagnostics.push(error.help(msg!("set it to a Secret name, and create that Secret: {}", create)));
+        diagnostics.push(error.help(msg!("set it to a Secret name, and create that Secret: {}", create_command)));
     }
     let mut names = BTreeSet::new();
     for (index, user) in acl.users.iter().enumerate() {

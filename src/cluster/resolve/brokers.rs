@@ -22,6 +22,7 @@ const FIRST_NODE_PORT: u16 = 30011;
 pub(super) fn brokers(input: &ResolveInput<'_>, image: &Image, external: &External) -> Brokers {
     let broker = &input.values.broker;
     let jvm = input.jvm_settings(Role::Broker, &broker.jvm.heap, Some(&broker.jvm.direct), &broker.jvm.options);
+    // The expected traffic determines how long a volume keeps messages, so it is stored with the persistence settings.
     let traffic = Some(input.multiline_fact("traffic", input.values.traffic.clone()));
     let persistence = Persistence { traffic, ..broker.persistence.clone() };
     Brokers {
@@ -87,6 +88,7 @@ struct GroupBuilder<'a> {
 }
 
 impl GroupBuilder<'_> {
+    /// Builds the broker group with this index, and applies its entry in `broker.groupOverrides`.
     fn build_group(&self, index: u32) -> BrokerGroup {
         let stateful_set = naming::broker_group(&self.release.name, index);
         let overrides = self.input.values.broker.group_overrides.get(&index);
@@ -94,7 +96,7 @@ impl GroupBuilder<'_> {
         let members: Vec<Member> = (0..self.input.values.broker.replicas)
             .map(|ordinal| self.build_member(&stateful_set, index, ordinal))
             .collect();
-        let copy_port = self.replication_port(index);
+        let replication_port = self.replication_port(index);
         BrokerGroup {
             index,
             broker_name: self
@@ -104,14 +106,14 @@ impl GroupBuilder<'_> {
                 Mode::Controller => Replication::Controller,
                 Mode::Replicated => Replication::Replicated,
                 Mode::Dledger => Replication::Dledger(
-                    self.input.multiline_fact(&field("peers"), dledger_peers(overrides, &members, copy_port)),
+                    self.input.multiline_fact(&field("peers"), dledger_peers(overrides, &members, replication_port)),
                 ),
                 Mode::Standalone => Replication::Standalone,
             },
             store_path: override_or_default(overrides, |o| &o.store_path, STORE_PATH),
             uid: overrides.and_then(|overrides| overrides.uid).unwrap_or(ROCKETMQ_UID),
             stateful_set,
-            copy_port,
+            copy_port: replication_port,
             members,
         }
     }
@@ -126,31 +128,33 @@ impl GroupBuilder<'_> {
         }
     }
 
+    /// Builds one broker of a group: its Pod name, node, port and advertised address.
     fn build_member(&self, stateful_set: &str, group: u32, ordinal: u32) -> Member {
         let pod = naming::pod(stateful_set, ordinal);
         let headless = naming::headless(stateful_set);
         let fqdn = naming::pod_fqdn(&pod, &headless, &self.release.namespace, &self.input.values.dns.cluster_domain);
         let node_count = self.input.values.nodes.len();
         let node = match self.input.values.mode {
+            // Replica N of every group is assigned to node N.
             Mode::Controller | Mode::Replicated | Mode::Dledger => {
                 usize::try_from(ordinal).ok().filter(|index| *index < node_count)
             }
             // Standalone brokers are assigned round-robin, so that a node failure affects as few as possible.
             Mode::Standalone => usize::try_from(group).ok().and_then(|group| group.checked_rem(node_count)),
         };
-        let entrance = self.external_address(&pod, node);
+        let external_address = self.external_address(&pod, node);
         Member {
             ordinal,
-            advertised: match (*self.external.advertise, &entrance) {
+            advertised: match (*self.external.advertise, &external_address) {
                 (Advertised::Name, _) => naming::external_name(&pod, &self.external.domain),
-                (Advertised::Address, Some(entrance)) => entrance.address.clone(),
+                (Advertised::Address, Some(external)) => external.address.clone(),
                 (Advertised::Service | Advertised::Address, _) => fqdn.clone(),
             },
             port: self.main_port(group, ordinal),
             pod,
             fqdn,
             node,
-            entrance,
+            entrance: external_address,
         }
     }
 

@@ -22,7 +22,8 @@ pub(super) fn name_servers(
     let jvm = input.jvm_settings(Role::NameServer, &namesrv.jvm.heap, None, &namesrv.jvm.options);
     let stateful_set = naming::name_servers(&release.name);
     let addresses = pod_addresses(input, release, &stateful_set, (namesrv.replicas, namesrv.port));
-    let joined =
+    // `namesrv.join` lists the name servers of another cluster, which brokers also register with.
+    let join_address =
         |(index, address): (usize, &String)| input.field_fact(&format!("namesrv.join[{index}]"), address.clone());
     NameServers {
         process: resolve_process(input, Role::NameServer, image.mirrored_and_original(), &namesrv.workload, Some(jvm)),
@@ -33,7 +34,7 @@ pub(super) fn name_servers(
             Exposure::NodePort | Exposure::HostNetwork => Some(input.field_fact("namesrv.nodePort", namesrv.node_port)),
         },
         address_list: addresses.join(";").into(),
-        joined: namesrv.join.iter().enumerate().map(joined).collect(),
+        joined: namesrv.join.iter().enumerate().map(join_address).collect(),
     }
 }
 
@@ -47,12 +48,12 @@ pub(super) fn proxies(
     let proxy = &input.values.proxy;
     let jvm = input.jvm_settings(Role::Proxy, &proxy.jvm.heap, None, &proxy.jvm.options);
     let name = naming::proxies(&release.name);
-    let entrance = match proxy.service {
+    let external_address = match proxy.service {
         ServiceType::ClusterIp => None,
         ServiceType::NodePort => node_port_address(input, &proxy.address),
         ServiceType::LoadBalancer => external.load_balancer_at(&name),
     };
-    let service = || naming::service_fqdn(&name, &release.namespace, &input.values.dns.cluster_domain);
+    let service_fqdn = || naming::service_fqdn(&name, &release.namespace, &input.values.dns.cluster_domain);
     let has_node_ports = proxy.service == ServiceType::NodePort;
     proxy.enabled.then(|| Proxies {
         process: resolve_process(input, Role::Proxy, image.mirrored_and_original(), &proxy.workload, Some(jvm)),
@@ -65,16 +66,17 @@ pub(super) fn proxies(
             }
             ServiceType::NodePort => input.field_fact("proxy.remotingNodePort", proxy.remoting_node_port),
         },
-        remoting_host: entrance.as_ref().map_or_else(service, |entrance| entrance.address.clone()),
-        entrance,
+        remoting_host: external_address.as_ref().map_or_else(service_fqdn, |external| external.address.clone()),
+        entrance: external_address,
     })
 }
 
 /// Returns `address`, or the address of the first node if `address` is empty. Every node serves every node port.
 fn node_port_address(input: &ResolveInput<'_>, address: &str) -> Option<ExternalAddress> {
-    let first = input.values.nodes.first().map_or("", |node| &node.address);
-    let address = [address, first].into_iter().find(|address| !address.is_empty())?;
-    Some(ExternalAddress { at: "any node".to_owned(), address: address.to_owned(), is_node: true })
+    let first_node_address = input.values.nodes.first().map_or("", |node| &node.address);
+    let address = [address, first_node_address].into_iter().find(|address| !address.is_empty())?;
+    let node_name = "any node".to_owned();
+    Some(ExternalAddress { at: node_name, address: address.to_owned(), is_node: true })
 }
 
 pub(super) fn logs(input: &ResolveInput<'_>) -> Logs {
@@ -112,14 +114,18 @@ pub(super) fn console(input: &ResolveInput<'_>, version: &Fact<Version>) -> Opti
 
 /// Chooses how RocketMQ Dashboard authenticates users.
 ///
-/// With ACL enabled, the only supported login is that of ACL users. The Dashboard connects to brokers as the
-/// administrator, so a user with a separate Dashboard login could read all ACL passwords.
+/// With ACL enabled, the only supported login is that of ACL users (`Login::Accounts`). The Dashboard connects to
+/// brokers as the administrator, so a user with a separate Dashboard login could read all ACL passwords.
 fn console_login(values: &Values) -> Login {
     let auth = &values.console.auth;
-    match auth.existing_secret.as_str() {
-        _ if values.acl.enabled && !auth.open => Login::Accounts,
-        secret if !secret.is_empty() && !values.acl.enabled => Login::Users(secret.to_owned()),
-        _ => Login::Nobody,
+    let allows_anonymous_access = auth.open;
+    if values.acl.enabled && !allows_anonymous_access {
+        Login::Accounts
+    } else if !values.acl.enabled && !auth.existing_secret.is_empty() {
+        Login::Users(auth.existing_secret.clone())
+    } else {
+        // No login is required.
+        Login::Nobody
     }
 }
 
@@ -140,6 +146,7 @@ pub(super) fn metrics(input: &ResolveInput<'_>, version: &Fact<Version>) -> Metr
     }
 }
 
+/// Resolves the Prometheus and Grafana settings. Diagnostics about an object point at its `enabled` key.
 pub(super) fn monitoring(input: &ResolveInput<'_>) -> Monitoring {
     let metrics = &input.values.metrics;
     Monitoring {

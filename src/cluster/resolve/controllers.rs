@@ -23,6 +23,7 @@ pub(super) fn controllers(input: &ResolveInput<'_>, image: &Image, release: &Rel
         }
     };
     let addresses = pod_addresses(input, release, &stateful_set, (*replicas, ports::CONTROLLER));
+    // A Raft peer has the form `n<ordinal>-<host>:<port>`.
     let peers: Vec<String> = addresses.iter().enumerate().map(|(id, address)| format!("n{id}-{address}")).collect();
     Some(Controllers {
         process,

@@ -6,7 +6,7 @@ use crate::diagnostic::{Diagnostic, code, msg};
 use crate::rocketmq::{self, Version};
 
 /// Reports an image tag that contradicts `version`. The RocketMQ directory in the image is named after the version, so
-/// a mismatch makes the class path wrong.
+/// a mismatch makes the class path wrong, unless `image.home` names that directory.
 pub(super) fn check_tag_version(input: &ResolveInput<'_>, version: &Fact<Version>) -> Option<Diagnostic> {
     let image = &input.values.image;
     let tag_version = rocketmq::Image::from_reference(&format!("{}:{}", image.repository, image.tag)).version()?;

@@ -71,6 +71,7 @@ impl<'a> ResolveInput<'a> {
     /// Returns the location of the key of `field`, or else of its nearest parent key in the input. Returns `None` if
     /// the input contains neither.
     fn nearest_key_location(&self, field: &str) -> Option<Location> {
+        // The lookup falls back to the document's root, which is not a key.
         self.loaded.key_location(field).filter(|location| Some(*location) != self.loaded.tree.location)
     }
 
@@ -201,6 +202,7 @@ fn check_node_addresses(cluster: &Cluster) -> impl Iterator<Item = Diagnostic> {
     })
 }
 
+/// Resolves how the cluster is exposed. If `external.advertise` is not set, `external.type` determines it.
 fn resolve_external(input: &ResolveInput<'_>) -> External {
     let external = &input.values.external;
     let advertised = match external.advertise {

@@ -89,9 +89,10 @@ pub(super) fn release(
             return None;
         }
     };
+    let (name_must_start_with_letter, namespace_must_start_with_letter) = (true, false);
     let errors = [
-        check_dns_label("name", &release.name, loaded.name.as_ref(), true),
-        check_dns_label("namespace", &release.namespace, loaded.namespace.as_ref(), false),
+        check_dns_label("name", &release.name, loaded.name.as_ref(), name_must_start_with_letter),
+        check_dns_label("namespace", &release.namespace, loaded.namespace.as_ref(), namespace_must_start_with_letter),
         check_name_lengths(input, &release),
     ];
     let is_valid = errors.iter().all(Option::is_none);
@@ -121,6 +122,8 @@ fn requested_or_declared(
 }
 
 /// Validates a DNS label. A Service name must start with a letter (RFC 1035), but a namespace need not (RFC 1123).
+///
+/// `field` is `name` or `namespace`. `declared` gives the error its location, if the document sets the value.
 fn check_dns_label(
     field: &str,
     value: &str,
@@ -164,6 +167,7 @@ fn check_name_lengths(input: &ResolveInput<'_>, release: &Release) -> Option<Dia
         ("Service", naming::metrics(&release.name), naming::LABEL_LIMIT),
         ("Job", naming::smoke_test(&release.name, "000000"), naming::LABEL_LIMIT),
     ];
+    // Report the name that exceeds its limit the most.
     let (kind, name, limit) = names.iter().max_by_key(|(_, name, limit)| name.len().saturating_sub(*limit))?;
     let excess = name.len().checked_sub(*limit).filter(|over| *over > 0)?;
     let message = msg!("cluster name `{}` makes the {} name `{}` too long", release.name, kind, name);

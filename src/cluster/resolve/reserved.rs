@@ -117,6 +117,7 @@ const RESERVED_NAMES: [ReservedNames; 9] = [
 const ACL_RESERVED_NAMES: &[&str] = &["credentials", "secrets"];
 
 /// Returns the extra variables, volumes and mount paths that `rmq` reserves with TLS or a platform-assigned UID.
+/// `section` is the component's section in the values. No container name is reserved, so `container` is empty.
 fn security_reserved_names(cluster: &Cluster, section: &'static str) -> ReservedNames {
     let has_tls = cluster.tls.is_some();
     let env: &[&str] = match section {
@@ -148,6 +149,7 @@ pub(super) fn check_reserved_names(input: &ResolveInput<'_>, cluster: &Cluster, 
         check(
             &["initContainers", "sidecars"],
             "name",
+            // `own-name` is the init container that waits until the Pod's own DNS name resolves.
             &[&[names.container, "own-name"], ACL_RESERVED_NAMES, join_container],
         );
     }

@@ -40,8 +40,9 @@ pub(super) fn check_topics_and_groups(input: &ResolveInput<'_>, cluster: &Cluste
         }
     }
     check_acl_topics(input, cluster, &declared.topics, diagnostics);
-    names.clear();
-    for (index, group) in declared.groups.iter().enumerate().filter(|(_, group)| !names.insert(&group.name)) {
+    let mut group_names = BTreeSet::new();
+    let duplicate_groups = declared.groups.iter().enumerate().filter(|(_, group)| !group_names.insert(&group.name));
+    for (index, group) in duplicate_groups {
         let message = msg!("duplicate consumer group `{}` in `groups`", group.name);
         diagnostics.push(input.invalid_value(&format!("groups[{index}].name"), message).help("remove one of them"));
     }
@@ -51,10 +52,17 @@ pub(super) fn check_topics_and_groups(input: &ResolveInput<'_>, cluster: &Cluste
 ///
 /// If the values declare no topics, topics are managed elsewhere and nothing is reported.
 fn check_acl_topics(input: &ResolveInput<'_>, cluster: &Cluster, topics: &[Topic], diagnostics: &mut Diagnostics) {
+    if topics.is_empty() {
+        return;
+    }
     let users = cluster.acl.iter().flat_map(|acl| acl.users.iter().enumerate());
     let rules = users.flat_map(|(index, user)| user.rules.iter().enumerate().map(move |rule| (index, rule)));
+    // The topic is empty in a rule for a consumer group, and `*` in a rule for all topics.
     let is_known = |name: &str| ["", "*"].contains(&name) || topics.iter().any(|topic| topic.name == name);
-    for (user, (rule_index, rule)) in rules.filter(|(_, (_, rule))| !topics.is_empty() && !is_known(&rule.topic)) {
+    for (user, (rule_index, rule)) in rules {
+        if is_known(&rule.topic) {
+            continue;
+        }
         let suggestion = nearest(&rule.topic, topics.iter().map(|topic| topic.name.as_str()));
         let help = match suggestion {
             Some(suggestion) => msg!("did you mean `{}`?", suggestion),
@@ -69,6 +77,7 @@ fn check_acl_topics(input: &ResolveInput<'_>, cluster: &Cluster, topics: &[Topic
 /// Returns a note that explains why `topic` is reserved; `None` if it is not. RocketMQ creates topics that are named
 /// after the cluster and after each broker group.
 fn reserved_topic_note(cluster: &Cluster, topic: &str) -> Option<Message> {
+    // RocketMQ reserves both `CLUSTER` and `CLUSTER_REPLY_TOPIC`.
     if topic.strip_suffix("_REPLY_TOPIC").unwrap_or(topic) == cluster.cluster_name {
         return Some(msg!("RocketMQ creates a system topic named after each cluster"));
     }

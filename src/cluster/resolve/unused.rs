@@ -80,6 +80,7 @@ impl UnusedKeyChecker<'_> {
             self.report(&["dns.strategy"], "the cluster DNS only needs extra records with `external.advertise: name`");
         }
         let is_local = broker.persistence.r#type == PersistenceType::Local;
+        // Local volumes and required anti-affinity use the names in `nodes`, but not the addresses.
         if has_no_node_ports && (is_local || broker.anti_affinity == AntiAffinity::Required) {
             for index in 0..nodes.len() {
                 self.report(
@@ -129,6 +130,7 @@ impl UnusedKeyChecker<'_> {
         }
     }
 
+    /// Reports the RocketMQ Dashboard (`console`) keys that its exposure and login settings leave unused.
     fn check_console(&mut self) {
         let console = &self.values.console;
         if !console.enabled {
@@ -225,6 +227,7 @@ impl UnusedKeyChecker<'_> {
         }
     }
 
+    /// Reports the storage keys that the persistence type does not use, and `traffic.size` without `traffic.perSecond`.
     fn check_storage(&mut self) {
         let kind = self.values.broker.persistence.r#type;
         if !matches!(kind, PersistenceType::Claim | PersistenceType::Local) {

@@ -45,10 +45,14 @@ pub(super) fn find_secret(text: &str, word: &Range<usize>) -> Option<Range<usize
 /// Returns the number of bytes in `rest` that belong to a PEM private key; `None` for other PEM blocks. `rest` is the
 /// text after `-----BEGIN`.
 fn private_key_length(rest: &str) -> Option<usize> {
-    rest.split_once("-----").filter(|(label, _)| label.contains("PRIVATE"))?;
-    let end = rest.find("-----END").map(|end| end + "-----END".len());
-    let end = end.and_then(|end| Some(end + rest.get(end..)?.find("-----")? + "-----".len()));
-    Some(end.unwrap_or(rest.len()))
+    let (label, _) = rest.split_once("-----")?;
+    if !label.contains("PRIVATE") {
+        return None;
+    }
+    // The key ends with the dashes that close `-----END LABEL-----`. A truncated key extends to the end of the text.
+    let end_label_start = rest.find("-----END").map(|offset| offset + "-----END".len());
+    let key_end = end_label_start.and_then(|start| Some(start + rest.get(start..)?.find("-----")? + "-----".len()));
+    Some(key_end.unwrap_or(rest.len()))
 }
 
 /// Returns the length of the base64 text at the start of `rest`. Later lines are included only if they are entirely
@@ -65,13 +69,16 @@ fn end_of_word(rest: &str) -> usize {
 }
 
 /// Finds the credentials after `Bearer` or `Basic`. Prose such as `basic settings` and `bearer token` is ignored.
+///
+/// `rest` is the text after the scheme, and the returned range is relative to it.
 fn find_auth_credentials(rest: &str, is_basic: bool) -> Option<Range<usize>> {
     let value = rest.trim_start_matches(' ');
     let start = rest.len() - value.len();
     let length = end_of_word(value);
     let is_lower = value.get(..length)?.bytes().all(|ch| ch.is_ascii_lowercase());
     let is_prose = is_lower && (is_basic || value.starts_with("token"));
-    (start > 0 && !is_prose).then(|| start..start + length)
+    let follows_space = start > 0;
+    (follows_space && !is_prose).then(|| start..start + length)
 }
 
 /// Finds the password in `user:password@host`, with or without a scheme.
@@ -83,16 +90,17 @@ fn find_url_password(rest: &str) -> Option<Range<usize>> {
     }
     let prefix = rest.get(..rest.floor_char_boundary(MAX_PASSWORD_LENGTH))?;
     let word = prefix.split(|ch: char| ch.is_whitespace() || "\"'`".contains(ch)).next()?;
-    let (user, host) = word.rsplit_once('@')?;
-    let start = match user.find("://") {
+    let (before_host, host) = word.rsplit_once('@')?;
+    let start = match before_host.find("://") {
         Some(scheme_end) => {
             let name_start = scheme_end + "://".len();
-            name_start + user.get(name_start..)?.find(':')? + 1
+            name_start + before_host.get(name_start..)?.find(':')? + 1
         }
-        None => 1,
+        // Without a scheme, the password starts after the leading colon.
+        None => ":".len(),
     };
-    let password = user.get(start..)?;
+    let password = before_host.get(start..)?;
     // Ignore image references such as `registry:5000/image:tag@sha256:…`, which resemble `user:password@host`.
     let is_port = password.split_once('/').is_some_and(|(port, _)| port.bytes().all(|digit| digit.is_ascii_digit()));
-    (!is_port && !host.starts_with("sha256:")).then_some(start..user.len())
+    (!is_port && !host.starts_with("sha256:")).then_some(start..before_host.len())
 }

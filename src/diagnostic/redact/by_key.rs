@@ -13,15 +13,18 @@ pub(super) fn find_secret(text: &str, word: &Range<usize>, kind: TextKind) -> Op
     let (name, rest) = (text.get(word.clone())?, text.get(word.end..)?);
     let value = value_after_key(name, rest, kind)?;
     // In a file, any `value:` field may hold a secret, as in the `env` of a container.
-    let may_be_secret = is_secret_name(name) || kind == TextKind::Lines && name == "value";
-    if !may_be_secret || is_secret_reference_key(name) && is_collection(value) {
+    let may_be_secret = is_secret_name(name) || (kind == TextKind::Lines && name == "value");
+    // A mapping such as `secret: {secretName: a}` only refers to a secret.
+    if !may_be_secret || (is_secret_reference_key(name) && is_collection(value)) {
         return None;
     }
     let start = text.len() - value.len();
+    // In JSON that is embedded in a string, backslashes precede the opening quote.
     let escape_depth = value.len() - value.trim_start_matches('\\').len();
     let secret = match value.get(escape_depth..)?.chars().next().filter(|first| QUOTES.contains(first)) {
         Some(quote) => {
-            start + escape_depth + 1..find_closing_quote(text, start + escape_depth + 1, escape_depth, quote)
+            let after_quote = start + escape_depth + 1;
+            after_quote..find_closing_quote(text, after_quote, escape_depth, quote)
         }
         None => start..unquoted_value_end(text, word.start, start),
     };
@@ -34,7 +37,7 @@ pub(super) fn find_secret(text: &str, word: &Range<usize>, kind: TextKind) -> Op
 fn is_jvm_options(value: &str) -> bool {
     let is_option = |word: &str| {
         let is_known = ["-Xm", "-Xs", "-XX:", "-Xlog"].iter().any(|start| word.starts_with(start));
-        is_known || word == "-server" || word.starts_with("-D") && word.contains('=')
+        is_known || word == "-server" || (word.starts_with("-D") && word.contains('='))
     };
     // Skip the header of a YAML block scalar.
     let mut words = value.split_whitespace().skip_while(|word| word.starts_with(['>', '|'])).peekable();
@@ -44,20 +47,22 @@ fn is_jvm_options(value: &str) -> bool {
 /// Returns the part of `rest` that begins with the value of the key `name`; `None` if no value follows the key. `rest`
 /// is the text after the key.
 fn value_after_key<'a>(name: &str, rest: &'a str, kind: TextKind) -> Option<&'a str> {
-    let after = rest.trim_start_matches(QUOTES);
-    let next = after.trim_start_matches(WHITESPACE);
-    if let Some(value) = next.strip_prefix([':', '=']) {
+    let after_key = rest.trim_start_matches(QUOTES);
+    let after_whitespace = after_key.trim_start_matches(WHITESPACE);
+    if let Some(value) = after_whitespace.strip_prefix([':', '=']) {
         return Some(value.trim_start_matches(WHITESPACE));
     }
     if !name.starts_with('-') {
         // In a file, whitespace alone can separate a key from its value, as in a Corefile.
-        return Some(next).filter(|next| kind == TextKind::Lines && name != "value" && next.len() < after.len());
+        let has_whitespace = after_whitespace.len() < after_key.len();
+        return (kind == TextKind::Lines && name != "value" && has_whitespace).then_some(after_whitespace);
     }
     // The argument of a command-line option may be a separate list item.
-    let next = after.trim_start_matches([' ', '\t', '\r', '\n', ',']);
-    let argument = next.strip_prefix("- ").unwrap_or(next);
+    let next_item = after_key.trim_start_matches([' ', '\t', '\r', '\n', ',']);
+    let argument = next_item.strip_prefix("- ").unwrap_or(next_item);
     let is_option = argument.trim_start_matches(QUOTES).starts_with('-');
-    Some(argument).filter(|argument| !is_option && argument.len() < after.len())
+    let has_separator = argument.len() < after_key.len();
+    (has_separator && !is_option).then_some(argument)
 }
 
 /// Returns true if a value is a mapping or a list of mappings.
@@ -66,24 +71,25 @@ fn is_collection(value: &str) -> bool {
     let starts_on_next_line = value.starts_with(['\r', '\n']);
     first.starts_with('{')
         || first.starts_with("[{")
-        || starts_on_next_line && first.lines().next().is_some_and(|line| line.contains(':'))
+        || (starts_on_next_line && first.lines().next().is_some_and(|line| line.contains(':')))
 }
 
-/// Returns the offset of the quote that closes the string at `value_start`.
+/// Returns the offset of the quote that closes the string at `value_start`, or the end of the text if there is none.
 ///
 /// `escape_depth` is the number of backslashes before the opening quote, as in JSON embedded in a string.
 fn find_closing_quote(text: &str, value_start: usize, escape_depth: usize, quote: char) -> usize {
     let rest = text.get(value_start..).unwrap_or_default();
-    let is_closing = |at: &usize| {
-        let (inside, after) = rest.split_at_checked(*at).unwrap_or_default();
+    let is_closing = |offset: &usize| {
+        let (inside, after) = rest.split_at_checked(*offset).unwrap_or_default();
         let backslashes = inside.len() - inside.trim_end_matches('\\').len();
-        let next = after.chars().nth(1);
+        // If word characters or another quote directly follow a quote, that quote is part of the secret.
+        let after_quote = after.chars().nth(1);
         let continues_value =
             |next: char| next == quote || !next.is_ascii() || next.is_ascii_alphanumeric() || "_-./:=".contains(next);
         let matches_opening = if escape_depth == 0 { backslashes % 2 == 0 } else { backslashes == escape_depth };
-        !next.is_some_and(continues_value) && matches_opening
+        !after_quote.is_some_and(continues_value) && matches_opening
     };
-    let end = rest.match_indices(quote).map(|(at, _)| at).find(is_closing);
+    let end = rest.match_indices(quote).map(|(offset, _)| offset).find(is_closing);
     end.map_or(text.len(), |end| value_start + end - escape_depth)
 }
 
@@ -103,10 +109,13 @@ fn unquoted_value_end(text: &str, key_start: usize, value_start: usize) -> usize
         if content.trim_end().is_empty() {
             continue;
         }
-        if indent < key_column || indent == key_column && !content.starts_with('-') {
+        // A YAML list item may have the same indentation as its key.
+        let is_nested = indent > key_column || (indent == key_column && content.starts_with('-'));
+        if !is_nested {
             break;
         }
-        end = line_end - (line.len() - line.trim_end_matches(['\r', '\n']).len());
+        let line_break_length = line.len() - line.trim_end_matches(['\r', '\n']).len();
+        end = line_end - line_break_length;
     }
     end
 }

@@ -68,10 +68,10 @@ pub enum TextKind {
 /// Returns true if the name of a key, variable or option suggests that its value is secret.
 pub fn is_secret_name(name: &str) -> bool {
     let normalized = normalize_key_name(name);
-    let last = name.rsplit(['_', '-', '.']).next().unwrap_or_default();
-    SECRET_LAST_SEGMENTS.iter().any(|word| last.eq_ignore_ascii_case(word))
-        || SECRET_WORDS.iter().any(|word| normalized.contains(word))
-            && !NON_SECRET_KEY_SUFFIXES.iter().any(|end| normalized.ends_with(end))
+    let last_segment = name.rsplit(['_', '-', '.']).next().unwrap_or_default();
+    let has_secret_word = SECRET_WORDS.iter().any(|word| normalized.contains(word));
+    let is_exempt = || NON_SECRET_KEY_SUFFIXES.iter().any(|suffix| normalized.ends_with(suffix));
+    SECRET_LAST_SEGMENTS.iter().any(|word| last_segment.eq_ignore_ascii_case(word)) || (has_secret_word && !is_exempt())
 }
 
 /// Returns true if a mapping under the key `name` only refers to a secret, and so need not be masked. An example is
@@ -112,14 +112,14 @@ fn next_word(text: &str, from: usize) -> Option<Range<usize>> {
 /// Replaces each secret in a text with [`MASK`].
 pub fn hide(text: &str, kind: TextKind) -> String {
     // In invalid JSON the end of a value is unknown, so everything after the first secret is dropped.
-    let is_broken = text.trim_start().starts_with('{') && serde_json::from_str::<IgnoredAny>(text).is_err();
+    let is_invalid_json = text.trim_start().starts_with('{') && serde_json::from_str::<IgnoredAny>(text).is_err();
     let mut masked = String::new();
     let mut from = 0;
     for secret in find_secrets(text, kind) {
         masked.push_str(text.get(from..secret.start).unwrap_or_default());
         masked.push_str(MASK);
         from = secret.end;
-        if is_broken {
+        if is_invalid_json {
             return masked;
         }
     }
@@ -132,7 +132,8 @@ pub fn hide_in_quotes(message: &str) -> String {
         return message.to_owned();
     }
     let parts = message.split('`').enumerate();
-    let masked = parts.map(|(at, part)| if at % 2 == 0 { part.to_owned() } else { hide(part, TextKind::Value) });
+    // The parts with an odd index are between backticks.
+    let masked = parts.map(|(index, part)| if index % 2 == 0 { part.to_owned() } else { hide(part, TextKind::Value) });
     masked.collect::<Vec<_>>().join("`")
 }
 

@@ -95,6 +95,8 @@ fn non_secret_values_are_not_masked() {
     }
 }
 
+/// `X` stands for secret text. In a file, every `value:` is masked unless it holds only JVM options, and whitespace
+/// alone can separate a key from its value.
 #[test]
 fn lines_mode_masks_more_than_value_mode() {
     for (text, want) in [

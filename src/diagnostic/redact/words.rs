@@ -45,13 +45,13 @@ impl FreeTextMasker<'_> {
         for range in word_ranges(line).into_iter().filter(|word| word.start >= start) {
             let text = |range| line.get(range).unwrap_or_default();
             let (separator, word, rest) = (text(end..range.start), text(range.clone()), text(range.end..line.len()));
-            let is_new_command =
-                word.starts_with(['&', '|', '>']) || word.len() > 1 && word.starts_with('-') && !is_number(word);
-            if context == WordContext::ConfigValue && (ends_config_value(separator) || is_new_command) {
+            let is_shell_operator = word.starts_with(['&', '|', '>']);
+            let is_flag = word.len() > 1 && word.starts_with('-') && !is_number(word);
+            if context == WordContext::ConfigValue && (ends_config_value(separator) || is_shell_operator || is_flag) {
                 context = WordContext::Unknown;
             }
-            let visible_len;
-            (visible_len, context) = self.classify_word(word, rest, context);
+            let (visible_len, next_context) = self.classify_word(word, rest, context);
+            context = next_context;
             match masked_ranges.last_mut() {
                 // The whole word is safe to show.
                 _ if visible_len == word.len() => {}
@@ -77,36 +77,30 @@ impl FreeTextMasker<'_> {
             let is_public = is_non_secret_field(key) || (self.is_public_config_key)(key);
             return (whole_word, if is_public { WordContext::PublicValue } else { WordContext::Unknown });
         }
+        // Punctuation is always shown. A lone `:` is between a key and its value, so it keeps the context.
         if !word.contains(char::is_alphanumeric) {
             return (whole_word, if word == ":" { context } else { WordContext::Unknown });
         }
         let (name, value) = word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value)));
-        if (self.is_public_config_key)(name.trim_start_matches("-D"))
-            && (value.is_some() || rest.trim_start().starts_with('='))
-        {
+        let is_assignment = value.is_some() || rest.trim_start().starts_with('=');
+        if (self.is_public_config_key)(name.trim_start_matches("-D")) && is_assignment {
             return (whole_word, if word.ends_with(';') { WordContext::Unknown } else { WordContext::ConfigValue });
         }
         let is_public = |word: &str| self.public_words.contains(&word);
         if context == WordContext::PublicValue || is_public(word) || is_non_secret_word(word) {
-            return (
-                whole_word,
-                if matches!(word, "-n" | "--namesrvAddr") { WordContext::PublicValue } else { WordContext::Unknown },
-            );
+            let is_name_server_option = matches!(word, "-n" | "--namesrvAddr");
+            return (whole_word, if is_name_server_option { WordContext::PublicValue } else { WordContext::Unknown });
         }
         // For `NAME=VALUE` with a safe name, show the value only if it is safe too. Strings of up to three characters
         // are too short to be variable names, and numbers that short are not treated as secrets.
         let is_variable = name.len() > 3 && name.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_');
         let visible_len = match value {
             Some(value) if is_public(name) || is_variable || name.starts_with("-D") || is_option(name) => {
-                if is_public(value)
+                let is_safe_value = is_public(value)
                     || matches!(value, "" | "true" | "false")
-                    || value.len() <= 3 && is_number(value)
-                    || name.ends_with("namesrv.addr")
-                {
-                    whole_word
-                } else {
-                    name.len() + 1
-                }
+                    || (value.len() <= 3 && is_number(value))
+                    || name.ends_with("namesrv.addr");
+                if is_safe_value { whole_word } else { name.len() + "=".len() }
             }
             _ => 0,
         };
@@ -114,13 +108,13 @@ impl FreeTextMasker<'_> {
     }
 }
 
-/// Splits a line at whitespace, quotes, brackets, commas and backslash escapes.
+/// Splits a line at whitespace, quotes, brackets, commas and backslash escapes, and returns the words' byte ranges.
 pub(crate) fn word_ranges(line: &str) -> Vec<Range<usize>> {
-    let (mut ranges, mut is_escaped) = (Vec::<Range<usize>>::new(), false);
+    let (mut ranges, mut follows_backslash) = (Vec::<Range<usize>>::new(), false);
     for (index, character) in line.char_indices() {
-        let is_escape = is_escaped && matches!(character, 'n' | 'r' | 't');
-        is_escaped = character == '\\' && !is_escaped;
-        if is_escape || character.is_whitespace() || "\\\"',[]{}".contains(character) {
+        let is_escaped_whitespace = follows_backslash && matches!(character, 'n' | 'r' | 't');
+        follows_backslash = character == '\\' && !follows_backslash;
+        if is_escaped_whitespace || character.is_whitespace() || "\\\"',[]{}".contains(character) {
             continue;
         }
         match ranges.last_mut().filter(|last| last.end == index) {
@@ -175,11 +169,14 @@ fn is_non_secret_word(word: &str) -> bool {
     let file = word.rsplit('/').next().unwrap_or_default();
     let is_path = word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/._-$()".contains(&byte));
     let variable = word.strip_prefix('$').map(|name| name.trim_matches(['(', ')']));
-    is_option(word)
-        || word.len() <= 3 && is_number(word)
-        // `-XX:OnError` and similar flags contain a shell command.
-        || ["-Xm", "-Xss", "-XX:"].iter().any(|prefix| word.starts_with(prefix)) && !word.starts_with("-XX:On")
-        || variable.is_some_and(|name| name.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_'))
-        || is_path && NON_SECRET_COMMAND_WORDS.split(' ').any(|command| command == file)
-        || is_path && [".conf", ".json", ".properties", ".sh", ".xml", ".yml"].iter().any(|end| file.ends_with(end))
+    let is_variable = variable.is_some_and(|name| name.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_'));
+    let is_small_number = word.len() <= 3 && is_number(word);
+    // `-XX:OnError` and similar flags contain a shell command.
+    let is_jvm_flag =
+        ["-Xm", "-Xss", "-XX:"].iter().any(|prefix| word.starts_with(prefix)) && !word.starts_with("-XX:On");
+    let is_known_file = || {
+        NON_SECRET_COMMAND_WORDS.split(' ').any(|command| command == file)
+            || [".conf", ".json", ".properties", ".sh", ".xml", ".yml"].iter().any(|end| file.ends_with(end))
+    };
+    is_option(word) || is_small_number || is_jvm_flag || is_variable || (is_path && is_known_file())
 }

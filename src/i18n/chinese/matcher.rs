@@ -12,7 +12,8 @@ const MAX_DEPTH: usize = 4;
 ///
 /// Prefer [`super::translate`] if you have the message with its template.
 pub fn translate_formatted(english: &str) -> Option<String> {
-    // The post-render report joins the notes about a config file as "line 1: …, line 2: …".
+    // The post-render report joins the notes about a config file as "line 1: …, line 2: …". Translate each note
+    // separately, and if that fails, the text as a whole.
     let notes = english.split(", line ").enumerate().map(|(index, note)| match index {
         0 => translate_by_matching(&TRANSLATION_TABLES, note, MAX_DEPTH),
         _ => translate_by_matching(&TRANSLATION_TABLES, &format!("line {note}"), MAX_DEPTH),

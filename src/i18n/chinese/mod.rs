@@ -26,7 +26,8 @@ pub use matcher::translate_formatted;
 
 const CLAP_TRANSLATIONS: &str = include_str!("clap.txt");
 
-/// The catalogue files whose templates the matcher may try. Each alternates English and Chinese lines.
+/// The catalogue files whose templates may be matched against text that is already formatted. Each file alternates
+/// English and Chinese lines.
 const TRANSLATION_TABLES: [&str; 6] = [
     include_str!("diagnostics.txt"),
     include_str!("cli.txt"),
@@ -63,7 +64,9 @@ pub fn translate_diagnostics(diagnostics: &Diagnostics) -> Diagnostics {
     diagnostics.iter().cloned().map(translate_diagnostic).collect()
 }
 
+/// Replaces the message, notes, help and labels with their Chinese translations, where the catalogue has one.
 fn translate_diagnostic(mut diagnostic: Diagnostic) -> Diagnostic {
+    // `said` holds the template and arguments of each text.
     let messages = std::mem::take(&mut diagnostic.said);
     let texts = std::iter::once(&mut diagnostic.message).chain(&mut diagnostic.notes).chain(&mut diagnostic.help);
     for text in texts.chain(diagnostic.labels.iter_mut().map(|label| &mut label.text)) {
@@ -125,6 +128,7 @@ fn fill_placeholders(
             rest = after;
             continue;
         };
+        // `{1}` names its argument; `{}` takes the next one.
         let index = number.parse().unwrap_or(next_index);
         next_index += usize::from(number.is_empty());
         let arg = args.get(index).map_or("", AsRef::as_ref);
@@ -144,8 +148,8 @@ struct CjkSpacingBuffer(String);
 impl CjkSpacingBuffer {
     fn push(&mut self, piece: &str) {
         let is_latin = |ch: char| ch.is_ascii_alphanumeric() || ch == '`';
-        let needs_space = self.0.ends_with(is_ideograph) && piece.starts_with(is_latin)
-            || self.0.ends_with(is_latin) && piece.starts_with(is_ideograph);
+        let needs_space = (self.0.ends_with(is_ideograph) && piece.starts_with(is_latin))
+            || (self.0.ends_with(is_latin) && piece.starts_with(is_ideograph));
         if needs_space && !self.is_inside_backticks() {
             self.0.push(' ');
         }

@@ -15,6 +15,7 @@ pub(super) fn missing_separator_diagnostics(source: SourceId, text: &str) -> Dia
 /// `None` for any other document.
 fn detect_concatenated_objects(document: &Document<'_>) -> Option<Diagnostic> {
     let content = document.content();
+    // Returns the locations of the first two lines that start with `key`. Each location excludes the key's colon.
     let first_two_occurrences = |key: &str| {
         let starts = memchr::memmem::find_iter(content.as_bytes(), key.as_bytes());
         let mut starts = starts
@@ -25,9 +26,13 @@ fn detect_concatenated_objects(document: &Document<'_>) -> Option<Diagnostic> {
         };
         Some((next()?, next()?))
     };
-    first_two_occurrences("kind:")?;
-    let (first, second) = first_two_occurrences("apiVersion:")
-        .filter(|_| first_two_occurrences("metadata:").or(first_two_occurrences("items:")).is_some())?;
+    let is_repeated = |key: &str| first_two_occurrences(key).is_some();
+    let has_two_objects = is_repeated("kind:") && (is_repeated("metadata:") || is_repeated("items:"));
+    if !has_two_objects {
+        return None;
+    }
+    let (first, second) = first_two_occurrences("apiVersion:")?;
+    // A document can pass through `rmq` unread if it is unrelated to RocketMQ.
     let severity = if can_pass_through(content) { Severity::Warning } else { Severity::Error };
     let message = msg!("missing `---` between two objects: Kubernetes and `rmq` would read only the last");
     let diagnostic = Diagnostic::new(severity, code::DUPLICATE_KEY, message).at(second);

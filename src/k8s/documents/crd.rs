@@ -16,30 +16,33 @@ const POD_SPEC_FIELDS: [&str; 3] = ["containers", "jobTemplate", "template"];
 pub fn is_crd(document: &str) -> bool {
     let Some(kind_offset) = memmem::find(document.as_bytes(), CRD_KIND_LINE.as_bytes()) else { return false };
     let starts_line = document.get(..kind_offset).is_some_and(|before| before.is_empty() || before.ends_with('\n'));
-    let mut start = 0;
+    if !starts_line || has_unusual_line_break(document.as_bytes()) {
+        return false;
+    }
+    let mut line_start = 0;
     let mut field_indent = None;
-    let ends = memchr_iter(b'\n', document.as_bytes()).chain([document.len()]);
-    starts_line
-        && !has_unusual_line_break(document.as_bytes())
-        && ends.into_iter().all(|end| {
-            let line = document.get(start..end).unwrap_or_default();
-            start = end + 1;
-            is_conventional_line(line, &mut field_indent)
-        })
+    let mut line_ends = memchr_iter(b'\n', document.as_bytes()).chain([document.len()]);
+    line_ends.all(|line_end| {
+        let line = document.get(line_start..line_end).unwrap_or_default();
+        line_start = line_end + 1;
+        is_conventional_line(line, &mut field_indent)
+    })
 }
 
 /// Returns true if the text has a line break other than LF or CRLF: a lone CR, or the Unicode breaks NEL, LS and PS.
 fn has_unusual_line_break(text: &[u8]) -> bool {
     let is_unusual = |offset: usize| match text.get(offset..).unwrap_or_default() {
         [b'\r', next, ..] => *next != b'\n',
+        // The UTF-8 encodings of U+0085, U+2028 and U+2029.
         [0xc2, 0x85, ..] | [0xe2, 0x80, 0xa8 | 0xa9, ..] => true,
         _ => false,
     };
     memchr3_iter(b'\r', 0xc2, 0xe2, text).any(is_unusual)
 }
 
-/// Returns true if the line matches the conventional layout. Updates `field_indent`, the indentation of the fields in
-/// the current top-level section.
+/// Returns true if the line fits a `CustomResourceDefinition` in block style: it has only the expected top-level keys,
+/// and no second-level key that can hold a Pod spec. Deeper lines always fit. Updates `field_indent`, the indentation
+/// of the second-level keys in the current top-level section.
 fn is_conventional_line(line: &str, field_indent: &mut Option<usize>) -> bool {
     let indentation = line.bytes().take_while(|byte| *byte == b' ').count();
     if field_indent.is_some_and(|field_indent| indentation > field_indent) {
@@ -61,7 +64,9 @@ fn is_conventional_line(line: &str, field_indent: &mut Option<usize>) -> bool {
         // A list item that belongs to the preceding field.
         return *field_indent == Some(indentation);
     }
-    *field_indent.get_or_insert(indentation) == indentation
+    // The first field of a section sets the indentation for the others.
+    let expected_indentation = *field_indent.get_or_insert(indentation);
+    indentation == expected_indentation
         && field.starts_with(|first: char| first.is_ascii_lowercase())
         && !POD_SPEC_FIELDS.iter().any(|name| field.starts_with(name))
 }
@@ -78,6 +83,7 @@ mod tests {
         assert!(is_crd(CRD));
         assert!(is_crd(&CRD.replace('\n', "\r\n")));
         assert!(is_crd(CRD.trim_end()));
+        // Each replacement makes the document another kind, or a layout that could hide another kind or a Pod spec.
         for (from, to) in [
             ("kind: CustomResourceDefinition", "kind: ConfigMap"),
             ("kind: CustomResourceDefinition", "kind: ConfigMap\ndata:\n  a: |\n    kind: CustomResourceDefinition"),

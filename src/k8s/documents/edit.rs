@@ -88,11 +88,12 @@ fn reserialize(document: &Document<'_>, expected: &Node) -> Result<String, Canno
 /// A tab is misplaced at the start of the line, after a leading dash, or in the indentation of a comment or blank line.
 /// A tab between leading spaces and text is allowed, because scripts in block scalars contain such tabs.
 fn has_misplaced_tab(line: &str) -> bool {
-    let text = line.trim_start_matches([' ', '\t', '-', '?']);
-    let Some((before, _)) = line.get(..line.len() - text.len()).and_then(|start| start.split_once('\t')) else {
-        return false;
-    };
-    text.is_empty() || text.starts_with('#') || before.is_empty() || before.contains(['-', '?'])
+    // `-` starts a list item, and `?` an explicit mapping key.
+    let content = line.trim_start_matches([' ', '\t', '-', '?']);
+    let prefix = line.get(..line.len() - content.len()).unwrap_or_default();
+    let Some((before_tab, _)) = prefix.split_once('\t') else { return false };
+    let is_blank_or_comment = content.is_empty() || content.starts_with('#');
+    is_blank_or_comment || before_tab.is_empty() || before_tab.contains(['-', '?'])
 }
 
 /// Returns the comments and blank lines at the start of a document's content. A `---` line among them is included.

@@ -106,7 +106,7 @@ pub fn decode(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), Diag
     };
     let text = text?;
     match find_embedded_utf16(&text) {
-        Some(at) => Err(decode_error(name, text.get(..at).unwrap_or_default(), "UTF-8", MIXED_ENCODING_HELP)),
+        Some(offset) => Err(decode_error(name, text.get(..offset).unwrap_or_default(), "UTF-8", MIXED_ENCODING_HELP)),
         None => Ok((text, encoding)),
     }
 }
@@ -120,6 +120,7 @@ pub fn decode(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), Diag
 pub fn decode_any(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), Diagnostics> {
     let encoding = Encoding::detect(&bytes);
     let is_text = |byte: &u8| *byte >= b' ' || byte.is_ascii_whitespace();
+    // `decode` handles UTF-16 and valid UTF-8, and reports binary input.
     if encoding.charset != Charset::Utf8 || std::str::from_utf8(&bytes).is_ok() || !bytes.iter().all(is_text) {
         return decode(name, bytes);
     }
@@ -128,6 +129,7 @@ pub fn decode_any(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), 
     for chunk in bytes.utf8_chunks() {
         for character in chunk.valid().chars() {
             match placeholder_to_byte(character) {
+                // A character that looks like a placeholder is escaped byte by byte, so that it encodes back unchanged.
                 Some(_) => text.extend(character.encode_utf8(&mut [0; 4]).bytes().map(byte_to_placeholder)),
                 None => text.push(character),
             }
@@ -153,6 +155,7 @@ const MIXED_ENCODING_HELP: &str =
 /// Returns the offset of an embedded UTF-16 section, which has a NUL after each ASCII character.
 fn find_embedded_utf16(text: &str) -> Option<usize> {
     let bytes = text.as_bytes();
+    // Looks for two ASCII characters that are each followed by a NUL.
     let is_start = |start: &usize| matches!(bytes.get(*start..start + 4), Some([1..0x80, 0, 1..0x80, 0]));
     memchr::memchr_iter(0, bytes).filter_map(|nul| nul.checked_sub(1)).find(is_start)
 }
@@ -194,11 +197,14 @@ fn placeholder_to_byte(character: char) -> Option<u8> {
     u8::try_from(byte).ok().filter(|byte| !byte.is_ascii())
 }
 
+/// Decodes UTF-16, with the byte order that `unit_from_bytes` implements. Fails for an odd number of bytes or an
+/// unpaired surrogate. `name` identifies the input in the error.
 fn from_utf16(name: &str, bytes: &[u8], unit_from_bytes: impl Fn([u8; 2]) -> u16) -> Result<String, Diagnostics> {
     let (units, rest) = bytes.as_chunks();
     let mut is_valid = rest.is_empty();
     let characters = char::decode_utf16(units.iter().map(|unit| unit_from_bytes(*unit)));
     let mut text = String::with_capacity(units.len());
+    // Stop at the first invalid character, so that `text` is the valid prefix for the error's position.
     text.extend(characters.inspect(|result| is_valid &= result.is_ok()).map_while(Result::ok));
     if is_valid {
         return Ok(text);

@@ -42,6 +42,7 @@ pub fn objects(document: &Node) -> Vec<Object<'_>> {
     while let Some((node, path)) = stack.pop() {
         match node.get("items").and_then(Node::as_sequence) {
             Some(items) => {
+                // Push in reverse, so that the items are popped in order.
                 let items = items.iter().enumerate().rev();
                 stack.extend(items.map(|(index, item)| (item, path.clone().key("items").index(index))));
             }
@@ -69,6 +70,7 @@ impl Identity {
 
     /// Returns the identity as one string, for use in sets. A set of `Identity` would enlarge the WebAssembly modules.
     pub fn key(&self) -> String {
+        // No real namespace contains a line break, so `None` stays distinct from an empty namespace.
         let namespace = self.namespace.as_deref().unwrap_or("\n");
         [&self.api_version, &self.kind, namespace, &self.name].join("\n")
     }
@@ -111,11 +113,13 @@ impl fmt::Display for Identity {
 mod tests {
     use super::*;
 
+    /// Returns `IDENTITY@PATH` for each object in a JSON document. The path of the root object is empty.
     fn describe_objects(json: &str) -> Vec<String> {
         let node: Node = serde_json::from_str(json).unwrap();
         objects(&node).iter().map(|object| format!("{}@{}", object.identity, object.path)).collect()
     }
 
+    /// Each expected entry is `IDENTITY@PATH`. The path of the root object is empty.
     #[test]
     fn nested_lists_are_flattened() {
         for (json, want) in [

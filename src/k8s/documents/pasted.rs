@@ -76,7 +76,7 @@ impl CleanedText {
     pub(crate) fn add_to_sources(self, sources: &mut Sources, name: impl Into<String>) -> (SourceId, Diagnostics) {
         let source = sources.add(name, self.text);
         let mut diagnostics: Diagnostics =
-            self.problems.iter().map(|(at, problem)| problem.diagnostic(source, at)).collect();
+            self.problems.iter().map(|(range, problem)| problem.diagnostic(source, range)).collect();
         diagnostics.extend(concatenated::missing_separator_diagnostics(source, sources.text(source)));
         (source, diagnostics)
     }
@@ -96,12 +96,12 @@ impl CleanedText {
         }
         let is_content = |line: &str| !line.trim().is_empty() && !line.starts_with('#') && !line.starts_with("---");
         // Find the `---` between the first two documents. An earlier `---` may only open the first document.
-        let separator_offset = self.text.match_indices("\r---").take(2).map(|(at, _)| at + 1).find(|at| {
-            let (before, after) = self.text.split_at(*at);
+        let separator_offset = self.text.match_indices("\r---").take(2).map(|(cr, _)| cr + 1).find(|offset| {
+            let (before, after) = self.text.split_at(*offset);
             before.split('\r').any(is_content) && after.split('\r').any(is_content)
         });
         if let Some(start) = separator_offset {
-            self.record_problem(start..start + 3, PasteProblem::CrLineEndings);
+            self.record_problem(start..start + "---".len(), PasteProblem::CrLineEndings);
         }
         self.text = self.text.replace('\r', "\n");
     }
@@ -121,8 +121,10 @@ impl CleanedText {
             is_json = is_json.or(kept.trim_start().chars().next().map(|first| matches!(first, '{' | '[')));
             // JSON has no comments, so fill the line with spaces. In YAML, turn the line into a comment or a separator,
             // because a line of spaces could continue a block scalar.
+            let fits_separator = range.len() >= "---".len();
             let marker = match is_json {
-                Some(false) if line_kind == TerminalLineKind::Prompt && range.len() > 2 && starts_object() => "---",
+                // A prompt before an object separates the output of two commands.
+                Some(false) if line_kind == TerminalLineKind::Prompt && fits_separator && starts_object() => "---",
                 Some(false) => "#",
                 _ => "",
             };
@@ -136,8 +138,8 @@ impl CleanedText {
     /// Turns `[{…}, {…}]`, as `jq .items` prints it, into concatenated JSON objects.
     fn unwrap_json_array(&mut self) {
         let Some(offsets) = array_punctuation_offsets(&self.text) else { return };
-        for at in &offsets {
-            self.text.replace_range(*at..=*at, " ");
+        for offset in &offsets {
+            self.text.replace_range(*offset..=*offset, " ");
         }
         if let Some(start) = offsets.first() {
             self.record_problem(*start..*start + 1, PasteProblem::JsonArray);
@@ -145,11 +147,12 @@ impl CleanedText {
     }
 }
 
-/// Returns the offsets of the brackets and commas of a JSON array of Kubernetes objects.
+/// Returns the offsets of the brackets and commas of a JSON array of Kubernetes objects; `None` for any other text.
 fn array_punctuation_offsets(text: &str) -> Option<Vec<usize>> {
     let mut rest = text.trim_start().strip_prefix('[').filter(|rest| rest.contains("\"apiVersion\""))?;
     let mut offsets = vec![text.len() - rest.len() - 1];
     while rest.trim_start().starts_with('{') {
+        // Skip one JSON object, then record the `,` or `]` after it.
         let mut values = serde_json::Deserializer::from_str(rest).into_iter::<IgnoredAny>();
         values.next()?.ok()?;
         rest = rest.get(values.byte_offset()..)?.trim_start();
@@ -171,10 +174,10 @@ impl PasteProblem {
             | Self::AnsiColours => Severity::Warning,
             Self::TerminalLine(TerminalLineKind::HelmSection) | Self::JsonArray => Severity::Info,
         };
-        let (at, [message, help]) =
-            (Location { source, span: Span::new(range.start, range.end) }, self.message_and_help());
+        let location = Location { source, span: Span::new(range.start, range.end) };
+        let [message, help] = self.message_and_help();
         // Mark the diagnostic as secret, so the line is not printed: a pasted command can contain a password.
-        Diagnostic::new(severity, code::PASTED_TEXT, message).at(at).help(help).secret()
+        Diagnostic::new(severity, code::PASTED_TEXT, message).at(location).help(help).secret()
     }
 
     /// Returns the message and the help.

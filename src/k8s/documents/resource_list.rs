@@ -48,6 +48,7 @@ pub struct File {
 
 /// Returns the `ResourceList` if it is the only non-empty document of the input.
 pub fn resource_list(source: SourceId, stream: &str) -> Option<ResourceList<'_>> {
+    // Skip the parsing if the kind does not occur in the text at all.
     memmem::find(stream.as_bytes(), KIND.as_bytes())?;
     resource_list_of(&split(source, stream).ok()?)
 }
@@ -58,12 +59,16 @@ pub fn resource_list_of<'a>(documents: &[Document<'a>]) -> Option<ResourceList<'
     if !documents.iter().any(|document| finder.find(document.content().as_bytes()).is_some()) {
         return None;
     }
-    let mut only_list = None;
+    let mut only_list: Option<ResourceList<'a>> = None;
     for document in documents {
         let node = document.read().ok()?;
-        if node.value != Value::Null && only_list.replace(ResourceList { document: *document, node }).is_some() {
+        if node.value == Value::Null {
+            continue;
+        }
+        if only_list.is_some() {
             return None;
         }
+        only_list = Some(ResourceList { document: *document, node });
     }
     only_list.filter(|list| Identity::from_object(&list.node).is_kind(API_GROUP, KIND))
 }
@@ -110,9 +115,10 @@ pub fn is_local_config(item: &Node) -> bool {
 
 /// Returns the source file of an item, if its annotations specify one.
 pub fn file(item: &Node) -> Option<File> {
-    let first = |names: [&str; 2]| names.into_iter().find_map(|name| annotation(item, name));
-    let path = first(PATH_ANNOTATIONS)?.to_owned();
-    Some(File { path, index: first(INDEX_ANNOTATIONS).and_then(|index| index.parse().ok()).unwrap_or(0) })
+    let first_annotation = |names: [&str; 2]| names.into_iter().find_map(|name| annotation(item, name));
+    let path = first_annotation(PATH_ANNOTATIONS)?.to_owned();
+    let index = first_annotation(INDEX_ANNOTATIONS).and_then(|index| index.parse().ok()).unwrap_or(0);
+    Some(File { path, index })
 }
 
 /// Returns true for an annotation that kustomize or kpt puts on an item for its own use.
@@ -175,8 +181,8 @@ mod tests {
         ] {
             assert_eq!(is_local_config(&item(annotations)), want, "{annotations}");
         }
-        let old = r#""config.kubernetes.io/path": "a/b.yaml", "config.kubernetes.io/index": "2""#;
-        assert_eq!(file(&item(old)), Some(File { path: "a/b.yaml".to_owned(), index: 2 }));
+        let legacy_annotations = r#""config.kubernetes.io/path": "a/b.yaml", "config.kubernetes.io/index": "2""#;
+        assert_eq!(file(&item(legacy_annotations)), Some(File { path: "a/b.yaml".to_owned(), index: 2 }));
         assert_eq!(file(&item("")), None);
         assert!(is_internal_annotation("config.k8s.io/id") && !is_internal_annotation("config.k8s.io.example/id"));
     }

@@ -83,12 +83,14 @@ pub(super) fn find_terminal_lines(text: &str) -> Vec<(Range<usize>, TerminalLine
         end += raw_line.len();
         // If a JSON file has no final line feed, the next prompt follows its closing brace on the same line.
         let brace_len = usize::from(line.strip_prefix('}').is_some_and(is_prompt));
+        // Helm's status starts at `NAME: ` and its notes at `NOTES:`. Both last until `HOOKS:` or `MANIFEST:`.
+        let starts_helm_section = has_manifest_section && (line == "NOTES:" || line.starts_with("NAME: "));
         let kind = match line {
             "HOOKS:" | "MANIFEST:" if has_manifest_section => {
                 in_helm_section = false;
                 Some(TerminalLineKind::HelmSection)
             }
-            _ if in_helm_section || has_manifest_section && (line == "NOTES:" || line.starts_with("NAME: ")) => {
+            _ if in_helm_section || starts_helm_section => {
                 in_helm_section = true;
                 Some(TerminalLineKind::HelmSection)
             }
@@ -114,7 +116,7 @@ fn classify_line(line: &str) -> Option<TerminalLineKind> {
     let is_message = || line.split(' ').nth(2).is_some() || line.contains(['/', '@']) || line.starts_with("Digest");
     if starts_with(&ERROR_LINE_PREFIXES) && is_message() {
         Some(TerminalLineKind::ErrorMessage)
-    } else if starts_with(&LOG_LINE_PREFIXES) && is_message() || is_go_log(line) {
+    } else if (starts_with(&LOG_LINE_PREFIXES) && is_message()) || is_go_log(line) {
         Some(TerminalLineKind::LogMessage)
     } else {
         is_prompt(line).then_some(TerminalLineKind::Prompt)
@@ -125,10 +127,11 @@ fn classify_line(line: &str) -> Option<TerminalLineKind> {
 fn is_go_log(line: &str) -> bool {
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let Some((first, rest)) = line.split_once(' ') else { return false };
+    // The first word is a level (info, warning or error) followed by the date as MMDD.
     let date = first.strip_prefix(['I', 'W', 'E']).filter(|date| date.len() == 4);
-    let position = first.split_once(".go:").and_then(|(_, number)| number.strip_suffix(':'));
-    date.is_some_and(is_number) && rest.split_once(':').is_some_and(|(hour, _)| is_number(hour))
-        || position.is_some_and(is_number)
+    let has_timestamp = date.is_some_and(is_number) && rest.split_once(':').is_some_and(|(hour, _)| is_number(hour));
+    let source_line_number = first.split_once(".go:").and_then(|(_, number)| number.strip_suffix(':'));
+    has_timestamp || source_line_number.is_some_and(is_number)
 }
 
 /// Returns true if the line starts with a Unix or Windows shell prompt, or with a command such as `kubectl get`. A line
@@ -141,14 +144,16 @@ fn is_prompt(line: &str) -> bool {
     if first.contains('=') || first.ends_with(':') || second.is_some_and(|token| token.starts_with(['=', ':'])) {
         return false;
     }
-    let is_windows = matches!(line.trim_start_matches("PS ").as_bytes(), [b'A'..=b'Z', b':', b'\\', ..]);
+    let has_drive_letter = matches!(line.trim_start_matches("PS ").as_bytes(), [b'A'..=b'Z', b':', b'\\', ..]);
+    let is_windows_prompt = (has_drive_letter || first == "PS") && line.contains('>');
     let starts_like_prompt =
         first.contains(['@', ':']) || ["bash-", "sh-", "/", "~"].iter().any(|prefix| first.starts_with(prefix));
-    matches!(first, "$" | "%" | "❯" | "➜" | "λ" | "PS>")
-        || (is_windows || first == "PS") && line.contains('>')
-        || starts_like_prompt
-            && tokens.iter().any(|token| token.ends_with(['$', '#', '%', '>']) || token.starts_with("MINGW"))
-        || SHELL_COMMAND_NAMES.contains(&first) && second.is_some()
+    // Such as `user@host:~$`. Git Bash prints `user@host MINGW64 ~` instead.
+    let is_unix_prompt = starts_like_prompt
+        && tokens.iter().any(|token| token.ends_with(['$', '#', '%', '>']) || token.starts_with("MINGW"));
+    let is_prompt_symbol = matches!(first, "$" | "%" | "❯" | "➜" | "λ" | "PS>");
+    let is_command = SHELL_COMMAND_NAMES.contains(&first) && second.is_some();
+    is_prompt_symbol || is_windows_prompt || is_unix_prompt || is_command
 }
 
 #[cfg(test)]

@@ -57,7 +57,7 @@ pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, o
             );
         }
     }
-    let mut warn = |field_path: &FieldPath, old: Option<&Node>, new: Option<&Node>, help: &str| {
+    let mut warn_if_changed = |field_path: &FieldPath, old: Option<&Node>, new: Option<&Node>, help: &str| {
         if differs(old, new) {
             let message =
                 msg!("`{}` changes `{}` of {}, which other components depend on", patch.path, field_path, object_name);
@@ -69,7 +69,7 @@ pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, o
     let kind = before.get("kind").and_then(Node::as_str).unwrap_or_default();
     for (_, path, help) in GUARDED_FIELDS.iter().filter(|(kinds, ..)| kinds.contains(&kind)) {
         let field_path = parse_path(path);
-        warn(&field_path, before.at(&field_path), after.at(&field_path), help);
+        warn_if_changed(&field_path, before.at(&field_path), after.at(&field_path), help);
     }
     let containers_path = FieldPath::from(POD_SPEC_PATH).key("containers");
     let new_containers = after.at(&containers_path).and_then(Node::as_sequence).unwrap_or_default();
@@ -80,7 +80,7 @@ pub(super) fn check_guarded_fields(patch: &Patch, before: &Node, after: &Node, o
         for (field, help) in GUARDED_CONTAINER_FIELDS {
             let field_path = containers_path.clone().index(index).key(*field);
             let new = patched_container.and_then(|patched_container| patched_container.get(field));
-            warn(&field_path, container.get(field), new, help);
+            warn_if_changed(&field_path, container.get(field), new, help);
         }
     }
     diagnostics

@@ -37,10 +37,12 @@ pub(super) fn read_operation(path: &str, node: &Node, diagnostics: &mut Diagnost
         "move" => OperationKind::Move,
         "copy" => OperationKind::Copy,
         "test" => OperationKind::Test,
+        // The values schema has already rejected unknown operations, so only `add` remains.
         _ => OperationKind::Add,
     };
     let requires_field = |name| match name {
         "value" => matches!(kind, OperationKind::Add | OperationKind::Replace | OperationKind::Test),
+        // The other field is `from`.
         _ => matches!(kind, OperationKind::Move | OperationKind::Copy),
     };
     for name in ["value", "from"] {
@@ -67,9 +69,11 @@ pub(super) fn read_operation(path: &str, node: &Node, diagnostics: &mut Diagnost
 
 /// Splits a JSON pointer into its path segments, which RFC 6901 calls reference tokens.
 fn parse_pointer(pointer: &str) -> Vec<String> {
+    // In a JSON pointer, `~1` stands for `/` and `~0` for `~`.
     pointer.split('/').skip(1).map(|token| token.replace("~1", "/").replace("~0", "~")).collect()
 }
 
+/// Joins path segments into a JSON pointer (RFC 6901), which escapes `~` as `~0` and `/` as `~1`.
 fn format_pointer(tokens: &[String]) -> String {
     tokens.iter().flat_map(|token| ["/".to_owned(), token.replace('~', "~0").replace('/', "~1")]).collect()
 }
@@ -100,6 +104,7 @@ impl Operation {
         }
     }
 
+    /// Returns the node at `path`, the segments of a JSON pointer. The error names the first prefix that is missing.
     fn resolve_pointer<'a>(&self, object: &'a mut Node, path: &[String]) -> Result<&'a mut Node, PatchError> {
         let mut node = object;
         for (depth, token) in path.iter().enumerate() {

@@ -53,13 +53,14 @@ pub fn read(list: Option<&Node>) -> Report<Vec<Patch>> {
     Report::ok(patches).prepend(diagnostics).fail_on_errors()
 }
 
+/// Parses item `index` of `patches`. Adds an error to `diagnostics` if it has no target or no changes.
 fn read_patch(index: usize, item: &Node, diagnostics: &mut Diagnostics) -> Patch {
     let patch_path = format!("patches[{index}]");
-    let text = |name| {
+    let target_field = |name| {
         let text = item.get("target").and_then(|target| target.get(name)).and_then(Node::as_str);
         text.filter(|text| !text.is_empty()).map(str::to_owned)
     };
-    let target = Target { kind: text("kind"), name: text("name"), component: text("component") };
+    let target = Target { kind: target_field("kind"), name: target_field("name"), component: target_field("component") };
     let non_empty = |name| item.get(name).filter(|node| node.as_mapping().is_some_and(|mapping| !mapping.is_empty()));
     let operations = item.items("json").iter().enumerate();
     let json = operations
@@ -102,8 +103,9 @@ impl Patch {
         })
     }
 
+    /// Applies the strategic merge patch, the JSON merge patch and the JSON patch, in that order, to a copy.
     fn apply_parts(&self, object: &Node, object_name: &str) -> Result<Node, Diagnostics> {
-        let report = |part: &str, error: merge::PatchError| {
+        let to_diagnostics = |part: &str, error: merge::PatchError| {
             let location = error.location.or(self.location);
             let path = format!("{}.{part}", self.path);
             let message = msg!("`{}` cannot be applied to {}: {}", path, object_name, error.reason);
@@ -111,14 +113,14 @@ impl Patch {
             Diagnostics::from(diagnostic.help(error.help))
         };
         let mut patched = match &self.strategic {
-            Some(patch) => strategic::merge(object, patch).map_err(|error| report("strategic", error))?,
+            Some(patch) => strategic::merge(object, patch).map_err(|error| to_diagnostics("strategic", error))?,
             None => object.clone(),
         };
         if let Some(patch) = &self.merge {
             patched = merge::merge(Some(&patched), patch);
         }
         for (index, operation) in self.json.iter().enumerate() {
-            operation.apply(&mut patched).map_err(|error| report(&format!("json[{index}]"), error))?;
+            operation.apply(&mut patched).map_err(|error| to_diagnostics(&format!("json[{index}]"), error))?;
         }
         Ok(patched)
     }
