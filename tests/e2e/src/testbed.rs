@@ -24,7 +24,10 @@ use crate::tools::Tools;
 pub const NODES: [(&str, &str); 3] =
     [("node1", "192.168.1.176"), ("node2", "192.168.1.177"), ("node3", "192.168.1.178")];
 
-/// A spare machine, which a scenario can join to the cluster to replace a node.
+/// The number of brokers in a replicated broker group of a test cluster.
+pub const BROKERS_PER_GROUP: usize = 3;
+
+/// The name and address of a spare machine, which a scenario can join to the cluster to replace a node.
 pub const SPARE_NODE: (&str, &str) = ("node4", "192.168.1.179");
 
 /// The label that holds a node's zone.
@@ -82,8 +85,8 @@ impl Testbed {
                 kubelet.add_node(name, address);
             }
             NODES.into_iter().try_for_each(|node_entry| Node::from(node_entry).create(&control_plane.client))?;
-            let (nodes, heartbeat_kubelet) =
-                (simulated_nodes.into_iter().map(Node::from).collect(), Arc::clone(&kubelet));
+            let nodes = simulated_nodes.into_iter().map(Node::from).collect();
+            let heartbeat_kubelet = Arc::clone(&kubelet);
             NodeBackend::Simulated {
                 _heartbeats: Heartbeats::start(&control_plane.client, nodes, move |node| {
                     heartbeat_kubelet.is_unreachable(node)
@@ -158,7 +161,8 @@ impl Testbed {
     /// Deletes every namespace that scenarios have created.
     pub fn delete_namespaces(&self) -> Result<()> {
         for namespace in self.client().list("v1", "Namespace", None)? {
-            let (metadata, name) = (&namespace["metadata"], namespace["metadata"]["name"].as_str().unwrap_or_default());
+            let metadata = &namespace["metadata"];
+            let name = metadata["name"].as_str().unwrap_or_default();
             if metadata["labels"][TEST_NAMESPACE_LABEL] == "true" && metadata["deletionTimestamp"].is_null() {
                 self.delete_namespace(name)?;
             }
@@ -242,13 +246,14 @@ impl Testbed {
     }
 
     /// Disconnects a node and its Pods from the network. Their processes keep running.
+    /// Pods that have no network host yet are skipped.
     pub fn disconnect_node(&self, node: &str) -> Result<()> {
         self.network.remove_node_address(node)?;
         self.kubelet.set_unreachable(node, true);
         self.kubelet.pods_on(node).iter().try_for_each(|pod| pod.host().map_or(Ok(()), |host| host.disconnect()))
     }
 
-    /// Reconnects a disconnected node.
+    /// Reconnects a disconnected node and its Pods. Pods that have no network host yet are skipped.
     pub fn reconnect_node(&self, node: &str) -> Result<()> {
         self.network.restore_node_address(node)?;
         self.kubelet.set_unreachable(node, false);
@@ -271,8 +276,8 @@ impl Testbed {
 
     /// Registers a machine as a node, unless the node already exists. `node_entry` is its name and address.
     pub fn join_node(&self, node_entry: (&str, &str)) -> Result<()> {
-        let is_node = self.client().find(&format!("/api/v1/nodes/{}", node_entry.0))?.is_some();
-        if is_node { Ok(()) } else { Node::from(node_entry).create(self.client()) }
+        let is_registered = self.client().find(&format!("/api/v1/nodes/{}", node_entry.0))?.is_some();
+        if is_registered { Ok(()) } else { Node::from(node_entry).create(self.client()) }
     }
 
     /// Resets the cluster to its three initial nodes, all powered on, connected, uncordoned and without zones.

@@ -10,6 +10,7 @@ use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "native-libraries",
@@ -22,6 +23,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 const COMPONENTS: [&str; 4] = ["namesrv", "controller", "broker", "proxy"];
 
+/// Kills one Pod of each component, and checks that the libraries in `/tmp` are the same after the restarts.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let values = ["-f", "examples/laptop.yaml", "--set", "proxy.enabled=true,proxy.replicas=1"];
     let release = harness.install_dedicated_cluster("native-libraries", &values, measured)?;
@@ -31,14 +33,14 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         let pods = release.pods(component);
         faults::kill_and_await_restart(&release, pods.first().with_context(|| format!("no {component}"))?)?;
     }
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     let after = list_extracted_libraries(&release)?;
     measured.notes.push(format!("libraries in /tmp: {after:?}"));
     ensure!(before == after, "the libraries in /tmp change from {before:?} to {after:?}");
     harness.delete_release(&release)
 }
 
-/// Waits until the first Pod of each role is ready, and lists the native libraries in its `/tmp`.
+/// Waits until the first Pod of each component is ready, and lists the native libraries in its `/tmp`.
 fn list_extracted_libraries(release: &Release) -> Result<BTreeMap<&'static str, Vec<String>>> {
     let libraries_of = |component| {
         let pod = wait_for(&format!("ready {component}"), Duration::from_mins(2), || {

@@ -11,6 +11,7 @@ use super::{ROCKETMQ_5, RunTier, Scenario, status};
 use crate::network::Host;
 use crate::release::Release;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "network-cut",
@@ -47,8 +48,8 @@ fn partition_from_controllers(harness: &mut Harness, measured: &mut Measurements
     let release = harness.shared_cluster(measured)?;
     let controllers = release.pods("controller").iter().map(|pod| pod.host()).collect::<Result<Vec<_>>>()?;
     let traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
-    let (partition, rejoin) =
-        (|host: &Host| host.partition_from(&controllers), |host: &Host| host.heal_partition(&controllers));
+    let partition = |host: &Host| host.partition_from(&controllers);
+    let rejoin = |host: &Host| host.heal_partition(&controllers);
     partition_master_and_verify(release, traffic, "reaches no controller", partition, rejoin, measured)
 }
 
@@ -71,7 +72,7 @@ fn partition_master_and_verify(
     traffic.await_acknowledgements()?;
     std::thread::sleep(PARTITION_TIME.saturating_sub(begin.elapsed()));
     heal(&host)?;
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.await_acknowledgements()?;
     status::expect_healthy(release, measured)?;
     traffic.verify(measured)

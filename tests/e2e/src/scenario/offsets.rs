@@ -16,6 +16,7 @@ use crate::report::measured::Measurements;
 use crate::rocketmq::cluster::{Cluster, ConsumerOffsets};
 use crate::rocketmq::remoting::{Request, RequestCode};
 use crate::rocketmq::topics::{self, MetadataEntry};
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "offsets-replicated",
@@ -33,27 +34,31 @@ const POP_REVIVE_CONSUMER_GROUP: &str = "CID_RMQ_SYS_REVIVE_GROUP";
 const TOPIC_AND_GROUP_COUNT: usize = 100;
 /// The length of each generated topic name and consumer group name.
 const NAME_LENGTH: usize = 100;
+/// The smallest serialized size at which the offset table counts as large.
+const MIN_TABLE_BYTES: usize = 2_000_000;
 
 const REPLICATION_TIMEOUT: Duration = Duration::from_mins(1);
 
+/// Creates a revive offset (the broker's progress in retrying POP messages) and a very large offset table. Checks that
+/// every replica has both, before and after a failover.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("offsets", &[], measured)?;
     // Start a consumer: until the first pull, RocketMQ 5.5.0 replicates offsets itself, which would hide a failure.
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
     let (master, _) = faults::await_master(&release, BROKER_GROUP)?;
-    let revive = release.with_admin_client(|cluster| pop_without_ack(cluster, &master, traffic.topic()))?;
-    let revive_replicated = await_replication(&release, &revive).context("the revive offset");
-    let table = release.with_admin_client(|cluster| fill_offset_table(cluster, &master))?;
-    let table_replicated = await_replication(&release, &table).context("the large table");
+    let revive_offsets = release.with_admin_client(|cluster| pop_without_ack(cluster, &master, traffic.topic()))?;
+    let revive_replicated = await_replication(&release, &revive_offsets).context("the revive offset");
+    let large_table = release.with_admin_client(|cluster| fill_offset_table(cluster, &master))?;
+    let table_replicated = await_replication(&release, &large_table).context("the large table");
     assertion::combine_checks([revive_replicated, table_replicated])?;
 
     traffic.record_fault("failover with a large offset table")?;
     let killed = faults::kill_master(&release, BROKER_GROUP)?;
     traffic.await_acknowledgements()?;
     killed.allow_restart();
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
-    await_replication(&release, &revive.into_iter().chain(table).collect()).context("after the failover")?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    await_replication(&release, &revive_offsets.into_iter().chain(large_table).collect()).context("after the failover")?;
     traffic.verify(measured)?;
     harness.delete_release(&release)
 }
@@ -94,13 +99,14 @@ fn pop_without_ack(cluster: &Cluster, master: &str, topic: &str) -> Result<Consu
 /// Commits an offset for every pair of many topics and consumer groups, and returns these offsets.
 fn fill_offset_table(cluster: &Cluster, master: &str) -> Result<ConsumerOffsets> {
     let names: Vec<String> = (0..TOPIC_AND_GROUP_COUNT).map(|number| format!("large-{number:0NAME_LENGTH$}")).collect();
-    let create = |name: &String| [MetadataEntry::topic(name, 1), MetadataEntry::consumer_group(name)];
-    names.iter().flat_map(create).try_for_each(|new| new.send(cluster, master))?;
+    // Each name is used for a topic with one queue, and for a consumer group.
+    let topic_and_group = |name: &String| [MetadataEntry::topic(name, 1), MetadataEntry::consumer_group(name)];
+    names.iter().flat_map(topic_and_group).try_for_each(|entry| entry.send(cluster, master))?;
     // Replicas fetch all topics and consumer groups at once, so it is enough to wait for the last of each.
     topics::create_and_await_sync(
         cluster,
         BROKER_GROUP,
-        &create(&names[TOPIC_AND_GROUP_COUNT - 1]),
+        &topic_and_group(&names[TOPIC_AND_GROUP_COUNT - 1]),
         REPLICATION_TIMEOUT,
     )?;
     for topic in &names {
@@ -113,7 +119,7 @@ fn fill_offset_table(cluster: &Cluster, master: &str) -> Result<ConsumerOffsets>
     let mut offsets = cluster.consumer_offsets(master)?;
     offsets.retain(|name, _| name.starts_with("large-"));
     anyhow::ensure!(
-        size >= 2_000_000 && offsets.len() == TOPIC_AND_GROUP_COUNT * TOPIC_AND_GROUP_COUNT,
+        size >= MIN_TABLE_BYTES && offsets.len() == TOPIC_AND_GROUP_COUNT * TOPIC_AND_GROUP_COUNT,
         "the master has {} offsets",
         offsets.len()
     );
@@ -122,16 +128,18 @@ fn fill_offset_table(cluster: &Cluster, master: &str) -> Result<ConsumerOffsets>
 
 /// Waits until every broker has reached these offsets.
 fn await_replication(release: &Release, expected: &ConsumerOffsets) -> Result<()> {
+    // Flatten the table to `(name, (queue ID, offset))`. Each name identifies a topic and a consumer group.
     let expected: Vec<_> =
         expected.iter().flat_map(|(name, queues)| queues.iter().map(move |entry| (name, entry))).collect();
     let reached = release.with_admin_client(|cluster| {
-        for broker in cluster.wait_for_brokers(BROKER_GROUP, 3, REPLICATION_TIMEOUT)?.brokers.values() {
+        for broker in cluster.wait_for_brokers(BROKER_GROUP, BROKERS_PER_GROUP, REPLICATION_TIMEOUT)?.brokers.values() {
             let mut missing = expected.len();
             let polled = wait_for("replication", REPLICATION_TIMEOUT, || {
                 // Poll slowly, because each request makes the broker serialize its whole offset table.
                 std::thread::sleep(Duration::from_secs(1));
                 let actual = cluster.consumer_offsets(broker)?;
                 let is_behind = |(name, (queue, offset)): &&(&String, _)| {
+                    // A missing offset (`None`) compares as less than any offset.
                     actual.get(*name).and_then(|queues| queues.get::<u32>(*queue)) < Some(*offset)
                 };
                 missing = expected.iter().filter(is_behind).count();

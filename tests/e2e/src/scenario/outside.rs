@@ -13,7 +13,7 @@ use crate::process::{capture_stdout, wait_for};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::testbed::NODES;
+use crate::testbed::{BROKERS_PER_GROUP, NODES};
 
 pub const BY_NAME: Scenario = Scenario {
     name: "outside",
@@ -104,6 +104,7 @@ pub fn client_with_hosts_file() -> ClientKind {
 fn run_with_node_addresses(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // This example uses the same node ports as the shared cluster.
     let release = harness.install_dedicated_cluster("by-address", &["-f", "examples/by-address.yaml"], measured)?;
+    // With an empty host name prefix, the client reaches the name servers by node address.
     let kind = ClientKind::External { name_servers: name_servers("", DEFAULT_NAMESRV_NODE_PORT), hosts: String::new() };
     fail_nodes_under_load(&release, &kind, DISCONNECT_NODE, RECONNECT_NODE, measured)?;
     harness.delete_release(&release)
@@ -132,7 +133,7 @@ const RECONNECT_NODE: NodeAction = |release, node| release.testbed.reconnect_nod
 /// Finally disconnects the master's kubelet from the API server, and checks that no message is lost.
 fn fail_nodes_under_load(
     release: &Release,
-    kind: &ClientKind,
+    client_kind: &ClientKind,
     fail: NodeAction,
     restore: NodeAction,
     measured: &mut Measurements,
@@ -140,7 +141,7 @@ fn fail_nodes_under_load(
     if !release.pods("controller").is_empty() {
         colocate_master_with_controller(release)?;
     }
-    let mut traffic = Assertion::OutsideSends.attribute_error(Traffic::start(release, BROKER_GROUP, kind))?;
+    let mut traffic = Assertion::OutsideSends.attribute_error(Traffic::start(release, BROKER_GROUP, client_kind))?;
     traffic.max_send_gap = MAX_EXTERNAL_SEND_GAP;
     Assertion::OutsideSends.attribute_error(traffic.await_acknowledgements())?;
     let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
@@ -150,7 +151,7 @@ fn fail_nodes_under_load(
     traffic.await_acknowledgements()?;
     traffic.record_fault(&format!("{} is back", pod.node))?;
     restore(release, &pod.node)?;
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     let replica = release.pods("broker").into_iter().find(|pod| pod.node != master.node);
     if let Some(replica) = replica {

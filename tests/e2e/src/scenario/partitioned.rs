@@ -19,6 +19,7 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::{self, Assertion};
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const NAME_SERVER_PARTITION: Scenario = Scenario {
     name: "master-partitioned",
@@ -48,7 +49,8 @@ pub const PARTITION_UNTIL_FAILOVER: Scenario = Scenario {
 /// How long a partition lasts: enough for the replicas to consider the master failed, but not for the controllers.
 const PARTITION_TIME: Duration = Duration::from_secs(8);
 
-/// Partition lengths around two timeouts: replicas give up on a master after 3 to 4 s, and disconnect after 5 s.
+/// Partition lengths around two timeouts: replicas consider a silent master failed after 3 to 4 s, and close their
+/// replication connection to it after 5 s.
 const BRIEF_PARTITION_TIMES: [Duration; 3] =
     [Duration::from_secs(4), Duration::from_millis(4500), Duration::from_secs(5)];
 
@@ -80,6 +82,7 @@ fn partition_from_name_server(harness: &mut Harness, measured: &mut Measurements
     Ok(())
 }
 
+/// Briefly isolates the node of the master and the leader controller, and checks that no acknowledged message is lost.
 fn partition_node_briefly(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let clients = PartitionClients::connect(harness.shared_cluster(measured)?)?;
     for partition_time in BRIEF_PARTITION_TIMES {
@@ -96,14 +99,15 @@ fn partition_node_briefly(harness: &mut Harness, measured: &mut Measurements) ->
     Ok(())
 }
 
+/// Isolates the master until the controllers elect another one, and checks that no acknowledged message is lost.
 fn partition_until_failover(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let clients = PartitionClients::connect(harness.shared_cluster(measured)?)?;
     let epoch = || group_state(clients.release, BROKER_GROUP).map(|group| group.master_epoch);
     for _ in 0..ROUNDS {
         clients.inject_under_load("the master is cut off until the failover", measured, |master| {
-            let before = epoch()?;
-            let failover = || wait_for("failover", MAX_SEND_GAP, || Ok((epoch()? > before).then_some(())));
-            clients.with_pods_isolated(|pod| pod.uid == master.uid, || Assertion::OneLeader.attribute_error(failover()))
+            let initial_epoch = epoch()?;
+            let await_failover = || wait_for("failover", MAX_SEND_GAP, || Ok((epoch()? > initial_epoch).then_some(())));
+            clients.with_pods_isolated(|pod| pod.uid == master.uid, || Assertion::OneLeader.attribute_error(await_failover()))
         })?;
     }
     Ok(())
@@ -143,23 +147,24 @@ impl<'a> PartitionClients<'a> {
         ];
         let await_acknowledgements = || {
             loads.iter().try_for_each(|(client, topics)| {
-                let seen =
+                let progress =
                     client.driver().wait_for_acknowledged(&topics[0], SystemTime::now(), MIN_MESSAGES, MAX_SEND_GAP);
-                Assertion::Gap.attribute_error(seen).map(drop)
+                Assertion::Gap.attribute_error(progress).map(drop)
             })
         };
         await_acknowledgements()?;
-        let before = group_state(release, BROKER_GROUP)?.master_epoch;
+        let initial_epoch = group_state(release, BROKER_GROUP)?.master_epoch;
         let (_, master) = faults::await_master(release, BROKER_GROUP)?;
         log_progress(name);
-        let injected = fault(&master);
+        let fault_result = fault(&master);
         sleep(SETTLE_TIME);
-        faults::await_healthy(release, BROKER_GROUP, 3)?;
+        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
         await_acknowledgements()?;
-        let elections = group_state(release, BROKER_GROUP)?.master_epoch - before;
+        // Each election increments the master epoch.
+        let elections = group_state(release, BROKER_GROUP)?.master_epoch - initial_epoch;
         measured.notes.push(format!("{name}: {elections} elections"));
         let audits = loads.iter().map(|(client, topics)| client.stop_and_verify_load(topics).map(drop));
-        assertion::combine_checks(audits.chain([injected])).context(name.to_owned())
+        assertion::combine_checks(audits.chain([fault_result])).context(name.to_owned())
     }
 
     /// Partitions some Pods from the other Pods and from the remote client, while `action` runs.
@@ -171,7 +176,10 @@ impl<'a> PartitionClients<'a> {
         let servers =
             ["broker", "controller", "namesrv"].into_iter().flat_map(|component| self.release.pods(component));
         let (isolated, others): (Vec<_>, Vec<_>) = servers.partition(|pod| is_isolated(pod));
-        with_partition(&network_hosts(isolated)?, &[network_hosts(others)?, vec![self.remote.host()?]].concat(), action)
+        let isolated_hosts = network_hosts(isolated)?;
+        let mut other_hosts = network_hosts(others)?;
+        other_hosts.push(self.remote.host()?);
+        with_partition(&isolated_hosts, &other_hosts, action)
     }
 }
 

@@ -13,7 +13,7 @@ use crate::process::{capture_stdout, wait_for};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::testbed::{NODES, Testbed};
+use crate::testbed::{BROKERS_PER_GROUP, NODES, Testbed};
 
 pub const MORE_BROKERS_THAN_NODES: Scenario = Scenario {
     name: "five-members",
@@ -45,14 +45,15 @@ pub fn check_broker_node_pinning(release: &Release) -> Result<()> {
 fn check_excess_brokers_pending(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     let values = ["-f", "tests/e2e/values/five-members.yaml"];
     let warned = manifest::render_findings(&harness.testbed.tools, &values)?;
-    let names_both = warned.contains("RMQ310") && ["broker-3", "broker-4"].iter().all(|name| warned.contains(name));
-    Assertion::Placement.check(names_both, || format!("rmq does not warn of both Pods:\n{warned}"))?;
+    // RMQ310 is the warning about Pods that cannot be scheduled.
+    let warns_of_both_pods = warned.contains("RMQ310") && ["broker-3", "broker-4"].iter().all(|name| warned.contains(name));
+    Assertion::Placement.check(warns_of_both_pods, || format!("rmq does not warn of both Pods:\n{warned}"))?;
     let release = Release::install(&harness.testbed, "five", &values)?;
-    let waiting = wait_for("three running brokers and two that wait", Duration::from_mins(1), || {
-        let waiting = pending_reasons(&release)?;
-        Ok((release.pods("broker").len() == 3 && waiting.len() == 2).then_some(waiting))
+    let reasons = wait_for("three running brokers and two that wait", Duration::from_mins(1), || {
+        let reasons = pending_reasons(&release)?;
+        Ok((release.pods("broker").len() == 3 && reasons.len() == 2).then_some(reasons))
     });
-    for reason in Assertion::Placement.attribute_error(waiting)? {
+    for reason in Assertion::Placement.attribute_error(reasons)? {
         let is_expected = reason.contains("3 node(s) didn't match pod anti-affinity rules");
         Assertion::Placement.check(is_expected, || format!("the scheduler says: {reason}"))?;
     }
@@ -84,7 +85,8 @@ fn run_drain_scenario(harness: &mut Harness, measured: &mut Measurements) -> Res
 
 /// Drains the master's node, checks that a second node cannot be drained, and uncordons both.
 pub fn drain_nodes(release: &Release, traffic: &mut Traffic<'_>) -> Result<()> {
-    let (testbed, (_, master)) = (&release.testbed, faults::await_master(release, BROKER_GROUP)?);
+    let testbed = &release.testbed;
+    let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     let first = master.node.as_str();
     let (second, _) = NODES.into_iter().find(|(node, _)| *node != first).context("only one node")?;
     traffic.record_fault(&format!("drain of {first}, which has the master"))?;
@@ -95,9 +97,10 @@ pub fn drain_nodes(release: &Release, traffic: &mut Traffic<'_>) -> Result<()> {
     Assertion::Placement
         .check(is_blocked_by_pdb, || format!("the drain of a second node was not refused: {error_text}"))?;
     traffic.await_acknowledgements()?;
+    // Uncordon both nodes.
     testbed.cordon(first, false)?;
     testbed.cordon(second, false)?;
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     check_broker_node_pinning(release)
 }
 

@@ -29,6 +29,7 @@ pub const SCENARIO: Scenario = Scenario {
 const TOPIC: &str = "orders";
 const READY_TIMEOUT: Duration = Duration::from_mins(2);
 
+/// Runs the sample clients three times: on a healthy cluster, without the first master, and with one proxy down.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("mq", &["-f", "examples/proxies.yaml"], measured)?;
     topics::await_topics_created(&release)?;
@@ -51,7 +52,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 /// Waits until both proxies are ready.
 pub(super) fn await_ready(release: &Release) -> Result<()> {
     let result = wait_for("two proxies that are ready", READY_TIMEOUT, || {
-        Ok((release.pods("proxy").iter().filter(|pod| pod.snapshot().is_ready).count() == 2).then_some(()))
+        let ready_count = release.pods("proxy").iter().filter(|pod| pod.snapshot().is_ready).count();
+        Ok((ready_count == 2).then_some(()))
     });
     Assertion::Ready.attribute_error(result)
 }

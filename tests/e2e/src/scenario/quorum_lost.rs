@@ -10,6 +10,7 @@ use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario, status};
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "quorum-lost",
@@ -40,11 +41,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let acknowledged = traffic.acknowledged_during(QUORUM_OUTAGE_TIME)?;
     Assertion::Quorum
         .check(acknowledged == 0, || format!("{acknowledged} messages were acknowledged by one member of three"))?;
+    // `rmq status` must report RMQ801: the broker group has no master.
     status::expect_problem(release, "RMQ801", "Unavailable", measured)?;
     for pod in &replicas {
         pod.allow_restart();
     }
     traffic.await_acknowledgements()?;
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.verify(measured)
 }

@@ -12,6 +12,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::audit::audit_topic;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "replicated",
@@ -24,11 +25,13 @@ pub const SCENARIO: Scenario = Scenario {
 
 const MESSAGE_COUNT: u32 = 1_000;
 
+/// Stops the master, and checks that the replicas still serve reads. Then runs the master without its replicas, and
+/// checks that it rejects every send. Finally restores the group, and checks that no message is lost.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let arguments = ["-f", "examples/replicated.yaml", "--set", "broker.groups=1"];
     let release = Release::install(&harness.testbed, "replicated", &arguments)?;
-    await_groups(&release, &[BROKER_GROUP], 3, measured)?;
+    await_groups(&release, &[BROKER_GROUP], BROKERS_PER_GROUP, measured)?;
     let traffic = Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
     measured.rate = Some(sent.rate());
@@ -39,6 +42,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_consumed(MESSAGE_COUNT)?;
     let rejected = traffic.driver().send(traffic.topic(), 1, Duration::ZERO, Duration::from_mins(1))?;
     Assertion::Quorum.check(rejected.acknowledged == 0, || "a message was taken without a master".to_owned())?;
+    // RMQ801: the broker group has no master.
     status::expect_problem(&release, "RMQ801", "Unavailable", measured)?;
     let replicas = [1, 2].map(|ordinal| release.pod(&format!("{BROKER_GROUP}-{ordinal}")));
     let replicas: Vec<_> = replicas.into_iter().collect::<Result<_>>()?;
@@ -53,17 +57,18 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let has_only_errors = without_replicas.acknowledged == 0 && without_replicas.other_statuses.is_empty();
     Assertion::Quorum
         .check(has_only_errors, || format!("no replica, and not only errors: {}", without_replicas.summary()))?;
+    // RMQ803: replicas are missing or out of sync.
     status::expect_problem(&release, "RMQ803", "Unavailable", measured)?;
     replicas[0].allow_restart();
     status::expect_problem(&release, "RMQ803", "Degraded: producers can send", measured)?;
     replicas[1].allow_restart();
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.driver().start_producing(traffic.topic(), Duration::from_millis(5), None)?;
     traffic.await_acknowledgements()?;
     status::expect_healthy(&release, measured)?;
     let resumed = traffic.driver().stop_producing(traffic.topic())?;
-    let read = audit_topic(traffic.driver(), traffic.topic(), &[resumed.file], Duration::from_mins(1))?;
-    measured.record_reconciliation(&read.reconciliation);
-    Assertion::NothingLost.check(read.reconciliation.lost.is_empty(), || read.reconciliation.describe_lost())?;
+    let audit = audit_topic(traffic.driver(), traffic.topic(), &[resumed.file], Duration::from_mins(1))?;
+    measured.record_reconciliation(&audit.reconciliation);
+    Assertion::NothingLost.check(audit.reconciliation.lost.is_empty(), || audit.reconciliation.describe_lost())?;
     harness.delete_release(&release)
 }

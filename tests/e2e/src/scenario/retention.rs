@@ -1,6 +1,7 @@
 //! A steady producer fills a broker's volume while a consumer group stalls, until the broker deletes messages.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 use std::path::Path;
 use std::thread;
 use std::time::{Duration, Instant, SystemTime};
@@ -39,15 +40,19 @@ const TMPFS_OPTIONS: &str = "size=1g";
 
 /// This traffic fills the volume in 4.5 minutes. Between two of the broker's disk checks, it adds 3 % of the volume.
 const MESSAGES_PER_SECOND: u32 = 100;
-const MESSAGE_BYTES: u32 = 32 << 10;
+const MESSAGE_BYTES: u32 = 32 * 1024;
 
+/// How many batches of commit log files the broker must delete before the test ends.
 const DELETION_COUNT: usize = 3;
 const DELETIONS_TIMEOUT: Duration = Duration::from_mins(8);
 
-/// A deletion is complete if no file is removed for this long. Files are 0.1 s apart, and deletions at least 10 s.
+/// A deletion batch is complete if no file is removed for this long. A broker removes the files of one batch 0.1 s
+/// apart, and waits at least 10 s between batches.
 const DELETION_QUIET_TIME: Duration = Duration::from_secs(4);
 
+/// The alert that fires if a broker is about to delete messages that a consumer group has not consumed.
 const UNCONSUMED_ALERT: &str = "RocketMQUnconsumedNearDeletion";
+/// The retention alerts, which must fire before the broker first deletes messages.
 const ALERTS: [&str; 2] = [UNCONSUMED_ALERT, "RocketMQRetentionShort"];
 /// Below this disk usage, a retention alert is a false alarm.
 const MIN_ALERT_USAGE: f64 = 0.5;
@@ -55,13 +60,17 @@ const MIN_ALERT_USAGE: f64 = 0.5;
 const MAX_USAGE: f64 = 0.9;
 /// The largest allowed error of the predicted retention, relative to the measured one.
 const RETENTION_TOLERANCE: f64 = 0.15;
+/// The share of the commit log that one deletion may remove: about a tenth.
+const DELETED_PERCENT_RANGE: RangeInclusive<u64> = 8..=13;
 
+/// The consumer group whose consumer hangs, so that its messages are deleted before they are consumed.
 const STALLED_GROUP: &str = "stalled";
 
 /// One batch of deleted commit log files.
 struct Deletion {
     /// When the test noticed the first deleted file.
     started: Instant,
+    /// The total size of the deleted files.
     bytes: u64,
     /// The size of the commit log, including the deleted files.
     stored_bytes: u64,
@@ -84,6 +93,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let arguments = [&MONITORED_VALUES_ARGS[..], &["--set", VALUES]].concat();
     let mut release = Release::prepare(&harness.testbed, "retention", &arguments, |_| Ok(()))?;
+    // The cluster has one broker. Make its volume a small tmpfs before the Pod starts.
     let (_, store) = broker_volume_dirs(&release, 1)?.remove(0);
     mount_tmpfs(&store, TMPFS_OPTIONS)?;
     Assertion::ApiServer.attribute_error(release.apply(&release.objects))?;
@@ -121,6 +131,7 @@ fn observe(release: &Release, traffic: &Traffic, prometheus: &Prometheus, store:
     let mut observed = Observations::default();
     // The start of the commit log: after the last complete deletion, and in the last sample.
     let (mut settled_offset, mut offset) = (0, 0);
+    // When the current deletion started (`None` between deletions), and when a file was last removed.
     let (mut started, mut last_removal) = (None, SystemTime::now());
     wait_for(&format!("{DELETION_COUNT} deletions"), DELETIONS_TIMEOUT, || {
         thread::sleep(Duration::from_millis(200));
@@ -134,14 +145,14 @@ fn observe(release: &Release, traffic: &Traffic, prometheus: &Prometheus, store:
         if let Some(started) = started.take_if(|_| is_quiet) {
             let stats = runtime_stats(release, &address)?;
             let stat = |key: &str| -> Result<u64> { Ok(stats.get(key).with_context(|| format!("no {key}"))?.parse()?) };
-            let oldest = SystemTime::UNIX_EPOCH + Duration::from_millis(stat("earliestMessageTimeStamp")?);
-            let kept = traffic.driver().acknowledged_since(traffic.topic(), oldest)?.acknowledged;
+            let oldest_message_time = SystemTime::UNIX_EPOCH + Duration::from_millis(stat("earliestMessageTimeStamp")?);
+            let retained_count = traffic.driver().acknowledged_since(traffic.topic(), oldest_message_time)?.acknowledged;
             observed.deletions.push(Deletion {
                 started,
                 bytes: offset - settled_offset,
                 stored_bytes: stat("commitLogMaxOffset")? - settled_offset,
-                retention: last_removal.duration_since(oldest)?,
-                rate: f64::from(u32::try_from(kept)?) / oldest.elapsed()?.as_secs_f64(),
+                retention: last_removal.duration_since(oldest_message_time)?,
+                rate: f64::from(u32::try_from(retained_count)?) / oldest_message_time.elapsed()?.as_secs_f64(),
             });
             let firing: Vec<String> = prometheus.firing_alerts()?.into_iter().map(|alert| alert.name).collect();
             log_progress(&format!(
@@ -185,7 +196,7 @@ fn first_offset(store: &Path) -> Result<u64> {
     Ok(files.first().and_then(|file| file.file_name()?.to_str()).context("the commit log has no files")?.parse()?)
 }
 
-/// Checks the size of each deletion, and compares the remaining retention with the prediction of RMQ608.
+/// Checks the size of each deletion, and compares the remaining retention with the one that `rmq` predicts (RMQ608).
 fn check_deletions(release: &Release, deletions: &[Deletion], measured: &mut Measurements) -> Result<()> {
     let file_bytes = config_number(release, "mappedFileSizeCommitLog")?;
     let batch_files = config_number(release, "deleteFileBatchMax")?;
@@ -193,17 +204,17 @@ fn check_deletions(release: &Release, deletions: &[Deletion], measured: &mut Mea
         let predicted = predict_retention_seconds(release, deletion.rate)?;
         let (files, percent) = (deletion.bytes / file_bytes, deletion.bytes * 100 / deletion.stored_bytes);
         let retention = deletion.retention.as_secs_f64();
-        let error = (predicted - retention) / retention;
+        let relative_error = (predicted - retention) / retention;
         let note = format!(
             "deleted {files} files ({percent} % of the commit log) with deleteFileBatchMax={batch_files}; \
              retention {retention:.0} s, predicted {predicted} s for {:.0} messages per second ({:+.1} %)",
             deletion.rate,
-            error * 100.0
+            relative_error * 100.0
         );
         measured.notes.push(note.clone());
         combine_checks([
-            Assertion::ConfigKeys.check(files == batch_files && (8..=13).contains(&percent), || note.clone()),
-            Assertion::Commands.check(error.abs() <= RETENTION_TOLERANCE, || note),
+            Assertion::ConfigKeys.check(files == batch_files && DELETED_PERCENT_RANGE.contains(&percent), || note.clone()),
+            Assertion::Commands.check(relative_error.abs() <= RETENTION_TOLERANCE, || note),
         ])
     }))
 }
@@ -229,13 +240,17 @@ fn config_number(release: &Release, key: &str) -> Result<u64> {
     Ok(value.with_context(|| format!("broker.conf does not set {key}"))?.parse()?)
 }
 
-/// Returns the retention that RMQ608 reports for the release at this rate of messages.
+/// Returns the retention that `rmq` predicts in its finding RMQ608, for `rate` messages per second.
 fn predict_retention_seconds(release: &Release, rate: f64) -> Result<f64> {
     let traffic = format!("traffic.perSecond={rate:.0},traffic.size={}Ki", MESSAGE_BYTES >> 10);
     let arguments: Vec<&str> =
         release.render_arguments().iter().map(String::as_str).chain(["--set", &traffic]).collect();
     let findings = manifest::render_findings(&release.testbed.tools, &arguments)?;
     let finding = findings.lines().find(|line| line.contains("RMQ608"));
-    let seconds = finding.and_then(|line| line.split_once("about ")?.1.split_once(" seconds")?.0.parse().ok());
+    let seconds = finding.and_then(|line| {
+        let (_, rest) = line.split_once("about ")?;
+        let (number, _) = rest.split_once(" seconds")?;
+        number.parse().ok()
+    });
     seconds.with_context(|| format!("RMQ608 reports no retention in seconds for {traffic}:\n{findings}"))
 }

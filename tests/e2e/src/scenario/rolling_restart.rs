@@ -13,6 +13,7 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "rolling-restart",
@@ -37,6 +38,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     let has_controllers = !release.pods("controller").is_empty();
     if has_controllers {
+        // Use the StatefulSet rollout behaviour of Kubernetes before 1.37.
         testbed.control_plane.set_rollout_behaviour(&testbed.tools.kubernetes, RolloutBehaviour::Legacy)?;
         check_down_broker_blocks_rollout(release, &mut traffic)?;
     }
@@ -48,7 +50,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         faults::rolling_restart(release, component)?;
         traffic.await_acknowledgements()?;
     }
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.await_acknowledgements()?;
     testbed.control_plane.set_rollout_behaviour(&testbed.tools.kubernetes, RolloutBehaviour::Current)?;
     let text = format!("the client after its own retries: {}", traffic.describe_send_errors()?);
@@ -58,13 +60,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Assertion::Ready.check(not_restarted == 0, || format!("{not_restarted} brokers were not restarted"))?;
     // RocketMQ 5.5.0 leaves the `abort` file if a message arrives during shutdown. The broker then runs crash recovery
     // at its next start.
-    let may_abort = has_controllers;
+    let allows_abort_file = has_controllers;
     for uid in &old_uids {
         let termination = testbed.kubelet.last_termination(uid);
         // A JVM that stops on SIGTERM exits with 143 (128 + 15).
         let is_clean = termination
             .as_ref()
-            .is_some_and(|termination| termination.exit_code == 143 && (may_abort || !termination.has_abort_file));
+            .is_some_and(|termination| termination.exit_code == 143 && (allows_abort_file || !termination.has_abort_file));
         Assertion::CleanStop.check(is_clean, || format!("a broker ended like this: {termination:?}"))?;
     }
     traffic.verify(measured)
@@ -72,12 +74,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Checks that the restart procedure of docs/modes.md blocks while a broker is down, and that sending continues.
 fn check_down_broker_blocks_rollout(release: &Release, traffic: &mut Traffic) -> Result<()> {
-    let missing = release.pod(&format!("{BROKER_GROUP}-0"))?;
-    traffic.record_fault(&format!("{} is down, and a restart waits for it", missing.name))?;
-    missing.block_restart();
-    missing.kill();
+    let down_broker = release.pod(&format!("{BROKER_GROUP}-0"))?;
+    traffic.record_fault(&format!("{} is down, and a restart waits for it", down_broker.name))?;
+    down_broker.block_restart();
+    down_broker.kill();
     Assertion::Rollout.attribute_error(faults::ensure_rollout_blocks(release, "broker"))?;
     traffic.await_acknowledgements()?;
-    missing.allow_restart();
+    down_broker.allow_restart();
     Ok(())
 }

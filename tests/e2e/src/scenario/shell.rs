@@ -25,18 +25,19 @@ pub struct Shell<'a> {
 }
 
 impl<'a> Shell<'a> {
-    /// Creates an empty working directory, and puts `kubectl`, `rmq` and these programs on the `PATH`.
+    /// Creates an empty working directory, and puts `kubectl`, `rmq` and `extra_programs` on the `PATH`.
+    /// Each extra program is a command name and the path of its executable.
     pub fn new(testbed: &'a Testbed, name: &str, extra_programs: &[(&str, &Path)]) -> Result<Self> {
         let tools = &testbed.tools;
         let dir = testbed.scratch.empty_dir(name)?;
-        let programs = testbed.scratch.empty_dir(&format!("{name}-path"))?;
+        let bin_dir = testbed.scratch.empty_dir(&format!("{name}-path"))?;
         let kubectl = tools.kubernetes.join("kubectl");
         let defaults = [("kubectl", kubectl.as_path()), ("kubectl-rmq", &tools.rmq), ("rmq", &tools.rmq)];
         for (name, program) in defaults.iter().chain(extra_programs) {
-            create_symlink(program, &programs.join(name))?;
+            create_symlink(program, &bin_dir.join(name))?;
         }
-        let rest = std::env::var_os("PATH").unwrap_or_default();
-        let path = std::env::join_paths(std::iter::once(programs).chain(std::env::split_paths(&rest)))?;
+        let inherited_path = std::env::var_os("PATH").unwrap_or_default();
+        let path = std::env::join_paths(std::iter::once(bin_dir).chain(std::env::split_paths(&inherited_path)))?;
         Ok(Self { testbed, dir, path })
     }
 
@@ -44,6 +45,7 @@ impl<'a> Shell<'a> {
     pub fn run_step(&self, guide: &'static str, marker: &str) -> Result<()> {
         log_progress(marker);
         let printed = self.step_output(guide, marker)?;
+        // Omit the line that `kubectl apply` prints for each object.
         printed.lines().filter(|line| !line.contains("serverside-applied")).for_each(log_progress);
         Ok(())
     }
@@ -64,7 +66,8 @@ impl<'a> Shell<'a> {
         let (_, rest) =
             text.split_once(&format!("<!-- {marker} -->\n```")).with_context(|| format!("{guide}: {marker}?"))?;
         let block = rest.split_once("```").and_then(|(block, _)| block.split_once('\n'));
-        Ok(block.context("no end of the block")?.1.to_owned())
+        let (_language, code) = block.context("no end of the block")?;
+        Ok(code.to_owned())
     }
 
     /// Runs a script and returns its stdout. Fails if the exit code is not `expected_code`, or if stderr has a warning.

@@ -40,6 +40,7 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
+/// Cuts the power of a single-broker group under light traffic, and checks that only unflushed messages are lost.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let disk = Disk::mount_at(&shared_storage_path(&harness.testbed.scratch, "/volumes"), &harness.testbed.scratch)?;
@@ -65,10 +66,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let other = release.pod(&format!("{SECOND_BROKER_GROUP}-0"))?;
     faults::stop_and_await_replacement(&release, &other, measured)?;
     faults::await_healthy(&release, BROKER_GROUP, 1)?;
+    // `message.at` is the time of the acknowledgement, in Unix milliseconds.
     let last_ack_ms =
         ledger::parse_acked_messages(&sent.file)?.iter().map(|message| message.at).max().unwrap_or_default();
     let mut reconciliation =
         audit_topic(traffic.driver(), traffic.topic(), &[sent.file], Duration::from_secs(5))?.reconciliation;
+    // Messages acknowledged just before the power loss may be lost, so remove them from the list of losses.
     let unflushed = reconciliation.lost.extract_if(.., |message| last_ack_ms - message.at < FLUSH_WINDOW_MS).count();
     measured.notes.push(format!("{unflushed} messages were not yet on the disk"));
     measured.record_reconciliation(&reconciliation);

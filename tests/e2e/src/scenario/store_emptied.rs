@@ -10,6 +10,7 @@ use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario};
 use crate::progress::log_progress;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "store-emptied",
@@ -29,29 +30,29 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
-    let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
-    traffic.record_fault(&format!("{} loses its disk", pod.name))?;
-    pod.block_restart();
-    pod.kill();
+    let (master_address, emptied_pod) = faults::await_master(release, BROKER_GROUP)?;
+    traffic.record_fault(&format!("{} loses its disk", emptied_pod.name))?;
+    emptied_pod.block_restart();
+    emptied_pod.kill();
     faults::await_failover(release, BROKER_GROUP, &master_address)?;
-    let store = pod.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
+    let store = emptied_pod.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
     empty_directory(&store)?;
-    log_progress(&format!("the store of {} is empty", pod.name));
-    pod.allow_restart();
+    log_progress(&format!("the store of {} is empty", emptied_pod.name));
+    emptied_pod.allow_restart();
     traffic.await_acknowledgements()?;
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     faults::await_catch_up(release, BROKER_GROUP)?;
     // Topics are synced separately from messages, every ten seconds.
     traffic.await_topic_sync(BROKER_GROUP)?;
     // After the next kill, every quorum includes the resynced broker, so each acknowledgement depends on that broker.
-    let (next, other) = faults::await_master(release, BROKER_GROUP)?;
-    traffic.record_fault(&format!("kill -9 {} with one refilled member left", other.name))?;
-    other.block_restart();
-    other.kill();
-    faults::await_failover(release, BROKER_GROUP, &next)?;
+    let (next_address, next_master) = faults::await_master(release, BROKER_GROUP)?;
+    traffic.record_fault(&format!("kill -9 {} with one refilled member left", next_master.name))?;
+    next_master.block_restart();
+    next_master.kill();
+    faults::await_failover(release, BROKER_GROUP, &next_address)?;
     traffic.await_acknowledgements()?;
-    other.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    next_master.allow_restart();
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.verify(measured)
 }
 

@@ -30,6 +30,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 /// A single-group cluster, and the failures to inject in order.
 struct FailureCase {
+    /// The name of the case in the report.
     name: &'static str,
     source: ManifestSource,
     broker_count: usize,
@@ -186,6 +187,7 @@ impl FailureCase {
         if matches!(self.source, HardenedChart) {
             manifests = stream::run_post_render(testbed, &manifests, PassSelection::All)?;
         } else {
+            // Cordon all nodes but the first, so that the brokers share one node.
             NODES[1..].iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
         }
         testbed.create_privileged_namespace(namespace)?;
@@ -230,7 +232,8 @@ fn check_prediction(
     faults::await_healthy(release, BROKER_GROUP, case.broker_count)?;
     let mut measured = Measurements::default();
     traffic.verify(&mut measured)?;
-    // A predicted loss of unflushed messages cannot occur in this test: a disconnected node keeps its page cache.
+    // `verify` found no lost message, so a predicted loss is wrong, unless it concerns only unflushed messages.
+    // This test cannot lose those, because a disconnected node keeps its page cache.
     ensure!(
         prediction.messages != "lost" || prediction.loss_causes == ["unflushed"],
         "rmq says that messages are lost, and all are there"
@@ -275,6 +278,7 @@ impl Outage {
         }
     }
 
+    /// Kills the Pods and keeps them down, or disconnects the nodes.
     fn begin(&self, release: &Release) -> Result<()> {
         match self {
             Self::Pods(pods) => pods.iter().for_each(|pod| {
@@ -286,6 +290,7 @@ impl Outage {
         Ok(())
     }
 
+    /// Lets the Pods restart, or reconnects the nodes.
     fn end(&self, release: &Release) -> Result<()> {
         match self {
             Self::Pods(pods) => pods.iter().for_each(|pod| pod.allow_restart()),
@@ -296,9 +301,9 @@ impl Outage {
 }
 
 /// Runs `rmq survives`. It exits with 1 if it predicts an outage, so the exit code is ignored.
-pub fn run_rmq_survives(testbed: &Testbed, input_arguments: &[String], failure: &[&str]) -> Result<SurvivesPrediction> {
+pub fn run_rmq_survives(testbed: &Testbed, input_arguments: &[String], failure_args: &[&str]) -> Result<SurvivesPrediction> {
     let mut rmq = Command::new(&testbed.tools.rmq);
-    rmq.current_dir(&testbed.tools.project).args(["survives", "-q", "-o", "json"]).args(failure);
+    rmq.current_dir(&testbed.tools.project).args(["survives", "-q", "-o", "json"]).args(failure_args);
     let response = rmq.args(input_arguments).output().context("rmq does not start")?;
     serde_json::from_slice(&response.stdout).with_context(|| String::from_utf8_lossy(&response.stderr).into_owned())
 }

@@ -32,7 +32,7 @@ const TOPIC: &str = "orders";
 const CONSUMER_GROUP: &str = "billing";
 const TOPIC_VALUES: &str = "topics:\n- name: orders\n  queues: 2\n";
 
-/// The lag that the guide shows.
+/// The consumer lag, in messages, that the guide's example output shows.
 const LAG: u32 = 120;
 /// How long to wait for messages to be sent or consumed, or for a step to print its expected output.
 const TIMEOUT: Duration = Duration::from_mins(1);
@@ -74,12 +74,15 @@ fn create_backlog(guide: &GuideSession, release: &Release) -> Result<u64> {
     Ok(consumed)
 }
 
+/// Sends `count` messages to the guide's topic, and checks that all are acknowledged.
 fn send(driver: &Driver, count: u32) -> Result<()> {
     let sent = driver.send(TOPIC, count, Duration::ZERO, TIMEOUT)?;
     Assertion::InsideSends.check(sent.acknowledged == u64::from(count), || sent.summary())
 }
 
-/// Checks the lag before and after each offset reset in the guide. `consumed` is the result of `create_backlog`.
+/// Checks the lag before and after each offset reset in the guide.
+///
+/// `consumed` is the number of messages that the consumer group consumed before its backlog built up.
 fn check_lag_and_resets(guide: &GuideSession, consumed: u64) -> Result<()> {
     let check_lag = |lag: u64| check_output(guide, "lag", &[&format!("Consume Diff Total: {lag} ")]);
     let groups = guide.step_output("groups")?;
@@ -106,6 +109,7 @@ fn check_export(guide: &GuideSession) -> Result<()> {
     check_contains("topics.yaml", &exported, &["- name: orders queues: 2 ", "- name: billing"])
 }
 
+/// Sends a message to the dead-letter topic, and checks that the guide's step prints it.
 fn check_dead_letters(guide: &GuideSession) -> Result<()> {
     // With a negative retry limit, the broker moves the first retry to the dead-letter topic.
     mqadmin(guide, "updateSubGroup -c DefaultCluster -g billing -r -1", "success")?;
@@ -144,12 +148,12 @@ fn check_output(guide: &GuideSession, step: &str, expected: &[&str]) -> Result<(
 
 /// Repeats a step until it prints all expected texts. On timeout, the error shows the last output.
 fn await_output(guide: &GuideSession, step: &str, expected: &[&str]) -> Result<()> {
-    let mut last = Ok(());
+    let mut last_check = Ok(());
     let waited = wait_for(step, TIMEOUT, || {
-        last = check_output(guide, step, expected);
-        Ok(last.is_ok().then_some(()))
+        last_check = check_output(guide, step, expected);
+        Ok(last_check.is_ok().then_some(()))
     });
-    last.and(waited)
+    last_check.and(waited)
 }
 
 /// Checks that `output` contains each expected text. `source` names the command in the error.

@@ -11,14 +11,15 @@ use super::harness::BROKER_GROUP;
 use super::traffic::{ClientKind, Traffic};
 use crate::release::Release;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 const PRODUCER_COUNT: usize = 8;
 const WARM_UP_TIME: Duration = Duration::from_secs(20);
 const ROUND_DURATION: Duration = Duration::from_secs(4);
 const ROUNDS: usize = 21;
 
-/// Two indexes into the 21 sorted ratios. By the sign test, the median lies between those ratios with at least 95 %
-/// confidence.
+/// The bounds of the median's 95 % confidence interval, as indexes into the sorted throughput ratios of the 21 rounds.
+/// They follow from the sign test.
 const MEDIAN_CONFIDENCE_INDEXES: [usize; 2] = [5, 15];
 
 /// Divides the throughput of `tuned` by the throughput of `untuned` in each round, and returns the median ratio.
@@ -32,6 +33,7 @@ pub fn measure_ratio(tuned: &Release, untuned: &Release, measured: &mut Measurem
         }
     }
     let mut ratios: Vec<f64> = rates[0].iter().zip(&rates[1]).map(|(tuned, untuned)| tuned / untuned).collect();
+    // `median` also sorts the ratios, which the confidence interval below relies on.
     let ratio = median(&mut ratios);
     let [tuned, untuned] = rates.map(|mut rates| median(&mut rates));
     log_note(
@@ -56,7 +58,7 @@ impl<'a> Producers<'a> {
     fn start_and_warm_up(release: &'a Release) -> Result<Self> {
         // Wait until all replicas are in sync. A master does not wait for out-of-sync replicas, so the rate would be
         // too high.
-        faults::await_healthy(release, BROKER_GROUP, 3)?;
+        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
         let client = Traffic::connect(release, BROKER_GROUP, &ClientKind::InCluster)?;
         let producers = Self { topics: client.start_load(BROKER_GROUP, PRODUCER_COUNT)?, client };
         producers.stop_and_report_rate(WARM_UP_TIME)?;

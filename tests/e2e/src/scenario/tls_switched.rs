@@ -10,6 +10,7 @@ use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "tls-switched",
@@ -22,8 +23,8 @@ pub const SCENARIO: Scenario = Scenario {
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("mq", &["-f", "examples/minimal.yaml"], measured)?;
-    let data = CertificateAuthority::new(&harness.testbed.scratch, "company")?.sign(&render_certificate(&release)?)?;
-    release.add_secret(TLS_SECRET_NAME, &data)?;
+    let secret_data = CertificateAuthority::new(&harness.testbed.scratch, "company")?.sign(&render_certificate(&release)?)?;
+    release.add_secret(TLS_SECRET_NAME, &secret_data)?;
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
     for mode in ["offered", "preferred"] {
@@ -32,8 +33,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         traffic.await_acknowledgements()?;
     }
     traffic.verify(measured)?;
-    let required = switch_tls_mode(&release, "required")?;
-    check_smoke_test(&required)?;
+    let tls_only_release = switch_tls_mode(&release, "required")?;
+    check_smoke_test(&tls_only_release)?;
     harness.delete_release(&release)
 }
 
@@ -44,6 +45,6 @@ fn switch_tls_mode(release: &Release, mode: &str) -> Result<Release> {
     for component in ["namesrv", "controller", "broker"] {
         faults::await_rollout(release, component)?;
     }
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     Ok(changed)
 }

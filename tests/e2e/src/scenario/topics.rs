@@ -14,6 +14,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::{ledger, topics};
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "topics",
@@ -28,30 +29,33 @@ const BROKER_GROUPS: [&str; 2] = [BROKER_GROUP, "rocketmq-broker-g1"];
 /// How long to wait for a topic to be created, or for the test messages to be sent.
 const TIMEOUT: Duration = Duration::from_mins(1);
 
+/// Declares topics in three successive versions of the values, and checks that the topics Job creates them everywhere.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let first = harness.install_dedicated_cluster(
+    let initial = harness.install_dedicated_cluster(
         "topics",
         &["--set-json", r#"topics=[{"name":"orders","queues":6}]"#],
         measured,
     )?;
-    await_topics_created(&first)?;
-    let (_, master) = faults::await_master(&first, BROKER_GROUP)?;
-    let down_replica = first.pods("broker").into_iter().find(|pod| pod.uid != master.uid).context("no replica")?;
+    await_topics_created(&initial)?;
+    let (_, master) = faults::await_master(&initial, BROKER_GROUP)?;
+    let down_replica = initial.pods("broker").into_iter().find(|pod| pod.uid != master.uid).context("no replica")?;
     down_replica.block_restart();
     down_replica.kill();
-    let second = first.upgrade(&["--set-json", r#"topics=[{"name":"orders","queues":4},{"name":"late"}]"#])?;
-    let is_created = || Ok(second.pod_logs(second.topics_job_name()?).contains("created topic late").then_some(()));
+    // While a replica is down, lower the queue count of `orders` and add the topic `late`.
+    let upgraded = initial.upgrade(&["--set-json", r#"topics=[{"name":"orders","queues":4},{"name":"late"}]"#])?;
+    let is_created = || Ok(upgraded.pod_logs(upgraded.topics_job_name()?).contains("created topic late").then_some(()));
     Assertion::TopicSynced.attribute_error(wait_for("a topic that the master knows", TIMEOUT, is_created))?;
-    let master = faults::kill_master(&second, BROKER_GROUP)?;
-    let is_done = second.pod_logs(second.topics_job_name()?).contains("exist on every broker");
+    let master = faults::kill_master(&upgraded, BROKER_GROUP)?;
+    let is_done = upgraded.pod_logs(upgraded.topics_job_name()?).contains("exist on every broker");
     Assertion::TopicSynced.check(!is_done, || "the Job ended while a broker was away".to_owned())?;
     master.allow_restart();
     down_replica.allow_restart();
-    await_topics_created(&second)?;
-    check_queue_count(&second, "orders", 6)?;
-    check_queue_count(&second, "late", 8)?;
-    let grown = second.upgrade(&["--set", "broker.groups=2"])?;
-    await_groups(&grown, &BROKER_GROUPS, 3, measured)?;
+    await_topics_created(&upgraded)?;
+    // Queue counts never shrink, so `orders` keeps its 6 queues. `late` gets the default of 8.
+    check_queue_count(&upgraded, "orders", 6)?;
+    check_queue_count(&upgraded, "late", 8)?;
+    let grown = upgraded.upgrade(&["--set", "broker.groups=2"])?;
+    await_groups(&grown, &BROKER_GROUPS, BROKERS_PER_GROUP, measured)?;
     await_topics_created(&grown)?;
     check_both_groups_writable(&grown)?;
     harness.delete_release(&grown)
@@ -64,6 +68,7 @@ pub(super) fn await_topics_created(release: &Release) -> Result<()> {
     Assertion::TopicSynced.check(succeeded, || log)
 }
 
+/// Checks that the topic has `expected` write queues on each of the group's three brokers.
 fn check_queue_count(release: &Release, topic: &str, expected: u64) -> Result<()> {
     let actual = release.with_admin_client(|cluster| topics::write_queue_counts(cluster, BROKER_GROUP, topic));
     let actual = Assertion::TopicSynced.attribute_error(actual)?;

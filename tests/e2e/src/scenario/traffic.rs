@@ -32,12 +32,14 @@ pub const MAX_SEND_GAP: Duration = Duration::from_mins(1);
 /// 12 s, but has reached 59 s.
 pub const MAX_EXTERNAL_SEND_GAP: Duration = Duration::from_secs(90);
 
-/// How long to wait for [`MIN_MESSAGES`] acknowledgements. Eight per second suffice, because servers use most of the
-/// CPU while they start.
+/// How long to wait for [`MIN_MESSAGES`] acknowledgements. The limit requires only about eight messages per second,
+/// because starting servers use most of the CPU.
 const PROGRESS_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The pause between sends. It gives about 150 messages per second: enough to detect a loss, yet light for two cores.
 const SEND_INTERVAL: Duration = Duration::from_millis(5);
+
+const QUEUES_PER_TOPIC: u32 = 4;
 
 /// How long to wait until every broker of a group has a new topic or consumer offset.
 const TOPIC_TIMEOUT: Duration = Duration::from_mins(1);
@@ -126,20 +128,20 @@ impl<'a> Traffic<'a> {
     /// Like [`Self::await_acknowledgements`], but the first acknowledgement must arrive within `timeout`.
     pub fn await_acknowledgements_within(&self, timeout: Duration) -> Result<()> {
         let now = SystemTime::now();
-        let first = self.driver.wait_for_acknowledged(&self.topic, now, 1, timeout);
-        Assertion::Gap.attribute_error(first)?;
-        let all = self.driver.wait_for_acknowledged(&self.topic, now, MIN_MESSAGES, PROGRESS_TIMEOUT);
-        Assertion::Rate.attribute_error(all).map(drop)
+        let first_ack = self.driver.wait_for_acknowledged(&self.topic, now, 1, timeout);
+        Assertion::Gap.attribute_error(first_ack)?;
+        let enough_acks = self.driver.wait_for_acknowledged(&self.topic, now, MIN_MESSAGES, PROGRESS_TIMEOUT);
+        Assertion::Rate.attribute_error(enough_acks).map(drop)
     }
 
     /// Waits until every broker of the group has the client's topic. Also waits for the idle consumer group's offset,
     /// if one was committed.
     pub fn await_topic_sync(&self, group: &str) -> Result<()> {
         if let Some((_, offset)) = &self.idle_consumer_offset {
-            let new = slice::from_ref(offset);
+            let entries = slice::from_ref(offset);
             let synced = self
                 .release
-                .with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, new, TOPIC_TIMEOUT));
+                .with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, entries, TOPIC_TIMEOUT));
             Assertion::PositionsKept.attribute_error(synced)?;
         }
         create_topics(self.release, group, slice::from_ref(&self.topic), TOPIC_TIMEOUT)
@@ -152,10 +154,10 @@ impl<'a> Traffic<'a> {
     pub fn commit_idle_consumer_offset(&mut self, group: &str) -> Result<()> {
         let idle_group = format!("{}-resting", self.topic);
         let offset = MetadataEntry::consumer_offset(&self.topic, &idle_group);
-        let new = [MetadataEntry::consumer_group(&idle_group), offset.clone()];
+        let entries = [MetadataEntry::consumer_group(&idle_group), offset.clone()];
         let synced = self
             .release
-            .with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &new, TOPIC_TIMEOUT));
+            .with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &entries, TOPIC_TIMEOUT));
         self.idle_consumer_offset = Some((group.to_owned(), offset));
         Assertion::PositionsKept.attribute_error(synced)
     }
@@ -186,7 +188,7 @@ impl<'a> Traffic<'a> {
         self.driver.start_producing(&self.topic, SEND_INTERVAL, None).map(drop)
     }
 
-    /// Describes the failed sends so far.
+    /// Returns a summary of the running producer's sends, including the failed ones.
     pub fn describe_send_errors(&self) -> Result<String> {
         let sent = self.driver.status()?.producing.remove(&self.topic);
         Ok(sent.context("nobody sends")?.summary())
@@ -229,12 +231,12 @@ impl<'a> Traffic<'a> {
     pub fn verify(self, measured: &mut Measurements) -> Result<()> {
         let sent = self.driver.stop_producing(&self.topic)?;
         measured.rate = Some(sent.rate());
-        let acknowledged: Vec<u64> =
+        let ack_times: Vec<u64> =
             ledger::parse_acked_messages(&sent.file)?.iter().map(|message| message.at).collect();
-        let gap = find_longest_gap(&acknowledged, sent.started_ms, sent.ended_ms).length();
+        let gap = find_longest_gap(&ack_times, sent.started_ms, sent.ended_ms).length();
         measured.longest_gap = Some(Seconds::from(gap));
         for (fault, gap) in
-            self.faults.iter().zip(longest_gap_per_fault(&acknowledged, sent.started_ms, sent.ended_ms, &self.faults))
+            self.faults.iter().zip(longest_gap_per_fault(&ack_times, sent.started_ms, sent.ended_ms, &self.faults))
         {
             let gap = Seconds::from(gap.length());
             measured.faults.push(FaultImpact { name: fault.name.clone(), gap });
@@ -260,14 +262,16 @@ impl<'a> Traffic<'a> {
             .check(audit.reconciliation.lost.len() <= self.max_lost, || audit.reconciliation.describe_lost())?;
         let damaged = audit.damaged;
         Assertion::NothingLost.check(damaged == 0, || format!("{damaged} messages have another body than was sent"))?;
+        // A position is a queue offset. Each must be acknowledged once, and must hold the acknowledged message.
         let has_valid_positions = audit.reconciliation.duplicate_positions.len() <= self.max_lost
             && audit.reconciliation.misplaced.is_empty();
         Assertion::PositionsOnce.check(has_valid_positions, || audit.reconciliation.describe_positions())?;
         let acknowledged = ledger::parse_acked_messages(&sent.file)?;
-        let count = u64::try_from(acknowledged.len().saturating_sub(self.max_lost))?;
-        let delivered = self.driver.wait_for_received(&self.topic, &consumer_group(&self.topic), count, READ_TIMEOUT);
+        let min_received = u64::try_from(acknowledged.len().saturating_sub(self.max_lost))?;
+        let delivered = self.driver.wait_for_received(&self.topic, &consumer_group(&self.topic), min_received, READ_TIMEOUT);
         Assertion::NothingLost.attribute_error(delivered)?;
         let received = self.driver.stop_consuming(&self.topic, &consumer_group(&self.topic))?;
+        // Record the number of redeliveries: all deliveries minus the distinct messages.
         measured.given_again = Some(received.all.saturating_sub(received.distinct));
         let missing = ledger::never_received_ids(&acknowledged, &received.file)?;
         Assertion::NothingLost.check(missing.len() <= self.max_lost, || {
@@ -288,12 +292,14 @@ pub fn create_topic(release: &Release, group: &str, timeout: Duration) -> Result
 
 /// Creates the topics, each with its own consumer group, and waits until every broker in `group` has them.
 fn create_topics(release: &Release, group: &str, topics: &[String], timeout: Duration) -> Result<()> {
-    let new: Vec<MetadataEntry> = topics
+    let entries: Vec<MetadataEntry> = topics
         .iter()
-        .flat_map(|topic| [MetadataEntry::topic(topic, 4), MetadataEntry::consumer_group(&consumer_group(topic))])
+        .flat_map(|topic| {
+            [MetadataEntry::topic(topic, QUEUES_PER_TOPIC), MetadataEntry::consumer_group(&consumer_group(topic))]
+        })
         .collect();
     Assertion::TopicSynced.attribute_error(
-        release.with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &new, timeout)),
+        release.with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &entries, timeout)),
     )
 }
 

@@ -10,6 +10,7 @@ use super::{RunTier, Scenario, faults, status};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "two-groups",
@@ -21,16 +22,17 @@ pub const SCENARIO: Scenario = Scenario {
 
 pub(super) const BROKER_GROUPS: [&str; 2] = ["rocketmq-broker", "rocketmq-broker-g1"];
 
+/// Kills the second group's replicas and then its master, and checks that the first group keeps accepting messages.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let release = Release::install(&harness.testbed, "two-groups", &["-f", "examples/two-groups.yaml"])?;
-    await_groups(&release, &BROKER_GROUPS, 3, measured)?;
-    let (first, second) = (
+    await_groups(&release, &BROKER_GROUPS, BROKERS_PER_GROUP, measured)?;
+    let (healthy_traffic, failing_traffic) = (
         Traffic::start(&release, BROKER_GROUPS[0], &ClientKind::InCluster)?,
         Traffic::start(&release, BROKER_GROUPS[1], &ClientKind::InCluster)?,
     );
-    first.await_acknowledgements()?;
-    second.await_acknowledgements()?;
+    healthy_traffic.await_acknowledgements()?;
+    failing_traffic.await_acknowledgements()?;
     let (_, master) = faults::await_master(&release, BROKER_GROUPS[1])?;
     let brokers = release.pods("broker-g1");
     let replicas: Vec<_> = brokers.into_iter().filter(|pod| pod.uid != master.uid).collect();
@@ -38,11 +40,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         pod.block_restart();
         pod.kill();
     }
-    first.await_acknowledgements()?;
-    let acknowledged = second.acknowledged_during(Duration::from_secs(10))?;
+    healthy_traffic.await_acknowledgements()?;
+    let acknowledged = failing_traffic.acknowledged_during(Duration::from_secs(10))?;
     Assertion::Quorum
         .check(acknowledged == 0, || format!("{acknowledged} messages were acknowledged by one of three"))?;
-    first.await_acknowledgements()?;
+    healthy_traffic.await_acknowledgements()?;
     // Without its last broker, the name servers no longer list the group.
     master.block_restart();
     master.kill();
@@ -50,10 +52,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for pod in replicas.iter().chain([&master]) {
         pod.allow_restart();
     }
-    faults::await_healthy(&release, BROKER_GROUPS[1], 3)?;
-    second.await_acknowledgements()?;
+    faults::await_healthy(&release, BROKER_GROUPS[1], BROKERS_PER_GROUP)?;
+    failing_traffic.await_acknowledgements()?;
     status::expect_healthy(&release, measured)?;
-    second.verify(measured)?;
-    first.verify(measured)?;
+    failing_traffic.verify(measured)?;
+    healthy_traffic.verify(measured)?;
     harness.delete_release(&release)
 }

@@ -20,6 +20,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::remoting::{Request, RequestCode};
+use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -82,6 +83,7 @@ fn run(
 ) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
+    // Render the current manifests without applying them, because the old ones are installed first.
     let release = Release::prepare(testbed, NAMESPACE, arguments, |_| Ok(()))?;
     let old = fs::read_to_string(testbed.tools.project.join(RELEASED_MANIFESTS_DIR).join(file))?;
     match helm {
@@ -89,7 +91,7 @@ fn run(
         None => Assertion::ApiServer.attribute_error(release.apply(&parse_objects(testbed, NAMESPACE, &old)?))?,
     }
     await_cluster_ready(&release, measured)?;
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     apply_under_load(&release, "the manifests of today are applied", measured, || {
         let brokers = release.pods("broker").into_iter().map(OldBroker::new).collect();
         match helm {
@@ -120,17 +122,18 @@ fn upgrade(helm: &Helm, release: &Release) -> Result<()> {
     let mut args = vec!["upgrade", Release::DEFAULT_NAME, CHART, "-n", NAMESPACE];
     args.extend(release.render_arguments().iter().map(String::as_str));
     helm.run_with_post_renderer(&args)?;
-    let kept = release
+    let old_config_map = release
         .testbed
         .client()
         .find(&format!("/api/v1/namespaces/{NAMESPACE}/configmaps/{OLD_SCRIPTS_CONFIG_MAP}"))?;
-    ensure!(kept.is_none(), "Helm has not deleted ConfigMap {OLD_SCRIPTS_CONFIG_MAP}");
+    ensure!(old_config_map.is_none(), "Helm has not deleted ConfigMap {OLD_SCRIPTS_CONFIG_MAP}");
     Ok(())
 }
 
 /// A broker Pod from before the upgrade.
 struct OldBroker {
     pod: Arc<PodHandle>,
+    /// The Pod's restart count before the upgrade.
     restarts: u32,
     /// Whether the broker was master in its latest response.
     is_master: bool,
@@ -148,6 +151,7 @@ impl OldBroker {
             ensure!(!self.is_master, "{name} stopped as the master, without a switchover");
             return Ok(true);
         }
+        // While the Pod is terminating, track whether its broker is still the master.
         if self.pod.is_deleted() {
             let address = SocketAddr::new(snapshot.address.context("a Pod without an address")?.into(), BROKER_PORT);
             // A broker that is shutting down no longer responds.

@@ -13,6 +13,7 @@ use crate::manifest;
 use crate::process::wait_for;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const VERSION_UPGRADE: Scenario = Scenario {
@@ -46,19 +47,22 @@ fn change_rocketmq_version(
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
-    let (diff, image) = (guide.step_output("look")?, format!("+        image: apache/rocketmq:{after}"));
+    // The guide's step `look` prints a diff of the manifests.
+    let diff = guide.step_output("look")?;
+    let image = format!("+        image: apache/rocketmq:{after}");
     Assertion::Commands.check(diff.contains(&image), || format!("no {image} in\n{diff}"))?;
     traffic.record_fault(&format!("version: {after}"))?;
     guide.run_steps(&["apply", "wait"])?;
     // `mqadmin` prints version 5.5.0 as `V5_5_0`.
     let shown = format!("V{}", after.replace('.', "_"));
-    let poll_all_brokers_changed = || Ok((guide.step_output("versions")?.matches(&shown).count() == 3).then_some(()));
+    let poll_all_brokers_changed =
+        || Ok((guide.step_output("versions")?.matches(&shown).count() == BROKERS_PER_GROUP).then_some(()));
     Assertion::Rollout.attribute_error(wait_for(
         &format!("three brokers with {shown}"),
         VERSION_TIMEOUT,
         poll_all_brokers_changed,
     ))?;
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.await_acknowledgements()?;
     traffic.verify(measured)?;
     harness.delete_release(&release)

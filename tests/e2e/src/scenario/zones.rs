@@ -43,7 +43,8 @@ const REPLICAS: usize = 3;
 /// An image that the simulated kubelet cannot pull. Its Pods are scheduled, but start no JVM.
 const UNAVAILABLE_IMAGE: &str = "apache/rocketmq-exporter:unavailable";
 
-/// The namespace of the control whose spread constraint has no selector. The API server warns about that constraint.
+/// The namespace of a test cluster whose topology spread constraint has no `labelSelector`, and so spreads nothing.
+/// The API server warns about that constraint.
 const NO_SELECTOR_NAMESPACE: &str = "no-selector";
 
 /// The zones of the scheduled Pods, by workload.
@@ -53,6 +54,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = Arc::clone(&harness.testbed);
     EXTRA_NODES.into_iter().try_for_each(|node| testbed.join_node(node))?;
+    // Send heartbeats for the extra nodes. `|_| false` means that none of them is ever down.
     let heartbeats = Heartbeats::start(testbed.client(), EXTRA_NODES.map(Node::from).into(), |_| false);
     check_two_zones(&testbed, measured)?;
     check_three_zones(&testbed, measured)?;
@@ -66,7 +68,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 fn check_two_zones(testbed: &Arc<Testbed>, measured: &mut Measurements) -> Result<()> {
     let zones = label_nodes(testbed, &[NODES, EXTRA_NODES].concat(), &ZONES[..2])?;
     let release = install_without_containers(testbed, "two-zones", &["--set", "zones=3"])?;
-    let placement = await_placement(&release, &zones, 2)?;
+    let placement = await_placement(&release, &zones, REPLICAS - 1)?;
     check_distinct_zones(&placement)?;
     check_prediction(&release, &placement, "stops", measured)?;
     testbed.force_drain_namespace(&release.namespace)
@@ -82,22 +84,22 @@ fn check_three_zones(testbed: &Arc<Testbed>, measured: &mut Measurements) -> Res
     cordon_last_zone(true)?;
     let spread = json!([{"maxSkew": 1, "topologyKey": ZONE_LABEL, "whenUnsatisfiable": "DoNotSchedule"}]);
     let no_selector = format!("broker.topologySpread={spread}");
-    let controls = [
+    let unspread_clusters = [
         install_without_containers(testbed, "no-zones", &[])?,
         install_without_containers(testbed, NO_SELECTOR_NAMESPACE, &["--set-json", &no_selector])?,
     ];
     let release = install_without_containers(testbed, "three-zones", &["--set", "zones=3"])?;
-    // Each control schedules all three replicas in the two remaining zones.
-    let crowded = controls.iter().map(|control| await_placement(control, &zones, REPLICAS));
-    let crowded = crowded.collect::<Result<Vec<_>>>()?;
-    await_placement(&release, &zones, 2)?;
+    // Without an effective spread constraint, all three replicas are scheduled in the two remaining zones.
+    let crowded_placements = unspread_clusters.iter().map(|cluster| await_placement(cluster, &zones, REPLICAS));
+    let crowded_placements = crowded_placements.collect::<Result<Vec<_>>>()?;
+    await_placement(&release, &zones, REPLICAS - 1)?;
     cordon_last_zone(false)?;
     let placement = await_placement(&release, &zones, REPLICAS)?;
     check_distinct_zones(&placement)?;
     check_prediction(&release, &placement, "goes-on", measured)?;
-    for (control, placement) in controls.iter().zip(&crowded) {
-        check_prediction(control, placement, "stops", measured)?;
-        testbed.force_drain_namespace(&control.namespace)?;
+    for (cluster, placement) in unspread_clusters.iter().zip(&crowded_placements) {
+        check_prediction(cluster, placement, "stops", measured)?;
+        testbed.force_drain_namespace(&cluster.namespace)?;
     }
     testbed.force_drain_namespace(&release.namespace)
 }
@@ -138,6 +140,7 @@ fn label_nodes<'a>(
     Ok(zones)
 }
 
+/// Installs a cluster whose Pods are scheduled but never start, because their image cannot be pulled.
 fn install_without_containers(testbed: &Arc<Testbed>, namespace: &str, arguments: &[&str]) -> Result<Release> {
     let arguments = [&["--set", PLACEMENT_VALUES], arguments].concat();
     let release = Release::prepare(testbed, namespace, &arguments, |objects| {
@@ -182,19 +185,21 @@ fn check_distinct_zones(placement: &Placement) -> Result<()> {
     Assertion::Placement.check(are_distinct, || format!("two replicas share a zone: {placement:?}"))
 }
 
-/// Checks that `rmq survives --zone` predicts `sending`, and the number of a group's brokers outside its fullest zone.
+/// Checks what `rmq survives --zone` predicts for the worst zone outage: whether sending continues (`goes-on` or
+/// `stops`), and how many brokers of a group remain.
 fn check_prediction(
     release: &Release,
     placement: &Placement,
-    sending: &str,
+    expected_sending: &str,
     measured: &mut Measurements,
 ) -> Result<()> {
     let groups = placement.iter().filter(|(workload, _)| workload.starts_with(BROKER_GROUP));
-    let outside = |zones: &[String], failed: &str| zones.iter().filter(|zone| *zone != failed).count();
-    let observed = groups.flat_map(|(_, zones)| ZONES.map(|failed| outside(zones, failed))).min();
+    let count_outside = |zones: &[String], failed_zone: &str| zones.iter().filter(|zone| *zone != failed_zone).count();
+    let observed = groups.flat_map(|(_, zones)| ZONES.map(|failed_zone| count_outside(zones, failed_zone))).min();
     let prediction = predict(release, &["--zone"])?;
+    // `group.left` is the number of brokers that remain.
     let predicted = prediction.groups.iter().map(|group| group.left).min();
-    Assertion::Placement.check(predicted == observed && prediction.sending == sending, || {
+    Assertion::Placement.check(predicted == observed && prediction.sending == expected_sending, || {
         format!("{}: the placement is {placement:?}, but rmq survives predicts {prediction:?}", release.namespace)
     })?;
     let left = observed.context("no broker is scheduled")?;
@@ -205,14 +210,15 @@ fn check_prediction(
 }
 
 /// Runs `rmq survives` on the rendered manifests and the live Nodes. The input has no Pods, and so no placement.
-fn predict(release: &Release, failure: &[&str]) -> Result<SurvivesPrediction> {
+fn predict(release: &Release, failure_args: &[&str]) -> Result<SurvivesPrediction> {
     let testbed = &release.testbed;
     let nodes = testbed.client().list("v1", "Node", None)?.into_iter().map(|mut node| {
+        // The items of a list response have no `apiVersion` and `kind`.
         (node["apiVersion"], node["kind"]) = (json!("v1"), json!("Node"));
         node
     });
     let items: Vec<Value> = release.render(&[])?.into_iter().chain(nodes).collect();
     let file = testbed.scratch.path("zones.json");
     std::fs::write(&file, json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string())?;
-    run_rmq_survives(testbed, &["-f".to_owned(), file.display().to_string()], failure)
+    run_rmq_survives(testbed, &["-f".to_owned(), file.display().to_string()], failure_args)
 }

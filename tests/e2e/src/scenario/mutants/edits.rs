@@ -71,10 +71,11 @@ pub fn remove_vip_port(objects: &mut [Value]) -> Result<()> {
     ensure!(!services.is_empty(), "no broker has a Service");
     for service in services {
         let ports = value_at(service, "/spec/ports")?.as_array_mut().context("no ports")?;
+        // `listenPort` is the highest port of the Service.
         let listen_port = ports.iter().filter_map(|port| port["port"].as_u64()).max().context("no port")?;
-        let before = ports.len();
+        let original_count = ports.len();
         ports.retain(|port| port["port"] != listen_port - VIP_PORT_OFFSET);
-        ensure!(ports.len() + 1 == before, "no port {} to take away", listen_port - VIP_PORT_OFFSET);
+        ensure!(ports.len() + 1 == original_count, "no port {} to take away", listen_port - VIP_PORT_OFFSET);
     }
     Ok(())
 }
@@ -86,6 +87,7 @@ pub fn wrap_java_in_shell(objects: &mut [Value]) -> Result<()> {
     let args: Vec<String> = args.flatten().filter_map(Value::as_str).map(|arg| format!("'{arg}'")).collect();
     ensure!(args.iter().any(|arg| arg == "'java'"), "the container does not run java");
     container["command"] = json!(["sh", "-c"]);
+    // The trailing `true` keeps the shell from replacing itself with the JVM.
     container["args"] = json!([format!("{}; true", args.join(" "))]);
     Ok(())
 }
@@ -125,18 +127,19 @@ pub fn corrupt_replication_address(objects: &mut [Value]) -> Result<()> {
 
 /// Points the replication address (`brokerIP2`) at the broker's Service, which does not expose the replication port.
 pub fn replicate_through_service(objects: &mut [Value]) -> Result<()> {
+    // The first label of the Pod's DNS name is also the name of its per-broker Service.
     rewrite_config(objects, "brokerIP2", |_, line| line.split('.').next().map(str::to_owned))
 }
 
 /// Makes the second broker advertise the first broker's address and port.
 pub fn duplicate_broker_address(objects: &mut [Value]) -> Result<()> {
     for key in ["brokerIP1", "listenPort"] {
-        let mut first = String::new();
+        let mut first_broker_line = String::new();
         rewrite_config(objects, key, |index, line| {
             if index == 0 {
-                line.clone_into(&mut first);
+                line.clone_into(&mut first_broker_line);
             }
-            Some(if index == 1 { first.clone() } else { line.to_owned() })
+            Some(if index == 1 { first_broker_line.clone() } else { line.to_owned() })
         })?;
     }
     Ok(())
@@ -145,17 +148,19 @@ pub fn duplicate_broker_address(objects: &mut [Value]) -> Result<()> {
 /// Moves the broker's identity file (`storePathBrokerIdentity`) to the log directory, which is not on the PVC.
 pub fn move_identity_outside_pvc(objects: &mut [Value]) -> Result<()> {
     let elsewhere = "storePathBrokerIdentity=/home/rocketmq/logs/brokerIdentity";
+    // Append the new key after `storePathRootDir`, which every broker's config file has.
     rewrite_config(objects, "storePathRootDir", |_, line| Some(format!("{line}\n{elsewhere}")))
 }
 
+/// Replaces the controllers' PVC templates with `emptyDir` volumes of the same names.
 pub fn make_controller_storage_ephemeral(objects: &mut [Value]) -> Result<()> {
     let spec = value_at(find_object(objects, "StatefulSet", "controller")?, "/spec")?;
     let pvc_templates = spec["volumeClaimTemplates"].take();
     let names = pvc_templates.as_array().into_iter().flatten().map(|template| &template["metadata"]["name"]);
-    let volumes: Vec<Value> = names.map(|name| json!({"name": name, "emptyDir": {}})).collect();
-    ensure!(!volumes.is_empty(), "the controllers have no claims");
-    let others = value_at(spec, "/template/spec/volumes")?.as_array_mut().context("no volumes")?;
-    others.extend(volumes);
+    let empty_dirs: Vec<Value> = names.map(|name| json!({"name": name, "emptyDir": {}})).collect();
+    ensure!(!empty_dirs.is_empty(), "the controllers have no claims");
+    let pod_volumes = value_at(spec, "/template/spec/volumes")?.as_array_mut().context("no volumes")?;
+    pod_volumes.extend(empty_dirs);
     remove_field(spec, "volumeClaimTemplates")
 }
 
@@ -164,6 +169,7 @@ pub fn disable_offset_replication(objects: &mut [Value]) -> Result<()> {
     remove_argument(value_at(broker_pod_spec(objects)?, "/containers/1")?, "--copy-offsets")
 }
 
+/// Misspells the key `maxHashSlotNum`, so that RocketMQ silently ignores it.
 pub fn misspell_config_key(objects: &mut [Value]) -> Result<()> {
     rewrite_config(objects, "maxHashSlotNum", |_, line| Some(line.replace("maxHashSlotNum", "maxHashSlotsNum")))
 }

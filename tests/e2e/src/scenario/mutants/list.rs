@@ -7,7 +7,7 @@ use super::edits;
 use crate::report::assertion::Assertion;
 use crate::scenario::harness::CONTROLLER_MODE_ARGS;
 
-/// A single fault to inject into the manifests.
+/// A deliberate fault to inject into the manifests, and the assertion that must detect it.
 pub struct Mutant {
     pub name: &'static str,
     /// A description of the fault.
@@ -210,6 +210,7 @@ mod tests {
 
     /// Parses a row of the documentation's mutant table into `(mutant name, assertion)` pairs.
     fn parse_table_row(row: &str) -> Vec<(&str, String)> {
+        // Splitting at backticks leaves the code spans at the odd indexes. The last span is the assertion.
         let names_and_assertion: Vec<&str> = row.split('`').skip(1).step_by(2).collect();
         let (assertion, names) = names_and_assertion.split_last().unwrap();
         names.iter().map(|name| (*name, (*assertion).to_owned())).collect()
@@ -222,6 +223,7 @@ mod tests {
         let page = include_str!("../../../../../docs/contributing/e2e.md");
         let (_, rest) = page.split_once("<!-- mutants -->\n").unwrap();
         let (table, _) = rest.split_once("<!-- /mutants -->").unwrap();
+        // Skip the table's header and separator rows.
         let mut actual: Vec<_> = table.lines().skip(2).flat_map(parse_table_row).collect();
         actual.sort();
         assert_eq!(actual, expected, "the mutants of docs/contributing/e2e.md");

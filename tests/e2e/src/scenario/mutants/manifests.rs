@@ -40,7 +40,7 @@ pub fn remove_argument(container: &mut Value, prefix: &str) -> Result<()> {
     Ok(())
 }
 
-/// Returns the per-broker Services.
+/// Returns the per-broker Services, whose names end in the Pod's ordinal, such as `rocketmq-broker-0`.
 pub fn broker_services(objects: &mut [Value]) -> Vec<&mut Value> {
     let prefix = format!("{}-broker-", Release::DEFAULT_NAME);
     let is_per_broker = |object: &&mut Value| {
@@ -59,20 +59,20 @@ pub fn rewrite_config(
     mut edit_line: impl FnMut(usize, &str) -> Option<String>,
 ) -> Result<()> {
     let first_file = format!("{}-broker-0.conf", Release::DEFAULT_NAME);
-    let config =
+    let config_map =
         objects.iter_mut().find(|object| object["data"][&first_file].is_string()).context("no broker's file")?;
-    let files = value_at(config, "/data")?.as_object_mut().context("no files")?;
-    let brokers = files.iter_mut().filter(|(file, _)| file.strip_suffix(".conf").is_some());
-    let mut count = 0;
-    for (index, (file, text)) in brokers.enumerate() {
-        let old = text.as_str().with_context(|| format!("{file} is no text"))?;
-        let has_key = |line: &&str| line.split_once('=').is_some_and(|(found, _)| found == key);
-        ensure!(old.lines().any(|line| has_key(&line)), "{file} has no {key}");
+    let files = value_at(config_map, "/data")?.as_object_mut().context("no files")?;
+    let broker_files = files.iter_mut().filter(|(file, _)| file.strip_suffix(".conf").is_some());
+    let mut rewritten_count = 0;
+    for (index, (file, text)) in broker_files.enumerate() {
+        let old_text = text.as_str().with_context(|| format!("{file} is no text"))?;
+        let has_key = |line: &&str| line.split_once('=').is_some_and(|(line_key, _)| line_key == key);
+        ensure!(old_text.lines().any(|line| has_key(&line)), "{file} has no {key}");
         let rewrite = |line: &str| if has_key(&line) { edit_line(index, line) } else { Some(line.to_owned()) };
-        let lines: Vec<String> = old.lines().filter_map(rewrite).collect();
+        let lines: Vec<String> = old_text.lines().filter_map(rewrite).collect();
         *text = Value::String(lines.join("\n") + "\n");
-        count += 1;
+        rewritten_count += 1;
     }
-    ensure!(count > 0, "no broker has a file");
+    ensure!(rewritten_count > 0, "no broker has a file");
     Ok(())
 }

@@ -43,8 +43,8 @@ const MUTANT_FILTER_ENV_VAR: &str = "RMQ_E2E_MUTANT";
 
 /// Tests the mutants that `is_selected` accepts, or only the one that `MUTANT_FILTER_ENV_VAR` names.
 fn run(harness: &mut Harness, measured: &mut Measurements, is_selected: fn(&Mutant) -> bool) -> Result<()> {
-    let only = std::env::var(MUTANT_FILTER_ENV_VAR).ok();
-    let is_chosen = |mutant: &&Mutant| match &only {
+    let requested_name = std::env::var(MUTANT_FILTER_ENV_VAR).ok();
+    let is_chosen = |mutant: &&Mutant| match &requested_name {
         Some(name) => mutant.name == name,
         None => is_selected(mutant),
     };
@@ -63,7 +63,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements, is_selected: fn(&Muta
         }
         for mutant in same_topology {
             match test_mutant(harness, mutant) {
-                Ok(took) => measured.notes.push(describe_detection(mutant, took)),
+                Ok(detection_time) => measured.notes.push(describe_detection(mutant, detection_time)),
                 Err(error) => undetected.push(format!("{error:#}")),
             }
         }
@@ -73,13 +73,15 @@ fn run(harness: &mut Harness, measured: &mut Measurements, is_selected: fn(&Muta
 }
 
 /// Logs and returns a line that says which assertion detected the mutant, and after how long.
-fn describe_detection(mutant: &Mutant, took: Duration) -> String {
-    let text = format!("{} fails at {} after {:.1} s", mutant.name, mutant.assertion, took.as_secs_f64());
+fn describe_detection(mutant: &Mutant, detection_time: Duration) -> String {
+    let text = format!("{} fails at {} after {:.1} s", mutant.name, mutant.assertion, detection_time.as_secs_f64());
     log_progress(&text);
     text
 }
 
-/// Runs all checks on an unmutated cluster.
+/// Runs all checks on a cluster without a fault (the control).
+///
+/// The three-broker topologies reuse the cluster that scenarios share. A single broker needs its own installation.
 fn check_unmutated_cluster(
     harness: &mut Harness,
     topology: ClusterTopology,
@@ -91,10 +93,10 @@ fn check_unmutated_cluster(
         return cluster_checks::run(release, measured);
     }
     let installed = Release::install(&harness.testbed, "control", &topology.render_arguments());
-    let passed =
+    let check_result =
         Assertion::ApiServer.attribute_error(installed).and_then(|release| cluster_checks::run(&release, measured));
     harness.testbed.drain_namespace("control")?;
-    passed
+    check_result
 }
 
 /// Injects a fault, and fails unless the expected assertion fails. Returns the time until that failure.
@@ -103,27 +105,28 @@ fn test_mutant(harness: &Harness, mutant: &Mutant) -> Result<Duration> {
     let namespace = format!("mutant-{}", mutant.name);
     let result = run_checks(harness, mutant, &namespace);
     harness.testbed.drain_namespace(&namespace)?;
-    let (failure, took) = result?;
+    let (check_result, detection_time) = result?;
     let expected = mutant.assertion;
-    let Err(error) = failure else { bail!("{} passes every check, and must fail at {expected}", mutant.name) };
+    let Err(error) = check_result else { bail!("{} passes every check, and must fail at {expected}", mutant.name) };
     if AssertionFailure::assertion_of(&error) != Some(expected) {
         bail!("{} must fail at {expected}, and fails otherwise: {error:#}", mutant.name);
     }
     log_progress(&format!("{error:#}"));
-    Ok(took)
+    Ok(detection_time)
 }
 
 /// Installs a cluster with one injected fault and runs the checks. Returns their result and the time since the
-/// manifests were applied. Fails if the fault cannot be injected.
+/// manifests were applied. The outer `Err` means that the fault cannot be injected.
 fn run_checks(harness: &Harness, mutant: &Mutant, namespace: &str) -> Result<(Result<()>, Duration)> {
-    let mut injected = Err(anyhow::anyhow!("rmq did not render"));
+    // The closure below overwrites this error, unless rendering fails first.
+    let mut injection_result = Err(anyhow::anyhow!("rmq did not render"));
     let begin = std::time::Instant::now();
     let installed =
         Release::install_modified(&harness.testbed, namespace, &mutant.topology.render_arguments(), |objects| {
-            injected = inject_fault(mutant, objects);
+            injection_result = inject_fault(mutant, objects);
             Ok(())
         });
-    injected.with_context(|| format!("the fault {} cannot be planted", mutant.name))?;
+    injection_result.with_context(|| format!("the fault {} cannot be planted", mutant.name))?;
     match Assertion::ApiServer.attribute_error(installed) {
         Err(rejected) => Ok((Err(rejected), begin.elapsed())),
         Ok(release) => {

@@ -23,6 +23,7 @@ use crate::scenario::clients::{Location, SampleClientRun};
 use crate::scenario::controllers::group_state;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
 use crate::scenario::{RunTier, Scenario, faults, proxies};
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "mutants-accounts",
@@ -49,6 +50,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 }
 
 /// Applies the edited manifests, runs `detect`, and then restores the original manifests.
+///
+/// `fault` describes the edit. `detect` must succeed only if it observes the fault's effect.
 fn with_injected_fault(
     release: &Release,
     fault: &str,
@@ -58,18 +61,19 @@ fn with_injected_fault(
     log_progress(&format!("planted: {fault}"));
     let mut objects = release.objects.clone();
     edit(&mut objects)?;
-    let changed = objects.iter().zip(&release.objects).filter(|(now, before)| now != before);
-    let (now, before): (Vec<Value>, Vec<Value>) = changed.map(|(now, before)| (now.clone(), before.clone())).unzip();
-    ensure!(!now.is_empty(), "the edit changes nothing");
-    release.apply(&now)?;
+    let changed = objects.iter().zip(&release.objects).filter(|(faulty, original)| faulty != original);
+    let (faulty_objects, original_objects): (Vec<Value>, Vec<Value>) =
+        changed.map(|(faulty, original)| (faulty.clone(), original.clone())).unzip();
+    ensure!(!faulty_objects.is_empty(), "the edit changes nothing");
+    release.apply(&faulty_objects)?;
     let outcome = detect().with_context(|| format!("nobody finds {fault}"));
-    release.apply(&before)?;
+    release.apply(&original_objects)?;
     outcome
 }
 
 /// Checks that an external client fails once the proxy's node port differs from its listen port.
 fn detect_wrong_node_port(release: &Release, authority: &CertificateAuthority) -> Result<()> {
-    // `0rders` is the valid password of the ACL user `orders`.
+    // `0rders` is the valid password of the ACL user `orders`. Each run below replaces the empty run name.
     let client = |run_name| SampleClientRun { run_name, ..new_sample_run(release, authority, "", "0rders") };
     client("outside").expect_success("java", Location::External, TOPIC)?;
     with_injected_fault(release, "a proxy's node port that differs from its port", edits::shift_proxy_node_port, || {
@@ -84,11 +88,12 @@ fn detect_blocked_replication(release: &Release) -> Result<()> {
         let (_, master) = faults::await_master(release, BROKER_GROUP)?;
         let replica = release.pods("broker").into_iter().find(|pod| pod.uid != master.uid).context("no replica")?;
         faults::kill_and_await_restart(release, &replica)?;
-        let is_in_sync = || group_state(release, BROKER_GROUP).is_ok_and(|group| group.in_sync_replicas.len() == 3);
+        let is_in_sync =
+            || group_state(release, BROKER_GROUP).is_ok_and(|group| group.in_sync_replicas.len() == BROKERS_PER_GROUP);
         wait_for("replica that is left behind", TIMEOUT, || Ok((!is_in_sync()).then_some(())))?;
         ensure_never("it catches up", is_in_sync)
     })?;
-    faults::await_healthy(release, BROKER_GROUP, 3)
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)
 }
 
 /// Checks that a proxy with wrong credentials does not become ready.
@@ -111,15 +116,15 @@ fn detect_wrong_proxy_credentials(release: &Release) -> Result<()> {
 /// Checks that a name server presents the TLS Secret's certificate only while TLS test mode is off.
 fn detect_self_signed_certificate(release: &Release) -> Result<()> {
     let secret = release.testbed.client().get("v1", "Secret", Some(&release.namespace), TLS_SECRET_NAME)?;
-    let expected = BASE64_STANDARD.decode(secret["data"]["tls.crt"].as_str().context("no certificate")?)?;
-    let client = release.testbed.network.add_pod("visitor")?;
+    let secret_certificate = BASE64_STANDARD.decode(secret["data"]["tls.crt"].as_str().context("no certificate")?)?;
+    let client_host = release.testbed.network.add_pod("visitor")?;
     let serves_secret_certificate = || -> Result<bool> {
         faults::await_rollout(release, "namesrv")?;
         let pod = release.pods("namesrv").into_iter().next().context("no name server")?;
         let address = pod.snapshot().address.context("a Pod without an address")?;
-        let presented = client
+        let presented = client_host
             .in_namespace(|| authority::presented_certificate(SocketAddr::new(address.into(), NAME_SERVER_PORT)))??;
-        Ok(presented.as_bytes() == expected)
+        Ok(presented.as_bytes() == secret_certificate)
     };
     with_injected_fault(release, "RocketMQ's own certificate", edits::enable_tls_test_mode, || {
         ensure!(!serves_secret_certificate()?, "it is the one of the Secret");
@@ -133,6 +138,7 @@ fn detect_self_signed_certificate(release: &Release) -> Result<()> {
 fn ensure_never(description: &str, condition: impl Fn() -> bool) -> Result<()> {
     match wait_for(description, TIMEOUT, || Ok(condition().then_some(()))) {
         Ok(()) => bail!("{description}"),
+        // The wait timed out, so the condition never became true.
         Err(_) => Ok(()),
     }
 }

@@ -98,7 +98,7 @@ impl Connection {
     /// Returns true if a byte is echoed within `timeout`.
     pub fn is_alive(&mut self, timeout: Duration) -> bool {
         let mut byte = [0];
-        let has_limit = self.0.set_read_timeout(Some(timeout)).is_ok();
-        has_limit && self.0.write_all(b"x").is_ok() && self.0.read_exact(&mut byte).is_ok()
+        let is_timeout_set = self.0.set_read_timeout(Some(timeout)).is_ok();
+        is_timeout_set && self.0.write_all(b"x").is_ok() && self.0.read_exact(&mut byte).is_ok()
     }
 }

@@ -26,7 +26,8 @@ pub const CLOSED_PORT: u16 = 1;
 /// The IP addresses of `node1` and `node2`.
 pub const NODE_IPS: [Ipv4Addr; 2] = [Ipv4Addr::new(192, 168, 1, 176), Ipv4Addr::new(192, 168, 1, 177)];
 
-/// The node ports of Services `one`, `none`, `local` and `echo`.
+/// The node ports of four test Services, in this order: `one` (one endpoint), `none` (no endpoint), `local`
+/// (`externalTrafficPolicy: Local`) and `echo` (the echo server).
 pub const NODE_PORTS: [u16; 4] = [30901, 30902, 30903, 30904];
 
 /// The hosts and the cluster IPs of their Services.
@@ -39,33 +40,36 @@ pub struct Fixture<'a> {
     /// A simulated Pod on `node2`.
     pub pod_c: Host,
     /// The cluster IP of each Service, by Service name.
-    addresses: BTreeMap<String, Ipv4Addr>,
+    cluster_ips: BTreeMap<String, Ipv4Addr>,
 }
 
 impl<'a> Fixture<'a> {
+    /// Creates the three hosts with their servers, and the Services with their endpoints.
     pub fn new(testbed: &'a Testbed) -> Result<Self> {
         let host = |name: &str| testbed.network.add_pod(name);
         let (pod_a, pod_b, pod_c) = (host("net-a")?, host("net-b")?, host("net-c")?);
         [&pod_a, &pod_b, &pod_c].iter().try_for_each(|host| dial::start_identity_server(host, PORT))?;
         dial::start_echo_server(&pod_a, ECHO_PORT)?;
         testbed.create_namespace(NAMESPACE)?;
-        let mut fixture = Self { testbed, pod_a, pod_b, pod_c, addresses: BTreeMap::new() };
+        let mut fixture = Self { testbed, pod_a, pod_b, pod_c, cluster_ips: BTreeMap::new() };
         for service in service_manifests() {
             let created = testbed.client().apply(&service)?;
             let name = created["metadata"]["name"].as_str().unwrap_or_default().to_owned();
+            // A headless Service has the `clusterIP` value `None`, which does not parse.
             if let Ok(address) = created["spec"]["clusterIP"].as_str().unwrap_or_default().parse() {
-                fixture.addresses.insert(name, address);
+                fixture.cluster_ips.insert(name, address);
             }
         }
         fixture.set_endpoints()?;
         // Wait until the Service `echo` is routed. Its routing rule is the last one that the tests need.
+        // The echo server never sends first, so a routed connection times out instead of being refused.
         fixture.await_dial_outcome(None, (fixture.cluster_ip("echo")?, PORT), |outcome| {
             *outcome == DialOutcome::Timeout
         })?;
         Ok(fixture)
     }
 
-    /// Sets the initial endpoints of every Service except `none`, which has no endpoints.
+    /// Sets the initial endpoints of the test Services, such as `one` and `two`. The Service named `none` gets none.
     fn set_endpoints(&self) -> Result<()> {
         let (pod_a, pod_b, pod_c) = ((&self.pod_a, "node1"), (&self.pod_b, "node1"), (&self.pod_c, "node2"));
         self.apply_endpoint_slice("one", PORT, &[pod_a])?;
@@ -98,7 +102,7 @@ impl<'a> Fixture<'a> {
 
     /// Returns the cluster IP of a Service.
     pub fn cluster_ip(&self, name: &str) -> Result<Ipv4Addr> {
-        self.addresses.get(name).copied().with_context(|| format!("Service {name} has no address"))
+        self.cluster_ips.get(name).copied().with_context(|| format!("Service {name} has no address"))
     }
 
     /// Returns the external client's host.
@@ -132,8 +136,8 @@ pub fn expect_dial(
     (address, port): (Ipv4Addr, u16),
     expected: &DialOutcome,
 ) -> Result<()> {
-    let actual =
-        dial(source, (address, port), if *expected == DialOutcome::Timeout { NO_RESPONSE_TIMEOUT } else { TIMEOUT })?;
+    let timeout = if *expected == DialOutcome::Timeout { NO_RESPONSE_TIMEOUT } else { TIMEOUT };
+    let actual = dial(source, (address, port), timeout)?;
     let origin = source.map_or("the fabric", Host::name);
     ensure!(
         actual == *expected,

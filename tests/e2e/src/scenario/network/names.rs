@@ -22,29 +22,35 @@ pub fn check_name_resolution(fixture: &Fixture) -> Result<()> {
 
 /// Checks A and PTR records with direct queries. `one` is a Service, and `net-a` to `net-c` are Pod host names.
 fn check_names_resolve(fixture: &Fixture) -> Result<()> {
-    let (pod_a, pod_b, one) = (
-        fixture.pod_a.address().to_string(),
-        fixture.pod_b.address().to_string(),
-        fixture.cluster_ip("one")?.to_string(),
-    );
-    let full = |name: &str| format!("{name}.{NAMESPACE}.svc.cluster.local");
-    await_records(&full("headless"), "A", &[&pod_a, &pod_b])?;
-    await_records(&full("net-a.headless"), "A", &[&pod_a])?;
-    await_records(&full("net-c.headless"), "A", &[])?;
-    await_records(&full("one"), "A", &[&one])?;
+    let pod_a = fixture.pod_a.address().to_string();
+    let pod_b = fixture.pod_b.address().to_string();
+    let service_ip = fixture.cluster_ip("one")?.to_string();
+    let fqdn = |name: &str| format!("{name}.{NAMESPACE}.svc.cluster.local");
+    // The Service `headless` has the endpoints `pod_a` and `pod_b`, but not `pod_c`.
+    await_records(&fqdn("headless"), "A", &[&pod_a, &pod_b])?;
+    await_records(&fqdn("net-a.headless"), "A", &[&pod_a])?;
+    await_records(&fqdn("net-c.headless"), "A", &[])?;
+    await_records(&fqdn("one"), "A", &[&service_ip])?;
     await_records("one", "A", &[])?;
     await_records("broker.example.com", "A", &[])?;
-    let pod_b_names = ["headless", "sticky", "two"].map(|service| format!("{}.", full(&format!("net-b.{service}"))));
+    // `pod_b` has one PTR record for each Service of which it is an endpoint.
+    let pod_b_names = ["headless", "sticky", "two"].map(|service| format!("{}.", fqdn(&format!("net-b.{service}"))));
     await_records(&reverse_dns_name(&pod_b), "PTR", &pod_b_names.each_ref().map(String::as_str))?;
-    await_records(&reverse_dns_name(&one), "PTR", &[&format!("{}.", full("one"))])
+    await_records(&reverse_dns_name(&service_ip), "PTR", &[&format!("{}.", fqdn("one"))])
 }
 
 /// Checks that a Pod resolves short names through its search domains, without waiting for a resolver timeout.
 fn check_short_names_resolve(fixture: &Fixture) -> Result<()> {
     let path = fixture.testbed.scratch.path("network-resolv.conf");
     std::fs::write(&path, resolv_conf(NAMESPACE))?;
-    let (pod_a, one) = (fixture.pod_a.address(), fixture.cluster_ip("one")?);
-    let cases = [("net-a.headless", Some(pod_a)), ("one", Some(one)), ("one.network.svc", Some(one)), ("nobody", None)];
+    let (pod_ip, service_ip) = (fixture.pod_a.address(), fixture.cluster_ip("one")?);
+    // Each case is a name and the address that it must resolve to. `one` is a Service, and `net-a` is a Pod.
+    let cases = [
+        ("net-a.headless", Some(pod_ip)),
+        ("one", Some(service_ip)),
+        ("one.network.svc", Some(service_ip)),
+        ("nobody", None),
+    ];
     for (name, expected) in cases {
         let script = format!("mount --bind {} /etc/resolv.conf && getent ahostsv4 {name}", path.display());
         let start = Instant::now();
@@ -64,8 +70,8 @@ fn check_adding_dns_names(fixture: &Fixture) -> Result<()> {
     let hosts = vec![("broker-0".to_owned(), NODE_IPS[0])];
     dns.set_additions(&CorefileAdditions { hosts, ..CorefileAdditions::default() })?;
     await_records("broker-0", "A", &[&address])?;
-    let wrong = CorefileAdditions { server_lines: "    // this is no comment".into(), ..CorefileAdditions::default() };
-    ensure!(dns.set_additions(&wrong).is_err(), "CoreDNS takes a Corefile that is wrong");
+    let invalid = CorefileAdditions { server_lines: "    // this is no comment".into(), ..CorefileAdditions::default() };
+    ensure!(dns.set_additions(&invalid).is_err(), "CoreDNS takes a Corefile that is wrong");
     await_records("broker-0", "A", &[&address]).context("after a Corefile that is wrong")?;
     dns.set_additions(&CorefileAdditions::default())?;
     await_records("broker-0", "A", &[])

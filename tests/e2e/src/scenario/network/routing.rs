@@ -20,6 +20,7 @@ pub fn check_routing(fixture: &Fixture) -> Result<()> {
     check_internal_addresses_private(fixture)
 }
 
+/// Checks direct connections to Pod addresses. The source `None` is the harness, which has the gateway address.
 fn check_host_connectivity(fixture: &Fixture) -> Result<()> {
     let Fixture { pod_a, pod_b, .. } = fixture;
     expect_dial("b by its address", Some(pod_a), (pod_b.address(), PORT), &expected_reply(pod_b, pod_a.address()))?;
@@ -37,13 +38,14 @@ fn check_host_connectivity(fixture: &Fixture) -> Result<()> {
 /// Checks connections to cluster IPs. Service `one` has the endpoint `pod_a`, and Service `none` has no endpoint.
 fn check_service_routing(fixture: &Fixture) -> Result<()> {
     let Fixture { pod_a, pod_b, .. } = fixture;
-    let (one, none) = (fixture.cluster_ip("one")?, fixture.cluster_ip("none")?);
-    expect_dial("a Service", Some(pod_b), (one, PORT), &expected_reply(pod_a, pod_b.address()))?;
-    expect_dial("its own Service", Some(pod_a), (one, PORT), &expected_reply(pod_a, GATEWAY_IP))?;
-    expect_dial("a Service", None, (one, PORT), &expected_reply(pod_a, GATEWAY_IP))?;
+    let (service_ip, empty_service_ip) = (fixture.cluster_ip("one")?, fixture.cluster_ip("none")?);
+    expect_dial("a Service", Some(pod_b), (service_ip, PORT), &expected_reply(pod_a, pod_b.address()))?;
+    // A connection from a Pod to itself is masqueraded, so the server sees the gateway as its source.
+    expect_dial("its own Service", Some(pod_a), (service_ip, PORT), &expected_reply(pod_a, GATEWAY_IP))?;
+    expect_dial("a Service", None, (service_ip, PORT), &expected_reply(pod_a, GATEWAY_IP))?;
     for source in [Some(pod_b), None] {
-        expect_dial("a Service without endpoints", source, (none, PORT), &Refused)?;
-        expect_dial("a port that the Service has not", source, (one, CLOSED_PORT), &Refused)?;
+        expect_dial("a Service without endpoints", source, (empty_service_ip, PORT), &Refused)?;
+        expect_dial("a port that the Service has not", source, (service_ip, CLOSED_PORT), &Refused)?;
         expect_dial("an address that no Service has", source, (Ipv4Addr::new(10, 96, 0, 99), PORT), &Timeout)?;
     }
     Ok(())
@@ -51,11 +53,12 @@ fn check_service_routing(fixture: &Fixture) -> Result<()> {
 
 /// Checks node ports from every source. Service `one` has the endpoint `pod_a`, and Service `none` has no endpoint.
 fn check_node_port_routing(fixture: &Fixture) -> Result<()> {
-    let [one, none, ..] = NODE_PORTS;
-    let origins = [Some(&fixture.pod_a), Some(&fixture.pod_b), None, Some(fixture.external_host())];
-    for (node, source) in NODE_IPS.iter().flat_map(|node| origins.map(|source| (*node, source))) {
-        expect_dial("a node port", source, (node, one), &expected_reply(&fixture.pod_a, GATEWAY_IP))?;
-        expect_dial("a node port without endpoints", source, (node, none), &Refused)?;
+    let [node_port, empty_node_port, ..] = NODE_PORTS;
+    // `None` is the test harness. Node ports masquerade every source, so the server sees the gateway address.
+    let sources = [Some(&fixture.pod_a), Some(&fixture.pod_b), None, Some(fixture.external_host())];
+    for (node, source) in NODE_IPS.iter().flat_map(|node| sources.map(|source| (*node, source))) {
+        expect_dial("a node port", source, (node, node_port), &expected_reply(&fixture.pod_a, GATEWAY_IP))?;
+        expect_dial("a node port without endpoints", source, (node, empty_node_port), &Refused)?;
         expect_dial("a node at another port", source, (node, CLOSED_PORT), &Refused)?;
     }
     Ok(())
@@ -64,15 +67,16 @@ fn check_node_port_routing(fixture: &Fixture) -> Result<()> {
 /// Checks `externalTrafficPolicy: Local`: an external client keeps its source address, and reaches the Service only
 /// through the endpoint's node. In-cluster clients can use any node.
 fn check_local_traffic_policy(fixture: &Fixture) -> Result<()> {
-    let [.., local, _] = NODE_PORTS;
+    // The node port of the Service `local`, whose only endpoint, `pod_a`, is on the first node.
+    let [.., node_port, _] = NODE_PORTS;
     let (pod_a, pod_b, outside) = (&fixture.pod_a, &fixture.pod_b, fixture.external_host());
     for node in NODE_IPS {
-        expect_dial("a local node port", Some(pod_b), (node, local), &expected_reply(pod_a, pod_b.address()))?;
-        expect_dial("a local node port", None, (node, local), &expected_reply(pod_a, GATEWAY_IP))?;
+        expect_dial("a local node port", Some(pod_b), (node, node_port), &expected_reply(pod_a, pod_b.address()))?;
+        expect_dial("a local node port", None, (node, node_port), &expected_reply(pod_a, GATEWAY_IP))?;
     }
     let direct_reply = expected_reply(pod_a, outside.address());
-    expect_dial("a local node port with its endpoint", Some(outside), (NODE_IPS[0], local), &direct_reply)?;
-    expect_dial("a local node port on another node", Some(outside), (NODE_IPS[1], local), &Timeout)
+    expect_dial("a local node port with its endpoint", Some(outside), (NODE_IPS[0], node_port), &direct_reply)?;
+    expect_dial("a local node port on another node", Some(outside), (NODE_IPS[1], node_port), &Timeout)
 }
 
 /// Checks that Service `two` uses both of its endpoints, and that Service `sticky` keeps a client on one endpoint.
@@ -97,19 +101,19 @@ fn check_balancing_and_affinity(fixture: &Fixture) -> Result<()> {
 /// Checks that an external client cannot reach in-cluster addresses, even with a route through a node.
 fn check_internal_addresses_private(fixture: &Fixture) -> Result<()> {
     let outside = fixture.external_host();
-    let inside = [fixture.pod_a.address(), fixture.cluster_ip("one")?, GATEWAY_IP, CLUSTER_DNS_IP];
-    for address in inside {
+    let internal_addresses = [fixture.pod_a.address(), fixture.cluster_ip("one")?, GATEWAY_IP, CLUSTER_DNS_IP];
+    for address in internal_addresses {
         expect_dial("the inside", Some(outside), (address, PORT), &NoRoute)?;
     }
     let [node, _] = NODE_IPS.map(|node| node.to_string());
     capture_stdout(outside.command("ip").args(["route", "add", "default", "via", &node]))?;
-    for address in inside {
+    for address in internal_addresses {
         expect_dial("the inside by a route over a node", Some(outside), (address, PORT), &Timeout)?;
     }
     capture_stdout(outside.command("ip").args(["route", "del", "default"])).map(drop)
 }
 
-/// Returns the distinct results of 40 connections.
+/// Connects 40 times, and returns the distinct results. Each endpoint that replies gives one result.
 fn distinct_dial_outcomes(source: &Host, address: Ipv4Addr) -> Result<BTreeSet<String>> {
     (0..40).map(|_| Ok(format!("{:?}", dial(Some(source), (address, PORT), TIMEOUT)?))).collect()
 }

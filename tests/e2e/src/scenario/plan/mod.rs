@@ -77,12 +77,15 @@ impl Plan {
     }
 }
 
+/// Checks the plan for every case in `CHANGE_CASES_PATH`, and that applying an unchanged example plans no change.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
+    // Cordon every node, so that no Pod starts.
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
     let text = std::fs::read_to_string(testbed.tools.project.join(CHANGE_CASES_PATH))?;
     let (mut count, mut mismatches) = (0, Vec::new());
+    // Each case starts with a line `== DESCRIPTION`. The text before the first case is a comment.
     for change in text.split("\n== ").skip(1) {
         count += 1;
         let description = change.lines().next().unwrap_or_default();
@@ -106,13 +109,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 ///
 /// `change` is one case of `CHANGE_CASES_PATH`. Its `-` line holds the old values, and its `+` line the new values.
 fn find_plan_mismatches(testbed: &Testbed, change: &str, namespace: &str) -> Result<Vec<String>> {
-    let values = |prefix: &str| -> Result<_> {
+    let write_values_file = |prefix: &str| -> Result<_> {
         let file = testbed.scratch.path(&format!("{namespace}{prefix}.yaml"));
         let line = change.lines().find_map(|line| line.strip_prefix(prefix)?.strip_prefix(' '));
         std::fs::write(&file, line.with_context(|| format!("no line begins with {prefix}"))?)?;
         Ok(file)
     };
-    let files = [values("-")?, values("+")?];
+    let files = [write_values_file("-")?, write_values_file("+")?];
     // The names of PersistentVolumes contain the namespace.
     let plan = Plan::run(&testbed.tools, &files, &["-n", namespace])?;
     let [old, new] = files.map(|file| {
@@ -141,7 +144,7 @@ fn find_plan_mismatches(testbed: &Testbed, change: &str, namespace: &str) -> Res
 
 /// Returns the current Pod template revision of each workload.
 fn workload_revisions(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, Value>> {
-    let owners = objects.iter().filter(|object| object["kind"] == "StatefulSet" || object["kind"] == "Deployment");
+    let workloads = objects.iter().filter(|object| object["kind"] == "StatefulSet" || object["kind"] == "Deployment");
     let revision = |object: &Value| {
         let name = manifest::display_name(object);
         let observed = wait_for(&format!("controller that has seen {name}"), OBSERVE_TIMEOUT, || {
@@ -149,11 +152,12 @@ fn workload_revisions(client: &Client, objects: &[Value]) -> Result<BTreeMap<Str
             let is_observed = live["status"]["observedGeneration"] == live["metadata"]["generation"];
             Ok(is_observed.then_some(live))
         })?;
+        // A Deployment stores its revision in an annotation, and a StatefulSet in its status.
         let deployment_revision = &observed["metadata"]["annotations"]["deployment.kubernetes.io/revision"];
         let revision =
             if deployment_revision.is_null() { &observed["status"]["updateRevision"] } else { deployment_revision };
         ensure!(revision.is_string(), "{name} has no revision");
         Ok((name, revision.clone()))
     };
-    owners.map(revision).collect()
+    workloads.map(revision).collect()
 }

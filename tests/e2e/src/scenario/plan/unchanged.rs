@@ -39,18 +39,18 @@ pub fn describe_unexpected_plan(testbed: &Testbed, example: &str) -> Result<Opti
 
 /// Returns what `kubectl get -o yaml` prints for the rendered kinds, and for the objects that controllers create.
 fn dump_live_objects(testbed: &Testbed, namespace: &str, objects: &[Value]) -> Result<Vec<u8>> {
-    let get = |arguments: &[&str]| {
+    let kubectl_get = |arguments: &[&str]| {
         capture_stdout(testbed.kubectl().args(["get", "-n", namespace, "-o", "yaml"]).args(arguments))
     };
-    let (volumes, others): (Vec<&Value>, _) = objects.iter().partition(|object| object["kind"] == "PersistentVolume");
-    let mut kinds: BTreeSet<&str> = others.iter().filter_map(|object| object["kind"].as_str()).collect();
+    let (volumes, namespaced): (Vec<&Value>, _) = objects.iter().partition(|object| object["kind"] == "PersistentVolume");
+    let mut kinds: BTreeSet<&str> = namespaced.iter().filter_map(|object| object["kind"].as_str()).collect();
     kinds.extend(["Pod", "ReplicaSet", "PersistentVolumeClaim"]);
-    let mut text = get(&[&Vec::from_iter(kinds).join(",")])?;
+    let mut text = kubectl_get(&[&Vec::from_iter(kinds).join(",")])?;
     // Get PersistentVolumes by name. They are cluster-scoped, so a list would include the volumes of other examples.
     let names: Vec<&str> = volumes.iter().filter_map(|volume| volume["metadata"]["name"].as_str()).collect();
     if !names.is_empty() {
         text.extend(b"---\n");
-        text.extend(get(&[&["PersistentVolume"], &names[..]].concat())?);
+        text.extend(kubectl_get(&[&["PersistentVolume"], &names[..]].concat())?);
     }
     Ok(text)
 }

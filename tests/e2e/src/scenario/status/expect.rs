@@ -11,13 +11,14 @@ use crate::process::wait_for;
 use crate::release::Release;
 use crate::report::measured::Measurements;
 
-/// Scenarios leave consumer groups with lag and without consumers in the shared cluster, so RMQ808 is no false alarm.
+/// RMQ808 reports consumer lag without a connected consumer. It is ignored, because earlier scenarios leave such
+/// consumer groups in the shared cluster.
 const IGNORED_CHECKS: &[&str] = &["RMQ808"];
 
 /// Waits until `rmq status` reports a healthy cluster.
 pub fn expect_healthy(release: &Release, measured: &mut Measurements) -> Result<()> {
     let is_healthy = |run: &StatusRun| run.exit_code == EXIT_HEALTHY && run.codes().is_empty();
-    expect(release, "exit code 0 and no finding", is_healthy, measured)
+    await_status(release, "exit code 0 and no finding", is_healthy, measured)
 }
 
 /// Waits until `rmq status` reports a finding with this code, under a verdict that starts with `verdict`.
@@ -25,10 +26,12 @@ pub fn expect_problem(release: &Release, code: &str, verdict: &str, measured: &m
     let is_reported = |run: &StatusRun| {
         run.exit_code == EXIT_PROBLEM && run.codes().contains(&code) && run.report.summary.starts_with(verdict)
     };
-    expect(release, &format!("{code} and the verdict `{verdict}`"), is_reported, measured)
+    await_status(release, &format!("{code} and the verdict `{verdict}`"), is_reported, measured)
 }
 
-fn expect(
+/// Runs `rmq status` in the toolbox Pod until `is_reached` accepts a run, and records that run in `measured`.
+/// `expected` describes the awaited state, for the error message.
+fn await_status(
     release: &Release,
     expected: &str,
     is_reached: impl Fn(&StatusRun) -> bool,

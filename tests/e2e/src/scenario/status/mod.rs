@@ -25,6 +25,7 @@ use crate::release::{NAME_SERVER_PORT, Release};
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::driver::Driver;
+use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 pub use expect::{expect_healthy, expect_problem};
 use pipeline::{StatusPipeline, StatusRun};
@@ -80,24 +81,25 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let toolbox = expect::await_toolbox(&release)?;
     let status = StatusPipeline::new(&release.testbed, &toolbox);
     let mut record = |state: &str, run: &StatusRun| measured.notes.push(format!("{state}: {}", run.summary()));
-    let kind = ClientKind::Secured { credentials: ADMIN_CREDENTIALS, ca_bundle: authority.certificate_pem()? };
+    let client_kind = ClientKind::Secured { credentials: ADMIN_CREDENTIALS, ca_bundle: authority.certificate_pem()? };
 
-    let first = Traffic::connect_to_topic(&release, TOPIC, &kind)?;
-    start_workload(&first)?;
+    let first_client = Traffic::connect_to_topic(&release, TOPIC, &client_kind)?;
+    start_workload(&first_client)?;
     let healthy = check_healthy(&release, &status)?;
     check_no_password(&release, &healthy)?;
     compare_with_mqadmin(&release, &status, &healthy)?;
     record("healthy", &healthy);
 
-    first.driver().stop_consuming(TOPIC, ABANDONED_GROUP)?;
-    let second = Traffic::connect_to_topic(&release, TOPIC, &kind)?;
-    record("faulty consumer groups", &check_faulty_consumers(&status, [first.driver(), second.driver()])?);
+    first_client.driver().stop_consuming(TOPIC, ABANDONED_GROUP)?;
+    let second_client = Traffic::connect_to_topic(&release, TOPIC, &client_kind)?;
+    record("faulty consumer groups", &check_faulty_consumers(&status, [first_client.driver(), second_client.driver()])?);
 
     let disconnected = check_disconnected_replica(&release, &status)?;
     record("replica's node disconnected", &disconnected);
 
     // The remaining faults need no clients.
-    drop((first, second));
+    drop((first_client, second_client));
+    // Two of the three controllers are enough to lose the quorum.
     let controllers: Vec<_> = release.pods("controller").into_iter().take(2).collect();
     record("two controllers down", &check_no_quorum(&status, &controllers)?);
     let (_, master) = faults::await_master(&release, BROKER_GROUP)?;
@@ -124,7 +126,7 @@ fn start_workload(traffic: &Traffic) -> Result<()> {
 
 /// Checks that there is no finding, and that the table agrees with the name servers and controllers.
 fn check_healthy(release: &Release, status: &StatusPipeline) -> Result<StatusRun> {
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     // On a busy machine, a request can time out. Only such an inconclusive run is repeated: any finding fails at once.
     let run =
         status.run_until("a conclusive report", |run| run.exit_code != EXIT_UNKNOWN || !run.codes().is_empty())?;
@@ -132,7 +134,8 @@ fn check_healthy(release: &Release, status: &StatusPipeline) -> Result<StatusRun
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     // Without controllers, there is no SyncStateSet, and all three registered brokers must be in sync.
     let has_controllers = !release.pods("controller").is_empty();
-    let in_sync = if has_controllers { group_state(release, BROKER_GROUP)?.in_sync_replicas.len() } else { 3 };
+    let in_sync =
+        if has_controllers { group_state(release, BROKER_GROUP)?.in_sync_replicas.len() } else { BROKERS_PER_GROUP };
     run.check_table(&master, in_sync)?;
     // A collector that missed the consumers would also report no finding.
     let snapshot: Value = serde_json::from_str(&run.snapshot)?;
@@ -147,6 +150,7 @@ fn compare_with_mqadmin(release: &Release, status: &StatusPipeline, run: &Status
     // The columns start with the cluster, the broker group, the broker ID and the address.
     let rows = table.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
     let brokers: Vec<_> = rows.filter(|row| row.len() > 3 && row[1] == BROKER_GROUP).collect();
+    // The master has the broker ID 0.
     let master = brokers.iter().find(|row| row[2] == "0").with_context(|| format!("no master in:\n{table}"))?;
     run.check_table(release.pod_advertising(master[3])?.as_ref(), brokers.len())
 }
@@ -170,6 +174,7 @@ fn check_faulty_consumers(status: &StatusPipeline, drivers: [&Driver; 2]) -> Res
         driver.start_consuming(topic, MIXED_GROUP)?;
         driver.send_command(&format!("consume-fixed-id {TOPIC} {DUPLICATE_ID_GROUP}"))?.wait::<Value>(TIMEOUT)?;
     }
+    // RMQ808 is lag without a consumer, RMQ809 a duplicate client ID, and RMQ810 a stalled or inconsistent group.
     let run = status.run_until("RMQ808, RMQ809 and RMQ810, each for its consumer group", |run| {
         run.has_finding("RMQ808", "warning", &format!("`{ABANDONED_GROUP}` has no connected consumer"))
             && run.has_finding("RMQ809", "error", &format!("`{DUPLICATE_ID_GROUP}` has 2 clients"))
@@ -200,12 +205,14 @@ fn check_disconnected_replica(release: &Release, status: &StatusPipeline) -> Res
     let run = run?;
     let is_reported = run.has_finding("RMQ803", "warning", &format!("replica `{}`", replica.name));
     run.check(&format!("exit code 1 and RMQ803 for {}", replica.name), run.exit_code == EXIT_PROBLEM && is_reported)?;
-    run.check_table(&master, 2)?;
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    let in_sync = BROKERS_PER_GROUP - 1;
+    run.check_table(&master, in_sync)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     Ok(run)
 }
 
-/// Kills a majority of the controllers. Checks that the lost quorum is reported, and that the master is still found.
+/// Kills a majority of the controllers. Checks that the lost quorum is reported (RMQ804), but no missing master
+/// (RMQ801).
 fn check_no_quorum(status: &StatusPipeline, controllers: &[Arc<PodHandle>]) -> Result<StatusRun> {
     for pod in controllers {
         keep_down(pod);
@@ -227,6 +234,8 @@ fn check_no_master(status: &StatusPipeline, master: &PodHandle) -> Result<Status
     Ok(run)
 }
 
+/// Installs a third-party DLedger chart. Checks that `rmq status` reports it as healthy, and then reports a killed
+/// follower (RMQ803) but no missing master (RMQ801).
 fn run_on_other_chart(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let (testbed, namespace) = (&harness.testbed, "status-other-chart");
@@ -258,7 +267,8 @@ fn run_on_other_chart(harness: &mut Harness, measured: &mut Measurements) -> Res
         run.has_finding("RMQ803", "warning", "has only 2 of 3 brokers registered")
     })?;
     run.check("exit code 1 and no RMQ801", run.exit_code == EXIT_PROBLEM && !run.codes().contains(&"RMQ801"))?;
-    run.check_table(&leader, 2)?;
+    let in_sync = BROKERS_PER_GROUP - 1;
+    run.check_table(&leader, in_sync)?;
     measured.notes.push(format!("follower down: {}", run.summary()));
     drop(traffic);
     follower.allow_restart();

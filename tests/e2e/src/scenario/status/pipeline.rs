@@ -20,7 +20,7 @@ const REPORT_TIMEOUT: Duration = Duration::from_mins(2);
 /// The pause between two runs, which leaves the CPUs to the cluster.
 const POLL_INTERVAL: Duration = Duration::from_secs(3);
 
-/// The Pod in which the collector runs, and the collector's options.
+/// Runs the collector script of `rmq status` in a Pod, and assesses the snapshot that the script prints.
 pub struct StatusPipeline<'a> {
     pub testbed: &'a Testbed,
     pub pod: &'a PodHandle,
@@ -59,6 +59,7 @@ pub struct BrokerGroupRow {
     pub in_sync: Option<usize>,
 }
 
+/// A finding in the output of `rmq status -o json`.
 #[derive(Debug, Deserialize)]
 pub struct Finding {
     pub code: String,
@@ -119,6 +120,7 @@ impl<'a> StatusPipeline<'a> {
         Ok(String::from_utf8(output_with_stdin(&mut shell, script)?)?)
     }
 
+    /// Runs `rmq status` on a snapshot file, with this output format.
     fn assess(&self, snapshot: &Path, format: &str) -> Result<Output> {
         let mut rmq = Command::new(&self.testbed.tools.rmq);
         rmq.args(["status", "-o", format, "-"]).args(self.ignored_checks.iter().flat_map(|code| ["--ignore", code]));
@@ -140,7 +142,7 @@ impl StatusRun {
         })
     }
 
-    /// Fails with the text report unless `condition` is true.
+    /// Fails with the text report unless `condition` is true. `expected` describes the condition.
     pub fn check(&self, expected: &str, condition: bool) -> Result<()> {
         Assertion::Commands
             .check(condition, || format!("expected {expected}, but got {}\n{}", self.summary(), self.text))

@@ -23,6 +23,7 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
+/// The number of topics. Each has one consumer group.
 const TOPIC_COUNT: usize = 1_000;
 /// One in this many consumer groups has lag.
 const LAGGING_STEP: usize = 10;
@@ -33,6 +34,7 @@ const BASELINE_TIME: Duration = Duration::from_secs(10);
 const PAUSE_MS: u64 = 10;
 const SEND_TIMEOUT: Duration = Duration::from_secs(30);
 
+/// Alternates periods without and with the `rmq status` collector, and records the send latency in each.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let traffic = Traffic::connect(release, BROKER_GROUP, &ClientKind::InCluster)?;
@@ -57,10 +59,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     }
 
     let sent = traffic.driver().stop_producing(traffic.topic())?;
-    let times: Vec<u64> = parse_acked_messages(&sent.file)?.iter().map(|message| message.at).collect();
+    // `message.at` is the time of the acknowledgement, in Unix milliseconds.
+    let ack_times: Vec<u64> = parse_acked_messages(&sent.file)?.iter().map(|message| message.at).collect();
     for (name, periods) in [("without the collector", baselines), ("with the collector", collections)] {
-        let pairs = times.iter().zip(times.iter().skip(1));
+        let pairs = ack_times.iter().zip(ack_times.iter().skip(1));
         let pairs = pairs.filter(|(_, acknowledged)| periods.iter().any(|period| period.contains(*acknowledged)));
+        // A send's latency is the time between two acknowledgements, minus the producer's pause.
         let latencies = pairs.map(|(previous, next)| next.saturating_sub(previous + PAUSE_MS)).collect();
         measured.notes.push(format!("send latency {name}: {}", describe_latencies(latencies)?));
     }
@@ -82,6 +86,7 @@ fn populate(release: &Release, traffic: &Traffic) -> Result<()> {
         })
     })?;
     topics.iter().enumerate().try_for_each(|(index, topic)| {
+        // Each group has consumed only the first message, so a second message gives it lag.
         let count = if index % LAGGING_STEP == 0 { 2 } else { 1 };
         traffic.driver().send(topic, count, Duration::ZERO, SEND_TIMEOUT).map(drop)
     })
