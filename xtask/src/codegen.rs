@@ -67,7 +67,7 @@ fn check_up_to_date(root: &Path, files: &GeneratedFiles, orphans: &[String]) -> 
     bail!("run `cargo xtask codegen`; not up to date: {}", stale.join(", "))
 }
 
-/// Returns the pages of rules that no longer exist.
+/// Returns the paths of the rule pages on disk that are not in `files`, because their rules no longer exist.
 fn orphaned_pages(root: &Path, files: &GeneratedFiles) -> Result<Vec<String>> {
     let mut orphans = Vec::new();
     for directory in [Language::English, Language::Chinese].map(rules::docs_directory) {
@@ -103,6 +103,7 @@ fn cluster_diagram(root: &Path, language: Language) -> Result<String> {
     let values = sources.add("by-address.yaml", fs::read_to_string(root.join("examples/by-address.yaml"))?);
     let report = pipeline::cluster(&sources, &[Input::File(values)], &RequestedRelease::default());
     let cluster = report.value.context("examples/by-address.yaml does not render")?;
+    // `is_alone` makes a standalone SVG file, which is not embedded in the web UI.
     let options = SvgOptions { width: Width::Wide, language, is_alone: true };
     Ok(diagram::svg(&Diagram::from_cluster(&cluster, &report.diagnostics), options))
 }

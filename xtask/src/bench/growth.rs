@@ -6,7 +6,6 @@ use std::process::Command;
 use anyhow::Result;
 
 use super::measure::{self, BenchmarkSubject};
-use super::millis;
 use super::scale::{MAX_GROWTH_RATIO, RUN_COUNT, report_budget_row, write_input};
 use crate::support::build::{self, Profile};
 
@@ -29,15 +28,16 @@ const CASES: [(&str, usize, &[&str], InputWriter); 8] = [
     ("plan, 20,000 other Deployments", 20_000, &["plan"], write_unrelated_deployments),
 ];
 
-/// Prints the measurements, and returns whether every budget is met.
+/// Measures each case at a quarter of its size and at full size, and prints the CPU time and peak memory.
+/// Returns whether both grow by at most `MAX_GROWTH_RATIO` in every case.
 pub fn run_benchmark() -> Result<bool> {
     let rmq = build::native_binary("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, and peak memory in MB", "a quarter", "all", "ratio");
     let mut within_budget = true;
     for (number, (name, size, arguments, write_case_input)) in CASES.into_iter().enumerate() {
         let subject = |object_count: usize| -> Result<BenchmarkSubject> {
-            let (rmq, paths) =
-                (rmq.clone(), write_case_input(&format!("growth-{number}-{object_count}"), object_count)?);
+            let paths = write_case_input(&format!("growth-{number}-{object_count}"), object_count)?;
+            let rmq = rmq.clone();
             let make_command = move || {
                 let mut command = Command::new(&rmq);
                 command.args(arguments).args(&paths);
@@ -47,8 +47,7 @@ pub fn run_benchmark() -> Result<bool> {
         };
         let subjects = [subject(size / 4)?, subject(size)?];
         let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
-        let [small_millis, large_millis] =
-            [0, 1].map(|index: usize| samples.get(index).map_or(0.0, |samples| millis(samples.median())));
+        let [small_millis, large_millis] = measure::median_millis::<2>(&samples);
         within_budget &= report_budget_row(
             name,
             &format!("{small_millis:>8.1} {large_millis:>8.1}"),
@@ -74,6 +73,7 @@ fn write_repeated(name: &str, count: usize, make_entry: impl Fn(usize) -> String
     Ok(vec![write_input(name, &(0..count).map(make_entry).collect::<String>())?])
 }
 
+/// Writes a `plain_acl.yml` with `count` accounts to the file `name`, and returns its path.
 fn write_acl_accounts(name: &str, count: usize) -> Result<Vec<PathBuf>> {
     write_repeated(name, count, |index| {
         let head = if index == 0 { "accounts:\n" } else { "" };
@@ -83,6 +83,7 @@ fn write_acl_accounts(name: &str, count: usize) -> Result<Vec<PathBuf>> {
     })
 }
 
+/// Writes a broker's `topics.json` with `count` topics to the file `name`, and returns its path.
 fn write_topics(name: &str, count: usize) -> Result<Vec<PathBuf>> {
     let topic =
         |index| format!(r#""t{index}":{{"topicName":"t{index}","perm":6,"readQueueNums":8,"writeQueueNums":8}}"#);
@@ -104,7 +105,8 @@ fn write_flawed_config_maps(name: &str, count: usize) -> Result<Vec<PathBuf>> {
 /// Writes a cluster among many unrelated Deployments. Returns the path twice, as the old and new input of `rmq plan`.
 fn write_unrelated_deployments(name: &str, count: usize) -> Result<Vec<PathBuf>> {
     let paths = write_repeated(name, count, |index| {
-        let (head, labels) = (if index == 0 { CLUSTER_MANIFESTS } else { "" }, format!("{{app: app{index}}}"));
+        let head = if index == 0 { CLUSTER_MANIFESTS } else { "" };
+        let labels = format!("{{app: app{index}}}");
         format!(
             "{head}---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: app{index}, namespace: shop}}\nspec:\n  \
              selector: {{matchLabels: {labels}}}\n  template:\n    metadata: {{labels: {labels}}}\n    spec: {{containers: \

@@ -9,7 +9,6 @@ use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
 use super::measure::{self, BenchmarkSubject};
-use super::millis;
 use crate::support::build::{self, Profile};
 use crate::tools::go::{self, BuildMode, KUBECONFORM};
 
@@ -48,6 +47,7 @@ pub fn run_benchmark() -> Result<bool> {
         build::native_binary("rmq", Profile::Dist)?,
         go::ensure_installed("kubeconform", KUBECONFORM, BuildMode::Default)?,
     );
+    // kubeconform fills in the Go template `{{.ResourceKind}}{{.KindSuffix}}` to find each schema file.
     let schemas = format!("{}/{{{{.ResourceKind}}}}{{{{.KindSuffix}}}}.json", write_json_schemas(&dir)?.display());
     let subjects = [
         benchmark_subject("rmq lint", rmq.clone(), vec!["lint".to_owned()], &file),
@@ -55,8 +55,7 @@ pub fn run_benchmark() -> Result<bool> {
         benchmark_subject("kubeconform", kubeconform, vec!["-schema-location".to_owned(), schemas], &file),
     ];
     let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
-    let [rmq_ms, quarter_ms, kubeconform_ms] =
-        [0, 1, 2].map(|index: usize| samples.get(index).map_or(0.0, |samples| millis(samples.median())));
+    let [rmq_ms, quarter_ms, kubeconform_ms] = measure::median_millis::<3>(&samples);
     println!(
         "\nCPU in ms for 5 MB of manifests: rmq lint {rmq_ms:.0}, kubeconform {kubeconform_ms:.0}, ratio {:.2}",
         rmq_ms / kubeconform_ms
@@ -87,11 +86,12 @@ fn write_json_schemas(dir: &Path) -> Result<PathBuf> {
         while let Some(next) = pending.pop() {
             // Quantities and ports can be numbers or strings, but the specification declares them as strings.
             let is_int_or_string = ["IntOrString", "Quantity"].iter().any(|end| next.ends_with(end));
+            // The schema `true` accepts any value.
             let definition = if is_int_or_string { &Value::Bool(true) } else { &spec["definitions"][&next] };
             let text = definition.to_string();
-            let inner =
+            let referenced =
                 text.split("\"#/definitions/").skip(1).filter_map(|rest| rest.split('"').next().map(str::to_owned));
-            pending.extend(inner.filter(|name| !needed.contains_key(name) && *name != next));
+            pending.extend(referenced.filter(|name| !needed.contains_key(name) && *name != next));
             needed.insert(next, definition.clone());
         }
         let schema = json!({"$ref": format!("#/definitions/{root}"), "definitions": needed});

@@ -49,6 +49,7 @@ impl CpuTimeSamples {
 /// Runs each subject `run_count` times, round-robin, and returns the samples in the order of the subjects.
 pub fn measure_interleaved(subjects: &[BenchmarkSubject], run_count: usize) -> Result<Vec<CpuTimeSamples>> {
     const WARM_UP_ROUNDS: usize = 3;
+    const ROUNDS_PER_PROGRESS_LINE: usize = 25;
     let mut samples = vec![Vec::new(); subjects.len()];
     for round in 0..run_count + WARM_UP_ROUNDS {
         for (subject, samples) in subjects.iter().zip(&mut samples) {
@@ -57,11 +58,16 @@ pub fn measure_interleaved(subjects: &[BenchmarkSubject], run_count: usize) -> R
                 samples.push(cpu);
             }
         }
-        if round % 25 == 0 {
+        if round % ROUNDS_PER_PROGRESS_LINE == 0 {
             eprintln!("    round {round} of {}", run_count + WARM_UP_ROUNDS);
         }
     }
     Ok(samples.into_iter().map(CpuTimeSamples::new).collect())
+}
+
+/// Returns the median CPU time of each of the first `N` subjects, in milliseconds.
+pub fn median_millis<const N: usize>(samples: &[CpuTimeSamples]) -> [f64; N] {
+    std::array::from_fn(|index| samples.get(index).map_or(0.0, |samples| super::millis(samples.median())))
 }
 
 /// Runs a program and returns the user and system time that it and its children took.

@@ -18,7 +18,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 
 use crate::support::build::{self, Profile};
-use crate::tools::go::HELM_PACKAGES;
+use crate::tools::go::{HELM_3_PACKAGE, HELM_4_PACKAGE, HELM_PACKAGES};
 use crate::{e2e, launcher, process};
 use measure::{BenchmarkSubject, CpuTimeSamples};
 
@@ -41,6 +41,7 @@ pub fn run(args: &[String]) -> Result<()> {
         [flag] if flag == "--plan" => return plan::run_benchmark().and_then(ensure_budgets_met),
         [flag] if flag == "--post-render" => return benchmark_post_render().and_then(ensure_budgets_met),
         [flag] if flag == "--helm-plugin" => return helm_plugin::run_benchmark().and_then(ensure_budgets_met),
+        // This e2e scenario compares a rendered cluster with stock RocketMQ.
         [flag] if flag == "--cluster" => return e2e::run_scenarios(&["gaps-beside-stock"]),
         [] => DEFAULT_RUN_COUNT,
         [count] => count.parse().with_context(|| format!("not a number of spawns: {count}"))?,
@@ -48,6 +49,7 @@ pub fn run(args: &[String]) -> Result<()> {
     };
     let is_render_met = benchmark_render_cpu(run_count)?;
     let is_post_render_met = benchmark_post_render()?;
+    // `&` does not short-circuit, so both benchmarks run.
     let is_linear = growth::run_benchmark()? & plan::run_benchmark()?;
     let is_lint_met = lint::run_benchmark()?;
     println!();
@@ -59,6 +61,7 @@ pub fn run(args: &[String]) -> Result<()> {
 /// Runs the post-render and scaling benchmarks, and returns whether every budget is met.
 fn benchmark_post_render() -> Result<bool> {
     streams::check_all_images_rewritten()?;
+    // `&` does not short-circuit, so both benchmarks run.
     Ok(streams::run_benchmark()? & scale::run_benchmark()?)
 }
 
@@ -73,12 +76,13 @@ fn benchmark_render_cpu(run_count: usize) -> Result<bool> {
     println!("\nCPU (user + system) of a whole process in ms, {run_count} runs each, interleaved");
     println!("{:<26} {:>8} {:>9} {:>9} {:>9}", "", "objects", "median", "p10", "p90");
     for (BenchmarkSubject { name, object_count, .. }, samples) in subjects.iter().zip(&samples) {
-        let [median, low, high] = [0.5, 0.1, 0.9].map(|fraction| millis(samples.quantile(fraction)));
-        println!("{name:<26} {object_count:>8} {median:>9.2} {low:>9.2} {high:>9.2}");
+        let [median, p10, p90] = [0.5, 0.1, 0.9].map(|fraction| millis(samples.quantile(fraction)));
+        println!("{name:<26} {object_count:>8} {median:>9.2} {p10:>9.2} {p90:>9.2}");
     }
     println!();
     // The first two subjects are the empty processes, which print no objects.
-    let is_comparable = subjects.iter().skip(2).all(|subject| subject.object_count == subjects[2].object_count);
+    let renderers = &subjects[2..];
+    let is_comparable = renderers.iter().all(|subject| subject.object_count == renderers[0].object_count);
     if !is_comparable {
         println!("rmq and Helm render different numbers of objects, so the ratios are not comparable\n");
     }
@@ -99,8 +103,8 @@ const PROFILES: [Profile; 2] = [Profile::Release, Profile::Dist];
 
 impl Programs {
     fn build() -> Result<Self> {
-        let helm = [helm::install_optimised(HELM_PACKAGES[0])?, helm::install_optimised(HELM_PACKAGES[1])?];
-        let launcher = launcher::build(Profile::Dist)?.join(launcher::PROGRAM_NAMES[0]);
+        let helm = [helm::install_optimised(HELM_3_PACKAGE)?, helm::install_optimised(HELM_4_PACKAGE)?];
+        let launcher = launcher::build(Profile::Dist)?.join(launcher::KUBECTL_PLUGIN_NAME);
         Ok(Self {
             empty_process: build_release_and_dist("empty")?,
             rmq: build_release_and_dist("rmq")?,
@@ -153,30 +157,23 @@ fn render_command(rmq: &Path) -> Command {
 fn report_cpu_budgets(samples: &[CpuTimeSamples]) -> bool {
     let medians: Vec<f64> = samples.iter().map(|samples| millis(samples.median())).collect();
     // The baseline is the dynamically linked empty process. The statically linked one uses a quarter as much CPU time.
-    let [empty_process, _, _, rmq, launcher, helm_3, helm_4] = medians[..] else { return false };
+    let [empty_process, _static_empty_process, _rmq_release, rmq, launcher, helm_3, helm_4] = medians[..] else {
+        return false;
+    };
+    let at_most = |name: &'static str, ratio: f64, budget: f64| (name, ratio, "at most", budget, ratio <= budget);
+    let at_least = |name: &'static str, ratio: f64, budget: f64| (name, ratio, "at least", budget, ratio >= budget);
     let rows = [
-        (
-            "rmq / empty process",
-            rmq / empty_process,
-            "at most",
-            MAX_EMPTY_PROCESS_RATIO,
-            rmq / empty_process <= MAX_EMPTY_PROCESS_RATIO,
-        ),
-        ("Helm 3 / rmq", helm_3 / rmq, "at least", MIN_HELM_RATIO, helm_3 / rmq >= MIN_HELM_RATIO),
-        ("Helm 4 / rmq", helm_4 / rmq, "at least", MIN_HELM_RATIO, helm_4 / rmq >= MIN_HELM_RATIO),
-        sandboxed_budget_row("Helm 3 / kubectl-rmq", helm_3 / launcher),
-        sandboxed_budget_row("Helm 4 / kubectl-rmq", helm_4 / launcher),
+        at_most("rmq / empty process", rmq / empty_process, MAX_EMPTY_PROCESS_RATIO),
+        at_least("Helm 3 / rmq", helm_3 / rmq, MIN_HELM_RATIO),
+        at_least("Helm 4 / rmq", helm_4 / rmq, MIN_HELM_RATIO),
+        at_least("Helm 3 / kubectl-rmq", helm_3 / launcher, MIN_HELM_RATIO_SANDBOXED),
+        at_least("Helm 4 / kubectl-rmq", helm_4 / launcher, MIN_HELM_RATIO_SANDBOXED),
     ];
     println!("{:<26} {:>10}   {:<14}  (as shipped)", "ratio of medians", "measured", "budget");
     for (name, ratio, bound, budget, within_budget) in rows {
         println!("{name:<26} {ratio:>10.2}   {bound:<8} {budget:>5}  {}", if within_budget { "met" } else { "MISSED" });
     }
     rows.iter().all(|(.., within_budget)| *within_budget)
-}
-
-/// Returns a row of the budget table: name, measured ratio, `at least`, budget, and whether the budget is met.
-fn sandboxed_budget_row(name: &'static str, ratio: f64) -> (&'static str, f64, &'static str, f64, bool) {
-    (name, ratio, "at least", MIN_HELM_RATIO_SANDBOXED, ratio >= MIN_HELM_RATIO_SANDBOXED)
 }
 
 fn millis(time: Duration) -> f64 {

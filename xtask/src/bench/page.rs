@@ -98,7 +98,11 @@ fn report_download_sizes(site: &Path, loaded: &[PathBuf]) -> Result<bool> {
         let path = site.join(file);
         let (raw, gzipped) = (std::fs::metadata(&path)?.len(), gzipped_size(&path)?);
         println!("{:<40} {raw:>12} {gzipped:>12}", file.display());
-        *(if path.extension().is_some_and(|suffix| suffix == "wasm") { &mut wasm } else { &mut other }) += gzipped;
+        if path.extension().is_some_and(|suffix| suffix == "wasm") {
+            wasm += gzipped;
+        } else {
+            other += gzipped;
+        }
     }
     println!(
         "wasm, gzip -9: {wasm} bytes, budget at most {MAX_WASM_BYTES}: {}",

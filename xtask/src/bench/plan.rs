@@ -6,13 +6,12 @@ use std::process::Command;
 use anyhow::Result;
 
 use super::measure::{self, BenchmarkSubject};
-use super::millis;
 use super::scale::{MAX_GROWTH_RATIO, RUN_COUNT, persistent_broker_manifests, report_budget_row, write_input};
 use crate::process;
 use crate::support::build::{self, Profile};
 
 /// The size in bytes of the old and the new file in the large run. The small run uses a quarter of this size.
-const LARGE_INPUT_BYTES: usize = 10 << 20;
+const LARGE_INPUT_BYTES: usize = 10 * 1024 * 1024;
 
 /// The maximum peak memory per byte of input.
 const MAX_MEMORY_RATIO: f64 = 15.0;
@@ -24,12 +23,14 @@ type Case = (&'static str, fn(&Path, usize) -> Result<[String; 2]>);
 const CASES: [Case; 2] =
     [("plan, third-party brokers", third_party_manifest_pair), ("plan, rendered broker groups", render_manifest_pair)];
 
-/// Prints the measurements, and returns whether every budget is met.
+/// Measures `rmq plan` on inputs of 2.5 MiB and 10 MiB, and prints the results.
+/// Returns whether CPU time grows linearly, and peak memory stays within `MAX_MEMORY_RATIO`.
 pub fn run_benchmark() -> Result<bool> {
     let rmq = build::native_binary("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, medians, by file size", "2.5 MiB", "10 MiB", "ratio");
     let mut within_budget = true;
     for (number, (name, generate_pair)) in CASES.into_iter().enumerate() {
+        // Generate a sample, to estimate how many brokers fill the small input.
         const SAMPLE_BROKER_COUNT: usize = 100;
         let [sample, _] = generate_pair(&rmq, SAMPLE_BROKER_COUNT)?;
         let small_broker_count = LARGE_INPUT_BYTES / 4 * SAMPLE_BROKER_COUNT / sample.len();
@@ -54,12 +55,11 @@ pub fn run_benchmark() -> Result<bool> {
             (subject_and_input_bytes(small_broker_count)?, subject_and_input_bytes(small_broker_count * 4)?);
         let peak_bytes = measure::measure_peak_memory(&(large.make_command)())?;
         let samples = measure::measure_interleaved(&[small, large], RUN_COUNT)?;
-        let [small_value, large_value] =
-            [0, 1].map(|index: usize| samples.get(index).map_or(0.0, |samples| millis(samples.median())));
+        let [small_millis, large_millis] = measure::median_millis::<2>(&samples);
         within_budget &= report_budget_row(
             name,
-            &format!("{small_value:>8.1} {large_value:>8.1}"),
-            large_value / small_value,
+            &format!("{small_millis:>8.1} {large_millis:>8.1}"),
+            large_millis / small_millis,
             MAX_GROWTH_RATIO,
         );
         #[expect(clippy::cast_precision_loss, reason = "megabytes")]

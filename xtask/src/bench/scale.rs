@@ -8,7 +8,6 @@ use anyhow::{Context, Result};
 use rmq::values::{API_VERSION, KIND};
 
 use super::measure::{self, BenchmarkSubject};
-use super::millis;
 use crate::support::build::{self, Profile};
 
 /// The number of objects in the small and the large input.
@@ -19,7 +18,7 @@ pub(super) const MAX_GROWTH_RATIO: f64 = 4.4;
 pub(super) const RUN_COUNT: usize = 5;
 
 /// The size in bytes of the YAML list in the memory benchmark.
-const LARGE_LIST_BYTES: usize = 60 << 20;
+const LARGE_LIST_BYTES: usize = 60 * 1024 * 1024;
 /// The maximum peak memory per byte of that YAML list.
 const MAX_MEMORY_RATIO: f64 = 2.0;
 
@@ -34,7 +33,8 @@ const CASES: [Case; 5] = [
     ("20 patches of each StatefulSet", values_with_patches, &["render", "-f"]),
 ];
 
-/// Prints the measurements, and returns whether every budget is met.
+/// Measures each case with both `OBJECT_COUNTS`, then the memory for a long list, and prints the results.
+/// Returns whether every ratio is within its budget.
 pub fn run_benchmark() -> Result<bool> {
     let rmq = build::native_binary("rmq", Profile::Dist)?;
     println!("\n{:<34} {:>8} {:>8} {:>7}", "CPU in ms, medians", OBJECT_COUNTS[0], OBJECT_COUNTS[1], "ratio");
@@ -54,12 +54,11 @@ pub fn run_benchmark() -> Result<bool> {
             &[make_subject(OBJECT_COUNTS[0])?, make_subject(OBJECT_COUNTS[1])?],
             RUN_COUNT,
         )?;
-        let [small_value, large_value] =
-            [0, 1].map(|index: usize| samples.get(index).map_or(0.0, |samples| millis(samples.median())));
+        let [small_millis, large_millis] = measure::median_millis::<2>(&samples);
         within_budget &= report_budget_row(
             name,
-            &format!("{small_value:>8.1} {large_value:>8.1}"),
-            large_value / small_value,
+            &format!("{small_millis:>8.1} {large_millis:>8.1}"),
+            large_millis / small_millis,
             MAX_GROWTH_RATIO,
         );
     }
@@ -69,8 +68,9 @@ pub fn run_benchmark() -> Result<bool> {
 /// Prints the peak memory of `post-render` per byte of a very long YAML list, and returns whether the budget is met.
 fn benchmark_list_memory(rmq: &Path) -> Result<bool> {
     let cluster = format!("apiVersion: {API_VERSION}\nkind: {KIND}\nmetadata: {{name: mq}}\n");
-    let list =
-        format!("{cluster}---\napiVersion: v1\nkind: ConfigMap\ndata: [{}]\n", "1, ".repeat(LARGE_LIST_BYTES / 3));
+    let item = "1, ";
+    let items = item.repeat(LARGE_LIST_BYTES / item.len());
+    let list = format!("{cluster}---\napiVersion: v1\nkind: ConfigMap\ndata: [{items}]\n");
     let mut command = Command::new(rmq);
     command.arg("post-render").arg(write_input("list", &list)?);
     #[expect(clippy::cast_precision_loss, reason = "megabytes")]

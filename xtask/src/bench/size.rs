@@ -14,7 +14,7 @@ pub fn print_artifact_sizes() -> Result<()> {
     let rows = [
         ("native, release", build::native_binary("rmq", Profile::Release)?),
         ("native, as shipped", build::native_binary("rmq", Profile::Dist)?),
-        ("kubectl-rmq, as shipped", launcher.join(launcher::PROGRAM_NAMES[0])),
+        ("kubectl-rmq, as shipped", launcher.join(launcher::KUBECTL_PLUGIN_NAME)),
         ("rmq.cwasm, as shipped", launcher.join(launcher::MODULE_FILE_NAME)),
         ("WASI, as shipped", build::wasi_module(Profile::Dist)?),
         ("Helm 4, as shipped", build::helm_wasm_plugin(Profile::Dist)?),

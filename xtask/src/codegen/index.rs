@@ -34,14 +34,15 @@ const HEADINGS: [[&str; 2]; 9] = [
     ["a running cluster", "运行中的集群"],
 ];
 
-/// Returns the page in Markdown: one table for each range of codes.
+/// Returns the Markdown index of all diagnostic codes, with one table for each hundred, such as `RMQ3xx`.
 pub fn render(root: &Path, language: Language) -> Result<String> {
     let pick = |[english, chinese]: [&'static str; 2]| language.pick(english, chinese);
     let mut page = pick(INTRODUCTION).to_owned();
     let mut current_range = None;
     for (number, row) in table_rows(root, language)? {
         let range = usize::from(number / 100);
-        if current_range.replace(range) != Some(range) {
+        if current_range != Some(range) {
+            current_range = Some(range);
             let heading = pick(*HEADINGS.get(range).context("a range of codes has no heading")?);
             let columns = pick(["| code | name | description |", "| 代码 | 名称 | 说明 |"]);
             write!(page, "\n## RMQ{range}xx{}{heading}\n\n{columns}\n|---|---|---|\n", pick([": ", "："]))?;
@@ -51,7 +52,7 @@ pub fn render(root: &Path, language: Language) -> Result<String> {
     Ok(page)
 }
 
-/// Returns the table row of each code, by number.
+/// Returns the Markdown table row of each diagnostic code, by number. A rule's row links to its documentation.
 fn table_rows(root: &Path, language: Language) -> Result<BTreeMap<u16, String>> {
     let summary = |code| read_rule_doc(root, code, language).map(|doc| first_sentence(&doc).to_owned());
     let mut entries = Vec::new();

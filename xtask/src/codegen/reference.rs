@@ -7,7 +7,7 @@ use rmq::values::schema::{Field, Fields, Kind, default, find_path};
 use rmq::values::{COMMON, ROOT};
 use rmq::yaml::{Node, write};
 
-/// Returns the page in Markdown.
+/// Returns the Markdown reference of all values: the cluster-wide fields, each section, then the common fields.
 pub fn render_values_reference(language: Language) -> String {
     let mut page = ReferencePage { language, out: String::new(), pending_sections: Vec::new() };
     page.write_line(language.pick("# Values", "# 配置值（values）"));
@@ -24,9 +24,10 @@ pub fn render_values_reference(language: Language) -> String {
     let mut sections = Vec::new();
     collect_common_sections(ROOT, "", &mut sections);
     let last = sections.pop().unwrap_or_default();
-    let (others, comma) = (sections.join(language.pick(", ", "、")), language.pick(" and ", " 和 "));
+    let all_but_last = sections.join(language.pick(", ", "、"));
+    let conjunction = language.pick(" and ", " 和 ");
     let (before, after) = (language.pick("These fields apply to ", "以下字段可用于 "), language.pick(".", "。"));
-    page.write_line(&format!("{before}{others}{comma}{last}{after}"));
+    page.write_line(&format!("{before}{all_but_last}{conjunction}{last}{after}"));
     page.write_table(&[COMMON], "");
     // Remove the blank line after the table, so that the rows of the shared sections extend it.
     page.out.pop();
@@ -106,12 +107,12 @@ impl ReferencePage {
 
     /// Writes the rows of `fields`. Top-level sections are queued in `pending_sections` instead.
     fn write_rows(&mut self, fields: Fields, path: &str) {
-        let is_top = path.is_empty();
-        let slices = fields.iter().filter(|field_set| is_top || !is_common_field_set(field_set));
-        for field in slices.copied().flatten() {
+        let is_top_level = path.is_empty();
+        let field_sets = fields.iter().filter(|field_set| is_top_level || !is_common_field_set(field_set));
+        for field in field_sets.copied().flatten() {
             let path = if path.is_empty() { field.name.to_owned() } else { format!("{path}.{}", field.name) };
             match field.kind.nested_fields() {
-                Some(_) if is_top => self.pending_sections.push((field, path)),
+                Some(_) if is_top_level => self.pending_sections.push((field, path)),
                 _ => self.write_field(field, &path),
             }
         }
@@ -153,9 +154,8 @@ impl ReferencePage {
         if section.name == "probes" {
             let _ = writeln!(self.out, "| `probes` | | {doc} |");
         }
-        for field in
-            section.kind.nested_fields().into_iter().flatten().copied().flatten().filter(|field| field.name != "direct")
-        {
+        let children = section.kind.nested_fields().into_iter().flatten().copied().flatten();
+        for field in children.filter(|field| field.name != "direct") {
             let _ = writeln!(self.out, "| `{}.{}` | | {} |", section.name, field.name, self.language.doc(field));
         }
     }
@@ -178,16 +178,18 @@ fn formatted_default(field: &Field) -> Option<String> {
 
 /// Returns a sentence that lists the choices of a field, unless its description already names all of them.
 fn choices_sentence(field: &Field, doc: &str, language: Language) -> String {
-    let Kind::Choice { words, .. } = &field.kind else { return String::new() };
-    let words: Vec<String> = words.iter().filter(|word| !word.is_empty()).map(|word| format!("`{word}`")).collect();
-    if words.iter().all(|word| doc.contains(word.as_str())) {
+    let Kind::Choice { words: choices, .. } = &field.kind else { return String::new() };
+    let quoted: Vec<String> =
+        choices.iter().filter(|choice| !choice.is_empty()).map(|choice| format!("`{choice}`")).collect();
+    if quoted.iter().all(|choice| doc.contains(choice.as_str())) {
         return String::new();
     }
     let (start, comma, end) = (language.pick(" One of ", "可选 "), language.pick(", ", "、"), language.pick(".", "。"));
-    format!("{start}{}{end}", words.join(comma))
+    format!("{start}{}{end}", quoted.join(comma))
 }
 
-/// Returns the path prefix of a field's children.
+/// Returns the path prefix of a field's children: `path[]` for a list (`Rows`), `path.N` for a mapping with numbered
+/// entries (`Table`), and otherwise `path`.
 fn child_path_prefix(kind: &Kind, path: &str) -> String {
     match kind {
         Kind::Rows(_) => format!("{path}[]"),

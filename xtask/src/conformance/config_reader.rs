@@ -54,8 +54,8 @@ pub fn run() -> Result<()> {
         let stress = read_stress_case()?.without_unsupported_settings(version)?;
         untested_keys.retain(|key| !stress.settings.contains_key(key));
         cases.push(stress);
-        let read = check_version_configs(&program, &dir.join(version), version, &cases);
-        let CheckedCounts { files, keys } = read.with_context(|| format!("the config of RocketMQ {version}"))?;
+        let counts = check_version_configs(&program, &dir.join(version), version, &cases);
+        let CheckedCounts { files, keys } = counts.with_context(|| format!("the config of RocketMQ {version}"))?;
         println!("    {version}: {} values, {files} files, {keys} keys read as they are written", cases.len());
     }
     ensure!(untested_keys.is_empty(), "no version knows these keys of {STRESS_CASE_NAME}.yaml: {untested_keys:?}");
@@ -101,8 +101,8 @@ fn check_settings(case: &Case, key_results: &[&KeyReadResult]) -> Result<()> {
     for (key, value) in &case.settings {
         let key_result =
             key_results.iter().find(|key_result| key_result.key == *key).with_context(|| format!("no {key}"))?;
-        let quoted = value.replace('\\', "\\\\");
-        ensure!(key_result.written == quoted, "{key} is {} instead of {quoted}", key_result.written);
+        let escaped = value.replace('\\', "\\\\");
+        ensure!(key_result.written == escaped, "{key} is {} instead of {escaped}", key_result.written);
         ensure!(key_result.verdict == KeyVerdict::Ok, "{key} is {:?}", key_result.verdict);
     }
     Ok(())
@@ -180,11 +180,13 @@ fn render_configs(program: &Path, version: &str, case: &Case) -> Result<BTreeMap
     let version_number = Version::parse(version);
     for (feature, oldest) in [("acl", Version::new(5, 3, 0)), ("tls", Version::new(5, 4, 0))] {
         let is_supported = version_number.is_some_and(|version| version >= oldest);
-        rmq.args(
-            (!is_supported).then(|| ["--set".to_owned(), format!("{feature}.enabled=false")]).into_iter().flatten(),
-        );
+        if !is_supported {
+            rmq.arg("--set").arg(format!("{feature}.enabled=false"));
+        }
     }
-    rmq.args(version.starts_with("4.").then_some(["--set", "mode=dledger"]).into_iter().flatten());
+    if version.starts_with("4.") {
+        rmq.args(["--set", "mode=dledger"]);
+    }
     let output = process::output_with_input(&mut rmq, case.values.clone().into_bytes())?;
     let list: serde_json::Value = serde_json::from_slice(&output)?;
     let objects = list["items"].as_array().context("`rmq render -o json` prints no list")?;
@@ -211,6 +213,7 @@ fn component_role(object: &serde_json::Value) -> Option<&'static str> {
     ROLES.into_iter().find(|role| *role == component)
 }
 
+/// Returns the `.conf` entries of a ConfigMap.
 fn config_files(config_map: &serde_json::Value) -> Result<ConfigFiles> {
     let data = config_map["data"].as_object().context("a ConfigMap without data")?;
     let is_config = |name: &str| Path::new(name).extension().is_some_and(|extension| extension == "conf");
@@ -225,9 +228,10 @@ fn config_files(config_map: &serde_json::Value) -> Result<ConfigFiles> {
 /// Returns the names of the config files that a StatefulSet's Pods read at startup.
 fn referenced_config_files(stateful_set: &serde_json::Value) -> Result<Vec<String>> {
     let arguments = stateful_set["spec"]["template"]["spec"]["containers"][0]["args"].as_array();
-    let last = arguments.and_then(|arguments| arguments.last()?.as_str()?.rsplit('/').next()).context("no file")?;
-    if !last.contains("$(POD_NAME)") {
-        return Ok(vec![last.to_owned()]);
+    // The last argument of the container is the path of its config file.
+    let file_name = arguments.and_then(|arguments| arguments.last()?.as_str()?.rsplit('/').next()).context("no file")?;
+    if !file_name.contains("$(POD_NAME)") {
+        return Ok(vec![file_name.to_owned()]);
     }
     let name = stateful_set["metadata"]["name"].as_str().context("a StatefulSet without a name")?;
     let replicas = stateful_set["spec"]["replicas"].as_u64().context("a StatefulSet without replicas")?;
@@ -250,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn keeps_only_the_keys_of_the_version() {
+    fn removes_settings_that_the_rocketmq_version_lacks() {
         // RocketMQ 5.1.4 has the key `metricsLabel`, but 4.9.3 does not.
         let old = case().without_unsupported_settings("4.9.3").unwrap();
         assert_eq!(old.settings.keys().collect::<Vec<_>>(), ["fileReservedTime", "regionId"]);
@@ -261,6 +265,7 @@ mod tests {
     #[test]
     fn detects_an_altered_setting() {
         let case = case().without_unsupported_settings("4.9.3").unwrap();
+        // The case sets `fileReservedTime` to 48 and `regionId` to `a\b`, whose backslash the config file escapes.
         let time = key_result("fileReservedTime", KeyVerdict::Ok, "48");
         let region = key_result("regionId", KeyVerdict::Ok, "a\\\\b");
         assert!(check_settings(&case, &[&time, &region]).is_ok());
@@ -274,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn each_broker_has_its_own_file() {
+    fn pod_name_in_the_config_path_gives_one_file_per_replica() {
         let object = |file: &str| {
             let container = serde_json::json!({"args": ["-c", format!("/etc/rocketmq/{file}")]});
             serde_json::json!({

@@ -72,10 +72,10 @@ pub fn run() -> Result<()> {
             ensure!(is_gap, "`{gap}` is no gap in {version}: update docs/accounts.md");
         }
         let names: BTreeSet<&str> = requests.lines().filter_map(|request| request.split(' ').next()).collect();
-        // The number of accounts that no warning names. These must keep all their permissions, so enough must exist.
-        let exact = names.iter().filter(|name| !warnings.contains(&format!("`{name}`"))).count();
-        ensure!(exact >= 40, "only {exact} accounts are imported without a warning");
-        println!("    {exact} of {} accounts are imported without a warning", names.len());
+        // Accounts that no warning names must keep all their permissions, so enough of them must exist.
+        let unwarned = names.iter().filter(|name| !warnings.contains(&format!("`{name}`"))).count();
+        ensure!(unwarned >= 40, "only {unwarned} accounts are imported without a warning");
+        println!("    {unwarned} of {} accounts are imported without a warning", names.len());
         for (old_version, allowed_before) in &allowed_before {
             let lost = compare_permissions(allowed_before, &allowed_after, &warnings)
                 .with_context(|| format!("from {old_version} to {version}"))?;
@@ -99,21 +99,29 @@ fn generate_plain_acl() -> Result<String> {
         ("defaultTopicPerm: SUB, defaultGroupPerm", "topicPerms", "%RETRY%billing"),
     ];
     let permissions = ["", "DENY", "PUB", "SUB", "PUB|SUB", "ANY"];
-    let default_and_rule_permissions =
-        permissions.iter().flat_map(|default| permissions.iter().map(move |named| (default, named)));
-    let cases = default_and_rule_permissions
-        .flat_map(|pair| kinds.iter().flat_map(move |kind| [(pair, kind, false), (pair, kind, true)]));
-    for (number, ((default, named), (key, list, resource), admin)) in cases.enumerate() {
-        let rule = if named.is_empty() { String::new() } else { format!("'{resource}={named}'") };
-        let credentials = format!("accessKey: account-{number}, secretKey: pw-account-{number}");
-        writeln!(text, "- {{{credentials}, admin: {admin}, {key}: '{default}', {list}: [{rule}]}}")?;
+    let mut number = 0_usize;
+    for default in permissions {
+        for granted in permissions {
+            for (default_key, rule_list, resource) in kinds {
+                let rule = if granted.is_empty() { String::new() } else { format!("'{resource}={granted}'") };
+                let access = format!("{default_key}: '{default}', {rule_list}: [{rule}]");
+                for admin in [false, true] {
+                    let credentials = format!("accessKey: account-{number}, secretKey: pw-account-{number}");
+                    writeln!(text, "- {{{credentials}, admin: {admin}, {access}}}")?;
+                    number += 1;
+                }
+            }
+        }
     }
     Ok(text)
 }
 
 /// Returns the requests to test, one per line, for each account in `accounts`, the text of a `plain_acl.yml`.
 fn generate_requests(accounts: &str) -> String {
-    let field = |line: &str, key| Some(line.split_once(key)?.1.split(',').next()?.to_owned());
+    let field = |line: &str, key| {
+        let (_, after_key) = line.split_once(key)?;
+        after_key.split(',').next().map(str::to_owned)
+    };
     let all_credentials =
         accounts.lines().filter_map(|line| Some((field(line, "accessKey: ")?, field(line, "secretKey: ")?)));
     let mut actions: Vec<String> = CONSUMER_GROUPS.iter().map(|group| format!("retry {group}")).collect();
@@ -157,7 +165,9 @@ fn configure_broker(rmq: &Path, broker_home: &Path, version: &str) -> Result<()>
     }
     let is_broker =
         |object: &&Value| object["kind"] == "StatefulSet" && object["metadata"]["name"] == "rocketmq-broker";
-    mount_secrets(&objects.iter().find(is_broker).context("no broker")?["spec"]["template"]["spec"], broker_home)?;
+    let broker = objects.iter().find(is_broker).context("no broker")?;
+    mount_secrets(&broker["spec"]["template"]["spec"], broker_home)?;
+    // Redirect the absolute paths of the container into `broker_home`.
     let script = fs::read_to_string(process::project_root().join("templates/credentials.sh"))?;
     let script =
         script.replace("/secrets/", "../secrets/").replace("/etc/rocketmq", "../etc").replace("/run/rocketmq", "conf");
@@ -219,9 +229,9 @@ fn compare_permissions(allowed_before: &Requests, allowed_after: &Requests, warn
     let account = |request: &str| request.split(' ').next().unwrap_or_default().to_owned();
     // ACL 1.0 may alter a password while loading it, and then rejects the literal password. `rmq import` warns about
     // these accounts. ACL 2.0 accepts the literal password, which does not count as a gained permission.
-    let is_other_password = |request: &str| warnings.contains(&format!("`{}` (secretKey)", account(request)));
+    let has_altered_password = |request: &str| warnings.contains(&format!("`{}` (secretKey)", account(request)));
     let gained: Vec<&String> =
-        allowed_after.difference(allowed_before).filter(|request| !is_other_password(request)).collect();
+        allowed_after.difference(allowed_before).filter(|request| !has_altered_password(request)).collect();
     ensure!(gained.is_empty(), "{} permissions are gained: {gained:#?}", gained.len());
     let is_silent = |request: &&String| !warnings.contains(&format!("`{}`", account(request)));
     let silent: Vec<&String> = allowed_before.difference(allowed_after).filter(is_silent).collect();
@@ -235,9 +245,12 @@ mod tests {
 
     #[test]
     fn gained_permission_fails_and_lost_permission_needs_a_warning() {
-        let (none, one) = (Requests::new(), Requests::from(["shop pw send orders".to_owned()]));
-        assert!(compare_permissions(&none, &one, "`shop`").is_err());
-        assert!(compare_permissions(&one, &none, "`shop-2`").is_err());
-        assert_eq!(compare_permissions(&one, &none, "`shop`").unwrap(), 1);
+        let nothing = Requests::new();
+        let shop_may_send = Requests::from(["shop pw send orders".to_owned()]);
+        let (warns_about_shop, warns_about_other_account) = ("`shop`", "`shop-2`");
+        assert!(compare_permissions(&nothing, &shop_may_send, warns_about_shop).is_err());
+        assert!(compare_permissions(&shop_may_send, &nothing, warns_about_other_account).is_err());
+        let lost_count = compare_permissions(&shop_may_send, &nothing, warns_about_shop).unwrap();
+        assert_eq!(lost_count, 1);
     }
 }

@@ -28,7 +28,8 @@ const COMPLETION_CASES: &[(&[&str], &[&str])] = &[
     (&["rmq", "nothing"], &[]),
 ];
 
-/// Checks the plugin behaviour that docs/commands.md describes.
+/// Checks `kubectl rmq` as docs/commands.md describes it: first with the native program as the plugin, then with the
+/// WebAssembly launcher from the release archive.
 pub fn run() -> Result<()> {
     let native = build::native_binary("rmq", Profile::Dev)?;
     println!("    kubectl-rmq is {}", native.display());

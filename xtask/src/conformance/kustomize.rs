@@ -201,9 +201,10 @@ fn check_kustomize_fn_run(fixture: &Fixture) -> Result<()> {
     )?;
     successful_stdout(&run("results")?, "fn run")?;
     ensure!(fixture.read_all_files("files")? == after_first_run, "the second run changed the files");
-    // A failed run must write only the results file.
+    // A run that fails, here on the misspelt key `grops`, must write only the results file.
     fixture.write_files("files", &[("cluster.yaml", &cluster.replace("groups", "grops"))])?;
-    let (before, failed) = (fixture.read_all_files("files")?, run("results")?);
+    let before = fixture.read_all_files("files")?;
+    let failed = run("results")?;
     ensure!(!failed.status.success() && fixture.read_all_files("files")? == before, "a failure writes files");
     let results = fixture.read("results/results-0.yaml")?;
     ensure!(results.contains("code: RMQ010") && results.contains("path: spec.broker.grops"), "no reason: {results}");

@@ -37,7 +37,7 @@ struct Case {
     planted: bool,
 }
 
-/// Runs every case with both programs.
+/// Applies each patch in `CASES_FILE` with `rmq` and with kubectl, and fails if the results differ.
 pub fn run() -> Result<()> {
     let cases = read_cases()?;
     let programs =
@@ -114,7 +114,8 @@ impl Programs {
         let patch =
             if case.planted { &serde_json::json!({"metadata": {"labels": {"planted": "x"}}}) } else { &case.patch };
         let target = serde_json::json!({ "kind": case.kind, "name": case.object });
-        let patches = serde_json::json!([{ "target": target, case.part.as_str(): patch }]);
+        let patch_type = case.part.as_str();
+        let patches = serde_json::json!([{ "target": target, patch_type: patch }]);
         let objects = self.render_with_patches(case_dir, &patches)?;
         objects.map(|objects| case.find_target(&objects).cloned()).transpose()
     }
@@ -125,7 +126,8 @@ impl Programs {
         std::fs::write(&object, serde_json::to_string_pretty(case.find_target(unpatched)?)?)?;
         std::fs::write(&patch, serde_json::to_string_pretty(&case.patch)?)?;
         let mut kubectl = Command::new(&self.kubectl);
-        kubectl.args(["patch", "--local", "-o", "json", "--type", &case.part, "-f"]).arg(object);
+        let patch_type = case.part.as_str();
+        kubectl.args(["patch", "--local", "-o", "json", "--type", patch_type, "-f"]).arg(object);
         kubectl.arg("--patch-file").arg(patch).env_clear().env("HOME", case_dir);
         let output = kubectl.output()?;
         Ok(if output.status.success() { Some(serde_json::from_slice(&output.stdout)?) } else { None })

@@ -15,7 +15,10 @@ use crate::{cache, process};
 /// The file names under which kubectl and Helm find the launcher.
 ///
 /// The second file is a copy of the first, because Helm 4 rejects a plugin directory that contains a symbolic link.
-pub const PROGRAM_NAMES: [&str; 2] = ["kubectl-rmq", "rmq-post-renderer"];
+pub const PROGRAM_NAMES: [&str; 2] = [KUBECTL_PLUGIN_NAME, "rmq-post-renderer"];
+
+/// The launcher's file name as a kubectl plugin.
+pub const KUBECTL_PLUGIN_NAME: &str = "kubectl-rmq";
 
 /// The precompiled module, which the launcher loads from its own directory.
 pub const MODULE_FILE_NAME: &str = "rmq.cwasm";
@@ -45,7 +48,7 @@ pub fn build_for(platform: Platform, profile: Profile) -> Result<PathBuf> {
 
 /// Builds the launcher for `platform`, copies it to `dir` under each of `PROGRAM_NAMES`, and compiles its module there.
 fn build_into(dir: &Path, profile: Profile, platform: Platform) -> Result<()> {
-    let program = build::binary_for_platform("rmq-launcher", PROGRAM_NAMES[0], profile, platform)?;
+    let program = build::binary_for_platform("rmq-launcher", KUBECTL_PLUGIN_NAME, profile, platform)?;
     let wasm = build::wasi_module(profile.for_guest())?;
     std::fs::create_dir_all(dir)?;
     let _guard = cache::lock_exclusive(&dir.with_extension("lock"), "the launcher")?;
@@ -66,7 +69,7 @@ fn build_into(dir: &Path, profile: Profile, platform: Platform) -> Result<()> {
 /// confines a hostile guest: a WebAssembly program that tries to escape.
 pub fn check() -> Result<()> {
     let (native, dir) = (build::native_binary("rmq", Profile::Dev)?, build(Profile::Dev)?);
-    let launcher = dir.join(PROGRAM_NAMES[0]);
+    let launcher = dir.join(KUBECTL_PLUGIN_NAME);
     let scratch = |name: &str| build::target().join(name);
     process::timed_step("invalid modules", || {
         process::run(build::sandbox_tool_command()?.arg("refusals").arg(&dir).arg(scratch("launcher-refusals")))

@@ -7,8 +7,10 @@ use anyhow::{Context, Result};
 
 use crate::{cache, process};
 
+pub const HELM_3_PACKAGE: &str = "helm.sh/helm/v3/cmd/helm@v3.22.0";
+pub const HELM_4_PACKAGE: &str = "helm.sh/helm/v4/cmd/helm@v4.3.1";
 /// The pinned Go packages of Helm 3 and Helm 4.
-pub const HELM_PACKAGES: [&str; 2] = ["helm.sh/helm/v3/cmd/helm@v3.22.0", "helm.sh/helm/v4/cmd/helm@v4.3.1"];
+pub const HELM_PACKAGES: [&str; 2] = [HELM_3_PACKAGE, HELM_4_PACKAGE];
 /// The pinned Go package of kustomize.
 pub const KUSTOMIZE: &str = "sigs.k8s.io/kustomize/kustomize/v5@v5.8.2";
 /// The pinned Go package of actionlint, the linter for GitHub workflows.
@@ -46,13 +48,13 @@ pub fn version() -> Result<String> {
 }
 
 /// Makes the Go compiler collect garbage less often. This uses more memory, but saves a quarter of the compile time.
-const GC_SETTING: (&str, &str) = ("GOGC", "400");
+const GOGC_PERCENT: &str = "400";
 
 /// Returns a `go` command whose output depends only on the Go toolchain, not on this machine.
 pub fn reproducible_command(subcommand: &str) -> Command {
     let mut go = Command::new("go");
     go.arg(subcommand).env("CGO_ENABLED", "0").env("GOFLAGS", "-trimpath -buildvcs=false").env("GOTOOLCHAIN", "local");
-    go.env(GC_SETTING.0, GC_SETTING.1);
+    go.env("GOGC", GOGC_PERCENT);
     go
 }
 

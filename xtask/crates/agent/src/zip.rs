@@ -8,7 +8,9 @@ const DIRECTORY_END_SIGNATURE: &[u8] = b"PK\x05\x06";
 
 /// ZIP 2.0, the first version with deflate.
 const ZIP_VERSION: u16 = 20;
+/// Bit 11 of the general purpose flags: file names are UTF-8.
 const UTF8_NAMES_FLAG: u16 = 1 << 11;
+/// The highest compression level of `miniz_oxide`.
 const BEST_COMPRESSION: u8 = 10;
 const FIXED_DOS_TIME: u16 = 0;
 /// 1980-02-01 in MS-DOS format. Java treats the earliest date, 1980-01-01, as a special value.
@@ -44,17 +46,18 @@ pub fn build_archive(entries: &[(String, Vec<u8>)], method: Method) -> Result<Ve
     let size = u32::try_from(directory.len())?.to_le_bytes();
     let offset = u32::try_from(archive.len())?.to_le_bytes();
     // The zeros are two disk numbers and the comment length.
+    // The entry count appears twice: for this disk, and in total.
     archive.extend([&directory, DIRECTORY_END_SIGNATURE, &[0; 4], &count, &count, &size, &offset, &[0; 2]].concat());
     Ok(archive)
 }
 
 /// Returns the fields that the local header and the central directory both contain.
 fn common_header_fields(name: &str, method: Method, contents: &[u8], compressed: &[u8]) -> Result<Vec<u8>> {
-    let format = [ZIP_VERSION, UTF8_NAMES_FLAG, method as u16, FIXED_DOS_TIME, FIXED_DOS_DATE];
-    let data = [crc32fast::hash(contents), compressed.len().try_into()?, contents.len().try_into()?];
+    let format_and_timestamp = [ZIP_VERSION, UTF8_NAMES_FLAG, method as u16, FIXED_DOS_TIME, FIXED_DOS_DATE];
+    let checksum_and_sizes = [crc32fast::hash(contents), compressed.len().try_into()?, contents.len().try_into()?];
     let name_and_extra_lengths = [u16::try_from(name.len())?, 0];
-    let mut header = format.map(u16::to_le_bytes).concat();
-    header.extend(data.map(u32::to_le_bytes).concat());
+    let mut header = format_and_timestamp.map(u16::to_le_bytes).concat();
+    header.extend(checksum_and_sizes.map(u32::to_le_bytes).concat());
     header.extend(name_and_extra_lengths.map(u16::to_le_bytes).concat());
     Ok(header)
 }

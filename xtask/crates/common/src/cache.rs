@@ -45,7 +45,7 @@ pub fn get_or_build(tool: &str, cache_key: &[&str], build: impl FnOnce(&Path) ->
     Ok(dir)
 }
 
-/// Returns the path that a staging directory of [`get_or_build`] will have once the build is complete.
+/// Returns the path to which [`get_or_build`] renames a staging directory: the same name without the leading dot.
 pub fn final_directory(staging_dir: &Path) -> PathBuf {
     staging_dir.with_file_name(staging_dir.file_name().unwrap_or_default().to_string_lossy().trim_start_matches('.'))
 }
@@ -60,7 +60,7 @@ pub fn lock_exclusive(path: &Path, tool: &str) -> Result<File> {
     Ok(file)
 }
 
-/// Returns the first 16 hexadecimal digits of the SHA-256 hash of the parts.
+/// Returns the first 16 hexadecimal digits of the SHA-256 hash of `cache_key`, whose parts are NUL-terminated.
 fn hash_cache_key(cache_key: &[&str]) -> String {
     let mut hash = Sha256::new();
     for part in cache_key {
@@ -71,7 +71,7 @@ fn hash_cache_key(cache_key: &[&str]) -> String {
     bytes
         .iter()
         .take(8)
-        .flat_map(|byte| [byte >> 4, byte & 15])
+        .flat_map(|byte| [byte >> 4, byte & 0x0f])
         .filter_map(|nibble| char::from_digit(nibble.into(), 16))
         .collect()
 }

@@ -10,6 +10,7 @@ use anyhow::{Context, Result, bail};
 /// Returns the root of the work tree.
 pub fn project_root() -> PathBuf {
     let manifest = Path::new(env!("CARGO_MANIFEST_DIR"));
+    // This crate is three levels below the root, in `xtask/crates/common`.
     manifest.ancestors().nth(3).unwrap_or(manifest).to_path_buf()
 }
 
@@ -57,6 +58,7 @@ pub fn output_with_input(command: &mut Command, input: Vec<u8>) -> Result<Vec<u8
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().with_context(|| format!("cannot start {name}"))?;
     let mut stdin = child.stdin.take().context("a program without standard input")?;
+    // Write from another thread, because the child may fill its stdout pipe before it has read all input.
     let writer = std::thread::spawn(move || stdin.write_all(&input));
     let output = child.wait_with_output()?;
     let written = writer.join().map_err(|_| anyhow::anyhow!("the writer to {name} panicked"))?;
@@ -72,14 +74,14 @@ pub fn run_with_progress(title: &str, command: &mut Command) -> Result<()> {
     let name = program_name(command);
     let mut child = command.stdin(Stdio::null()).spawn().with_context(|| format!("cannot start {name}"))?;
     let start = Instant::now();
-    let mut last_report = 0;
+    let mut last_report_seconds = 0;
     let status = loop {
         if let Some(status) = child.try_wait()? {
             break status;
         }
         let seconds = start.elapsed().as_secs();
-        if seconds >= last_report + 20 {
-            last_report = seconds;
+        if seconds >= last_report_seconds + 20 {
+            last_report_seconds = seconds;
             eprintln!("    {title}: {seconds} s so far");
         }
         std::thread::sleep(Duration::from_millis(200));

@@ -8,6 +8,7 @@
 use std::fs;
 use std::process::ExitCode;
 
+/// Runs the action that follows `--`, to test that the launcher's sandbox contains it.
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip_while(|arg| arg != "--").skip(1).collect();
     let paths = args.get(1..).unwrap_or_default();
@@ -15,6 +16,7 @@ fn main() -> ExitCode {
         "see" => try_read(paths),
         "write" => try_write(paths),
         "put" => try_rename(paths),
+        // Loops forever, to exceed the CPU time limit.
         "spin" => while std::hint::black_box(true) {},
         "swell" => exhaust_memory(),
         "sink" => println!("{}", overflow_stack(u64::MAX)),
@@ -61,7 +63,8 @@ fn try_write(paths: &[String]) {
     }
 }
 
-/// Creates a temporary file at `paths[0]` and renames it, once for each remaining path as the destination.
+/// Tries to replace files by renaming a temporary file onto them, and prints each one that is replaced.
+/// The first path is the temporary file, and the others are the destinations.
 fn try_rename(paths: &[String]) {
     let Some((temporary, files)) = paths.split_first() else { return };
     for file in files {
@@ -74,11 +77,12 @@ fn try_rename(paths: &[String]) {
 fn exhaust_memory() {
     let mut blocks = Vec::new();
     loop {
-        blocks.push(vec![1_u8; 16 << 20]);
+        blocks.push(vec![1_u8; 16 * 1024 * 1024]);
         std::hint::black_box(&blocks);
     }
 }
 
+/// Recurses `depth` times. `black_box` and the addition keep the optimiser from removing the stack frames.
 fn overflow_stack(depth: u64) -> u64 {
     let frame = std::hint::black_box([depth; 16]);
     if depth == 0 { 0 } else { overflow_stack(depth - 1) + frame[0] }

@@ -13,7 +13,7 @@ use anyhow::{Context, Result, anyhow, ensure};
 
 use crate::layout::MODULE_FILE_NAME;
 
-/// The built files to install.
+/// The built files to install: the WebAssembly module of `rmq`, and the launcher that runs it.
 pub struct BuiltPlugins {
     pub launcher: PathBuf,
     /// The module, compiled to machine code.
@@ -27,6 +27,7 @@ struct Progress {
     has_failed: AtomicBool,
 }
 
+/// Builds `rmq` as WebAssembly and the launcher that runs it, then compiles the module to machine code.
 pub fn build_plugins() -> Result<BuiltPlugins> {
     let (start, progress) = (Instant::now(), Progress::default());
     eprintln!(
@@ -37,23 +38,25 @@ pub fn build_plugins() -> Result<BuiltPlugins> {
     let build_host_programs =
         || Ok((progress.build_executable("--package sandbox")?, progress.build_executable("--package rmq-launcher")?));
     let (wasm, host): (Result<PathBuf>, Result<(PathBuf, PathBuf)>) = thread::scope(|scope| {
-        let (guest, host) = (scope.spawn(build_module), scope.spawn(build_host_programs));
+        let (module_thread, host_thread) = (scope.spawn(build_module), scope.spawn(build_host_programs));
         let status = || format!("{} crates compiled", progress.compiled_crates.load(Relaxed));
-        print_progress_until(start, status, || guest.is_finished() && host.is_finished());
+        print_progress_until(start, status, || module_thread.is_finished() && host_thread.is_finished());
         let panicked = |_| anyhow!("a build thread panicked");
-        (guest.join().map_err(panicked).flatten(), host.join().map_err(panicked).flatten())
+        (module_thread.join().map_err(panicked).flatten(), host_thread.join().map_err(panicked).flatten())
     });
     let (wasm, (compiler, launcher)) = (wasm?, host?);
 
     eprintln!("[2/3] Compiling the module to machine code, so that it starts quickly");
     // `cargo xtask prove launcher` uses this directory too, so its tests check the module that gets installed.
-    let directory = launcher.ancestors().nth(2).context("cargo reported no target directory")?.join("launcher-dev");
+    let target_dir = launcher.ancestors().nth(2).context("cargo reported no target directory")?;
+    let directory = target_dir.join("launcher-dev");
     std::fs::create_dir_all(&directory).with_context(|| format!("cannot create {}", directory.display()))?;
     let module = directory.join(MODULE_FILE_NAME);
     let mut command = Command::new(&compiler);
     command.arg("compile").args([&wasm, &module]).arg(format!("{ARCH}-{OS}"));
     let mut child = command.spawn().with_context(|| format!("cannot run {}", compiler.display()))?;
-    print_progress_until(start, || "still compiling".to_owned(), || !matches!(child.try_wait(), Ok(None)));
+    let has_exited = || !matches!(child.try_wait(), Ok(None));
+    print_progress_until(start, || "still compiling".to_owned(), has_exited);
     ensure!(child.wait()?.success(), "cannot compile {}; nothing was installed", wasm.display());
     Ok(BuiltPlugins { launcher, module })
 }
@@ -91,7 +94,9 @@ impl Progress {
             if self.has_failed.load(Relaxed) {
                 child.kill()?;
             }
-            self.compiled_crates.fetch_add(usize::from(line.contains(r#""reason":"compiler-artifact""#)), Relaxed);
+            if line.contains(r#""reason":"compiler-artifact""#) {
+                self.compiled_crates.fetch_add(1, Relaxed);
+            }
             program = parse_executable_path(&line).or(program);
         }
         ensure!(child.wait()?.success(), "see cargo's messages above");
@@ -101,7 +106,8 @@ impl Progress {
 
 /// Extracts the `executable` field from a cargo JSON message by hand: a JSON crate would slow every user's build.
 fn parse_executable_path(message: &str) -> Option<PathBuf> {
-    let (mut chars, mut path) = (message.rsplit_once(r#""executable":""#)?.1.chars(), String::new());
+    let (_, after_opening_quote) = message.rsplit_once(r#""executable":""#)?;
+    let (mut chars, mut path) = (after_opening_quote.chars(), String::new());
     loop {
         match chars.next()? {
             '"' => return Some(path.into()),

@@ -25,6 +25,7 @@ pub enum LinkPathState {
 fn inspect_link_path(link: &CommandLink) -> LinkPathState {
     match fs::read_link(&link.path) {
         Ok(target) if target == link.target => LinkPathState::Available,
+        // Older instructions had users link the required plugin commands to the native `rmq`.
         Ok(target) if link.is_required && target.ends_with("rmq") => LinkPathState::LinkToNative,
         Err(_) if !link.path.exists() => LinkPathState::Available,
         _ => LinkPathState::OtherProgram,
@@ -78,7 +79,7 @@ pub fn install(layout: &InstallLayout, plugins: &BuiltPlugins) -> Result<Vec<(Co
 
 /// Runs the installed kubectl plugin, and returns its output.
 pub fn run_installed(layout: &InstallLayout, args: &[&str]) -> Result<String> {
-    let [program, _] = layout.launcher_paths();
+    let [program, _helm_launcher] = layout.launcher_paths();
     let output = Command::new(&program).args(args).stdin(Stdio::null()).stderr(Stdio::inherit()).output();
     let output = output.with_context(|| format!("cannot run {}", program.display()))?;
     ensure!(output.status.success(), "{} failed: {}", program.display(), output.status);
@@ -110,12 +111,12 @@ fn symlink(_: &Path, _: &Path) -> io::Result<()> {
 
 /// Removes an installation, and returns the paths that it removed.
 pub fn uninstall(layout: &InstallLayout) -> Result<Vec<PathBuf>> {
-    let links = layout.links().map(|link| (link.path, link.target));
+    let command_links = layout.links().map(|link| (link.path, link.target));
     let helm_links =
         helm_plugin_directories().into_iter().map(|plugins| (plugins.join(POST_RENDERER), layout.helm_plugin_dir()));
     let is_installed_link =
         |(path, target): &(PathBuf, PathBuf)| fs::read_link(path).is_ok_and(|actual| actual == *target);
-    let links = links.into_iter().chain(helm_links).filter(is_installed_link).map(|(path, _)| path);
+    let links = command_links.into_iter().chain(helm_links).filter(is_installed_link).map(|(path, _)| path);
     let mut removed = Vec::new();
     for path in links.chain(layout.files()) {
         match fs::remove_file(&path) {

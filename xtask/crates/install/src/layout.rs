@@ -75,7 +75,7 @@ impl InstallLayout {
         [self.kubectl_plugin_dir().join(KUBECTL_PLUGIN_NAME), self.helm_plugin_dir().join("bin").join(POST_RENDERER)]
     }
 
-    /// Returns every file in `data_dir`.
+    /// Returns the path of every file that an installation writes to `data_dir`.
     pub fn files(&self) -> Vec<PathBuf> {
         let programs = self
             .launcher_paths()
@@ -86,23 +86,27 @@ impl InstallLayout {
             .collect()
     }
 
+    /// Returns the symbolic links that an installation creates in `bin_dir`.
     pub fn links(&self) -> [CommandLink; 4] {
         let [kubectl, post_renderer] = self.launcher_paths();
-        let link = |name: &str, target: &Path, purpose, is_required| CommandLink {
+        let required = |name: &str, target: &Path, purpose: &'static str| CommandLink {
             path: self.bin_dir.join(name),
             target: target.to_owned(),
             purpose,
-            is_required,
+            is_required: true,
+        };
+        let optional = |name: &str, target: &Path, purpose: &'static str| CommandLink {
+            is_required: false,
+            ..required(name, target, purpose)
         };
         [
-            link(KUBECTL_PLUGIN_NAME, &kubectl, "kubectl rmq", true),
-            link(POST_RENDERER, &post_renderer, "the post-renderer for Helm 3", true),
-            link("rmq", &kubectl, "the same commands without kubectl", false),
-            link(
+            required(KUBECTL_PLUGIN_NAME, &kubectl, "kubectl rmq"),
+            required(POST_RENDERER, &post_renderer, "the post-renderer for Helm 3"),
+            optional("rmq", &kubectl, "the same commands without kubectl"),
+            optional(
                 COMPLETION_SCRIPT_NAME,
                 &self.kubectl_plugin_dir().join(COMPLETION_SCRIPT_NAME),
                 "tab completion for kubectl rmq",
-                false,
             ),
         ]
     }

@@ -61,6 +61,7 @@ fn parse_prefix_option(options: &[OsString]) -> Result<Option<PathBuf>> {
     let directory = match options {
         [] => return Ok(None),
         [flag, directory] if flag == "--prefix" => Some(PathBuf::from(directory)),
+        // A missing directory is reported below, like an empty one.
         [flag] if flag == "--prefix" => Some(PathBuf::new()),
         [option] => option.to_str().and_then(|option| option.strip_prefix("--prefix=")).map(PathBuf::from),
         _ => None,

@@ -51,9 +51,8 @@ fn warn_about_path(layout: &InstallLayout, links: &[(CommandLink, LinkPathState)
     };
     for (link, _) in links.iter().filter(|(_, previous_state)| *previous_state != LinkPathState::OtherProgram) {
         let name = link.path.file_name().unwrap_or_default();
-        if let Some(other) =
-            directories.iter().take(position).map(|directory| directory.join(name)).find(|path| path.is_file())
-        {
+        let earlier_directories = directories.iter().take(position);
+        if let Some(other) = earlier_directories.map(|directory| directory.join(name)).find(|path| path.is_file()) {
             eprintln!("\nwarning: {} comes first on your PATH, and shadows {}", other.display(), link.path.display());
         }
     }

@@ -53,7 +53,8 @@ const GUEST_ABORT_CASES: &[(&str, &str)] = &[
     ("break", "rmq crashed, which is a bug"),
 ];
 
-/// Runs all cases with the launcher in the directory `launcher_dir`, and `module` as its guest.
+/// Checks that the launcher in `launcher_dir` confines `module`, a WebAssembly program that tries to escape.
+/// Covers file access, environment variables, resource limits and the exit code.
 pub fn check_confinement(launcher_dir: &Path, module: &Path, scratch_dir: &Path) -> Result<()> {
     let fixture = Fixture::new(launcher_dir, module, scratch_dir)?;
     for (command_line, expected) in FILE_ACCESS_CASES {
@@ -69,6 +70,7 @@ pub fn check_confinement(launcher_dir: &Path, module: &Path, scratch_dir: &Path)
             "a hostile guest, called with `{command_line}`, got {actual:?} instead of {expected:?}"
         );
         let variables: Vec<&str> = text.lines().filter(|line| line.starts_with("variable ")).collect();
+        // The `see` action also prints the guest's environment, in which only `LANG` may be visible.
         ensure!(!command_line.contains("see") || variables == ["variable LANG=C"], "the guest sees {variables:?}");
         ensure!(
             fixture.are_protected_files_unchanged()?,
@@ -82,6 +84,7 @@ pub fn check_confinement(launcher_dir: &Path, module: &Path, scratch_dir: &Path)
             status.code() == Some(2) && stdout.is_empty() && text.lines().count() == 1 && text.contains(expected);
         ensure!(is_expected, "the guest action `{action}` exited with {status}:\n{text}");
     }
+    // The guest exits with the arbitrary code 77, which the launcher must pass on.
     let outcome = fixture.run_launcher("render -- exit")?;
     ensure!(outcome.status.code() == Some(77), "expected exit code 77, found {}", outcome.status);
     fixture.check_time_limit()?;
@@ -124,11 +127,14 @@ impl Fixture {
     /// Returns whether the files that no case may write still have the contents that `reset` gave them, and whether the
     /// working directory has only its three initial entries and possibly `new.yaml`.
     fn are_protected_files_unchanged(&self) -> Result<bool> {
-        let texts = ["values.yaml", "other.yaml", "out/sub/b"].map(|file| fs::read_to_string(self.work_dir.join(file)));
+        let initial_texts = [("values.yaml", "a: "), ("other.yaml", "a: "), ("out/sub/b", "b")];
+        let are_texts_unchanged = initial_texts
+            .into_iter()
+            .all(|(file, initial)| fs::read_to_string(self.work_dir.join(file)).is_ok_and(|text| text == initial));
+        let initial_entry_count = 3;
         let entry_count = fs::read_dir(&self.work_dir)?.count();
         let allowed_new_entries = usize::from(self.work_dir.join("new.yaml").exists());
-        Ok(matches!(texts, [Ok(a), Ok(b), Ok(c)] if (&*a, &*b, &*c) == ("a: ", "a: ", "b"))
-            && entry_count == 3 + allowed_new_entries)
+        Ok(are_texts_unchanged && entry_count == initial_entry_count + allowed_new_entries)
     }
 
     fn run_launcher(&self, command_line: &str) -> Result<Output> {
@@ -137,7 +143,8 @@ impl Fixture {
         command.current_dir(&self.work_dir).stdin(std::process::Stdio::null()).output().context("the launcher")
     }
 
-    /// Tests the time limit in this process, where it can be lowered from one minute to one second.
+    /// Checks that the CPU time limit stops a guest that loops forever (`spin`).
+    /// Runs the guest in this process, where the limit can be lowered from one minute to one second.
     fn check_time_limit(&self) -> Result<()> {
         let engine = Engine::new(&engine::config())?;
         let module = artifact::load(&engine, &self.root.join(artifact::FILE_NAME))

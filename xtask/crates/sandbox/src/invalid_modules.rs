@@ -11,7 +11,7 @@ use wasmtime::{Engine, ModuleVersionStrategy};
 
 use crate::{KUBECTL_LAUNCHER_NAME, LAUNCHER_NAMES, replace_executable};
 
-/// Copies the launcher from the directory `launcher_dir` to `scratch_dir`, and runs it there with each invalid file.
+/// Checks that the launcher rejects each invalid `rmq.cwasm`. Runs a copy of the launcher in `scratch_dir`.
 pub fn check(launcher_dir: &Path, scratch_dir: &Path) -> Result<()> {
     fs::create_dir_all(scratch_dir)?;
     for name in LAUNCHER_NAMES {
@@ -37,6 +37,7 @@ pub fn check(launcher_dir: &Path, scratch_dir: &Path) -> Result<()> {
 /// A description, the file's contents (`None` if it is missing), and a substring of the expected error.
 type InvalidModuleCase = (String, Option<Vec<u8>>, &'static str);
 
+/// Derives invalid variants of `valid`, the bytes of an `rmq.cwasm`: truncated, corrupt and incompatible ones.
 fn invalid_module_cases(valid: &[u8]) -> Result<Vec<InvalidModuleCase>> {
     let mut cases = vec![
         ("no file".to_owned(), None, "is missing"),
@@ -90,7 +91,7 @@ fn invalid_module_cases(valid: &[u8]) -> Result<Vec<InvalidModuleCase>> {
 /// Returns a copy of a valid module in which the 4096 bytes at offset 1 MiB are zeroed.
 fn with_zeroed_page(valid: &[u8]) -> Vec<u8> {
     let mut bytes = valid.to_vec();
-    bytes.iter_mut().skip(0x10_0000).take(4096).for_each(|byte| *byte = 0);
+    bytes.iter_mut().skip(1024 * 1024).take(4096).for_each(|byte| *byte = 0);
     bytes
 }
 

@@ -61,8 +61,8 @@ fn main() -> ExitCode {
         println!("{USAGE}");
         return ExitCode::SUCCESS;
     }
-    let is_full_run = args.iter().skip(1).all(|arg| arg == "--all");
-    if let Some((_, introduction)) = TASK_INTRODUCTIONS.iter().find(|(name, _)| *name == task && is_full_run) {
+    let runs_whole_suite = args.iter().skip(1).all(|arg| arg == "--all");
+    if let Some((_, introduction)) = TASK_INTRODUCTIONS.iter().find(|(name, _)| *name == task && runs_whole_suite) {
         eprintln!("{introduction}\n");
     }
     let package = match task {
@@ -90,7 +90,7 @@ fn compile(package: &str) -> io::Result<PathBuf> {
     Ok(std::env::current_exe()?.with_file_name(format!("{package}{}", std::env::consts::EXE_SUFFIX)))
 }
 
-/// Runs a silent command, and prints the elapsed time every ten seconds.
+/// Runs a silent command. Prints the elapsed time after two seconds, and then every ten seconds.
 fn run_with_progress(mut command: Command) -> io::Result<ExitStatus> {
     let start = Instant::now();
     let mut child = command.spawn()?;

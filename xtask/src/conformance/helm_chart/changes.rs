@@ -48,7 +48,8 @@ fn check_change_with_helm(fixture: &Fixture, helm: &Helm, change: &ValueChange) 
     super::ensure_matches_rmq_render(helm, &fixture.chart, &change.args)
 }
 
-/// Reads the value changes in tests/rules/flips.txt. tests/rules/flips.rs documents the format.
+/// Reads the value changes in tests/rules/flips.txt. Each row is `PATHS BASE [refused] VALUE`: the fields to set, the
+/// values file to start from, a marker if `rmq` rejects the change, and the new value as JSON.
 fn read_value_changes() -> Result<Vec<ValueChange>> {
     let root = process::project_root();
     let table = std::fs::read_to_string(root.join("tests/rules/flips.txt"))?;
@@ -58,10 +59,12 @@ fn read_value_changes() -> Result<Vec<ValueChange>> {
         let paths = columns.next().context("a row without a path")?;
         let (base, value) = columns.next().and_then(|rest| rest.trim_start().split_once(' ')).context("a short row")?;
         let value = value.trim_start();
-        let (is_rejected, value) = value.strip_prefix("refused ").map_or((false, value), |value| (true, value));
+        let is_rejected = value.starts_with("refused ");
+        let value = value.strip_prefix("refused ").unwrap_or(value);
         let base_file = root.join(format!("tests/rules/bases/{base}.yaml"));
         let file: PathBuf = if base_file.is_file() { base_file } else { root.join(format!("examples/{base}.yaml")) };
         for path in expand_braces(paths) {
+            // Choose the first list item for `[]`, and the first numbered entry for `N`.
             let path = path.replace("[]", "[0]").replace(".N.", ".0.");
             let set = ["-f".to_owned(), file.display().to_string(), "--set-json".to_owned(), format!("{path}={value}")];
             changes.push(ValueChange { args: set.to_vec(), is_rejected });
@@ -72,10 +75,7 @@ fn read_value_changes() -> Result<Vec<ValueChange>> {
 
 /// Expands every `{a,b}` in a path, like a shell's brace expansion.
 fn expand_braces(path: &str) -> Vec<String> {
-    let Some((before, (alternatives, after))) =
-        path.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
-    else {
-        return vec![path.to_owned()];
-    };
+    let Some((before, rest)) = path.split_once('{') else { return vec![path.to_owned()] };
+    let Some((alternatives, after)) = rest.split_once('}') else { return vec![path.to_owned()] };
     alternatives.split(',').flat_map(|alternative| expand_braces(&format!("{before}{alternative}{after}"))).collect()
 }

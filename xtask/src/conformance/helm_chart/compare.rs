@@ -75,10 +75,11 @@ fn index_by_name(objects: &[Value]) -> Result<BTreeMap<String, Value>> {
 /// Fails unless the object has Helm's labels. Only a `PersistentVolume` may have the `keep` policy, and it must.
 fn ensure_helm_metadata(object: &Value) -> Result<()> {
     let labels = &object["metadata"]["labels"];
-    ensure!(labels[HELM_LABELS[0]] == "Helm", "the managed-by label is not Helm: {labels}");
-    ensure!(labels[HELM_LABELS[1]].is_string(), "the helm.sh/chart label is missing: {labels}");
-    let (policy, is_volume) =
-        (&object["metadata"]["annotations"][RESOURCE_POLICY_ANNOTATION], object["kind"] == "PersistentVolume");
+    let [managed_by_label, chart_label] = HELM_LABELS;
+    ensure!(labels[managed_by_label] == "Helm", "the managed-by label is not Helm: {labels}");
+    ensure!(labels[chart_label].is_string(), "the helm.sh/chart label is missing: {labels}");
+    let policy = &object["metadata"]["annotations"][RESOURCE_POLICY_ANNOTATION];
+    let is_volume = object["kind"] == "PersistentVolume";
     let is_kept_on_uninstall = policy == "keep";
     ensure!(is_kept_on_uninstall == is_volume, "its {RESOURCE_POLICY_ANNOTATION} is {policy}");
     Ok(())
@@ -89,11 +90,11 @@ fn without_helm_metadata(object: &Value) -> Value {
     if let Some(labels) = object["metadata"]["labels"].as_object_mut() {
         labels.retain(|label, _| !HELM_LABELS.contains(&label.as_str()));
     }
-    let annotations = object["metadata"]["annotations"].as_object_mut();
-    if annotations
-        .is_some_and(|annotations| annotations.remove(RESOURCE_POLICY_ANNOTATION).is_some() && annotations.is_empty())
-    {
-        remove_annotations(&mut object);
+    if let Some(annotations) = object["metadata"]["annotations"].as_object_mut() {
+        let had_policy = annotations.remove(RESOURCE_POLICY_ANNOTATION).is_some();
+        if had_policy && annotations.is_empty() {
+            remove_annotations(&mut object);
+        }
     }
     object
 }

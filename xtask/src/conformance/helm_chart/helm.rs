@@ -14,7 +14,7 @@ use crate::{dist, process};
 /// The name of the post-renderer plugin. Helm 4 takes a plugin name instead of a path.
 pub const POST_RENDERER_PLUGIN: &str = "rmq-post-renderer";
 
-/// The step's working directory, the chart, and the Helm versions to test.
+/// What the chart tests need: a working directory, the chart, and the Helm versions to test.
 pub struct Fixture {
     pub dir: PathBuf,
     pub chart: PathBuf,
@@ -99,7 +99,7 @@ impl Helm {
         Ok(Self {
             name: "helm-3",
             shows_post_renderer_errors: true,
-            program: go::ensure_installed("helm", go::HELM_PACKAGES[0], BuildMode::Unoptimised)?,
+            program: go::ensure_installed("helm", go::HELM_3_PACKAGE, BuildMode::Unoptimised)?,
             home: dir.join("helm-3"),
             rmq: rmq.to_owned(),
             post_renderer_args: post_renderer_args.to_vec(),
@@ -111,7 +111,7 @@ impl Helm {
         let helm = Self {
             name: "helm-4",
             shows_post_renderer_errors: false,
-            program: go::ensure_installed("helm", go::HELM_PACKAGES[1], BuildMode::Unoptimised)?,
+            program: go::ensure_installed("helm", go::HELM_4_PACKAGE, BuildMode::Unoptimised)?,
             home: dir.join("helm-4"),
             rmq: rmq.to_owned(),
             post_renderer_args: ["--post-renderer", POST_RENDERER_PLUGIN].map(str::to_owned).to_vec(),

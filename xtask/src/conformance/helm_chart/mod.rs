@@ -35,7 +35,8 @@ pub fn run_quick() -> Result<()> {
 /// Fails if the output differs from `rmq render`, or if an injected fault goes undetected.
 pub fn run() -> Result<()> {
     let fixture = Fixture::new()?;
-    check_all(&fixture, &fixture.helms[..1])
+    let helm_3_only = &fixture.helms[..1];
+    check_all(&fixture, helm_3_only)
 }
 
 /// Runs the same checks as [`run`], but tests the value changes with both Helm versions.
@@ -117,16 +118,17 @@ fn check_invalid_values(helm: &Helm, fixture: &Fixture) -> Result<()> {
     let report = fixture.dir.join(format!("{}-report.txt", helm.name));
     for (set, code) in [("broker.replicas=1", "RMQ404"), ("broker.config.flushDiskTyp=SYNC_FLUSH", "RMQ302")] {
         std::fs::write(&report, "")?;
-        let rejected = helm.expect_rejection(&fixture.chart, RELEASE_AND_NAMESPACE, &["--set", set], &report)?;
+        let helm_stderr = helm.expect_rejection(&fixture.chart, RELEASE_AND_NAMESPACE, &["--set", set], &report)?;
         let report_text = std::fs::read_to_string(&report)?;
         ensure!(report_text.contains(code), "--set {set}: the report lacks {code}:\n{report_text}");
-        let is_shown = rejected.contains(code);
-        ensure!(is_shown == helm.shows_post_renderer_errors, "--set {set}: {} says\n{rejected}", helm.name);
+        let is_shown = helm_stderr.contains(code);
+        ensure!(is_shown == helm.shows_post_renderer_errors, "--set {set}: {} says\n{helm_stderr}", helm.name);
     }
+    // The chart's schema must reject the misspelt key `replica` before `rmq` runs, so the report stays empty.
     std::fs::write(&report, "")?;
-    let rejected =
+    let helm_stderr =
         helm.expect_rejection(&fixture.chart, RELEASE_AND_NAMESPACE, &["--set", "broker.replica=3"], &report)?;
-    ensure!(rejected.contains("replica"), "an unknown key: {rejected}");
+    ensure!(helm_stderr.contains("replica"), "an unknown key: {helm_stderr}");
     ensure!(std::fs::read_to_string(&report)?.is_empty(), "the schema did not reject an unknown key before rmq");
     Ok(())
 }

@@ -37,8 +37,8 @@ spec: {containers: [{name: test, image: busybox}]}
 /// Checks that both clusters render with distinct names, and that disabling a subchart removes only its cluster.
 pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
     let chart = create_parent_chart(fixture)?;
-    let both = compare::parse_objects(&helm.template(&chart, RELEASE_AND_NAMESPACE, &[])?)?;
-    let names = unique_object_names(&both)?;
+    let with_both_subcharts = compare::parse_objects(&helm.template(&chart, RELEASE_AND_NAMESPACE, &[])?)?;
+    let names = unique_object_names(&with_both_subcharts)?;
     let clusters = [("orders-events", 1), ("audit-log", 2)];
     for (name, broker_group_count) in clusters {
         let is_broker_stateful_set = |entry: &&String| entry.starts_with(&format!("StatefulSet/{name}-broker"));
@@ -49,13 +49,13 @@ pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
         ensure!(names.contains(&format!("Job/{name}-smoke-test")), "{name} has no test: {names:?}");
     }
     ensure!(names.contains(&"ConfigMap/shop".to_owned()) && names.contains(&"Pod/shop-test".to_owned()), "{names:?}");
-    ensure!(count_jobs(&both) == clusters.len(), "unexpected test Jobs: {names:?}");
-    let single = compare::parse_objects(&helm.template(
+    ensure!(count_jobs(&with_both_subcharts) == clusters.len(), "unexpected test Jobs: {names:?}");
+    let without_audit = compare::parse_objects(&helm.template(
         &chart,
         RELEASE_AND_NAMESPACE,
         &["--set".to_owned(), "audit.enabled=false".to_owned()],
     )?)?;
-    let text = serde_json::to_string(&single)?;
+    let text = serde_json::to_string(&without_audit)?;
     ensure!(
         text.contains("orders-events-broker") && !text.contains("audit-log"),
         "the subchart's condition is ignored"

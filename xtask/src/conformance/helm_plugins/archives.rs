@@ -19,7 +19,7 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(HelmVersion::Four, "archives")?;
     for name in PLUGIN_NAMES {
         let archive = fixture.artifacts.archive_path(name)?;
-        helm.install_plugin(&archive, &[])?.expect_failure(
+        helm.install_plugin(&archive, &[])?.expect_exit_code(
             1,
             "no provenance file (.prov) found",
             "an unsigned archive",
@@ -38,7 +38,7 @@ pub fn check(fixture: &Fixture) -> Result<()> {
 fn check_helm_3_install(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(HelmVersion::Three, "archives")?;
     let archive = fixture.artifacts.archive_path("rmq")?;
-    helm.install_plugin(&archive, &[])?.expect_failure(1, "expected plugin to be a folder", "an archive in Helm 3")?;
+    helm.install_plugin(&archive, &[])?.expect_exit_code(1, "expected plugin to be a folder", "an archive in Helm 3")?;
     let unpacked = unpack_archive(&archive, "unpacked-rmq")?;
     helm.install_plugin(&unpacked.join("rmq"), &[])?.expect_success("the unpacked archive in Helm 3")?;
     helm.run(&["rmq", "render"])?.expect_success("helm rmq render").map(drop)
@@ -51,10 +51,10 @@ fn check_contents(fixture: &Fixture) -> Result<()> {
         let listing = process::output(tar.arg("-tf").arg(fixture.artifacts.archive_path(name)?))?;
         let listing = String::from_utf8(listing)?;
         let count = |file: &str| listing.lines().filter(|line| line.rsplit('/').next() == Some(file)).count();
-        // The expected number of plugin.yaml files: one in a Helm plugin, and none in the kubectl plugin.
-        let metadata = usize::from(*name != "kubectl-rmq");
-        let is_complete = count("LICENSE") == 1 && count("plugin.yaml") == metadata;
-        ensure!(is_complete, "expected one LICENSE and {metadata} plugin.yaml in {name}, found\n{listing}");
+        let is_helm_plugin = *name != "kubectl-rmq";
+        let plugin_yaml_count = usize::from(is_helm_plugin);
+        let is_complete = count("LICENSE") == 1 && count("plugin.yaml") == plugin_yaml_count;
+        ensure!(is_complete, "expected one LICENSE and {plugin_yaml_count} plugin.yaml in {name}, found\n{listing}");
     }
     let list = std::fs::read_to_string(fixture.artifacts.dir.join(dist::CHECKSUMS_FILE))?;
     let mut sums = Command::new("sha256sum");

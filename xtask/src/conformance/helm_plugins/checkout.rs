@@ -21,10 +21,11 @@ pub fn check_without_cargo(version: HelmVersion) -> Result<()> {
         std::fs::copy(process::project_root().join(file), to)?;
     }
     std::fs::create_dir_all(&path)?;
+    // The PATH holds only `sh`, so the install hook cannot find cargo.
     symlink(process::find_program("sh").context("no sh")?, path.join("sh"))?;
     let helm = helm.with_path(path);
     let result = helm.install_plugin(&checkout, &[])?;
-    result.expect_failure(1, "cargo is not installed", "a checkout without cargo")?;
+    result.expect_exit_code(1, "cargo is not installed", "a checkout without cargo")?;
     ensure!(
         result.stderr.contains("helm plugin uninstall rmq"),
         "the error does not say how to recover:\n{}",
@@ -69,6 +70,7 @@ impl<'a> GitRepository<'a> {
         Ok(Self { scratch_dir, url: format!("file://{}", repository.display()), commit })
     }
 
+    /// Runs each `cargo install --git` and `helm plugin install` command in the docs against this repository.
     fn check_install_commands(&self) -> Result<()> {
         let mut text = String::new();
         for page in INSTALL_DOC_PAGES {
@@ -77,15 +79,15 @@ impl<'a> GitRepository<'a> {
             text += &page_text;
         }
         let lines = || text.lines().map(|line| line.trim_start_matches([' ', '-']).trim_start_matches("run: "));
-        let cargo: BTreeSet<&str> = lines().filter(|line| line.starts_with("cargo install --git")).collect();
-        for line in cargo {
+        let cargo_commands: BTreeSet<&str> = lines().filter(|line| line.starts_with("cargo install --git")).collect();
+        for line in cargo_commands {
             process::timed_step(line, || self.check_cargo_install(line))?;
         }
-        let helm: Vec<&str> = lines().filter(|line| line.starts_with("helm plugin install \"$RMQ_URL\"")).collect();
-        ensure!(helm.len() == HELM_VERSIONS.len(), "expected one command for each Helm, found {helm:?}");
+        let helm_commands: Vec<&str> = lines().filter(|line| line.starts_with("helm plugin install \"$RMQ_URL\"")).collect();
+        ensure!(helm_commands.len() == HELM_VERSIONS.len(), "expected one command for each Helm, found {helm_commands:?}");
         HELM_VERSIONS
             .into_iter()
-            .zip(helm)
+            .zip(helm_commands)
             .try_for_each(|(version, line)| process::timed_step(line, || self.check_helm_install(version, line)))
     }
 

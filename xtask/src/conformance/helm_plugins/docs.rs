@@ -33,8 +33,8 @@ pub fn check(fixture: &Fixture) -> Result<()> {
 
 /// Checks that the page names only archives that the current `rmq` version builds.
 fn check_archive_names(page: &str) -> Result<()> {
-    let is_end = |character: char| character.is_whitespace() || character == '/' || character == '`';
-    for name in page.split(is_end).filter(|word| word.contains(".tgz")) {
+    let is_separator = |character: char| character.is_whitespace() || character == '/' || character == '`';
+    for name in page.split(is_separator).filter(|word| word.contains(".tgz")) {
         let is_built = PLUGIN_NAMES.iter().any(|plugin| {
             let rest = name.strip_prefix(&format!("{plugin}-{}", dist::VERSION));
             rest == Some(".tgz") || rest == Some(&format!("-{DOCUMENTED_PLATFORM}.tgz"))
@@ -52,8 +52,8 @@ fn prepare_working_dir(fixture: &Fixture, helm: &Helm) -> Result<()> {
     for plugin in PLUGIN_NAMES {
         let archive = fixture.artifacts.archive_path(plugin)?;
         let name = archive.file_name().and_then(|name| name.to_str()).context("no name")?;
-        let platform = name.strip_prefix(&format!("{plugin}-{}", dist::VERSION)).unwrap_or_default();
-        let suffix = if platform == ".tgz" { ".tgz".to_owned() } else { format!("-{DOCUMENTED_PLATFORM}.tgz") };
+        let is_platform_independent = name.strip_prefix(&format!("{plugin}-{}", dist::VERSION)) == Some(".tgz");
+        let suffix = if is_platform_independent { ".tgz".to_owned() } else { format!("-{DOCUMENTED_PLATFORM}.tgz") };
         symlink(&archive, dir.join(format!("{plugin}-{}{suffix}", dist::VERSION)))?;
     }
     let root = process::project_root();
@@ -72,7 +72,8 @@ fn run_code_block(fixture: &Fixture, helm: &Helm, block: &str) -> Result<()> {
     let native = fixture
         .run_native_rmq(&["render", "-n", "mq", "-f", "examples/three-nodes.yaml"], None)?
         .expect_success("rmq render")?;
-    let is_rendered = !block.contains("values.yaml") || text.contains(&native);
-    ensure!(is_rendered && text.contains("kind: StatefulSet"), "the cluster is missing:\n{block}\n{text}");
+    // Only a block that renders `values.yaml` must print the same manifests as the native program.
+    let has_expected_manifests = !block.contains("values.yaml") || text.contains(&native);
+    ensure!(has_expected_manifests && text.contains("kind: StatefulSet"), "the cluster is missing:\n{block}\n{text}");
     Ok(())
 }

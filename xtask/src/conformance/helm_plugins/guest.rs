@@ -17,7 +17,7 @@ const WAT_MODULE_HEADER: &str = r#"(module
   (func (export "helm_plugin_main") (result i32) (local $start i64) (local $at i64)
 "#;
 
-/// Returns a module that fails with its input as the error message.
+/// Returns a WebAssembly plugin for Helm that copies its input, byte by byte, into its error message, and fails.
 pub fn module_failing_with_input() -> Result<Vec<u8>> {
     assemble_wasm_module(
         "    (local.set $start (call $alloc (call $input_length)))
@@ -31,7 +31,7 @@ pub fn module_failing_with_input() -> Result<Vec<u8>> {
     )
 }
 
-/// Returns a module that succeeds with this output.
+/// Returns a WebAssembly plugin for Helm that stores `output` byte by byte, returns it, and succeeds.
 pub fn module_with_output(output: &str) -> Result<Vec<u8>> {
     let length = output.len();
     let mut body = format!("    (local.set $start (call $alloc (i64.const {length})))\n");

@@ -40,7 +40,10 @@ pub struct CommandResult {
 impl Helm {
     /// Sets up Helm with an empty home directory of this name.
     pub fn new(version: HelmVersion, name: &str) -> Result<Self> {
-        let go_package = go::HELM_PACKAGES[usize::from(version == HelmVersion::Four)];
+        let go_package = match version {
+            HelmVersion::Three => go::HELM_3_PACKAGE,
+            HelmVersion::Four => go::HELM_4_PACKAGE,
+        };
         let home = helm_homes_dir().join(format!("{version:?}-{name}").to_lowercase());
         build::recreate_dir(&home)?;
         Ok(Self {
@@ -166,7 +169,7 @@ impl CommandResult {
     }
 
     /// Fails unless the command exited with `code` and its stderr contains `message`.
-    pub fn expect_failure(&self, code: i32, message: &str, description: &str) -> Result<()> {
+    pub fn expect_exit_code(&self, code: i32, message: &str, description: &str) -> Result<()> {
         let is_expected = self.code == Some(code) && self.stderr.contains(message);
         ensure!(
             is_expected,

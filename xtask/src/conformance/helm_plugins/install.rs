@@ -97,7 +97,7 @@ impl UserEnvironment {
 fn check_keeps_other_programs(user: &UserEnvironment) -> Result<()> {
     let other = user.cargo_bin_dir().join("kubectl-rmq");
     fs::write(&other, "another program")?;
-    user.run_shell(&user.helm3, "cargo xtask install")?.expect_failure(
+    user.run_shell(&user.helm3, "cargo xtask install")?.expect_exit_code(
         1,
         "did not create it",
         "install over another program",
@@ -141,6 +141,7 @@ fn check_printed_commands(user: &UserEnvironment, output: &str) -> Result<()> {
     };
     user.check_renders_cluster(&user.helm3, &command("Helm 3:")?)?;
     user.check_renders_cluster(&user.helm4, &command("Helm 4:")?)?;
+    // Once Helm 4 has the plugin installed, the Helm 3 command, which has no `HELM_PLUGINS`, works there too.
     let register = format!("helm plugin install {}", command("  helm plugin install")?);
     user.run_shell(&user.helm4, &register)?.expect_success(&register)?;
     user.check_renders_cluster(&user.helm4, &command("Helm 3:")?)

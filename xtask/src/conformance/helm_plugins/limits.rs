@@ -33,10 +33,10 @@ fn check_wasm_post_renderer() -> Result<()> {
     helm.install_plugin(&dir, &[])?.expect_success("install a post-renderer in WebAssembly")?;
     let args = ["template", "merged", "tests/tools/helm/chart", "--post-renderer", "wasm-post-renderer"];
     let description = "a post-renderer in WebAssembly; if Helm now supports this, rmq can ship one";
-    helm.run(&args)?.expect_failure(1, r#"{"manifests":{},"extraArgs":[]}"#, description)?;
+    helm.run(&args)?.expect_exit_code(1, r#"{"manifests":{},"extraArgs":[]}"#, description)?;
     for (output, code, message) in POST_RENDERER_OUTPUT_CASES {
         std::fs::write(dir.join("plugin.wasm"), guest::module_with_output(output)?)?;
-        helm.run(&args)?.expect_failure(code, message, &format!("{description}: {output}"))?;
+        helm.run(&args)?.expect_exit_code(code, message, &format!("{description}: {output}"))?;
     }
     Ok(())
 }
@@ -48,15 +48,15 @@ fn check_helm_3_incompatibility(fixture: &Fixture) -> Result<()> {
     native::install_unrelated_plugin(&helm)?;
     let package = fixture.artifacts.package_dir("rmq-wasm");
     let failed = helm.install_plugin(&package, &[])?;
-    failed.expect_failure(1, "unknown field \"apiVersion\"", "a plugin in the Helm 4 format in Helm 3")?;
+    failed.expect_exit_code(1, "unknown field \"apiVersion\"", "a plugin in the Helm 4 format in Helm 3")?;
     let link = helm.plugins_dir().join("rmq-wasm");
     ensure!(link.is_symlink(), "the failed installation leaves nothing behind: docs/helm-plugins.md says it does");
-    helm.run(&["neighbour"])?.expect_failure(
+    helm.run(&["neighbour"])?.expect_exit_code(
         1,
         "unknown command \"neighbour\"",
         "plugins beside one in the Helm 4 format",
     )?;
-    helm.run(&["plugin", "list"])?.expect_failure(1, "unknown field \"apiVersion\"", "helm plugin list")?;
+    helm.run(&["plugin", "list"])?.expect_exit_code(1, "unknown field \"apiVersion\"", "helm plugin list")?;
     remove_link(&link)?;
     helm.run(&["neighbour"])?.expect_success("plugins after the link is removed").map(drop)
 }

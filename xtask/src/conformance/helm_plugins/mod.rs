@@ -47,8 +47,8 @@ pub fn run_on_release_build() -> Result<()> {
 fn check(profile: Profile) -> Result<()> {
     let artifacts = build_packages(profile)?;
     // A sample is enough: Helm passes every example the same way, and the `wasm` test step compares all examples.
-    let examples =
-        example_paths()?.into_iter().step_by(if profile == Profile::Dist { 1 } else { EXAMPLE_STRIDE }).collect();
+    let stride = if profile == Profile::Dist { 1 } else { EXAMPLE_STRIDE };
+    let examples = example_paths()?.into_iter().step_by(stride).collect();
     let fixture = Fixture { artifacts, rmq: build::native_binary("rmq", profile)?, examples };
     if profile == Profile::Dist {
         process::timed_step("reproducible packages", || check_reproducible(&fixture, profile))?;

@@ -35,7 +35,7 @@ users: [{name: u, user: {}}]
 pub fn check(fixture: &Fixture, version: HelmVersion) -> Result<()> {
     let helm = Helm::new(version, "rmq")?;
     install_unrelated_plugin(&helm)?;
-    helm.run(&["rmq", "render"])?.expect_failure(1, "unknown command \"rmq\"", "before the plugin is installed")?;
+    helm.run(&["rmq", "render"])?.expect_exit_code(1, "unknown command \"rmq\"", "before the plugin is installed")?;
     helm.install_plugin(&fixture.artifacts.package_dir("rmq"), &[])?.expect_success("install rmq")?;
     let list = helm.run(&["plugin", "list"])?.expect_success("plugin list")?;
     ensure!(list.contains("rmq ") || list.contains("rmq\t"), "plugin list does not show rmq:\n{list}");
@@ -57,18 +57,19 @@ pub fn install_unrelated_plugin(helm: &Helm) -> Result<()> {
 
 /// Manifests, findings and exit codes must be the same through Helm as without it.
 fn check_same_output(fixture: &Fixture, helm: &Helm) -> Result<()> {
+    let (success_code, error_code) = (0, 2);
     for example in &fixture.examples {
         let file = example.to_str().context("a path is not valid UTF-8")?;
-        ensure_matches_native(fixture, helm, &["render", "-f", file], None, 0)?;
-        ensure_matches_native(fixture, helm, &["render", "mq", "-f", "-", "-o", "json"], Some(example), 0)?;
+        ensure_matches_native(fixture, helm, &["render", "-f", file], None, success_code)?;
+        ensure_matches_native(fixture, helm, &["render", "mq", "-f", "-", "-o", "json"], Some(example), success_code)?;
     }
-    ensure_matches_native(fixture, helm, &["render", "--set", "broker.replicas=1"], None, 2)?;
-    ensure_matches_native(fixture, helm, &["render", "-f", "nowhere.yaml", "--message-format", "json"], None, 2)?;
-    ensure_matches_native(fixture, helm, &["version"], None, 0)?;
+    ensure_matches_native(fixture, helm, &["render", "--set", "broker.replicas=1"], None, error_code)?;
+    ensure_matches_native(fixture, helm, &["render", "-f", "nowhere.yaml", "--message-format", "json"], None, error_code)?;
+    ensure_matches_native(fixture, helm, &["version"], None, success_code)?;
     let text = helm.run(&["rmq", "render", "--help"])?.expect_success("helm rmq render --help")?;
     ensure!(text.contains("Usage: helm rmq render"), "the help names another program:\n{text}");
-    let mistake = helm.run(&["rmq", "rendre"])?;
-    mistake.expect_failure(2, "Usage: helm rmq", "a misspelt subcommand")
+    let misspelt = helm.run(&["rmq", "rendre"])?;
+    misspelt.expect_exit_code(error_code, "Usage: helm rmq", "a misspelt subcommand")
 }
 
 /// Fails unless `helm rmq` and the native `rmq` print the same output, and both exit with `code`.
@@ -131,6 +132,7 @@ fn check_completion(helm: &Helm) -> Result<()> {
         (&["completion", "z"], &["zsh"]),
     ] {
         let result = helm.run(&[&["__complete", "rmq"], helm_args].concat())?.expect_success("helm __complete")?;
+        // Each line is `CHOICE<tab>DESCRIPTION`. A line that starts with `:` ends the list.
         let choices = result.lines().take_while(|line| !line.starts_with(':'));
         let actual: Vec<&str> = choices.filter_map(|line| line.split('\t').next()).collect();
         ensure!(

@@ -15,13 +15,13 @@ pub fn check(fixture: &Fixture) -> Result<()> {
     let package = fixture.artifacts.package_dir("rmq-post-renderer");
     let helm4 = Helm::new(HelmVersion::Four, "post-renderer")?;
     let flags = ["--post-renderer", "rmq-post-renderer"];
-    helm4.run(&[&HELM_TEMPLATE_ARGS[..], &flags].concat())?.expect_failure(
+    helm4.run(&[&HELM_TEMPLATE_ARGS[..], &flags].concat())?.expect_exit_code(
         1,
         "Type:postrenderer/v1} not found",
         "before the plugin is installed",
     )?;
     helm4.install_plugin(&package, &[])?.expect_success("install rmq-post-renderer")?;
-    helm4.run(&["rmq-post-renderer"])?.expect_failure(1, "unknown command", "a post-renderer is not a command")?;
+    helm4.run(&["rmq-post-renderer"])?.expect_exit_code(1, "unknown command", "a post-renderer is not a command")?;
     check_cluster_expanded(fixture, &helm4, &flags)?;
     // Helm 4 discards a post-renderer's stderr.
     check_invalid_values_fail(&helm4, &flags, |text| !text.contains("RMQ404") && text.contains("exited with error"))?;
@@ -41,12 +41,14 @@ fn check_cluster_expanded(fixture: &Fixture, helm: &Helm, flags: &[&str]) -> Res
         helm.run(&[&HELM_TEMPLATE_ARGS[..], flags].concat())?.expect_success("helm template --post-renderer")?;
     let native = fixture.run_native_rmq(&["render", "mq", "-n", "prod"], None)?.expect_success("rmq render")?;
     let mut expected = object_names(&native);
+    // The test chart also has these two objects, which are unrelated to RocketMQ.
     expected.extend(["ConfigMap/note", "Secret/hook"].map(str::to_owned));
     let (tests, objects): (BTreeSet<_>, BTreeSet<_>) =
         object_names(&actual).into_iter().partition(|object| object.starts_with("Job/mq-smoke-test-"));
     // The lower bound ensures that the comparison covers a whole cluster.
     ensure!(expected.len() > 10 && objects == expected, "expected {expected:?}, found {objects:?}");
-    ensure!(tests.len() == usize::from(helm.supports_injected_test_hooks()), "tests of the release: {tests:?}");
+    let expected_test_count = usize::from(helm.supports_injected_test_hooks());
+    ensure!(tests.len() == expected_test_count, "tests of the release: {tests:?}");
     let policies = actual.matches("helm.sh/hook-delete-policy: \"before-hook-creation,hook-succeeded\"").count();
     ensure!(policies == tests.len(), "{policies} of {} test hooks have the delete policy", tests.len());
     for text in ["# Source: cluster/templates/note.yaml", "# a comment", "  text: \"yes\""] {

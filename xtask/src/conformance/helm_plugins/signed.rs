@@ -63,7 +63,7 @@ pub fn check(fixture: &Fixture) -> Result<()> {
         helm.run(&["plugin", "uninstall", name])?.expect_success("uninstall")?;
         append_byte(&archive)?;
         let rejected = helm.install_plugin(&archive, &["--keyring", &keyring])?;
-        rejected.expect_failure(1, "sum does not match", "an archive that was changed after it was signed")?;
+        rejected.expect_exit_code(1, "sum does not match", "an archive that was changed after it was signed")?;
     }
     Ok(())
 }

@@ -14,7 +14,7 @@ const HELM_ERROR_LINE: &str = "Error: plugin error: rmq exited with code 2; see 
 /// Installs all three plugins in Helm 4, and checks that `helm rmq-wasm` behaves like the native `rmq`.
 pub fn check(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(HelmVersion::Four, "all")?;
-    helm.run(&["rmq-wasm", "render"])?.expect_failure(
+    helm.run(&["rmq-wasm", "render"])?.expect_exit_code(
         1,
         "unknown command \"rmq-wasm\"",
         "before the plugin is installed",
@@ -111,7 +111,7 @@ fn check_failures(fixture: &Fixture, helm: &Helm) -> Result<()> {
         (&[], "Usage: helm rmq-wasm"),
     ] {
         let actual = helm.run(&[&["rmq-wasm"], args].concat())?;
-        actual.expect_failure(1, message, &format!("helm rmq-wasm {}", args.join(" ")))?;
+        actual.expect_exit_code(1, message, &format!("helm rmq-wasm {}", args.join(" ")))?;
         let is_clean_failure =
             actual.stdout.is_empty() && actual.stderr.ends_with(HELM_ERROR_LINE) && !actual.stderr.contains("panic");
         ensure!(is_clean_failure, "helm rmq-wasm {}:\n{}", args.join(" "), actual.stderr);

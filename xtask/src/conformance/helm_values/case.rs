@@ -111,6 +111,7 @@ impl Case {
 }
 
 impl RmqDeviation {
+    /// Returns the result that `rmq` must give. Fails if the deviation states no reason (`because`).
     fn expected(&self) -> Result<Expected> {
         ensure!(!self.because.is_empty(), "a deviation without a reason");
         match (&self.values, &self.refused) {
@@ -140,12 +141,14 @@ mod tests {
 
     #[test]
     fn each_program_has_its_own_expectation() {
+        // Helm keeps a null, but `rmq` treats it as an absent field.
         let without_override = case(r#"{"case": "a", "args": [], "values": {"a": null, "b": 1}}"#);
         assert_eq!(
             without_override.expected(Program::Helm3).unwrap(),
             Expected::Values(serde_json::json!({"a": null, "b": 1}))
         );
         assert_eq!(without_override.expected(Program::Rmq).unwrap(), Expected::Values(serde_json::json!({"b": 1})));
+        // Where the Helm versions differ, `rmq` follows Helm 4.
         let with_helm4_override = case(r#"{"case": "a", "args": [], "refused": true, "helm4": {"values": {}}}"#);
         assert_eq!(with_helm4_override.expected(Program::Helm3).unwrap(), Expected::Rejected(None));
         assert_eq!(

@@ -22,7 +22,8 @@ const MIN_CASES: usize = 60;
 
 /// Helm 3 and 4, `rmq`, and the chart that prints its merged values.
 struct Programs {
-    helm: [PathBuf; 2],
+    helm_3: PathBuf,
+    helm_4: PathBuf,
     rmq: PathBuf,
     chart: PathBuf,
 }
@@ -40,11 +41,11 @@ pub fn run() -> Result<()> {
         eprintln!("    {line}");
     }
     // A `planted` case has a deliberately wrong expectation: an injected fault that tests the comparison.
-    let planted = cases.iter().filter(|case| case.planted).count();
+    let fault_count = cases.iter().filter(|case| case.planted).count();
     let deviating = cases.iter().filter(|case| case.rmq.is_some()).count();
-    let count = cases.len() - planted;
-    println!("    {count} cases, in {deviating} of them rmq differs on purpose; {planted} injected faults");
-    ensure!(count >= MIN_CASES && planted > 0, "expected at least {MIN_CASES} cases and an injected fault");
+    let count = cases.len() - fault_count;
+    println!("    {count} cases, in {deviating} of them rmq differs on purpose; {fault_count} injected faults");
+    ensure!(count >= MIN_CASES && fault_count > 0, "expected at least {MIN_CASES} cases and an injected fault");
     ensure!(failures.is_empty(), "{} results differ from cases.yaml", failures.len());
     Ok(())
 }
@@ -64,8 +65,8 @@ fn check_all(programs: &Programs, cases: &[Case], dir: &Path) -> Result<Vec<Stri
         let threads: Vec<_> = (0..cores).map(|first| scope.spawn(move || check_shard(first))).collect();
         threads.into_iter().map(|thread| thread.join().map_err(|_| anyhow!("a worker thread panicked"))).collect()
     });
-    let lines: Vec<Vec<Vec<String>>> = shards.into_iter().map(|joined| joined?).collect::<Result<_>>()?;
-    Ok(lines.concat().concat())
+    let failures_by_shard_and_case: Vec<Vec<Vec<String>>> = shards.into_iter().map(|joined| joined?).collect::<Result<_>>()?;
+    Ok(failures_by_shard_and_case.concat().concat())
 }
 
 /// Returns the failures of a case. A case with a deliberately wrong expectation fails if a program matches it.
@@ -94,7 +95,8 @@ impl Programs {
     fn build() -> Result<Self> {
         let helm = |module| go::ensure_installed("helm", module, BuildMode::Unoptimised);
         Ok(Self {
-            helm: [helm(go::HELM_PACKAGES[0])?, helm(go::HELM_PACKAGES[1])?],
+            helm_3: helm(go::HELM_3_PACKAGE)?,
+            helm_4: helm(go::HELM_4_PACKAGE)?,
             rmq: build::native_binary("rmq", Profile::Dev)?,
             chart: process::project_root().join("tests/tools/helm/chart"),
         })
@@ -102,8 +104,8 @@ impl Programs {
 
     fn run_case(&self, program: Program, case: &Case, case_dir: &Path) -> Result<Outcome> {
         match program {
-            Program::Helm3 => outcome::from_helm(&self.run_helm_template(0, case, case_dir)?),
-            Program::Helm4 => outcome::from_helm(&self.run_helm_template(1, case, case_dir)?),
+            Program::Helm3 => outcome::from_helm(&self.run_helm_template(&self.helm_3, case, case_dir)?),
+            Program::Helm4 => outcome::from_helm(&self.run_helm_template(&self.helm_4, case, case_dir)?),
             Program::Rmq => {
                 let mut rmq = Command::new(&self.rmq);
                 rmq.args(["render", "--show-values", "--message-format", "json"]);
@@ -112,9 +114,9 @@ impl Programs {
         }
     }
 
-    /// Runs `helm template` with a case's arguments. `index` is 0 for Helm 3, and 1 for Helm 4.
-    fn run_helm_template(&self, index: usize, case: &Case, case_dir: &Path) -> Result<Output> {
-        let mut helm = Command::new(&self.helm[index]);
+    /// Runs `helm template` with a case's arguments. `program` is the Helm executable.
+    fn run_helm_template(&self, program: &Path, case: &Case, case_dir: &Path) -> Result<Output> {
+        let mut helm = Command::new(program);
         helm.args(["template", "merged"]).arg(&self.chart).args(&case.args);
         run_in_dir(&mut helm, case, case_dir)
     }

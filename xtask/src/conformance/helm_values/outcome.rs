@@ -121,8 +121,8 @@ fn explicit_values(node: &Node, values_yaml: &str) -> Result<Option<Value>> {
         }
         _ => {
             let end = node.location.context("a value without a location")?.span.range().end;
-            let rest = values_yaml.get(end..).and_then(|rest| rest.lines().next()).unwrap_or_default();
-            Ok(if rest.ends_with("  # default") { None } else { Some(serde_json::to_value(node)?) })
+            let rest_of_line = values_yaml.get(end..).and_then(|rest| rest.lines().next()).unwrap_or_default();
+            Ok(if rest_of_line.ends_with("  # default") { None } else { Some(serde_json::to_value(node)?) })
         }
     }
 }
@@ -169,13 +169,14 @@ mod tests {
     }
 
     #[test]
-    fn omits_only_defaults() {
+    fn explicit_values_omit_lines_with_a_default_comment() {
         let values_yaml =
             "a: 1  # default\nb:\n  c: x  # v.yaml:1:1\n  d: {}  # default\ne:\n- f: \"g  # default\"  # --set[0]\n";
         let mut sources = Sources::new();
         let tree =
             parse(sources.add("shown", values_yaml), values_yaml, Span::new(0, values_yaml.len()), Duplicates::Refuse)
                 .unwrap();
+        // The `# default` in the value of `f` is part of a string, not a comment.
         let expected = serde_json::json!({"b": {"c": "x"}, "e": [{"f": "g  # default"}]});
         assert_eq!(explicit_values(&tree, values_yaml).unwrap(), Some(expected));
     }

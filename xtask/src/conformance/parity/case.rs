@@ -73,7 +73,7 @@ impl Case {
         Self { files, post_render_args: args, ..Self::from_values(id, String::new()) }
     }
 
-    /// Returns the arguments of the command line.
+    /// Returns the `rmq` arguments: `post_render_args` if there are any, and otherwise a `render` command.
     pub fn args(&self) -> Vec<String> {
         if !self.post_render_args.is_empty() {
             return self

@@ -20,7 +20,7 @@ use crate::{launcher, process};
 use case::{Case, ExpectedOutcome, STDIN_FILE_NAME};
 use outputs::{Output, Outputs};
 
-/// The default seed. `RMQ_PARITY_SEED` overrides it.
+/// The default seed for the random test cases. `RMQ_PARITY_SEED` overrides it.
 const SEED: u64 = 20_261_122;
 
 /// Compares the modules for WASI and for browsers with the native program.
@@ -38,7 +38,7 @@ pub fn check_release_builds() -> Result<()> {
     compare_with_native(Profile::Dist, &[Frontend::Launcher, Frontend::Wasi, Frontend::Web])
 }
 
-/// A build that must print the same output as the native program.
+/// A WebAssembly build of `rmq` that must print the same output as the native program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Frontend {
     Launcher,
@@ -59,7 +59,7 @@ impl Frontend {
     /// Builds this front end, and returns the file to run. For the web module, that is its JavaScript bindings.
     fn build(self, profile: Profile) -> Result<PathBuf> {
         match self {
-            Self::Launcher => Ok(launcher::build(profile)?.join(launcher::PROGRAM_NAMES[0])),
+            Self::Launcher => Ok(launcher::build(profile)?.join(launcher::KUBECTL_PLUGIN_NAME)),
             Self::Wasi => build::wasi_module(profile),
             Self::Web => {
                 let module = build::web_module(profile, Exports::All)?;

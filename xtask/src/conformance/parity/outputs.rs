@@ -66,9 +66,11 @@ fn describe_case_differences(id: &str, expected: &Output, actual: &Output) -> Ve
 }
 
 fn describe_first_difference(expected: &[u8], actual: &[u8]) -> String {
-    let equal = expected.iter().zip(actual).take_while(|(expected, actual)| expected == actual).count();
-    let excerpt = |bytes: &[u8]| String::from_utf8_lossy(&bytes[equal..bytes.len().min(equal + 60)]).into_owned();
-    format!("byte {equal}, wanted {:?}, got {:?}", excerpt(expected), excerpt(actual))
+    let equal_length = expected.iter().zip(actual).take_while(|(expected, actual)| expected == actual).count();
+    let excerpt_end = equal_length + 60;
+    let excerpt =
+        |bytes: &[u8]| String::from_utf8_lossy(&bytes[equal_length..bytes.len().min(excerpt_end)]).into_owned();
+    format!("byte {equal_length}, wanted {:?}, got {:?}", excerpt(expected), excerpt(actual))
 }
 
 /// Tests the comparison: alters stdout, stderr and the exit code in turn, and expects exactly one difference each time.
@@ -77,8 +79,9 @@ pub fn self_test_comparison(outputs: &Outputs) -> Result<()> {
     for part in 0..3 {
         let mut altered = output.clone();
         corrupt_one_byte(altered.parts_mut()[part]);
-        let differences =
-            describe_differences(outputs, &outputs.clone().into_iter().chain([(id.clone(), altered)]).collect());
+        let mut altered_outputs = outputs.clone();
+        altered_outputs.insert(id.clone(), altered);
+        let differences = describe_differences(outputs, &altered_outputs);
         anyhow::ensure!(
             differences.len() == 1,
             "an injected difference in {id} was detected {} times: {differences:?}",
@@ -101,6 +104,7 @@ fn corrupt_one_byte(bytes: &mut Vec<u8>) {
 mod tests {
     use super::*;
 
+    /// Builds successful outputs from pairs of case id and stdout.
     fn outputs(list: &[(&str, &str)]) -> Outputs {
         let output = |text: &str| Output { stdout: text.into(), stderr: "[]".into(), code: "0".into() };
         list.iter().map(|(id, text)| ((*id).to_owned(), output(text))).collect()

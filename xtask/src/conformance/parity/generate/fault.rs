@@ -20,10 +20,17 @@ pub enum Fault {
     Name(String),
 }
 
-/// Generates a random fault.
+/// Generates a random change that makes a valid case fail. The numbers are relative weights.
 pub fn arbitrary_fault() -> impl Strategy<Value = Fault> {
-    let typo = "[a-z]{3,12}Q".prop_map(|key| Fault::Set(format!("{key}.x=1")));
-    prop_oneof![4 => select(invalid_value_faults()), 2 => select(invalid_line_faults()), 2 => select(invalid_set_faults()), 1 => invalid_name_fault(), 1 => typo]
+    // The trailing `Q` ensures that the key is not a real field.
+    let unknown_key = "[a-z]{3,12}Q".prop_map(|key| Fault::Set(format!("{key}.x=1")));
+    prop_oneof![
+        4 => select(invalid_value_faults()),
+        2 => select(invalid_line_faults()),
+        2 => select(invalid_set_faults()),
+        1 => invalid_name_fault(),
+        1 => unknown_key,
+    ]
 }
 
 fn invalid_value_faults() -> Vec<Fault> {
@@ -80,6 +87,7 @@ impl Fault {
     pub fn apply(&self, mut case: Case, mut values: Value) -> Case {
         if let Self::Value(path, value) = self {
             set_field(&mut values, path, value.clone());
+            // Remove the other inputs, which could override the invalid value.
             case.set.clear();
             case.files.truncate(1);
         }
@@ -113,6 +121,7 @@ mod tests {
 
     #[test]
     fn faults_change_the_intended_field() {
+        let valid_values = json!({"a": {"c": 1}});
         for (fault, expected) in [
             (Fault::Value("/a/b", json!(2)), "a:\n  b: 2\n  c: 1\n"),
             (Fault::Value("/a/c/d", json!(2)), "a:\n  c:\n    d: 2\n"),
@@ -120,7 +129,7 @@ mod tests {
             (Fault::Line("x: ["), "a:\n  c: 1\nx: [\n"),
         ] {
             let case = Case::from_values("a".into(), String::new());
-            let actual = fault.apply(case, json!({"a": {"c": 1}}));
+            let actual = fault.apply(case, valid_values.clone());
             assert_eq!(actual.files[0].text, expected, "{fault:?}");
         }
     }

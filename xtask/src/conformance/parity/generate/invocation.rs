@@ -41,16 +41,16 @@ const SET_ARGS: &[&str] = &[
 const SET_STRING_ARGS: &[&str] = &["broker.annotations.number=123", "namesrv.podAnnotations.flag=true"];
 const SET_JSON_ARGS: &[&str] = &[r#"broker.tolerations=[{"operator":"Exists"}]"#, r#"image={"pullPolicy":"Always"}"#];
 
-/// Generates a random invocation.
+/// Generates a random `rmq render` invocation. A choice that is listed several times is more likely.
 pub fn arbitrary_invocation() -> impl Strategy<Value = Invocation> {
     let values_source =
         select(vec![ValuesSource::File, ValuesSource::File, ValuesSource::Stdin, ValuesSource::TwoFiles]);
-    let text = (values_source, select(vec![Style::Block, Style::Block, Style::BlockWithCrlf, Style::Flow]));
+    let source_and_style = (values_source, select(vec![Style::Block, Style::Block, Style::BlockWithCrlf, Style::Flow]));
     let flags =
         (arbitrary_flag_subset(SET_ARGS), arbitrary_flag_subset(SET_STRING_ARGS), arbitrary_flag_subset(SET_JSON_ARGS));
     let release = (proptest::option::of(arbitrary_dns_label()), proptest::option::of(arbitrary_dns_label()));
     let format = select(vec!["yaml", "yaml", "yaml", "json", "name"]);
-    (text, flags, release, format).prop_map(
+    (source_and_style, flags, release, format).prop_map(
         |((values_source, style), (set, set_string, set_json), (name, namespace), format)| Invocation {
             values_source,
             style,

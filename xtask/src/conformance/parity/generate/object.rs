@@ -15,7 +15,8 @@ pub fn optional_field<T: Into<Value> + 'static>(
     name: &'static str,
     value: impl Strategy<Value = T> + 'static,
 ) -> FieldStrategy {
-    (name, proptest::option::weighted(0.35, value.prop_map(Into::into)).boxed())
+    let probability_present = 0.35;
+    (name, proptest::option::weighted(probability_present, value.prop_map(Into::into)).boxed())
 }
 
 /// Returns a field that is always present.
@@ -29,11 +30,11 @@ pub fn required_field<T: Into<Value> + 'static>(
 /// Returns a mapping of these fields.
 pub fn arbitrary_object(fields: Vec<FieldStrategy>) -> ValueStrategy {
     let (names, values): (Vec<_>, Vec<_>) = fields.into_iter().unzip();
-    let zip = move |values: Vec<Option<Value>>| -> Value {
+    let to_mapping = move |values: Vec<Option<Value>>| -> Value {
         let present = names.iter().zip(values).filter_map(|(name, value)| Some(((*name).to_owned(), value?)));
         Value::Object(present.collect::<Map<_, _>>())
     };
-    values.prop_map(zip).boxed()
+    values.prop_map(to_mapping).boxed()
 }
 
 /// Selects one of these strings.

@@ -71,7 +71,8 @@ pub fn arbitrary_values(topology: &ClusterTopology) -> ValueStrategy {
     ])
 }
 
-/// Generates a mode that is valid for the version and the replica count.
+/// Generates a mode that is valid for the topology. A set `version` is RocketMQ 4, for which only `dledger` is
+/// generated.
 fn arbitrary_mode(topology: &ClusterTopology) -> FieldStrategy {
     match (topology.version, topology.replicas) {
         (Some(_), _) => optional_field("mode", one_of(&["dledger"])),
@@ -170,10 +171,15 @@ fn arbitrary_jvm_options() -> impl Strategy<Value = Vec<String>> {
 
 /// Returns the broker's resources. The memory limit leaves about half of the memory for the page cache.
 fn broker_resources(topology: &ClusterTopology) -> Value {
-    let used = topology.heap_mib + topology.direct_memory_mib;
-    json!({"requests": {"cpu": "500m", "memory": format!("{used}Mi")}, "limits": {"memory": format!("{}Mi", used * 2 + 512)}})
+    let jvm_mib = topology.heap_mib + topology.direct_memory_mib;
+    let limit_mib = jvm_mib * 2 + 512;
+    json!({
+        "requests": {"cpu": "500m", "memory": format!("{jvm_mib}Mi")},
+        "limits": {"memory": format!("{limit_mib}Mi")}
+    })
 }
 
+/// Generates `persistence` values with the fields that `storage_type` accepts. The type `claim` means a PVC.
 fn arbitrary_persistence(storage_type: &'static str) -> ValueStrategy {
     let mut fields = vec![required_field("type", Just(storage_type))];
     if storage_type == "claim" || storage_type == "local" {
@@ -188,6 +194,7 @@ fn arbitrary_persistence(storage_type: &'static str) -> ValueStrategy {
     arbitrary_object(fields)
 }
 
+/// Generates the values of RocketMQ Dashboard (`console`): on a node port with explicit `auth`, or cluster-internal.
 fn arbitrary_console() -> ValueStrategy {
     let secret = arbitrary_dns_label().prop_map(|name| json!({"existingSecret": name}));
     let auth = prop_oneof![secret, Just(json!({"open": true}))];
