@@ -60,6 +60,7 @@ pub fn run_scenarios(args: &[&str]) -> Result<()> {
 
 /// Applies `files` to an empty API server, and runs the shell commands that are saved in `commands_dir`.
 pub fn apply_manifests(files: &[PathBuf], commands_dir: &Path) -> Result<()> {
+    // `manifests` and `commands` are the e2e scenarios to run.
     let mut args = vec!["manifests", "commands", "--commands"];
     args.push(commands_dir.to_str().context("a path is not valid UTF-8")?);
     for file in files {
@@ -128,9 +129,7 @@ fn build_tools(optional_tools: &str) -> Result<serde_json::Value> {
 fn helm_paths() -> Result<Value> {
     let helm = |module| go::ensure_installed("helm", module, BuildMode::Unoptimised);
     let post_renderer = dist::build_and_unpack("rmq-post-renderer", Profile::Dev, "e2e")?;
-    Ok(
-        json!({"three": helm(go::HELM_PACKAGES[0])?, "four": helm(go::HELM_PACKAGES[1])?, "postRenderer": post_renderer}),
-    )
+    Ok(json!({"three": helm(go::HELM_3_PACKAGE)?, "four": helm(go::HELM_4_PACKAGE)?, "postRenderer": post_renderer}))
 }
 
 /// Builds the test clients, and returns them under keys of the form `CLUSTER/LOCATION/LANGUAGE`.

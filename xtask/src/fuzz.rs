@@ -43,8 +43,8 @@ pub fn run(args: &[String]) -> Result<()> {
         println!("\n{USAGE}");
         return Ok(());
     };
-    let known = TARGETS.iter().any(|(target, _)| target == name);
-    ensure!(known, "no target `{name}`; `cargo xtask fuzz` lists them");
+    let is_known = TARGETS.iter().any(|(target, _)| target == name);
+    ensure!(is_known, "no target `{name}`; `cargo xtask fuzz` lists them");
     match rest {
         [] => Target::build(name)?.fuzz_for(DEFAULT_FUZZ_SECONDS),
         [arg] if arg == "keep" => Target::build(name)?.update_corpus(),
@@ -69,6 +69,7 @@ struct Target {
 }
 
 impl Target {
+    /// Builds the fuzz target `name` with coverage instrumentation. `reader` also needs the Go reference parser.
     fn build(name: &str) -> Result<Self> {
         prerequisites::require(&[Prerequisite::CxxCompiler])?;
         let (root, sources) = (process::project_root(), process::project_root().join("tests/fuzz"));
@@ -134,15 +135,15 @@ impl Target {
         let mut merge = self.command();
         merge.args(["-set_cover_merge=1", "-use_counters=0"]);
         process::run(merge.arg(&kept).arg(self.unpack_corpus()?).arg(self.dir.join("new")))?;
-        let before = casebook::read(&self.corpus)?;
+        let committed = casebook::read(&self.corpus)?;
         let mut inputs = Vec::new();
         for entry in std::fs::read_dir(&kept)? {
             let entry = entry?;
             let text = std::fs::read_to_string(entry.path())?;
-            let known = before.iter().find(|input| input.text == text).cloned();
+            let already_committed = committed.iter().find(|input| input.text == text).cloned();
             // libFuzzer names each file after the hash of its contents.
             let name = entry.file_name().to_string_lossy().chars().take(8).collect();
-            inputs.push(known.unwrap_or_else(|| Case { name, text, ..Case::default() }));
+            inputs.push(already_committed.unwrap_or_else(|| Case { name, text, ..Case::default() }));
         }
         inputs.sort_by(|left, right| left.name.cmp(&right.name));
         Ok(casebook::write(&self.corpus, &inputs)?)

@@ -39,7 +39,7 @@ const CONFIG_CLASSES: [ConfigClass; 10] = [
 /// They are listed by hand, because two dumps on the same machine give the same default.
 const HOST_DEPENDENT_KEYS: [&str; 5] = ["brokerIP1", "brokerIP2", "brokerName", "localServeAddr", "proxyName"];
 
-/// Type and default of a key in one version.
+/// The Java type and the default value of a config key in one RocketMQ version.
 type KeyDefinition = (String, String);
 
 /// The keys of one class, each with its definition by release index.
@@ -54,7 +54,7 @@ pub enum OutputMode {
     Check,
 }
 
-/// Generates the data files from the jars.
+/// Generates the tables of RocketMQ config keys from the published jars, and writes or checks them.
 pub fn generate(mode: OutputMode) -> Result<()> {
     let releases = Release::read_all()?;
     write_or_check_tables(&releases, &build_key_tables(&releases, |_| true)?, mode)
@@ -105,6 +105,7 @@ fn table_path(class: &str) -> PathBuf {
     process::project_root().join(KEY_TABLES_DIR).join(format!("{class}.txt"))
 }
 
+/// Writes the key table of each config class to its data file. With `OutputMode::Check`, fails if a file differs.
 fn write_or_check_tables(releases: &[Release], tables: &BTreeMap<&str, KeyTable>, mode: OutputMode) -> Result<()> {
     for (class, table) in tables {
         let (path, text) = (table_path(class), format_key_table(releases, table));
@@ -128,8 +129,8 @@ fn dump_config_keys(release: &Release) -> Result<Vec<(&'static str, String, KeyD
     let second = dump_keys_in_environment(release, "second", &["-XX:ActiveProcessorCount=64", "-Xmx256m"])?;
     ensure!(first.keys().eq(second.keys()), "the keys depend on the machine");
     let definition = |((class, key), (kind, default)): ((&'static str, String), KeyDefinition)| {
-        let is_computed = second.get(&(class, key.clone())).is_none_or(|other| other.1 != default);
-        let is_computed = is_computed || HOST_DEPENDENT_KEYS.contains(&key.as_str());
+        let differs = second.get(&(class, key.clone())).is_none_or(|(_, second_default)| *second_default != default);
+        let is_computed = differs || HOST_DEPENDENT_KEYS.contains(&key.as_str());
         (class, key, (kind, if is_computed { "computed".to_owned() } else { default }))
     };
     Ok(first.into_iter().map(definition).collect())
@@ -203,8 +204,12 @@ fn format_key_table(releases: &[Release], table: &KeyTable) -> String {
     for (key, definitions) in table {
         let definitions: Vec<(usize, &KeyDefinition)> =
             definitions.iter().map(|(release_index, definition)| (*release_index, definition)).collect();
-        for run in definitions.chunk_by(|(a, definition), (b, next)| a + 1 == *b && definition == next) {
-            let ((first, (kind, default)), (last, _)) = (run[0], run[run.len() - 1]);
+        let unchanged_runs = definitions.chunk_by(|(index, definition), (next_index, next_definition)| {
+            index + 1 == *next_index && definition == next_definition
+        });
+        for run in unchanged_runs {
+            let (first, (kind, default)) = run[0];
+            let (last, _) = run[run.len() - 1];
             lines.push(format!("{key}\t{kind}\t{}\t{default}\n", format_version_range(releases, first, last)));
         }
     }

@@ -51,6 +51,7 @@ fn run(args: &[String]) -> anyhow::Result<()> {
         "launcher" => build_launcher(rest),
         "bench" => bench::run(rest),
         "codegen" => codegen::run(rest),
+        // Builds the reference tools that the tests compare `rmq` with.
         "judges" => tools::run(rest),
         "e2e" => e2e::run(rest),
         "fuzz" => fuzz::run(rest),

@@ -7,7 +7,7 @@ use rmq::k8s::documents::{self, Document};
 use rmq::pipeline::{self, PostRendered};
 use rmq::post_render::{self, Checksums, Config, Context};
 use rmq::yaml::edit::{self, Change};
-use rmq::yaml::{Node, Step, Value as Tree};
+use rmq::yaml::{Node, Step, Value as YamlValue};
 use serde_json::Value;
 
 use crate::tools::go_oracle::ParsedYaml;
@@ -40,10 +40,10 @@ pub(super) enum Verdict {
 pub(super) fn attempt_post_render(config: &Config, input: &str) -> PostRenderAttempt {
     let mut sources = Sources::new();
     let source = sources.add("mutant.yaml", input);
-    let result = pipeline::post_render(&sources, source, config, &RequestedRelease::default());
+    let fast = pipeline::post_render(&sources, source, config, &RequestedRelease::default());
     let full = pipeline::post_render_in_full(&sources, source, config, &RequestedRelease::default());
-    let (output, full_output) = (output_or_input(input, &result), output_or_input(input, &full));
-    let edited = result.value.as_ref().map_or_else(|| input.to_owned(), |result| edit::apply(input, &result.edits));
+    let (output, full_output) = (output_or_input(input, &fast), output_or_input(input, &full));
+    let edited = fast.value.as_ref().map_or_else(|| input.to_owned(), |result| edit::apply(input, &result.edits));
     // Only full parsing rejects input that cannot be split into documents. The fast path leaves that to Kubernetes.
     let inconsistency = if output != full_output {
         Some("the fast path differs from full parsing")
@@ -52,7 +52,7 @@ pub(super) fn attempt_post_render(config: &Config, input: &str) -> PostRenderAtt
     } else {
         None
     };
-    let has_diagnostics = !result.diagnostics.is_empty() || !full.diagnostics.is_empty();
+    let has_diagnostics = !fast.diagnostics.is_empty() || !full.diagnostics.is_empty();
     let planned =
         full.value.as_ref().map(|result| planned_documents(source, input, config, result)).unwrap_or_default();
     PostRenderAttempt { output, planned, inconsistency, has_diagnostics }
@@ -72,17 +72,19 @@ fn planned_documents(
 ) -> Vec<(Value, Vec<Value>)> {
     let documents = documents::split(source, input).unwrap_or_default();
     let read = |(number, document): (usize, &Document<'_>)| Some((number, document.read().ok()?));
-    let nodes = documents.iter().enumerate().map_while(read).filter(|(_, node)| !matches!(node.value, Tree::Null));
+    let nodes = documents.iter().enumerate().map_while(read).filter(|(_, node)| !matches!(node.value, YamlValue::Null));
     nodes.map(|(number, node)| (node_to_json(&node), planned_objects(number, &node, config, result))).collect()
 }
 
-/// Returns the objects that Kubernetes should parse from the edited document.
+/// Applies the planned changes to `node`, one parsed input document.
+/// Returns the objects that Kubernetes should read from the output: the changed document, then any new ones.
 fn planned_objects(document_index: usize, node: &Node, config: &Config, result: &PostRendered) -> Vec<Value> {
     let enabled_passes = post_render::enabled(config);
     let checksums = Checksums::default();
+    let inventory = &result.found;
     let context =
-        Context { config, found: &result.found, checksums: &checksums, document: document_index, namespace: None };
-    let (mut after, mut new, mut new_list_items) = (node.clone(), Vec::new(), Vec::new());
+        Context { config, found: inventory, checksums: &checksums, document: document_index, namespace: None };
+    let (mut after, mut new_documents, mut new_list_items) = (node.clone(), Vec::new(), Vec::new());
     for object in documents::objects(node) {
         let plan = post_render::plan(&enabled_passes, &context, &object);
         for change in plan.in_document(&object.path) {
@@ -90,7 +92,7 @@ fn planned_objects(document_index: usize, node: &Node, config: &Config, result: 
             let _ = Change::apply(&change, &mut after);
         }
         if object.path.steps().is_empty() {
-            new.extend(plan.new_objects().iter().map(node_to_json));
+            new_documents.extend(plan.new_objects().iter().map(node_to_json));
         } else {
             new_list_items.extend(plan.new_objects().iter().map(|new| (object.path.clone(), new.clone())));
         }
@@ -102,7 +104,7 @@ fn planned_objects(document_index: usize, node: &Node, config: &Config, result: 
             let _ = Change::Set(list.index(length), node).apply(&mut after);
         }
     }
-    std::iter::once(node_to_json(&after)).chain(new).collect()
+    std::iter::once(node_to_json(&after)).chain(new_documents).collect()
 }
 
 fn node_to_json(node: &Node) -> Value {
@@ -121,11 +123,11 @@ pub(super) fn assess_output(
         return Verdict::Failed(inconsistency);
     }
     if attempt.output == input {
-        let is_missed = attempt
+        let was_change_planned = attempt
             .planned
             .iter()
-            .any(|(before, after)| after.len() != 1 || !is_equivalent_json(before, after.first()));
-        return if is_missed && !attempt.has_diagnostics {
+            .any(|(original, planned)| planned.len() != 1 || !is_equivalent_json(original, planned.first()));
+        return if was_change_planned && !attempt.has_diagnostics {
             Verdict::Failed("a planned change was silently skipped")
         } else {
             Verdict::Unchanged
@@ -139,8 +141,8 @@ pub(super) fn assess_output(
         return Verdict::Failed("Kubernetes and rmq parse the input differently");
     }
     let expected: Vec<&Value> = pairs.flat_map(|(_, (_, expected))| expected).collect();
-    let compared = expected.len().min(after.documents.len());
-    let is_complete = before.is_rejected || compared == expected.len();
+    // Kubernetes stops at the first error, so a rejected input may yield fewer documents.
+    let is_complete = before.is_rejected || after.documents.len() >= expected.len();
     let is_as_planned = expected
         .iter()
         .zip(&after.documents)

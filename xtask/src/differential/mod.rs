@@ -104,9 +104,8 @@ fn minimise_failing_input(oracle: &Path, config: &Config, input: &str, reason: &
     let mut smallest = input.to_owned();
     loop {
         let lines: Vec<&str> = smallest.split_inclusive('\n').collect();
-        let without_line =
-            |index: usize| [lines.get(..index), lines.get(index + 1..)].into_iter().flatten().flatten().copied();
-        let smaller: Vec<String> = (0..lines.len()).map(|index| without_line(index).collect()).collect();
+        let without_line = |index: usize| format!("{}{}", lines[..index].concat(), lines[index + 1..].concat());
+        let smaller: Vec<String> = (0..lines.len()).map(without_line).collect();
         let verdicts = post_render_and_assess(oracle, config, &smaller)?;
         let still_failing = smaller
             .iter()

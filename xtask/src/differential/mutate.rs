@@ -8,7 +8,7 @@ impl Rng {
         Self(seed)
     }
 
-    /// Returns the next number below a limit.
+    /// Returns a pseudo-random number below `limit`, or 0 if `limit` is 0. The constants are those of `SplitMix64`.
     pub(super) fn next_below(&mut self, limit: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -55,7 +55,9 @@ fn mutate(input: &str, rng: &mut Rng) -> String {
     match rng.next_below(8) {
         0 => return input.replace('\n', "\r\n"),
         1 => return input.trim_end_matches('\n').to_owned(),
+        // Delete the line. The range is empty if there are no lines.
         2 => drop(lines.splice(line_index..lines.len().min(line_index + 1), [])),
+        // Insert a copy of a random line.
         3 => lines.insert(line_index, rng.choose(&lines.clone()).cloned().unwrap_or_default()),
         mutation_kind => {
             if let Some(line) = lines.get_mut(line_index) {
@@ -66,14 +68,14 @@ fn mutate(input: &str, rng: &mut Rng) -> String {
     lines.concat()
 }
 
-/// Changes a line's indentation or scalar style, or inserts, replaces or deletes a character.
-///
-/// `mutation_kind` 4 changes the indentation, 5 restyles a `key: value` line, and 6 replaces or deletes a character.
-/// In all other cases, `fragment` is inserted.
+/// Changes a line as `mutation_kind` selects. If that kind is unknown or does not apply, inserts `fragment`.
 fn mutate_line(line: &str, mutation_kind: usize, fragment: &str, rng: &mut Rng) -> String {
+    const CHANGE_INDENTATION: usize = 4;
+    const RESTYLE_VALUE: usize = 5;
+    const REPLACE_OR_DELETE_CHARACTER: usize = 6;
     match (mutation_kind, line.trim_end().split_once(": ")) {
-        (4, _) => " ".repeat(rng.next_below(4)) + line.strip_prefix("  ").unwrap_or(line),
-        (5, Some((key, value))) => {
+        (CHANGE_INDENTATION, _) => " ".repeat(rng.next_below(4)) + line.strip_prefix("  ").unwrap_or(line),
+        (RESTYLE_VALUE, Some((key, value))) => {
             let forms = [
                 format!("{key}: \"{value}\"\n"),
                 format!("{key}: '{value}'\n"),
@@ -90,8 +92,9 @@ fn mutate_line(line: &str, mutation_kind: usize, fragment: &str, rng: &mut Rng) 
             let offsets: Vec<usize> = line.char_indices().map(|(offset, _)| offset).collect();
             let start = rng.choose(&offsets).copied().unwrap_or_default();
             let end = line.get(start..).and_then(|rest| rest.chars().next()).map_or(start, |c| start + c.len_utf8());
-            let end = if mutation_kind == 6 { end } else { start };
-            let fragment = if mutation_kind == 6 && rng.next_below(2) == 0 { "" } else { fragment };
+            let removes_character = mutation_kind == REPLACE_OR_DELETE_CHARACTER;
+            let end = if removes_character { end } else { start };
+            let fragment = if removes_character && rng.next_below(2) == 0 { "" } else { fragment };
             let mut line = line.to_owned();
             line.replace_range(start..end, fragment);
             line

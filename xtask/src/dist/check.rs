@@ -49,7 +49,7 @@ pub fn run() -> Result<()> {
     process::timed_step("the SBOM", || check_sbom(&artifacts))
 }
 
-/// The programs in each archive must print the same output as the native build.
+/// Checks that the programs in the archives for `platform` print `expected`, the output of the native build.
 fn check_programs(artifacts: &Artifacts, platform: Platform, expected: &[u8]) -> Result<()> {
     let name = format!("{VERSION}-{}-{}", platform.os, platform.arch);
     for (archive, program) in [
@@ -167,7 +167,7 @@ fn check_krew(artifacts: &Artifacts, expected: &[u8]) -> Result<()> {
 /// The SBOM must conform to the `CycloneDX` schema.
 fn check_sbom(artifacts: &Artifacts) -> Result<()> {
     let validator = process::project_root().join("tests/tools/cyclonedx");
-    let (python, _) = scripts::install_python_dependencies(&validator)?;
+    let (python, _venv) = scripts::install_python_dependencies(&validator)?;
     process::run(
         Command::new(python).arg(validator.join("check.py")).arg(artifacts.dir.join(format!("rmq-{VERSION}.cdx.json"))),
     )

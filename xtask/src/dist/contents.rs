@@ -41,7 +41,7 @@ pub fn package_specs(platforms: &[Platform]) -> Vec<PackageSpec> {
 /// Adds the files of the plugin for Helm 3 and 4: its metadata without the build hooks, and the native program.
 fn add_helm_plugin(package: &mut Package, profile: Profile, platform: Platform) -> Result<()> {
     let metadata = read_with_version("plugin.yaml")?;
-    let (metadata, _) = metadata.split_once("\nhooks:").context("plugin.yaml has no hooks")?;
+    let (metadata, _hooks) = metadata.split_once("\nhooks:").context("plugin.yaml has no hooks")?;
     package.add("plugin.yaml", FileMode::Regular, format!("{metadata}\n"));
     package.copy("plugin.complete", FileMode::Executable, &process::project_root().join("plugin.complete"))?;
     add_native_binary(package, "bin/", "rmq", profile, platform)

@@ -23,14 +23,16 @@ const LAYER_MEDIA_TYPE: &str = "application/vnd.oci.image.layer.v1.tar+gzip";
 
 /// The files of the OCI image layout, by path.
 #[derive(Default)]
-struct OciLayout(BTreeMap<String, Vec<u8>>);
+struct OciLayout {
+    files: BTreeMap<String, Vec<u8>>,
+}
 
 impl OciLayout {
     /// Adds a blob under its digest, and returns its descriptor.
     fn add_blob(&mut self, media_type: &str, bytes: Vec<u8>) -> Value {
         let digest = sha256_hex(&bytes);
         let descriptor = json!({"mediaType": media_type, "digest": format!("sha256:{digest}"), "size": bytes.len()});
-        self.0.insert(format!("blobs/sha256/{digest}"), bytes);
+        self.files.insert(format!("blobs/sha256/{digest}"), bytes);
         descriptor
     }
 }
@@ -56,10 +58,10 @@ pub fn build_image_archive(profile: Profile, platforms: &[Platform], notices: &s
     index_descriptor["annotations"] =
         json!({"org.opencontainers.image.ref.name": VERSION, "io.containerd.image.name": format!("rmq:{VERSION}")});
     let root_index = json!({"schemaVersion": 2, "mediaType": INDEX_MEDIA_TYPE, "manifests": [index_descriptor]});
-    layout.0.insert("index.json".into(), root_index.to_string().into());
-    layout.0.insert("manifest.json".into(), Value::from(docker_entries).to_string().into());
-    layout.0.insert("oci-layout".into(), json!({"imageLayoutVersion": "1.0.0"}).to_string().into());
-    write_tar(layout.0.iter().map(|(path, bytes)| (path.clone(), FileMode::Regular, bytes.as_slice())), Vec::new())
+    layout.files.insert("index.json".into(), root_index.to_string().into());
+    layout.files.insert("manifest.json".into(), Value::from(docker_entries).to_string().into());
+    layout.files.insert("oci-layout".into(), json!({"imageLayoutVersion": "1.0.0"}).to_string().into());
+    write_tar(layout.files.iter().map(|(path, bytes)| (path.clone(), FileMode::Regular, bytes.as_slice())), Vec::new())
 }
 
 /// Adds the image for one platform, and returns its entries for the OCI index and for Docker's manifest.json.
@@ -77,9 +79,9 @@ fn add_platform(layout: &mut OciLayout, platform: Platform, layer: Vec<u8>) -> R
     });
     let config = layout.add_blob(CONFIG_MEDIA_TYPE, config.to_string().into());
     let layer = layout.add_blob(LAYER_MEDIA_TYPE, layer);
-    let path = |part: &Value| part["digest"].as_str().unwrap_or_default().replace("sha256:", "blobs/sha256/");
+    let blob_path = |descriptor: &Value| descriptor["digest"].as_str().unwrap_or_default().replace("sha256:", "blobs/sha256/");
     let name = format!("rmq:{VERSION}-{}", platform.arch);
-    let docker = json!({"Config": path(&config), "RepoTags": [name], "Layers": [path(&layer)]});
+    let docker = json!({"Config": blob_path(&config), "RepoTags": [name], "Layers": [blob_path(&layer)]});
     let manifest = json!({"schemaVersion": 2, "mediaType": MANIFEST_MEDIA_TYPE, "config": config, "layers": [layer]});
     let mut descriptor = layout.add_blob(MANIFEST_MEDIA_TYPE, manifest.to_string().into());
     descriptor["platform"] = json!({"architecture": platform.arch, "os": platform.os});

@@ -55,6 +55,7 @@ fn list_shipped_crates() -> Result<BTreeSet<Library>> {
     let packages = metadata["packages"].as_array().context("cargo metadata lists no packages")?;
     let is_shipped = |package: &&Value| {
         let name = format!("{} v{}", string_field(package, "name"), string_field(package, "version"));
+        // Workspace crates have no `source`. `cargo tree` marks a repeated crate with ` (*)`.
         !package["source"].is_null() && tree.lines().any(|line| line.trim_end_matches(" (*)") == name)
     };
     let to_library = |package: &Value| {
@@ -67,6 +68,7 @@ fn list_shipped_crates() -> Result<BTreeSet<Library>> {
 /// Returns the web UI's npm packages, excluding dev dependencies.
 fn list_shipped_npm_packages(lock: &Value, web_ui_dir: &Path) -> Result<Vec<Library>> {
     let packages = lock["packages"].as_object().context("package-lock.json lists no packages")?;
+    // The entry with the empty path is the web UI itself.
     let is_shipped = |(path, package): &(&String, &Value)| !path.is_empty() && package["dev"] != true;
     let to_library = |(path, package): (&String, &Value)| {
         let mut package = package.clone();

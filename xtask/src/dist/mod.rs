@@ -76,7 +76,8 @@ impl PackageSpec {
     /// Returns the archive's file name. Helm derives the plugin name from the part before the version.
     fn archive_file_name(&self) -> String {
         let platform = self.platform.map_or_else(String::new, |platform| format!("-{}-{}", platform.os, platform.arch));
-        let suffix = if self.root == ArchiveRoot::TopLevel { "tar.gz" } else { "tgz" };
+        let is_krew_archive = self.root == ArchiveRoot::TopLevel;
+        let suffix = if is_krew_archive { "tar.gz" } else { "tgz" };
         format!("{}-{VERSION}{platform}.{suffix}", self.name)
     }
 }
@@ -132,7 +133,8 @@ pub fn build_packages(profile: Profile, platforms: &[Platform], notices: Option<
             package.add("NOTICES.txt", FileMode::Regular, notices);
         }
         write(&dir.join(spec.archive_file_name()), &package.to_tar_gz(spec.root)?)?;
-        if spec.platform.is_none_or(|platform| Platform::host().is_ok_and(|host| platform == host)) {
+        let runs_on_host = spec.platform.is_none_or(|platform| Platform::host().is_ok_and(|host| platform == host));
+        if runs_on_host {
             package.write(&dir)?;
         }
     }

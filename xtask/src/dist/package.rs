@@ -128,6 +128,7 @@ mod tests {
 
     use super::*;
 
+    /// Returns the package `rmq` with an executable file at each path. Each file contains `#!` and its path.
     fn package(paths: &[&str]) -> Package {
         let mut package = Package { name: "rmq", files: BTreeMap::new() };
         for path in paths {
@@ -166,7 +167,8 @@ mod tests {
     #[test]
     fn new_package_contains_the_licence() {
         let package = Package::new("rmq").unwrap();
-        let licence = String::from_utf8_lossy(&package.files["LICENSE"].1);
+        let (_mode, bytes) = &package.files["LICENSE"];
+        let licence = String::from_utf8_lossy(bytes);
         assert!(licence.trim_start().starts_with("Apache License"));
     }
 }

@@ -19,7 +19,7 @@ const SIGNATURE_EXTENSIONS: [&str; 3] = ["prov", "asc", "gpg"];
 /// The metadata files of Helm plugins and charts.
 const HELM_METADATA_FILES: [&str; 2] = ["plugin.yaml", "Chart.yaml"];
 
-/// Runs the task, and prints the checksums.
+/// Runs `cargo xtask release`: writes checksums, the krew manifest and optional signatures, and prints the checksums.
 pub fn run(args: &[String]) -> Result<()> {
     let (dir, url, gpg_key) = match args {
         [dir, url] => (Path::new(dir), url, None),

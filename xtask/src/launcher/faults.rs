@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
 
-use super::{PROGRAM_NAMES, describe_first_difference, excerpt, shell::SCRIPT_PRELUDE};
+use super::{KUBECTL_PLUGIN_NAME, describe_first_difference, excerpt, shell::SCRIPT_PRELUDE};
 use crate::support::build::{self, Profile};
 
 /// A script that mounts a small tmpfs at `disk`. It also defines the shell function `fill`, which fills that tmpfs.
@@ -18,55 +18,62 @@ const SMALL_DISK_SCRIPT: &str =
 /// Each test script, with the substrings that its output must contain in this order.
 const FAULT_SCRIPTS: &[(&str, &[&str])] = &[
     (
+        // A full disk leaves no partial file.
         "fill; rmq init -q disk/new.yaml; ls -A disk; rm disk/zeros; rmq init -q disk/new.yaml; ls -A disk",
         &["`disk/new.yaml`: no space left on device", "\nzeros\nnew.yaml\n"],
     ),
     (
+        // A failed overwrite keeps the old file.
         "rmq init -q disk/a.yaml; cp disk/a.yaml old; fill; rmq init -q disk/a.yaml --force --name new; cmp old disk/a.yaml && ls -A disk",
         &["no space left on device", "\na.yaml\nzeros\n"],
     ),
     (
+        // A full disk changes no manifest, and leaves no temporary file.
         "rmq render -n old --output-dir disk/out; fill; rmq render -n new --output-dir disk/out
          grep -c 'namespace: new' -r disk/out | grep -cv ':0'; ls -A disk/out | grep -c part",
         &["no space left on device", "\n0\n0\n"],
     ),
     (
+        // A bind-mounted manifest cannot be replaced, and keeps its old content.
         "rmq render -n old --output-dir out; held=out/Service-rocketmq-console.yaml; cp $held held; mount --bind held $held
          rmq render -n new --output-dir out; grep -L 'namespace: new' out/Service*; ls -A out | grep -c part",
         &["cannot replace `out/Service-rocketmq-console.yaml`: the file is busy", "this file keeps its old content", "\nout/Service-rocketmq-console.yaml\n0\n"],
     ),
     (
-        // Falls back to a bind mount, because not every file system supports `chattr +i`.
+        // An immutable manifest keeps its old content. A bind mount stands in where `chattr +i` is unsupported.
         "rmq render -n old --output-dir out; held=out/Service-rocketmq-console.yaml
          chattr +i $held 2> /dev/null || mount --bind $held $held
          rmq render -n new --output-dir out | sed 's/: .*//'; chattr -i $held 2> /dev/null; grep -L 'namespace: new' out/Service*",
         &["this file keeps its old content", "\nout/Service-rocketmq-console.yaml\n"],
     ),
     (
+        // A bind-mounted output file is written in place.
         "touch held report; mount --bind held report; rmq init -q --force report; cmp held <(rmq init -q | sed s/values.yaml/report/) && ls -A",
         &["disk\nheld\nreport\ncode 0"],
     ),
     (
+        // In a read-only directory, only a bind-mounted file can be written.
         "mkdir closed; touch held closed/report; mount --bind closed closed; mount -o remount,bind,ro closed
          mount --bind held closed/report; rmq init -q --force closed/report; cmp held <(rmq init -q | sed s,values.yaml,closed/report,)
          rmq init -q closed/new; rmq render --output-dir closed/out; ls -A closed",
         &["cannot write `closed/new`: read-only file system", "cannot write `closed/out`: read-only file system", "\nreport\n"],
     ),
+    // Overwriting keeps the owner, group and mode.
     ("touch a; chown 7:8 a; chmod 640 a; rmq init -q --force a; stat -c '%u %g %a' a", &["7 8 640"]),
 ];
 
 /// Runs each of `FAULT_SCRIPTS` with the native program and the launcher. Both must print the same, expected output.
 pub fn check() -> Result<()> {
-    let launcher = super::build(Profile::Dev)?.join(PROGRAM_NAMES[0]);
+    let launcher = super::build(Profile::Dev)?.join(KUBECTL_PLUGIN_NAME);
     let native = build::native_binary("rmq", Profile::Dev)?;
     for (script, expected) in FAULT_SCRIPTS {
         let (native, launcher) = (run_in_mount_namespace(&native, script)?, run_in_mount_namespace(&launcher, script)?);
         let mut rest = native.as_str();
         for part in *expected {
-            rest = rest
+            let (_, after_part) = rest
                 .split_once(part)
-                .with_context(|| format!("{script}\ndoes not print `{part}`, but\n{}", excerpt(&native)))?
-                .1;
+                .with_context(|| format!("{script}\ndoes not print `{part}`, but\n{}", excerpt(&native)))?;
+            rest = after_part;
         }
         ensure!(native == launcher, "{script}\n{}", describe_first_difference(&native, &launcher));
     }

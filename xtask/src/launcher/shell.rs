@@ -12,7 +12,7 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
 
-use super::{MODULE_FILE_NAME, PROGRAM_NAMES, describe_first_difference, excerpt};
+use super::{KUBECTL_PLUGIN_NAME, MODULE_FILE_NAME, PROGRAM_NAMES, describe_first_difference, excerpt};
 mod scripts;
 
 /// The uid and gid of the user `nobody`.
@@ -31,16 +31,20 @@ const THREE_NODE_VALUES: &[u8] = b"external: {type: nodePort, advertise: name}
 nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]\n";
 
 /// The result of a script: its output with the exit code, and the contents of its directory.
-type ScriptResult = (String, BTreeMap<PathBuf, String>);
+#[derive(PartialEq, Eq)]
+struct ScriptResult {
+    output: String,
+    files: BTreeMap<PathBuf, String>,
+}
 
 /// Runs every script with both programs. Fails if the results differ, or if the native output lacks the expected text.
 pub fn check(native: &Path, launcher: &Path) -> Result<()> {
     let fixture = Fixture::new(native, launcher)?;
     let mut failures = Vec::new();
     for (script, expected) in scripts::ALL {
-        let (native, launcher) = (fixture.run(script, "rmq")?, fixture.run(script, PROGRAM_NAMES[0])?);
-        if !native.0.contains(expected) {
-            failures.push(format!("{script}\n      does not print `{expected}`, but\n{}", excerpt(&native.0)));
+        let (native, launcher) = (fixture.run(script, "rmq")?, fixture.run(script, KUBECTL_PLUGIN_NAME)?);
+        if !native.output.contains(expected) {
+            failures.push(format!("{script}\n      does not print `{expected}`, but\n{}", excerpt(&native.output)));
         }
         if native != launcher {
             failures.push(format!("{script}\n      {}", describe_difference(&native, &launcher)));
@@ -57,10 +61,10 @@ pub fn check(native: &Path, launcher: &Path) -> Result<()> {
 
 /// Describes the first difference in the scripts' output, or lists the resulting files if the output is the same.
 fn describe_difference(native: &ScriptResult, launcher: &ScriptResult) -> String {
-    if native.0 == launcher.0 {
-        return format!("leaves {:?}, and in the launcher {:?}", native.1.keys(), launcher.1.keys());
+    if native.output == launcher.output {
+        return format!("leaves {:?}, and in the launcher {:?}", native.files.keys(), launcher.files.keys());
     }
-    describe_first_difference(&native.0, &launcher.0)
+    describe_first_difference(&native.output, &launcher.output)
 }
 
 /// A world-readable directory with the programs, and a working directory that is recreated for each script.
@@ -83,8 +87,9 @@ impl Fixture {
         let root = std::env::temp_dir().join(format!("rmq-same-{}", std::process::id()));
         fs::create_dir_all(&root)?;
         let module = launcher.with_file_name(MODULE_FILE_NAME);
+        let [kubectl_plugin, post_renderer] = PROGRAM_NAMES;
         for (from, name) in
-            [(native, "rmq"), (launcher, PROGRAM_NAMES[0]), (launcher, PROGRAM_NAMES[1]), (&module, MODULE_FILE_NAME)]
+            [(native, "rmq"), (launcher, kubectl_plugin), (launcher, post_renderer), (&module, MODULE_FILE_NAME)]
         {
             fs::copy(from, root.join(name)).with_context(|| format!("cannot copy {}", from.display()))?;
         }
@@ -103,7 +108,7 @@ impl Fixture {
         let output = bash.current_dir(&dir).stdin(Stdio::null()).output().context("cannot start bash")?;
         let mut files = BTreeMap::new();
         snapshot_directory(&dir, &dir, &mut files)?;
-        Ok((String::from_utf8_lossy(&output.stdout).into_owned(), files))
+        Ok(ScriptResult { output: String::from_utf8_lossy(&output.stdout).into_owned(), files })
     }
 
     /// Recreates the working directory with the files and links that the scripts use, and returns its path.
@@ -141,7 +146,7 @@ impl Fixture {
             fs::write(dir.join(name), text)?;
         }
         // 9 MiB, which exceeds the 8 MiB limit for a values file.
-        fs::write(dir.join("big.yaml"), vec![b'#'; 9 << 20])?;
+        fs::write(dir.join("big.yaml"), vec![b'#'; 9 * 1024 * 1024])?;
         for (name, to) in
             [("link.yaml", "conf/../values.yaml"), ("loop.yaml", "loop.yaml"), ("dangling.yaml", "nowhere")]
         {
@@ -180,7 +185,8 @@ fn snapshot_directory(root: &Path, dir: &Path, files: &mut BTreeMap<PathBuf, Str
             files.insert(name, format!("-> {}", fs::read_link(&path)?.display()));
         } else if metadata.is_dir() {
             files.insert(name, "folder".to_owned());
-            if metadata.permissions().mode() & 0o700 != 0 {
+            let has_owner_permissions = metadata.permissions().mode() & 0o700 != 0;
+            if has_owner_permissions {
                 snapshot_directory(root, &path, files)?;
             }
         } else if metadata.is_file() {

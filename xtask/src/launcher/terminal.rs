@@ -48,6 +48,7 @@ fn run_on_terminal(program: &Path, args: &str, typed_input: &str) -> Result<Stri
     let mut command = Command::new(program);
     command.arg0("rmq").args(args.split(' ')).env_clear().current_dir(process::project_root());
     let mut child = command.stdin(slave_stdio()?).stdout(slave_stdio()?).stderr(slave_stdio()?).spawn()?;
+    // Close this process's copies of the slave side, so that reading ends when the child exits.
     drop((command, terminal.slave));
     let mut master = File::from(terminal.master);
     master.write_all(typed_input.as_bytes())?;

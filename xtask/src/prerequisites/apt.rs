@@ -66,7 +66,8 @@ impl PackageManager {
     }
 
     fn update_index_once(&self) -> Result<()> {
-        if !self.is_index_updated.replace(true) {
+        let was_updated = self.is_index_updated.replace(true);
+        if !was_updated {
             eprintln!("    apt-get update");
             process::output(&mut apt_get(&["update"]))?;
         }

@@ -19,8 +19,8 @@ const APT_PACKAGES: [&str; 2] = ["chromium", "fonts-noto-cjk"];
 
 /// Returns the path of the browser.
 pub fn find_browser() -> Result<PathBuf> {
-    let named = std::env::var_os(PATH_OVERRIDE_VARIABLE).map(PathBuf::from);
-    named.filter(is_working_browser).or_else(find_on_path).context("no Chromium on the PATH")
+    let overridden = std::env::var_os(PATH_OVERRIDE_VARIABLE).map(PathBuf::from);
+    overridden.filter(is_working_browser).or_else(find_on_path).context("no Chromium on the PATH")
 }
 
 pub(super) fn ensure_installed(packages: &PackageManager) -> Result<(), UnmetPrerequisite> {

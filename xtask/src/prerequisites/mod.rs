@@ -167,8 +167,8 @@ impl Requirement {
         let remedy = packages.install_hint(self.name, self.packages);
         packages.install(self.packages).map_err(|error| UnmetPrerequisite { reason: format!("{error:#}"), remedy })?;
         let detected = self.installed_version();
-        let met = detected.is_some_and(|version| version >= self.min_version);
-        if met { Ok(()) } else { Err(self.describe_unmet(detected, packages)) }
+        let is_met = detected.is_some_and(|version| version >= self.min_version);
+        if is_met { Ok(()) } else { Err(self.describe_unmet(detected, packages)) }
     }
 
     /// Returns the oldest version that the version commands print, or `None` if one of them fails.
@@ -176,7 +176,7 @@ impl Requirement {
         let mut oldest = None;
         for probe in self.version_commands {
             let version = version::parse(&command_output(probe)?)?;
-            oldest = Some(oldest.map_or(version, |known: Version| known.min(version)));
+            oldest = Some(oldest.map_or(version, |oldest_so_far: Version| oldest_so_far.min(version)));
         }
         oldest
     }
@@ -218,18 +218,18 @@ mod tests {
 
     #[test]
     fn decides_by_installed_and_offered_version() {
-        let (old, new) = (Version(1, 19), Version(1, 26));
+        let (too_old, required) = (Version(1, 19), Version(1, 26));
         for (detected, offered, expected) in [
-            (Some(new), None, InstallDecision::Use),
-            (Some(new), Some(new), InstallDecision::Use),
-            (Some(old), Some(new), InstallDecision::Install),
-            (Some(old), Some(old), InstallDecision::Unavailable),
-            (Some(old), None, InstallDecision::Unavailable),
-            (None, Some(new), InstallDecision::Install),
-            (None, Some(old), InstallDecision::Unavailable),
+            (Some(required), None, InstallDecision::Use),
+            (Some(required), Some(required), InstallDecision::Use),
+            (Some(too_old), Some(required), InstallDecision::Install),
+            (Some(too_old), Some(too_old), InstallDecision::Unavailable),
+            (Some(too_old), None, InstallDecision::Unavailable),
+            (None, Some(required), InstallDecision::Install),
+            (None, Some(too_old), InstallDecision::Unavailable),
             (None, None, InstallDecision::Unavailable),
         ] {
-            assert_eq!(decide_install(detected, new, || offered), expected, "found {detected:?}, offered {offered:?}");
+            assert_eq!(decide_install(detected, required, || offered), expected, "found {detected:?}, offered {offered:?}");
         }
     }
 

@@ -41,9 +41,9 @@ pub fn check_host_support(packages: &PackageManager) -> Result<(), UnmetPrerequi
 /// cgroup v2 lists the controllers in `cgroup.subtree_control`. cgroup v1 has a directory for each controller.
 fn can_create_cgroups(cgroup_root: &Path) -> bool {
     let is_writable = |path: &Path| nix::unistd::access(path, nix::unistd::AccessFlags::W_OK).is_ok();
-    let delegated = std::fs::read_to_string(cgroup_root.join("cgroup.subtree_control"));
-    ["cpu", "cpuset", "memory", "pids"].into_iter().all(|controller| match &delegated {
-        Ok(v2) => v2.split_whitespace().any(|item| item == controller) && is_writable(cgroup_root),
+    let v2_controllers = std::fs::read_to_string(cgroup_root.join("cgroup.subtree_control"));
+    ["cpu", "cpuset", "memory", "pids"].into_iter().all(|controller| match &v2_controllers {
+        Ok(enabled) => enabled.split_whitespace().any(|item| item == controller) && is_writable(cgroup_root),
         Err(_) => is_writable(&cgroup_root.join(controller)),
     })
 }

@@ -8,9 +8,9 @@ pub struct Version(pub u32, pub u32);
 
 impl fmt::Display for Version {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.1 {
-            0 => write!(out, "{}", self.0),
-            minor => write!(out, "{}.{minor}", self.0),
+        match *self {
+            Self(major, 0) => write!(out, "{major}"),
+            Self(major, minor) => write!(out, "{major}.{minor}"),
         }
     }
 }
@@ -28,7 +28,8 @@ pub fn parse(output: &str) -> Option<Version> {
 /// Returns the version that Debian's `apt-cache policy` offers: `2:1.19~1` is 1.19.
 pub fn parse_apt_candidate(policy: &str) -> Option<Version> {
     let candidate = policy.lines().find_map(|line| line.trim().strip_prefix("Candidate:"))?.trim();
-    parse(candidate.split_once(':').map_or(candidate, |(_, rest)| rest))
+    let without_epoch = candidate.split_once(':').map_or(candidate, |(_, rest)| rest);
+    parse(without_epoch)
 }
 
 /// Removes ANSI colour codes, which Maven prints and which contain digits.

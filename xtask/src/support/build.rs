@@ -169,12 +169,13 @@ pub fn generate_js_bindings(module: &Path, environment: BindgenTarget, dir: &Pat
     })
 }
 
-/// Builds the launcher's ahead-of-time compiler, and returns a command for it.
+/// Builds the `sandbox` tool, and returns a command for it.
+/// The tool compiles WebAssembly modules to machine code for the launcher, and tests the launcher.
 pub fn sandbox_tool_command() -> Result<Command> {
     build_tool_command("sandbox", &[])
 }
 
-/// Returns a command for the same compiler as [`sandbox_tool_command`], built with support for other architectures.
+/// Like [`sandbox_tool_command`], but the tool can also compile modules for other CPU architectures.
 pub fn cross_sandbox_tool_command() -> Result<Command> {
     build_tool_command("sandbox", &["--features", "cross"])
 }

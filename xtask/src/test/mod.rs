@@ -43,9 +43,8 @@ fn run(suites: &[Suite], args: &[String]) -> Result<()> {
         .into_iter()
         .map(|step| (step, checker.ensure_all(step.prerequisites).err()))
         .collect();
-    let prefetch = start_prefetch(
-        steps.iter().filter(|(_, unmet)| unmet.is_none()).filter_map(|(step, _)| step.prefetch).collect(),
-    );
+    let runnable_steps = steps.iter().filter(|(_, unmet)| unmet.is_none());
+    let prefetch = start_prefetch(runnable_steps.filter_map(|(step, _)| step.prefetch).collect());
     let mut summary = Summary::default();
     let count = steps.len();
     for (number, (step, unmet)) in steps.into_iter().enumerate() {
@@ -63,8 +62,8 @@ fn run(suites: &[Suite], args: &[String]) -> Result<()> {
 fn run_timed(name: &'static str, run: impl FnOnce() -> Outcome) -> Result<StepResult> {
     let (start, cpu_time_before) = (Instant::now(), child_cpu_time()?);
     let outcome = run();
-    let (seconds, cpu_seconds) =
-        (start.elapsed().as_secs_f64(), child_cpu_time()?.saturating_sub(cpu_time_before).as_secs_f64());
+    let seconds = start.elapsed().as_secs_f64();
+    let cpu_seconds = child_cpu_time()?.saturating_sub(cpu_time_before).as_secs_f64();
     let result = StepResult { name, seconds, cpu_seconds, outcome };
     println!("    {}", result.format_row());
     Ok(result)

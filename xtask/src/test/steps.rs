@@ -58,7 +58,7 @@ pub const STEPS: &[Step] = &[
     step("codegen", Test, "the generated files are up to date", RUST, || codegen::run(&["--check".to_owned()])),
     step("rmq", Test, "rules, manifests, YAML, Corefiles and the command line: `cargo test` of rmq itself", RUST, rust::test_rmq_package),
     step("chart", Test, "Helm 4 renders the chart to the same objects as `rmq render`", RUST_AND_GO, helm_chart::run_quick)
-        .with_prefetch(|| go::ensure_installed("helm", go::HELM_PACKAGES[1], BuildMode::Unoptimised).map(drop)),
+        .with_prefetch(|| go::ensure_installed("helm", go::HELM_4_PACKAGE, BuildMode::Unoptimised).map(drop)),
     step("wasm", Test, "the builds for WASI and for browsers print the same bytes as the native one", &[RustToolchain, CCompiler, Node], parity::check_wasm_builds),
     step("tour", Test, "the web UI works in a browser, from the initial questions to the download", web::CHECK_PREREQUISITES, web::check_user_tour)
         .with_prefetch(npm::install),

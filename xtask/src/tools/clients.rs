@@ -66,8 +66,11 @@ fn java_program(language: &str, dir: PathBuf) -> Result<Program> {
 /// Returns how to run the script `name` in `dir`. `libraries` is the directory with the script's dependencies.
 fn script_program(dir: &Path, name: &str, (interpreter, libraries): (PathBuf, PathBuf)) -> Result<Program> {
     let mut folders = vec![dir.to_owned(), libraries];
-    // Add the interpreter's directory unless it is below /usr, which the e2e containers always mount.
-    folders.extend(Some(scripts::interpreter_prefix(&interpreter)?).filter(|home| !home.starts_with("/usr")));
+    let interpreter_prefix = scripts::interpreter_prefix(&interpreter)?;
+    // The e2e containers always mount /usr.
+    if !interpreter_prefix.starts_with("/usr") {
+        folders.push(interpreter_prefix);
+    }
     Ok(Program { command_line: vec![path_to_string(&interpreter)?, path_to_string(&dir.join(name))?], folders })
 }
 
@@ -100,8 +103,14 @@ fn read_files(dir: &Path) -> Result<Vec<(String, String)>> {
 fn compile(language: &str, dir: &Path) -> Result<()> {
     match language {
         "go" | "go-grpc" => compile_go(dir),
-        "python" => scripts::check_client_starts(&scripts::install_python_dependencies(dir)?.0, &dir.join("client.py")),
-        "node" => scripts::check_client_starts(&scripts::install_node_dependencies(dir)?.0, &dir.join("client.js")),
+        "python" => {
+            let (interpreter, _) = scripts::install_python_dependencies(dir)?;
+            scripts::check_client_starts(&interpreter, &dir.join("client.py"))
+        }
+        "node" => {
+            let (interpreter, _) = scripts::install_node_dependencies(dir)?;
+            scripts::check_client_starts(&interpreter, &dir.join("client.js"))
+        }
         _ => maven::compile(dir),
     }
 }

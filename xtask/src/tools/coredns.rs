@@ -57,6 +57,7 @@ fn read(path: &Path) -> Result<String> {
 /// Returns the double-quoted strings on the lines that begin with `prefix`.
 fn extract_quoted_strings(text: &str, prefix: &str) -> BTreeSet<String> {
     let lines = text.lines().filter(|line| line.starts_with(prefix));
+    // After splitting at the quotes, every second piece is a quoted string.
     lines.flat_map(|line| line.split('"').skip(1).step_by(2)).map(str::to_owned).collect()
 }
 
@@ -68,11 +69,11 @@ fn check_plugin_options(sources: &Path, plugin: &str, known_options: &str) -> Re
     let setup = read(&dir.join("setup.go"))?;
     let setup: String = setup.lines().flat_map(|line| [line.trim_start(), "\n"]).collect();
     let known_options: Vec<&str> = known_options.split(' ').collect();
-    let new: Vec<String> = extract_quoted_strings(&setup, "case \"")
+    let unlisted: Vec<String> = extract_quoted_strings(&setup, "case \"")
         .into_iter()
         .filter(|word| !known_options.contains(&word.as_str()) && !NON_OPTION_KEYWORDS.contains(&word.as_str()))
         .collect();
-    ensure!(new.is_empty(), "unknown to rmq: {new:?}");
+    ensure!(unlisted.is_empty(), "unknown to rmq: {unlisted:?}");
     let mut code = String::new();
     for entry in std::fs::read_dir(&dir)? {
         let path = entry?.path();

@@ -29,7 +29,8 @@ pub struct ParsedYaml {
     pub is_rejected: bool,
 }
 
-/// Builds the oracle unless it is cached, and returns its path.
+/// Builds the oracle, a Go program that wraps the Kubernetes YAML parser and the CoreDNS parser, unless it is cached.
+/// Returns its path.
 pub fn build() -> Result<PathBuf> {
     let sources = process::project_root().join("tests/tools/go-oracle");
     let read = |name: &str| std::fs::read_to_string(sources.join(name)).with_context(|| format!("cannot read {name}"));
@@ -81,7 +82,8 @@ fn check_cases(
     Ok(stale)
 }
 
-/// Returns one line per server block, or a single line if the oracle returned a status string.
+/// Formats the CoreDNS parser's result for a golden file: one line per server block.
+/// If the result is a status string instead, such as for an invalid Corefile, that string is the only line.
 fn server_block_lines(result: &Value) -> Vec<String> {
     let status = result.as_str().map(str::to_owned);
     status.into_iter().chain(result.as_array().into_iter().flatten().map(Value::to_string)).collect()

@@ -45,8 +45,8 @@ fn build_all() -> Result<()> {
 pub fn build_go_tools() -> Result<()> {
     kubernetes::build()?;
     for (program, module) in [
-        ("helm", go::HELM_PACKAGES[0]),
-        ("helm", go::HELM_PACKAGES[1]),
+        ("helm", go::HELM_3_PACKAGE),
+        ("helm", go::HELM_4_PACKAGE),
         ("kustomize", go::KUSTOMIZE),
         ("kubeconform", go::KUBECONFORM),
     ] {

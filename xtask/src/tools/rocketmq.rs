@@ -55,6 +55,7 @@ impl Release {
             let result = maven::fetch(&format!("org.apache.rocketmq:rocketmq-{artifact}:{version}"));
             match result {
                 Ok(()) => artifacts.push(artifact.to_owned()),
+                // Every release has the first artifact, so the version does not exist.
                 Err(error) if artifacts.is_empty() => {
                     return Err(error.context(format!("there are no jars of RocketMQ {version}")));
                 }
@@ -189,9 +190,9 @@ pub struct KeyReadResult {
 pub fn read_configs(version: &str, role: &str, files: &[PathBuf]) -> Result<Vec<KeyReadResult>> {
     let injected = std::env::temp_dir().join(format!("rmq-planted-{}-{version}.conf", std::process::id()));
     std::fs::write(&injected, INJECTED_FAULTS)?;
-    let read = run_config_reader(version, role, files, &injected);
+    let all_results = run_config_reader(version, role, files, &injected);
     std::fs::remove_file(&injected)?;
-    let (injected_results, results) = read?.into_iter().partition(|result: &KeyReadResult| result.file == injected);
+    let (injected_results, results) = all_results?.into_iter().partition(|result: &KeyReadResult| result.file == injected);
     check_injected_faults_detected(injected_results)
         .with_context(|| format!("the config reader of {version} misses injected faults"))?;
     for file in files {
@@ -228,7 +229,7 @@ const INJECTED_FAULTS: &str =
 fn check_injected_faults_detected(results: Vec<KeyReadResult>) -> Result<()> {
     let mut verdicts: Vec<(String, KeyVerdict)> =
         results.into_iter().map(|result| (result.key, result.verdict)).collect();
-    verdicts.sort_by(|a, b| a.0.cmp(&b.0));
+    verdicts.sort_by(|(key, _), (other_key, _)| key.cmp(other_key));
     let expected = [
         ("listenPort", KeyVerdict::Ok),
         ("listenPorts", KeyVerdict::Unknown),
@@ -250,7 +251,8 @@ pub fn check_read_as_written(results: &[KeyReadResult]) -> Result<()> {
     Ok(())
 }
 
-/// Fails if `rmq` accepts a time zone that Java does not know. An invalid zone is injected to test the check itself.
+/// Fails if `rmq` accepts a time zone that Java does not know.
+/// The invalid zone `Asia/Beijing` is added as a self-test, and must be the only one that Java rejects.
 pub fn check_time_zones() -> Result<()> {
     let names = std::fs::read_to_string(process::project_root().join("src/values/schema/format/timezones.txt"))?;
     let mut java = Release::find("4.9.7")?.java_command("TimeZones", &[])?;

@@ -100,6 +100,9 @@ fn run_tests(profile: Profile, output_dir: &Path, filters: &[&str]) -> Result<()
     run_tests_in_browser(("--chromium", chromium::find_browser()?), profile, output_dir, filters)
 }
 
+/// Builds the web UI, and runs tests/page/run.mjs in the browser at `program`.
+/// `browser_flag` is `--chromium` or `--firefox`.
+/// Runs each test whose name contains one of `filters`, or all tests if `filters` is empty.
 fn run_tests_in_browser(
     (browser_flag, program): (&str, PathBuf),
     profile: Profile,

@@ -91,9 +91,9 @@ fn write_bindings(profile: Profile, modules: &[Module]) -> Result<()> {
         let dir = build::target().join("page/engine").join(exports.dir());
         build::generate_js_bindings(module, BindgenTarget::Browser, &dir)?;
         if profile == Profile::Dist {
-            let (module, small) = (dir.join("rmq_web_bg.wasm"), dir.join("small.wasm"));
-            wasm_opt::optimise(&module, &small, OptimisationGoal::CompressedSize)?;
-            std::fs::rename(small, module).context("cannot replace the module with the optimised one")?;
+            let (module, optimised) = (dir.join("rmq_web_bg.wasm"), dir.join("small.wasm"));
+            wasm_opt::optimise(&module, &optimised, OptimisationGoal::CompressedSize)?;
+            std::fs::rename(optimised, module).context("cannot replace the module with the optimised one")?;
         }
     }
     Ok(())

@@ -22,6 +22,7 @@ nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, ad
 const STRATEGIES: [Strategy; 3] = [Strategy::Hosts, Strategy::Zone, Strategy::Rewrite];
 /// The number of Corefiles to merge into.
 const COREFILE_COUNT: usize = 2_000;
+const MAX_PRINTED_FAILURES: usize = 3;
 
 /// Merges a test cluster into Corefiles with every strategy, and compares how CoreDNS parses them before and after.
 /// `oracle` is the Go program that wraps the CoreDNS parser. `seeds` are the original Corefiles, and `inputs` are
@@ -44,7 +45,7 @@ pub(super) fn run(oracle: &Path, seeds: &[String], inputs: &[String]) -> Result<
     for ((text, merged, strategy), (before, after)) in successful_merges.iter().zip(parsed) {
         // Skip Corefiles that import other files: the parser cannot read those files here.
         if before.as_str() != Some(NEEDS_IMPORTS_RESULT) && !is_expected_merge(&before, &after, *strategy) {
-            if failures < 3 {
+            if failures < MAX_PRINTED_FAILURES {
                 eprintln!("    {strategy:?} of {text:?}\n      is {merged:?}\n      read as {after}");
             }
             failures += 1;
@@ -52,6 +53,7 @@ pub(super) fn run(oracle: &Path, seeds: &[String], inputs: &[String]) -> Result<
     }
     println!("    {} merged: {failures} wrong", successful_merges.len());
     ensure!(failures == 0, "{failures} merged Corefiles are not parsed as planned");
+    // Require more than one successful merge per five Corefiles, so that the test is meaningful.
     ensure!(successful_merges.len() * 5 > COREFILE_COUNT, "only {} merges succeeded", successful_merges.len());
     Ok(())
 }
@@ -86,8 +88,9 @@ fn is_expected_merge(before: &Value, after: &Value, strategy: Strategy) -> bool 
         && added_count == added_token_count(strategy, token_count(&old_tokens))
 }
 
-/// Returns how many tokens a merge adds for six host names.
-/// If `existing_tokens` is 0, the count includes a new `hosts` block, except with the `Rewrite` strategy.
+/// Returns how many Corefile tokens a merge adds for the six host names of the test cluster.
+/// `existing_tokens` counts the directive's tokens before the merge. If it is 0, a new `hosts` block is added too,
+/// except with the `Rewrite` strategy.
 fn added_token_count(strategy: Strategy, existing_tokens: usize) -> usize {
     let host_names = 6;
     let (tokens_per_rewrite_rule, tokens_per_hosts_entry) = (7, 2);
@@ -115,6 +118,7 @@ fn block_tokens(block: &Value) -> Map<String, Value> {
     let mut all = Map::new();
     all.insert("keys".to_owned(), block["keys"].clone());
     for (name, tokens) in block["directives"].as_object().into_iter().flatten() {
+        // Each token is `[line number, text]`.
         let texts = tokens.as_array().into_iter().flatten().map(|token| token[1].clone()).collect();
         all.insert(name.clone(), texts);
     }

@@ -83,9 +83,10 @@ pub fn run() -> Result<()> {
         eprintln!("    {text:?}\n      ours   {rmq_result}\n      theirs {coredns_result}");
     }
     ensure!(failures.is_empty(), "{} Corefiles are parsed differently by CoreDNS", failures.len());
-    ensure!(undecided * 20 < MUTATED_INPUT_COUNT, "{undecided} inputs are inconclusive, because they import files");
+    let one_percent = MUTATED_INPUT_COUNT / 100;
+    ensure!(undecided < 5 * one_percent, "{undecided} inputs are inconclusive, because they import files");
     ensure!(
-        rejected * 10 > MUTATED_INPUT_COUNT && rejected * 10 < MUTATED_INPUT_COUNT * 9,
+        rejected > 10 * one_percent && rejected < 90 * one_percent,
         "{rejected} inputs are rejected; expected between 10 % and 90 %"
     );
     merged::run(&oracle, &seeds, &texts)
@@ -121,6 +122,7 @@ fn mutate(text: &str, rng: &mut Rng) -> String {
         0 => return text.replace('\n', "\r\n"),
         1 => text.truncate(start),
         2 => {
+            // Delete as many bytes as two characters at a random position have, unless that splits a character.
             let removed: usize = text.chars().skip(rng.next_below(text.len())).take(2).map(char::len_utf8).sum();
             if text.is_char_boundary(start + removed) {
                 text.replace_range(start..start + removed, "");

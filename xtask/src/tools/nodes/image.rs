@@ -61,7 +61,8 @@ fn write_archive(directory: &Path, jdk: &Path, jars: &Path) -> Result<()> {
     copy_system_files(&system)?;
     copy_jdk_and_rocketmq(&application, &home, jdk, jars)?;
     fs::create_dir_all(layout.join("blobs/sha256"))?;
-    let (base, top) = (add_layer(&layout, &system)?, add_layer(&layout, &application)?);
+    let system_layer = add_layer(&layout, &system)?;
+    let application_layer = add_layer(&layout, &application)?;
     let variables = [
         format!("PATH={JAVA_HOME}/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"),
         format!("JAVA_HOME={JAVA_HOME}"),
@@ -74,8 +75,8 @@ fn write_archive(directory: &Path, jdk: &Path, jars: &Path) -> Result<()> {
     let sandbox = json!({"User": "65535:65535", "Entrypoint": ["/usr/bin/sleep", "infinity"]});
     // The kubelet looks images up by fully qualified name. The image is preloaded, so docker.io is never contacted.
     let manifests = [
-        add_image(&layout, &format!("docker.io/apache/rocketmq:{ROCKETMQ_VERSION}"), &rocketmq, &[&base, &top])?,
-        add_image(&layout, SANDBOX_IMAGE, &sandbox, &[&base])?,
+        add_image(&layout, &format!("docker.io/apache/rocketmq:{ROCKETMQ_VERSION}"), &rocketmq, &[&system_layer, &application_layer])?,
+        add_image(&layout, SANDBOX_IMAGE, &sandbox, &[&system_layer])?,
     ];
     fs::write(layout.join("index.json"), json!({"schemaVersion": 2, "manifests": manifests}).to_string())?;
     fs::write(layout.join("oci-layout"), json!({"imageLayoutVersion": "1.0.0"}).to_string())?;
@@ -85,7 +86,8 @@ fn write_archive(directory: &Path, jdk: &Path, jars: &Path) -> Result<()> {
     [system, application, layout].iter().try_for_each(|staging_dir| Ok(fs::remove_dir_all(staging_dir)?))
 }
 
-/// Copies programs, their libraries and a UTF-8 locale.
+/// Fills the image's file system at `root` with the host's basic programs, their libraries, a UTF-8 locale, and the
+/// users `root` and `rocketmq`.
 fn copy_system_files(root: &Path) -> Result<()> {
     for directory in ["usr/bin", "usr/lib/locale", "usr/lib64", "etc", "tmp"] {
         fs::create_dir_all(root.join(directory))?;
@@ -101,10 +103,11 @@ fn copy_system_files(root: &Path) -> Result<()> {
         listed.lines().filter(is_program).chain(["/bin/sh", "/usr/bin/awk", "/usr/bin/getent"]).collect();
     // Ignore the exit code of `ldd`, which fails because some of the files are scripts.
     let linked = String::from_utf8(Command::new("ldd").args(&files).output()?.stdout)?;
+    // `ldd` prints the absolute paths of libraries, and `PROGRAM:` as a heading.
     files.extend(linked.split_whitespace().filter(|word| word.starts_with('/') && !word.ends_with(':')));
     let libc = files.iter().find(|file| file.ends_with("/libc.so.6")).context("bash has no libc")?;
-    let on_demand = DLOPENED_LIBRARIES.map(|library| Path::new(libc).with_file_name(library));
-    for file in files.iter().map(PathBuf::from).chain(on_demand) {
+    let dlopened = DLOPENED_LIBRARIES.map(|library| Path::new(libc).with_file_name(library));
+    for file in files.iter().map(PathBuf::from).chain(dlopened) {
         let target = root.join(file.strip_prefix("/")?);
         fs::create_dir_all(target.parent().context("a file without a directory")?)?;
         fs::copy(&file, target).with_context(|| format!("cannot copy {}", file.display()))?;
@@ -147,7 +150,8 @@ fn stdout_text(command: &mut Command) -> Result<String> {
     Ok(String::from_utf8(process::output(command)?)?)
 }
 
-/// Adds a directory as an uncompressed layer, and returns its descriptor.
+/// Adds the directory `root` to the OCI layout as an uncompressed layer, and returns its descriptor.
+/// `add_blob` takes the tar archive from the temporary file `layout/new`.
 fn add_layer(layout: &Path, root: &Path) -> Result<Value> {
     process::output(
         Command::new("tar").arg("-C").arg(root).args(["--numeric-owner", "-cf"]).arg(layout.join("new")).arg("."),
@@ -155,7 +159,8 @@ fn add_layer(layout: &Path, root: &Path) -> Result<Value> {
     add_blob(layout, "layer.v1.tar")
 }
 
-/// Adds the configuration and manifest of an image, and returns the manifest's descriptor.
+/// Adds the configuration and manifest of an image to the OCI layout, and returns the manifest's descriptor.
+/// `add_blob` takes each of the two from the temporary file `layout/new`.
 fn add_image(layout: &Path, name: &str, config: &Value, layers: &[&Value]) -> Result<Value> {
     let digests: Vec<&Value> = layers.iter().map(|layer| &layer["digest"]).collect();
     let architecture = stdout_text(Command::new("dpkg").arg("--print-architecture"))?;
