@@ -31,7 +31,8 @@ extern "C" fn helm_plugin_main() -> i32 {
             0
         }
         Err(summary) => {
-            error_set(copy_to_host(&summary).0);
+            let (offset, _length) = copy_to_host(&summary);
+            error_set(offset);
             1
         }
     }

@@ -28,10 +28,10 @@ const MAGIC: &[u8; 8] = b"rmqcwasm";
 const VERSION_LENGTH: usize = 32;
 /// The size in bytes of the footer's NUL-padded platform field.
 const PLATFORM_LENGTH: usize = 32;
-/// The footer holds the magic number, version, platform, file length, and a checksum of all preceding bytes.
-const FOOTER_LENGTH: usize = MAGIC.len() + VERSION_LENGTH + PLATFORM_LENGTH + 8 + 8;
+/// The footer's size in bytes: the magic number, version and platform, then the file length and checksum as `u64`s.
+const FOOTER_LENGTH: usize = MAGIC.len() + VERSION_LENGTH + PLATFORM_LENGTH + 2 * size_of::<u64>();
 /// The number of bytes that `checksum` reads at once. A chunk this small stays in the CPU cache until it is hashed.
-const CHUNK_BYTES: usize = 256 << 10;
+const CHUNK_BYTES: usize = 256 * 1024;
 
 /// Appends the footer to compiled code, and returns the contents of the file.
 pub fn append_footer(mut code: Vec<u8>, version: &str, platform: &str) -> Vec<u8> {
@@ -82,8 +82,10 @@ fn open(path: &Path) -> std::io::Result<File> {
 #[cfg(windows)]
 fn open(path: &Path) -> std::io::Result<File> {
     use std::os::windows::fs::OpenOptionsExt as _;
-    // Mapping code requires FILE_GENERIC_READ and FILE_GENERIC_EXECUTE.
-    File::options().read(true).access_mode(0x0012_0089 | 0x0012_00a0).open(path)
+    const FILE_GENERIC_READ: u32 = 0x0012_0089;
+    const FILE_GENERIC_EXECUTE: u32 = 0x0012_00a0;
+    // Mapping the file as executable code requires both access rights.
+    File::options().read(true).access_mode(FILE_GENERIC_READ | FILE_GENERIC_EXECUTE).open(path)
 }
 
 fn load_error(path: &Path, reason: &str) -> LaunchError {
@@ -113,7 +115,7 @@ fn check_footer(footer: &[u8; FOOTER_LENGTH], length: u64) -> Result<u64, String
     let (magic, rest) = footer.split_at(MAGIC.len());
     let (version, rest) = rest.split_at(VERSION_LENGTH);
     let (platform, rest) = rest.split_at(PLATFORM_LENGTH);
-    let (stated_length, stored_checksum) = rest.split_at(8);
+    let (stated_length, stored_checksum) = rest.split_at(size_of::<u64>());
     if magic != MAGIC {
         return Err("is truncated or is not an rmq module".to_owned());
     }

@@ -17,7 +17,8 @@ pub struct Limits {
 
 impl Default for Limits {
     fn default() -> Self {
-        Self { memory_bytes: 1 << 30, cpu_seconds: 60 }
+        const GIB: usize = 1024 * 1024 * 1024;
+        Self { memory_bytes: GIB, cpu_seconds: 60 }
     }
 }
 
@@ -59,7 +60,9 @@ pub(crate) fn enforce_cpu_limit(engine: &Engine, cpu_seconds: u64) {
         loop {
             std::thread::sleep(POLL_INTERVAL);
             if ProcessTime::try_now().is_ok_and(|now| now.as_duration() >= limit) {
-                return engine.increment_epoch();
+                // The next epoch is the guest's deadline, at which Wasmtime interrupts it.
+                engine.increment_epoch();
+                return;
             }
         }
     });

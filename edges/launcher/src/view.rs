@@ -46,6 +46,7 @@ impl FilesystemView {
     pub(crate) fn new(paths: Vec<PathArg>) -> Result<Self, LaunchError> {
         let mut view = Self::default();
         let output_files = paths.iter().filter(|arg| arg.permission == Permission::Write && !arg.path.is_empty());
+        // An output file is first written as a temporary file in its parent directory.
         let parents = output_files
             .map(|arg| PathArg { path: parent_dir(Path::new(&arg.path)).into(), permission: Permission::TempFiles });
         let parents: Vec<PathArg> = parents.collect();
@@ -53,9 +54,8 @@ impl FilesystemView {
         let readable = paths.iter().filter(|arg| arg.permission == Permission::ReadTree && !arg.path.is_empty());
         let readable: Vec<PathArg> =
             readable.map(|arg| PathArg { path: arg.path.clone(), permission: Permission::Read }).collect();
-        for PathArg { path, permission } in
-            paths.into_iter().chain(parents).chain(readable).filter(|arg| !arg.path.is_empty())
-        {
+        let grants = paths.into_iter().chain(parents).chain(readable).filter(|arg| !arg.path.is_empty());
+        for PathArg { path, permission } in grants {
             match view.0.iter_mut().find(|preopen| strip_leading_slashes(&preopen.name) == strip_leading_slashes(&path))
             {
                 None => view.0.push(Preopen { name: path, permissions: vec![permission] }),
@@ -80,13 +80,12 @@ impl Preopen {
     /// Resolves a guest path that is relative to this preopen.
     /// Returns `ENOTCAPABLE` if the permissions of the preopen do not cover the path.
     pub(crate) fn resolve(&self, relative_path: &[u8]) -> Result<ResolvedPath<'_>, Errno> {
+        let may_access_child = |name: &str| {
+            self.allows(Permission::WriteDirectory) || (self.allows(Permission::TempFiles) && is_temp_file(name))
+        };
         match std::str::from_utf8(relative_path) {
             Ok("" | ".") => Ok(ResolvedPath::Root(Path::new(&self.name))),
-            Ok(name)
-                if is_file_name(name)
-                    && (self.allows(Permission::WriteDirectory)
-                        || self.allows(Permission::TempFiles) && is_temp_file(name)) =>
-            {
+            Ok(name) if is_file_name(name) && may_access_child(name) => {
                 Ok(ResolvedPath::Child(Path::new(&self.name).join(name)))
             }
             Ok(path)
@@ -216,6 +215,7 @@ mod tests {
 
     #[test]
     fn ambiguous_paths_are_merged_or_rejected() {
+        // `./a` and `a` share one preopen. Writing adds the parent directory `.`, for temporary files.
         let same = view(&[("./a", Permission::Read), ("a", Permission::Write)]).unwrap();
         let names: Vec<&OsString> = same.0.iter().map(|preopen| &preopen.name).collect();
         assert_eq!(names, ["./a", "."], "the file, and the folder for its parts");
@@ -226,6 +226,7 @@ mod tests {
                 .to_string()
                 .contains("`/a` from `a`")
         );
+        // An empty path gets no preopen.
         assert!(view(&[("", Permission::Read)]).unwrap().get(0).is_none());
     }
 }

@@ -55,12 +55,14 @@ pub(crate) fn handle_json_request<Q: DeserializeOwned, T: Serialize>(
     handler: impl FnOnce(Q, &mut Sources) -> Report<T>,
     on_error: OnError,
 ) -> serde_json::Result<String> {
+    const CLI_ERROR_EXIT_CODE: u8 = 2;
     let request: Q = serde_json::from_str(request)?;
     let mut sources = Sources::new();
     let Report { value, mut diagnostics } = handler(request, &mut sources);
     diagnostics.sort();
-    let exit_code = if value.is_some() && !diagnostics.has_errors() { 0 } else { 2 };
-    let value = value.filter(|_| exit_code == 0 || on_error != OnError::Drop);
+    let succeeded = value.is_some() && !diagnostics.has_errors();
+    let exit_code = if succeeded { 0 } else { CLI_ERROR_EXIT_CODE };
+    let value = value.filter(|_| succeeded || on_error != OnError::Drop);
     serde_json::to_string(&Response { value, diagnostics: findings_with_ranges(&sources, &diagnostics), exit_code })
 }
 
@@ -77,6 +79,7 @@ pub(crate) fn respond<Q: DeserializeOwned, T: Serialize>(
 fn findings_with_ranges<'a>(sources: &'a Sources, diagnostics: &'a Diagnostics) -> Vec<Finding<'a>> {
     let utf16_indexes: Vec<Utf16Index<'_>> = sources.iter().map(|source| Utf16Index::new(&source.text)).collect();
     let range = |location: Location| {
+        // `utf16_indexes` has the same order as `sources`, so find the position of the location's source.
         let source_position = sources
             .iter()
             .position(|source| sources.get(location.source).is_some_and(|located| std::ptr::eq(located, source)))?;
@@ -112,7 +115,8 @@ mod tests {
         let request = serde_json::json!({"text": "# 中文 🚀\nmodus: dledger\n"}).to_string();
         let response: serde_json::Value = serde_json::from_str(&respond(&request, load).unwrap()).unwrap();
         let finding = &response["diagnostics"][0];
-        // The first line has 13 UTF-8 bytes and 7 UTF-16 code units before its newline.
+        // The finding marks the unknown key `modus`. It starts at UTF-8 byte 14 (`offset`), which is UTF-16 code
+        // unit 8 (`from`), and is 5 units long.
         assert_eq!((&finding["offset"], &finding["from"], &finding["to"]), (&14.into(), &8.into(), &13.into()));
         assert_eq!((&response["exitCode"], &finding["code"]), (&2.into(), &"RMQ010".into()));
     }

@@ -20,6 +20,7 @@ impl<'a> Utf16Index<'a> {
         let mut checkpoints = Vec::with_capacity(text.len() / CHECKPOINT_BYTES + 1);
         let mut utf16_offset = 0;
         for (byte_offset, character) in text.char_indices() {
+            // Store a checkpoint at the first character of each block of `CHECKPOINT_BYTES`.
             if byte_offset >= checkpoints.len() * CHECKPOINT_BYTES {
                 checkpoints.push((byte_offset, utf16_offset));
             }
@@ -35,13 +36,14 @@ impl<'a> Utf16Index<'a> {
 
     /// Converts a byte offset to UTF-16. Clamps the offset to the text, and rounds it down to a character boundary.
     pub(crate) fn utf16_offset(&self, byte_offset: usize) -> usize {
+        // Start at the last checkpoint at or before the offset, and count the UTF-16 code units from there.
         let next = self.checkpoints.partition_point(|(checkpoint, _)| *checkpoint <= byte_offset);
-        let (start, utf16_offset) =
-            next.checked_sub(1).and_then(|last| self.checkpoints.get(last)).copied().unwrap_or_default();
-        let rest = self.text.get(start..).unwrap_or_default();
-        let ends_before = |(at, character): &(usize, char)| start + at + character.len_utf8() <= byte_offset;
-        utf16_offset
-            + rest.char_indices().take_while(ends_before).map(|(_, character)| character.len_utf16()).sum::<usize>()
+        let checkpoint = next.checked_sub(1).and_then(|last| self.checkpoints.get(last));
+        let (start_byte, start_units) = checkpoint.copied().unwrap_or_default();
+        let rest = self.text.get(start_byte..).unwrap_or_default();
+        let ends_before = |(index, character): &(usize, char)| start_byte + index + character.len_utf8() <= byte_offset;
+        let characters = rest.char_indices().take_while(ends_before);
+        start_units + characters.map(|(_, character)| character.len_utf16()).sum::<usize>()
     }
 }
 

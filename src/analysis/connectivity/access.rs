@@ -43,6 +43,7 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
     });
     let builder = EndpointBuilder { topology, namespace, cluster_domain: &cluster_domain };
     let (endpoints, auxiliary_endpoints) = (builder.core_endpoints(), builder.auxiliary_endpoints());
+    // The instance label is the release name only if `rmq` rendered the workload.
     let instance = workload.labels.get("app.kubernetes.io/instance");
     let instance = instance.filter(|_| topology.object(&workload.place).is_some_and(is_rendered_by_rmq));
     let release_name = instance.unwrap_or(&workload.identity.name).clone();
@@ -53,6 +54,7 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
         .filter(|object| is_rendered_by_rmq(object.node))
         .collect();
     let cluster_name = topology.servers_with_role(Role::Broker).find_map(|broker| broker.setting("brokerClusterName"));
+    // Kubernetes assigns the node port, so the manifests do not contain it. `has_chosen_ports` records this.
     let has_assigned_port =
         |server| topology.external_route(server, Listener::Main).is_some_and(|route| route.port.is_none());
     let access = Access {
@@ -93,7 +95,8 @@ fn infer_namespace_and_domain(topology: &Topology<'_>) -> (Option<String>, Optio
         for list in keys.into_iter().filter_map(|key| server.setting(key)).chain(server.name_server_list()) {
             let host = list.split([';', ':']).next().filter(|host| super::route::is_host(host));
             let Some((before, after)) = host.and_then(|host| host.split_once(".svc")) else { continue };
-            namespace = namespace.or_else(|| Some(before.rsplit_once('.')?.1.to_owned()));
+            // The host has the form `[POD.]SERVICE.NAMESPACE.svc[.DOMAIN]`.
+            namespace = namespace.or_else(|| before.rsplit_once('.').map(|(_, last_label)| last_label.to_owned()));
             let suffix = after.strip_prefix('.').map(|suffix| suffix.trim_end_matches('.'));
             domain = domain.or_else(|| suffix.filter(|suffix| !suffix.is_empty()).map(str::to_owned));
         }
@@ -150,7 +153,7 @@ fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> Ext
         advertise: fact_without_location("external.advertise", advertise),
         domain: fact_without_location(
             "external.domain",
-            name.and_then(|name| name.split_once('.')).map_or("", |labels| labels.1).to_owned(),
+            name.and_then(|name| name.split_once('.')).map_or("", |(_, domain)| domain).to_owned(),
         ),
         // The default node port range of kube-apiserver. No result for manifests depends on this value.
         node_port_range: fact_without_location("external.nodePortRange", PortRange { first: 30_000, last: 32_767 }),
@@ -169,12 +172,13 @@ fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> Ext
 fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> bool {
     let servers = || topology.servers_with_role(Role::Broker).chain(topology.servers_with_role(Role::Proxy));
     let has_acl = |server: &Server<'_>| {
+        // `aclEnable` and `enableACL` work only in versions that read an ACL file. ACL 2.0 has its own key.
         let reads_file = server.component.image().and_then(Image::version).is_none_or(Version::reads_acl_file);
         let key = if server.role() == Role::Proxy { "enableACL" } else { "aclEnable" };
         server.is_enabled("authenticationEnabled") || (reads_file && server.is_enabled(key))
     };
     let is_required = servers().any(has_acl);
-    if let Some(server) = servers().find(|server| !is_required && !server.has_readable_config()) {
+    if !is_required && let Some(server) = servers().find(|server| !server.has_readable_config()) {
         let message = msg!("assuming that ACL is disabled: the config file of {} is unknown", server.workload.identity);
         let help = "if ACL is enabled, add credentials to the client program";
         assumptions.push(assumption_warning(message).at(server.workload.location).help(help));
@@ -224,6 +228,7 @@ fn first_topic(object: &Object<'_>) -> Option<String> {
         let mut fields = argument.strip_prefix("topic ")?.split(' ');
         let is_valid = |name: &&str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"%|_-".contains(&byte));
         let name = fields.next().filter(is_valid)?;
-        matches!(fields.nth(1), None | Some("NORMAL" | "-")).then(|| name.to_owned())
+        let topic_type = fields.nth(1); // Skips `QUEUES`.
+        matches!(topic_type, None | Some("NORMAL" | "-")).then(|| name.to_owned())
     })
 }

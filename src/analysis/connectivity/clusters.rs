@@ -16,10 +16,12 @@ pub(super) fn split(topology: &Topology<'_>) -> Vec<Vec<usize>> {
     let subgraphs = connected_components(inventory.workloads.len(), connections::workload_links(topology));
     let (mut clusters, mut brokers_without_name_server, mut unconnected) = (Vec::new(), Vec::new(), Vec::new());
     for members in subgraphs {
-        match [Role::Broker, Role::NameServer].map(|role| has_role(inventory, &members, role)) {
-            [true, true] => clusters.push(members),
-            [true, false] => brokers_without_name_server.extend(members),
-            [false, _] => unconnected.extend(members),
+        if !has_role(inventory, &members, Role::Broker) {
+            unconnected.extend(members);
+        } else if has_role(inventory, &members, Role::NameServer) {
+            clusters.push(members);
+        } else {
+            brokers_without_name_server.extend(members);
         }
     }
     if clusters.len() < 2 {
@@ -62,6 +64,7 @@ fn connected_components(vertex_count: usize, edges: Vec<[usize; 2]>) -> Vec<Vec<
             list.push(to);
         }
     }
+    // A depth-first search. Visiting a vertex takes its neighbour list, so `None` marks a visited vertex.
     let mut unvisited: Vec<Option<Vec<usize>>> = neighbours.into_iter().map(Some).collect();
     let mut subgraphs = Vec::new();
     for start in 0..vertex_count {

@@ -34,6 +34,7 @@ impl<'a> Topology<'a> {
     pub(super) fn check_name_server_list(&self, server: &Server<'a>) -> CheckResult {
         let identity = &server.workload.identity;
         let Some(list) = server.name_server_list() else {
+            // Report a missing list only if both the config file and all environment variables are known.
             let is_complete = server.has_readable_config() && !server.environment()?.has_more;
             return is_complete.then(|| maybe_blocked_by(reasons::NO_NAME_SERVER_LIST, identity));
         };
@@ -65,12 +66,13 @@ impl<'a> Topology<'a> {
     /// every name server.
     fn omits_name_servers(&self, broker: &Server<'a>, list: &str) -> bool {
         let mut addresses = list.split(';').filter(|address| !address.trim().is_empty());
-        let count = u32::try_from(addresses.clone().count()).unwrap_or(u32::MAX);
+        let address_count = u32::try_from(addresses.clone().count()).unwrap_or(u32::MAX);
+        // The first address identifies the name server workload, whose replicas are then counted.
         let Some(Resolution::Servers(servers)) = addresses.next().map(|first| self.resolve(broker, first)) else {
             return false;
         };
         let mut servers = servers.iter().filter_map(|(index, _)| self.servers.get(*index));
-        servers.any(|server| server.role() == Role::NameServer && server.workload.count() > count)
+        servers.any(|server| server.role() == Role::NameServer && server.workload.count() > address_count)
     }
 
     /// Returns true if no address in the semicolon-separated `list` can resolve to a server with this role.
@@ -92,6 +94,7 @@ impl<'a> Topology<'a> {
     pub(super) fn check_unique_addresses(&self) -> CheckResult {
         let mut seen = BTreeSet::new();
         self.servers_with_role(Role::Broker).find_map(|broker| {
+            // A cluster DNS name can be relative to its namespace, so the namespace is part of the address.
             let (host, namespace) = match self.advertised_host(broker) {
                 AdvertisedHost::Cluster(host, _) => (host, broker.namespace()),
                 AdvertisedHost::External(host) => (host, None),

@@ -73,12 +73,13 @@ pub(super) fn find_blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<
                 continue;
             }
             let default_port = if link.role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
-            let direct =
+            let connection =
                 (decide_connection(policies, source_pod, destination_pod, &link), link.port.unwrap_or(default_port));
-            for (decision, port) in [direct].into_iter().chain(link.needs_dns.then(|| (dns_decision.clone(), DNS_PORT)))
-            {
+            let dns_query = link.needs_dns.then(|| (dns_decision.clone(), DNS_PORT));
+            for (decision, port) in [connection].into_iter().chain(dns_query) {
                 let is_certain = link.is_certain && matches!(decision, Decision::Denied(_));
                 let key = (from.component.workload, from.role(), to.component.workload, link.role, port, is_certain);
+                // Skip allowed connections, which have no responsible policy, and duplicates.
                 let Some(policy) = decision.policy().filter(|_| seen.insert(key)) else { continue };
                 blocked.push(BlockedConnection {
                     from: from.workload.identity.clone(),
@@ -116,6 +117,7 @@ pub(super) fn cut_off_workloads<'b>(
     from_role: Role,
     to_role: Role,
 ) -> BTreeMap<String, &'b Identity> {
+    // Each target is `WORKLOAD PORT`. A workload is cut off once it is blocked from as many targets as exist.
     let mut targets = BTreeSet::new();
     targets.extend(topology.servers_with_role(to_role).map(|server| {
         let default_port = if to_role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
@@ -149,6 +151,7 @@ fn decide_connection<'p>(
     if !link.may_use_nat {
         return egress.and(ingress);
     }
+    // With NAT, each Pod may see a node or load balancer address instead of the other Pod.
     let egress = egress.merge_alternative(&policies.decide_egress(from, Peer::Address, link.port));
     egress.and(ingress.merge_alternative(&policies.decide_ingress(to, Peer::Address, link.port)))
 }
@@ -196,6 +199,7 @@ impl<'a> ServerIndex<'a> {
             Role::NameServer | Role::Controller => peers("controllerDLegerPeers", Role::Controller),
             Role::Proxy | Role::Console | Role::Exporter => {
                 let mut links = self.name_server_links(topology, from);
+                // These components also connect to every broker that registers with their first name server.
                 let first = links.first().and_then(|link| Some((topology.servers.get(link.to)?, link.is_certain)));
                 let Some((name_server, is_certain)) = first else { return links };
                 let brokers = self.brokers_by_name_server.get(&name_server.workload.place).into_iter().flatten();
@@ -230,6 +234,7 @@ impl<'a> ServerIndex<'a> {
     /// Returns the connections from a slave to its master. The slave replicates messages through the HA port, and topic
     /// metadata through the VIP port.
     fn replication_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
+        // With master election, any broker of the group can become the master or a slave.
         let is_elected = from.has_master_election();
         let group =
             group_key(from).filter(|_| is_elected || from.is_slave()).and_then(|key| self.brokers_by_group.get(&key));
@@ -240,6 +245,7 @@ impl<'a> ServerIndex<'a> {
             };
             let needs_dns = master.setting("brokerIP2").is_some_and(|host| host.parse::<IpAddr>().is_err());
             let port = master.port(Listener::Replication);
+            // A known config without a replication port means that the broker does not listen on one.
             if port.is_some() || !master.is_config_known {
                 links.push(RequiredConnection {
                     to,
@@ -291,10 +297,12 @@ fn resolve_links<'a, 't>(
 /// Returns the connection to the broker with index `to`, at the address that the broker advertises.
 fn advertised_address_link(topology: &Topology<'_>, to: usize, listener: Listener) -> Option<RequiredConnection> {
     let broker = topology.servers.get(to)?;
-    let (needs_dns, may_use_nat) = match topology.advertised_host(broker) {
-        AdvertisedHost::Unknown | AdvertisedHost::PodIp => (false, false),
-        AdvertisedHost::Cluster(..) => (true, false),
-        AdvertisedHost::External(host) => (host.parse::<IpAddr>().is_err(), true),
+    let advertised = topology.advertised_host(broker);
+    let may_use_nat = matches!(advertised, AdvertisedHost::External(_));
+    let needs_dns = match advertised {
+        AdvertisedHost::Unknown | AdvertisedHost::PodIp => false,
+        AdvertisedHost::Cluster(..) => true,
+        AdvertisedHost::External(host) => host.parse::<IpAddr>().is_err(),
     };
     Some(RequiredConnection {
         to,

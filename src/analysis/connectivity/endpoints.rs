@@ -11,6 +11,7 @@ use crate::cluster::{Listener, Role, naming};
 use crate::rocketmq::ports;
 use crate::yaml::Node;
 
+/// Builds the in-cluster and external addresses ([`Endpoint`]s) of the servers in a [`Topology`].
 pub(super) struct EndpointBuilder<'t, 'a> {
     pub(super) topology: &'t Topology<'a>,
     /// The default namespace for objects without `metadata.namespace`.
@@ -24,6 +25,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
         let brokers = self.topology.servers_with_role(Role::Broker).filter(|broker| broker.is_config_known);
         let brokers: Vec<Endpoint> = brokers.filter_map(|broker| self.endpoint(broker, Listener::Main)).collect();
         let mut name_servers = self.role_endpoints(Role::NameServer, &[Listener::Main]);
+        // Name servers that `rmq` rendered share the brokers' DNS domain and nodes.
         if self.topology.servers_with_role(Role::NameServer).all(|server| self.topology.is_rendered(server)) {
             fill_name_server_addresses(&mut name_servers, &brokers);
         }
@@ -58,6 +60,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
         let pod = server.pod_name().unwrap_or_else(|| host.clone());
         let route = self.topology.external_route(server, listener);
         let service = route.and_then(|route| route.service).map(|service| &service.identity.name);
+        // The server's other ports that only RocketMQ's own components connect to.
         let is_internal_port = |(other, _): &&(Listener, u16)| {
             *other != listener && (other.is_internal() || *other == Listener::Vip) && !self.is_standalone_broker(server)
         };
@@ -96,12 +99,14 @@ impl<'a> EndpointBuilder<'_, 'a> {
     fn internal_address(&self, server: &Server<'a>, port: u16) -> (String, u16) {
         let (workload, route) = (server.workload, self.topology.internal_route(server, port));
         let name = |service: &Service| service.identity.name.clone();
+        // A broker that advertises the qualified name of a Service is reached through that Service.
         if server.role() == Role::Broker
             && let AdvertisedHost::Cluster(host, advertised) = self.topology.advertised_host(server)
             && let Some(service) = advertised.service.filter(|_| host.contains('.') && advertised.pod.is_none())
         {
             return (name(service), port);
         }
+        // Prefer `POD.SERVICE` with the governing Service, unless a server other than a broker is reached by Service.
         let governing = workload.service_name.as_deref().unwrap_or(&workload.identity.name);
         match (route, server.pod_name()) {
             (Some(route), _) if !route.is_pod_name && server.role() != Role::Broker => {
@@ -156,6 +161,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
             Role::Proxy if route.kind == RouteKind::NodePort && self.topology.is_rendered(server) => Some("any node"),
             _ => None,
         };
+        // `at` names the node of the endpoint, or else the Service or workload that provides it.
         let owner = route.service.map_or(&server.workload.identity, |service| &service.identity);
         Some(ExternalEndpoint {
             name,
@@ -174,6 +180,7 @@ impl<'a> EndpointBuilder<'_, 'a> {
         let spec = self.topology.object(&ingress.place)?.get("spec")?;
         let host = spec.items("rules").first()?.get("host").and_then(Node::as_str).filter(|host| is_host(host))?;
         let port = if spec.items("tls").is_empty() { 80 } else { 443 };
+        // `at` names the object that provides the endpoint: here, the backend Service.
         Some(ExternalEndpoint { name: None, at: service.value.clone(), address: host.to_owned(), port, is_node: false })
     }
 
@@ -181,20 +188,23 @@ impl<'a> EndpointBuilder<'_, 'a> {
     fn broker_metrics_endpoints(&self) -> Vec<Endpoint> {
         let mut seen = BTreeSet::new();
         let endpoint = |broker: &Server<'a>| {
-            let port = broker.port(Listener::Metrics)?;
+            let container_port = broker.port(Listener::Metrics)?;
             let mut services = broker.services.iter().filter(|service| !service.is_headless);
             let (service, port) = services.find_map(|service| {
-                Some((service, self.topology.service_ports(service, broker, port).first()?.port))
+                Some((service, self.topology.service_ports(service, broker, container_port).first()?.port))
             })?;
-            let name = seen.insert(&service.place).then_some(&service.identity.name)?;
-            let (fqdn, port, inner) = (self.fqdn(broker, name), u32::from(port), Vec::new());
+            // Several brokers can share a Service, which is listed only once.
+            if !seen.insert(&service.place) {
+                return None;
+            }
+            let name = &service.identity.name;
             Some(Endpoint {
                 role: Role::Exporter,
                 pod: name.clone(),
                 service: name.clone(),
-                fqdn,
-                port,
-                inner,
+                fqdn: self.fqdn(broker, name),
+                port: u32::from(port),
+                inner: Vec::new(),
                 outside: None,
             })
         };
@@ -206,10 +216,12 @@ impl<'a> EndpointBuilder<'_, 'a> {
 /// addresses.
 fn fill_name_server_addresses(name_servers: &mut [Endpoint], brokers: &[Endpoint]) {
     let exposed = brokers.iter().filter_map(|broker| Some((broker, broker.outside.as_ref()?)));
+    // A broker's external name is `POD.DOMAIN`, so the suffix is `.DOMAIN`.
     let suffix = exposed.clone().find_map(|(broker, outside)| outside.name.as_ref()?.strip_prefix(&broker.pod));
     let mut seen = BTreeSet::new();
     let nodes = exposed.map(|(_, outside)| outside).filter(|outside| outside.is_node && !outside.is_placeholder());
     let nodes: Vec<&ExternalEndpoint> = nodes.filter(|outside| seen.insert(&outside.address)).collect();
+    // Assign the distinct nodes to the name servers in round-robin order. `at` is the name of the node.
     let mut nodes = nodes.iter().cycle();
     for Endpoint { pod, outside, .. } in name_servers {
         let Some(outside) = outside else { continue };

@@ -70,6 +70,7 @@ pub(crate) fn access(inventory: &Inventory, documents: &[Node], namespace: Optio
 /// - `unpatched`: the endpoints in the rendered manifests before the user's patches are applied.
 pub(crate) fn for_values(declared: Access, rendered: Option<Connectivity>, unpatched: Option<Access>) -> Connectivity {
     let Some(rendered) = rendered else {
+        // Without manifests, nothing can be checked, so the outcome of every route is unknown.
         let unknown =
             || Some(Obstacle { effect: ObstacleEffect::Unknown, reason: reasons::NOT_RENDERED, objects: Vec::new() });
         let obstacles =

@@ -58,11 +58,11 @@ pub(super) fn combine_checks(checks: impl IntoIterator<Item = CheckResult>) -> C
 
 /// Returns the worst obstacle among the Pods of one role. `Blocks` becomes `BlocksSome` unless every Pod is blocked.
 fn combine_pod_checks(checks: impl Iterator<Item = CheckResult>) -> CheckResult {
-    let mut is_partial = false;
+    let mut has_unblocked_pod = false;
     let worst = combine_checks(checks.inspect(|check| {
-        is_partial |= check.as_ref().is_none_or(|obstacle| obstacle.effect != ObstacleEffect::Blocks);
+        has_unblocked_pod |= check.as_ref().is_none_or(|obstacle| obstacle.effect != ObstacleEffect::Blocks);
     }))?;
-    Some(if is_partial && worst.effect == ObstacleEffect::Blocks {
+    Some(if has_unblocked_pod && worst.effect == ObstacleEffect::Blocks {
         Obstacle { effect: ObstacleEffect::BlocksSome, ..worst }
     } else {
         worst
@@ -70,6 +70,7 @@ fn combine_pod_checks(checks: impl Iterator<Item = CheckResult>) -> CheckResult 
 }
 
 impl<'t, 'a> ReachabilityChecker<'t, 'a> {
+    /// Runs the checks that do not depend on the client's location: those for the whole cluster, and for the proxies.
     pub(super) fn new(topology: &'t Topology<'a>, policies: &'t Policies, blocked: &[BlockedConnection]) -> Self {
         let has_exposed_broker = topology
             .servers_with_role(Role::Broker)
@@ -106,9 +107,10 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
             check_outgoing(&[Role::Broker, Role::NameServer, Role::Controller]),
         ]);
         let to_brokers = combine_pod_checks(topology.servers_with_role(Role::Broker).map(|broker| {
-            checker
-                .resolve_hop(broker, Listener::Main, Position::SameNamespace)
-                .map_or_else(Some, |hop| checker.check_service(broker, &hop, true))
+            match checker.resolve_hop(broker, Listener::Main, Position::SameNamespace) {
+                Ok(hop) => checker.check_service(broker, &hop, Position::SameNamespace.is_in_cluster()),
+                Err(obstacle) => Some(obstacle),
+            }
         }));
         let without_brokers = cut_off_workloads(topology, blocked, Role::Proxy, Role::Broker);
         let forwarding = combine_pod_checks(topology.servers_with_role(Role::Proxy).map(|proxy| {
@@ -155,6 +157,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         }
     }
 
+    /// Checks the Service and the NetworkPolicies between a client at `position` and one listener of a server.
     fn check_connection(&self, server: &Server<'a>, listener: Listener, position: Position) -> CheckResult {
         let port = server.port(listener);
         match self.resolve_hop(server, listener, position) {
@@ -225,6 +228,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
             }
             (AdvertisedHost::PodIp | AdvertisedHost::Cluster(..), None) => Ok(Hop::NotExposed),
             (AdvertisedHost::External(host), None) => {
+                // The advertised host can be the cluster IP of one of the broker's Services.
                 let has_ip = |service: &&&Service| {
                     self.topology.service_spec_field(service, "clusterIP").and_then(|ip| ip.as_str()) == Some(&host)
                 };
@@ -254,6 +258,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
             let new_obstacle = if is_missing { blocked_by } else { maybe_blocked_by };
             return Err(new_obstacle(reasons::UNRESOLVED_NAME, identity));
         };
+        // If the DNS name includes a Pod, it must be this broker's Pod, under its governing Service.
         let is_own_pod = name.pod.is_none()
             || broker.pod_name().is_none()
             || (name.pod == broker.pod_name()
@@ -294,8 +299,13 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
             Some(RouteKind::Host | RouteKind::ExternalIp) => None,
         };
         let assigned = route.and_then(|route| self.topology.assigned_ip(route));
-        let is_ip_mismatch = matches!((self.topology.advertised_host(server), assigned), (AdvertisedHost::External(host), Some(ip))
-            if server.role() == Role::Broker && host.parse::<IpAddr>().is_ok() && host != ip);
+        // A broker that advertises an IP address must advertise that of its Service.
+        let is_ip_mismatch = match (self.topology.advertised_host(server), assigned) {
+            (AdvertisedHost::External(host), Some(ip)) => {
+                server.role() == Role::Broker && host.parse::<IpAddr>().is_ok() && host != ip
+            }
+            _ => false,
+        };
         combine_checks([
             route_check,
             check(is_ip_mismatch, reasons::BROKER_IP_MISMATCH),
@@ -303,6 +313,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         ])
     }
 
+    /// Checks whether `loadBalancerSourceRanges` restricts clients. For in-cluster clients, the effect is unknown.
     fn check_source_ranges(&self, service: &Service, is_in_cluster: bool) -> CheckResult {
         let ranges = self.topology.source_ranges(service);
         if ranges.is_empty() {

@@ -14,11 +14,13 @@ pub(super) const POLICY_DENIES: ObstacleReason = ObstacleReason {
     )),
 };
 
+/// A NetworkPolicy allows only some clients. The report lists those clients together with this text.
 pub(super) const POLICY_RESTRICTS: ObstacleReason = ObstacleReason {
     text: Localized("a NetworkPolicy allows only these clients", "NetworkPolicy 只放行这些客户端"),
     remedy: None,
 };
 
+/// A policy selects the Pods, but the input does not determine whether it allows the connection.
 pub(super) const POLICY_MAY_DENY: ObstacleReason = ObstacleReason {
     text: Localized(
         "a network policy applies, and its effect depends on labels, addresses or the network plugin",

@@ -57,6 +57,7 @@ impl<'a> Topology<'a> {
     pub(super) fn internal_route(&self, server: &Server<'a>, port: u16) -> Option<InternalRoute<'a>> {
         let governing = server.workload.service_name.as_ref().filter(|_| server.workload.is_stateful());
         let is_governing = |service: &&&Service| governing.is_some_and(|name| **name == service.identity.name);
+        // Prefer the Pod's own DNS name, then a Service that targets the port, then any headless Service.
         let by_pod = server.services.iter().find(is_governing).filter(|service| service.is_headless);
         let by_pod = by_pod.map(|service| InternalRoute { service, port, is_pod_name: true });
         let mapped = |service: &&'a Service| {
@@ -80,6 +81,7 @@ impl<'a> Topology<'a> {
                 let node_port = service_port.node_port.as_deref().copied();
                 let is_load_balancer = service.kind.as_str() == "LoadBalancer";
                 routes.extend(is_load_balancer.then(|| route(RouteKind::LoadBalancer, Some(service_port.port))));
+                // `external` is the first of the Service's `externalIPs`.
                 routes.extend(service.external.as_ref().map(|_| route(RouteKind::ExternalIp, Some(service_port.port))));
                 let has_node_port = service.kind.as_str() == "NodePort" || (is_load_balancer && node_port.is_some());
                 routes.extend(has_node_port.then(|| route(RouteKind::NodePort, node_port)));
@@ -107,6 +109,7 @@ impl<'a> Topology<'a> {
         let same_port = routes.iter().find(|route| route.port == Some(port)).copied();
         let any_port = || routes.iter().find(|route| route.port.is_some()).or(routes.first()).copied();
         match (server.role(), listener) {
+            // With this key, the proxy advertises the port that the client used, so any port works.
             (Role::Proxy, Listener::Grpc) if server.is_enabled("useEndpointPortFromRequest") => any_port(),
             (Role::Proxy, Listener::Grpc) => same_port,
             (Role::Broker | Role::Proxy, _) => match self.advertised_host(server) {
@@ -140,6 +143,7 @@ impl<'a> Topology<'a> {
     pub(super) fn assigned_ip(&self, route: &ExternalRoute<'a>) -> Option<String> {
         let service = route.service?;
         let address = match route.kind {
+            // `external` is the first of the Service's `externalIPs`.
             RouteKind::ExternalIp => service.external.as_deref().map(String::as_str),
             RouteKind::LoadBalancer => self
                 .load_balancer_status(service, "ip")
@@ -179,6 +183,7 @@ impl<'a> Topology<'a> {
         self.object(&service.place)?.get("metadata")?.get("annotations")?.get(key)?.as_str()
     }
 
+    /// Returns a field, `ip` or `hostname`, of the first entry in the Service's `status.loadBalancer.ingress`.
     fn load_balancer_status(&self, service: &Service, field: &str) -> Option<&'a str> {
         self.object(&service.place)?.get("status")?.get("loadBalancer")?.items("ingress").first()?.get(field)?.as_str()
     }

@@ -146,10 +146,12 @@ impl<'a> Server<'a> {
         let values_of = |list: Vec<&'a crate::analysis::discovery::Variable>| {
             list.into_iter().map(crate::analysis::discovery::Variable::text)
         };
+        // `words` holds the container's `command` and `args`.
         let args = environment.words.iter().map(|arg| arg.as_str());
         let mut texts = values_of(other_variables).chain(args).chain(values_of(overriding_variables));
-        let rest = texts.by_ref().rev().find_map(|text| Some(text.rsplit_once(prefix)?.1))?;
-        rest.trim_start_matches(['"', '\'']).split([' ', '"', '\'', '\n']).next().map(str::to_owned)
+        let after_prefix = texts.by_ref().rev().find_map(|text| text.rsplit_once(prefix).map(|(_, after)| after))?;
+        // The value may be quoted, and ends at the next whitespace or quote.
+        after_prefix.trim_start_matches(['"', '\'']).split([' ', '"', '\'', '\n']).next().map(str::to_owned)
     }
 
     /// Infers the server's ports from config keys and defaults. Used if [`Inventory::listen_ports`] returns `None`.
@@ -157,6 +159,7 @@ impl<'a> Server<'a> {
         let declared =
             || self.component.container.iter().flat_map(|container| &container.ports).map(|(_, port)| **port);
         let port = |listener: Listener, key: &str, default: u16| {
+            // With an unknown config, assume the default port only if the container declares it.
             let is_default = || self.has_readable_config() || declared().any(|port| port == default);
             let configured = self.setting(key).and_then(|value| value.parse().ok());
             configured.or_else(|| is_default().then_some(default)).map(|port| (listener, port))
@@ -164,6 +167,7 @@ impl<'a> Server<'a> {
         let controller = || {
             let peers = self.setting("controllerDLegerPeers")?;
             let id = self.setting("controllerDLegerSelfId");
+            // Each peer is `ID-HOST:PORT`. Without an ID of its own, the controller uses the first peer's port.
             let own_peer = peers.split(';').find(|peer| id.is_none() || peer.split('-').next() == id.as_deref())?;
             Some((Listener::Controller, own_peer.trim().rsplit_once(':')?.1.parse().ok()?))
         };

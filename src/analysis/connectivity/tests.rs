@@ -36,6 +36,8 @@ fn with_policy(cluster: &str, spec: &str) -> String {
 
 #[test]
 fn reports_denied_name_server_replication_and_dns_connections() {
+    // Each case has a NetworkPolicy `spec`, and the connections that it denies as `FROM>TO:PORT` (`?` if uncertain).
+    // Port 9876 is the name server, 10912 is replication, 10909 is the broker's VIP channel, and 53 is DNS.
     let dns = "{to: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}";
     for (spec, expected) in [
         ("{}", "broker>namesrv:9876 broker>broker:10912 broker>broker:10909"),
@@ -59,6 +61,7 @@ fn namespace_labels_are_known_only_from_a_namespace_object() {
         format!("---\napiVersion: v1\nkind: Namespace\nmetadata: {{name: mq, labels: {{team: {team}}}}}\n")
     };
     let text = with_policy(CLUSTER_MANIFESTS, spec);
+    // Connections are formatted as `FROM>TO:PORT`. The `?` marks a denial that is uncertain.
     assert_eq!(format_blocked_connections(&text), ["broker>namesrv:9876?"]);
     assert_eq!(format_blocked_connections(&(text.clone() + &namespace("a"))), [""; 0]);
     assert_eq!(format_blocked_connections(&(text + &namespace("b"))), ["broker>namesrv:9876"]);
@@ -68,6 +71,7 @@ fn namespace_labels_are_known_only_from_a_namespace_object() {
 fn denial_is_uncertain_for_host_network_pods() {
     let cluster = CLUSTER_MANIFESTS.replace("      volumes:", "      hostNetwork: true\n      volumes:");
     let open_to_pods = "{podSelector: {matchLabels: {app: namesrv}}, ingress: [{from: [{podSelector: {}}]}]}";
+    // Connections are formatted as `FROM>TO:PORT`. The `?` marks a denial that is uncertain.
     assert_eq!(format_blocked_connections(&with_policy(&cluster, open_to_pods)), ["broker>namesrv:9876?"]);
 }
 
@@ -75,6 +79,7 @@ fn denial_is_uncertain_for_host_network_pods() {
 fn rendered_policies_allow_all_connections_and_deny_all_blocks_them() {
     let rendered = include_str!("../../../tests/data/golden/accounts.yaml");
     assert_eq!(format_blocked_connections(rendered), [""; 0]);
+    // Disable the rendered policies, and add one with an empty `spec`, which denies all ingress.
     let closed = with_policy(&rendered.replace("kind: NetworkPolicy", "kind: Removed"), "{}");
     let expected = "controller>controller:9878 broker>namesrv:9876 broker>controller:9878 broker>broker:10912 \
                 broker>broker:10909 proxy>namesrv:9876 proxy>broker:10911 console>namesrv:9876 console>broker:10911";

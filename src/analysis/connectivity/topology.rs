@@ -63,6 +63,7 @@ impl<'a> Topology<'a> {
         topology
     }
 
+    /// Adds a server for each component and Pod of a workload, and indexes it under the Services that select it.
     fn add_workload(&mut self, workload: &'a Workload) {
         let inventory = self.inventory;
         let has_ordinals = workload.is_stateful() && self.servers.len() < MAX_SERVERS;
@@ -70,8 +71,11 @@ impl<'a> Topology<'a> {
         let (mut per_pod, mut shared) = (BTreeMap::<u32, Vec<&Service>>::new(), Vec::new());
         let limit = MAX_FAN_OUT.saturating_mul(usize::try_from(count).unwrap_or(1));
         for service in inventory.services_of(workload).take(limit).filter(|service| self.routes_to_pods(service)) {
+            // A Service selects either one Pod of a StatefulSet, by its ordinal, or all Pods of the workload.
             let list = service.ordinal(workload).map_or(&mut shared, |ordinal| per_pod.entry(ordinal).or_default());
-            list.extend((list.len() < MAX_FAN_OUT).then_some(service));
+            if list.len() < MAX_FAN_OUT {
+                list.push(service);
+            }
         }
         for (component, ordinal) in
             inventory.components_of(workload).flat_map(|component| (0..count).map(move |ordinal| (component, ordinal)))
@@ -132,7 +136,7 @@ impl<'a> Topology<'a> {
         indexes.take(MAX_FAN_OUT).filter_map(|index| self.servers.get(*index))
     }
 
-    /// Returns the TCP ports of a Service.
+    /// Returns the TCP ports of a Service. Reads a bounded number of ports, which keeps the running time linear.
     fn tcp_ports(&self, service: &'a Service) -> impl Iterator<Item = &'a ServicePort> + use<'a> {
         let nodes = self.service_spec_field(service, "ports").and_then(Node::as_sequence).unwrap_or_default();
         let protocol = move |port: &ServicePort| nodes.get(port.index)?.get("protocol")?.as_str();
@@ -148,6 +152,7 @@ impl<'a> Topology<'a> {
     /// A host without an `svc` label counts only if its Service is in the input.
     pub(super) fn parse_cluster_dns_name(&self, host: &str, namespace: Option<&str>) -> Option<ClusterDnsName<'a>> {
         let labels: Vec<&str> = host.trim_end_matches('.').split('.').collect();
+        // `svc` must follow at least `SERVICE.NAMESPACE`, so skip the first two labels.
         let svc_position = labels.iter().skip(2).position(|label| *label == "svc").map(|index| index + 2);
         let dns_name = |pod: Option<&str>, service: &str, host_namespace: Option<&str>| ClusterDnsName {
             service: self.service(host_namespace.or(namespace), service),
@@ -159,6 +164,7 @@ impl<'a> Topology<'a> {
             ([service, host_namespace], Some(_)) => Some(dns_name(None, service, Some(host_namespace))),
             ([pod, service, host_namespace], Some(_)) => Some(dns_name(Some(pod), service, Some(host_namespace))),
             ([service], None) => if_service_exists(dns_name(None, service, None)),
+            // Two labels are either `POD.SERVICE` or `SERVICE.NAMESPACE`.
             ([first, second], None) => if_service_exists(dns_name(Some(first), second, None))
                 .or_else(|| if_service_exists(dns_name(None, first, Some(second)))),
             ([pod, service, host_namespace], None) => {
@@ -174,6 +180,7 @@ impl<'a> Topology<'a> {
         let Some((host, port)) = parsed.filter(|_| !has_placeholder(address)) else { return Resolution::Unknown };
         let Some(name) = self.parse_cluster_dns_name(host, from.namespace()) else { return Resolution::Unknown };
         let Some(service) = name.service else {
+            // A missing Service is certain to be a fault only if the input should contain it.
             let is_same_namespace = from.namespace().is_some() && name.namespace.as_deref() == from.namespace();
             return if is_same_namespace && self.has_services() {
                 Resolution::Unreachable
@@ -184,6 +191,7 @@ impl<'a> Topology<'a> {
         if service.selector.is_empty() || service.kind.as_str() == "ExternalName" {
             return Resolution::Unknown;
         }
+        // These names resolve to Pod IPs, so the Service's port mapping does not apply.
         let is_direct = service.is_headless || name.pod.is_some();
         let indexes = match name.pod {
             Some(pod) if self.backends(service).all(|server| server.workload.is_stateful()) => {

@@ -13,7 +13,9 @@ use crate::cluster::reach::{Access, Endpoint, ExternalEndpoint};
 pub(super) fn merge(declared: Access, unpatched: &Access, patched: Access) -> Access {
     let mut external = declared.external;
     let (before, after) = (&unpatched.external, &patched.external);
-    if (*before.exposure, *before.advertise, &*before.domain) != (*after.exposure, *after.advertise, &*after.domain) {
+    let is_changed_by_patches =
+        *before.exposure != *after.exposure || *before.advertise != *after.advertise || *before.domain != *after.domain;
+    if is_changed_by_patches {
         external.exposure.value = *after.exposure;
         external.advertise.value = *after.advertise;
         external.domain.value.clone_from(&after.domain);
@@ -69,6 +71,7 @@ fn merge_endpoints(declared: Vec<Endpoint>, unpatched: &[Endpoint], patched: &[E
         };
         let outside = match (&from_values.outside, &before.outside, &after.outside) {
             (from_values, before, after) if before == after => from_values.clone(),
+            // The patches changed only other fields, so keep the node (`at`) and the address from the values.
             (Some(from_values), Some(before), Some(after)) if before.address == after.address => {
                 Some(ExternalEndpoint {
                     at: from_values.at.clone(),

@@ -53,12 +53,17 @@ pub(crate) fn env_variable_names() -> impl Iterator<Item = &'static str> {
 /// Returns the paths in the arguments and environment variables of an invocation.
 pub(crate) fn path_args(invocation: &Invocation) -> Vec<PathArg> {
     let mut scanner = Scanner { command: String::new(), positional_count: 0, last_positional: None, paths: Vec::new() };
-    scanner.scan(invocation.args.get(1..).unwrap_or_default());
+    let args_after_program_name = invocation.args.get(1..).unwrap_or_default();
+    scanner.scan(args_after_program_name);
     scanner.scan_last_positional();
     for (name, value) in &invocation.environment {
-        let arg = format!("${}", name.to_string_lossy());
-        let kinds = table_rows().filter(|(command, listed, _)| *command == scanner.command && *listed == arg);
-        kinds.map(|(.., kind)| kind).for_each(|kind| scanner.paths.extend(paths_in_value(kind, value)));
+        // The argument table lists an environment variable as `$NAME`.
+        let table_name = format!("${}", name.to_string_lossy());
+        for (command, arg, kind) in table_rows() {
+            if command == scanner.command && arg == table_name {
+                scanner.paths.extend(paths_in_value(kind, value));
+            }
+        }
     }
     scanner.paths
 }
@@ -82,7 +87,7 @@ fn table_rows() -> impl Iterator<Item = (&'static str, &'static str, ArgKind)> {
     })
 }
 
-/// The state while scanning the arguments.
+/// Scans a command line from left to right, and collects its file arguments in `paths`.
 struct Scanner<'a> {
     /// The command and its subcommands, joined by `/`.
     command: String,
@@ -93,6 +98,7 @@ struct Scanner<'a> {
 }
 
 impl<'a> Scanner<'a> {
+    /// Records the command and the path arguments in `args`. After the separator `--`, no argument is an option.
     fn scan(&mut self, args: &'a [OsString]) {
         let mut args = args.iter().map(OsString::as_os_str);
         let mut after_separator = false;
@@ -129,6 +135,8 @@ impl<'a> Scanner<'a> {
     fn scan_short_options(&mut self, flags: &str, rest: &mut impl Iterator<Item = &'a OsStr>) {
         let mut chars = flags.trim_start_matches('-').chars();
         while let Some(ch) = chars.next() {
+            // Skip flags without a value. The first option with a value uses the remaining characters, or the next
+            // argument if none remain.
             let Some(kind) = self.lookup_arg_kind(&format!("-{ch}")) else { continue };
             let value = match chars.as_str() {
                 "" => rest.next(),

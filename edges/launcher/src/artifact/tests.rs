@@ -3,8 +3,8 @@ use std::io::Write as _;
 use super::*;
 
 /// Writes the bytes to a temporary file, and returns its validation error, or an empty string.
-fn validation_error(name: &str, bytes: &[u8]) -> String {
-    let path = std::env::temp_dir().join(format!("rmq-launcher-{}-{name}", std::process::id()));
+fn validation_error(file_suffix: &str, bytes: &[u8]) -> String {
+    let path = std::env::temp_dir().join(format!("rmq-launcher-{}-{file_suffix}", std::process::id()));
     File::create(&path).and_then(|mut file| file.write_all(bytes)).unwrap();
     let result = verify_file(&mut File::open(&path).unwrap());
     std::fs::remove_file(&path).unwrap();
@@ -17,6 +17,7 @@ fn valid_artifact() -> Vec<u8> {
 
 #[test]
 fn intact_artifact_passes_the_check() {
+    // The first argument only names the temporary file. An empty error means that the artifact is valid.
     assert_eq!(validation_error("whole", &valid_artifact()), "");
     assert_eq!(validation_error("nothing", &append_footer(Vec::new(), VERSION, &platform())), "");
 }
@@ -24,8 +25,10 @@ fn intact_artifact_passes_the_check() {
 #[test]
 fn corruption_and_truncation_are_detected() {
     let intact = valid_artifact();
-    // Flip a bit in the code, then in the last bytes of the length field and of the 8-byte checksum after it.
-    for offset in [0, 1, 100_000, intact.len() - FOOTER_LENGTH - 1, intact.len() - 9, intact.len() - 1] {
+    let last_code_byte = intact.len() - FOOTER_LENGTH - 1;
+    let last_checksum_byte = intact.len() - 1;
+    let last_length_field_byte = last_checksum_byte - size_of::<u64>();
+    for offset in [0, 1, 100_000, last_code_byte, last_length_field_byte, last_checksum_byte] {
         let mut bytes = intact.clone();
         bytes[offset] ^= 1;
         assert!(validation_error("flipped", &bytes).starts_with("is corrupt"), "byte {offset}");
@@ -33,6 +36,7 @@ fn corruption_and_truncation_are_detected() {
     for length in [0, 1, FOOTER_LENGTH - 1, FOOTER_LENGTH, intact.len() / 2, intact.len() - 1] {
         assert!(validation_error("cut", &intact[..length]).starts_with("is truncated"), "{length} bytes");
     }
+    // The footer is intact, but bytes were removed from the code or added to it.
     assert!(validation_error("middle", &[&intact[..1000], &intact[2000..]].concat()).starts_with("is corrupt"));
     assert!(validation_error("longer", &[b"x", &intact[..]].concat()).starts_with("is corrupt"));
 }

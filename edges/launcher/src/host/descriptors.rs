@@ -44,7 +44,7 @@ impl Descriptors {
         index.ok_or(wasi::ERRNO_BADF)
     }
 
-    /// Calls `action` with the descriptor `fd`.
+    /// Calls `action` with the descriptor `fd`. Returns `EBADF` if `fd` is not open.
     pub(super) fn with_descriptor<T>(
         &self,
         fd: u32,
@@ -56,12 +56,11 @@ impl Descriptors {
             0 => action(&Descriptor::Stdin),
             1 => action(&Descriptor::Stdout),
             2 => action(&Descriptor::Stderr),
-            _ => match self.preopen_index(fd) {
-                Ok(_) => action(&Descriptor::Preopen),
-                Err(_) => action(
-                    self.file_index(fd).and_then(|index| self.files.get(index)?.as_ref()).ok_or(wasi::ERRNO_BADF)?,
-                ),
-            },
+            _ if self.preopen_index(fd).is_ok() => action(&Descriptor::Preopen),
+            _ => {
+                let open_file = self.file_index(fd).and_then(|index| self.files.get(index)?.as_ref());
+                action(open_file.ok_or(wasi::ERRNO_BADF)?)
+            }
         }
     }
 
@@ -94,6 +93,7 @@ impl Descriptor {
     pub(super) fn read(&self, buffer: &mut [u8]) -> Result<usize, Errno> {
         let read = match self {
             Self::Stdin => io::stdin().lock().read(buffer),
+            // `&File` implements `Read`, so a shared reference is enough.
             Self::File(file) => (&mut &*file).read(buffer),
             Self::Preopen | Self::Directory(_) => return Err(wasi::ERRNO_ISDIR),
             Self::Stdout | Self::Stderr => return Err(wasi::ERRNO_BADF),
@@ -109,6 +109,7 @@ impl Descriptor {
                 stdout.write_all(bytes).and_then(|()| stdout.flush())
             }
             Self::Stderr => io::stderr().lock().write_all(bytes),
+            // `&File` implements `Write`, so a shared reference is enough.
             Self::File(file) => (&mut &*file).write_all(bytes),
             Self::Preopen | Self::Directory(_) => return Err(wasi::ERRNO_ISDIR),
             Self::Stdin => return Err(wasi::ERRNO_BADF),

@@ -32,7 +32,8 @@ impl OpenFlags {
 
     fn to_open_options(self) -> OpenOptions {
         let mut options = OpenOptions::new();
-        options.read(!self.requests_write() || self.rights & wasi::RIGHTS_FD_READ != 0).write(self.requests_write());
+        let has_read_right = self.rights & wasi::RIGHTS_FD_READ != 0;
+        options.read(has_read_right || !self.requests_write()).write(self.requests_write());
         let (create, exclusive) = (self.has_flag(wasi::OFLAGS_CREAT), self.has_flag(wasi::OFLAGS_EXCL));
         options
             .create(create && !exclusive)
@@ -69,14 +70,13 @@ impl Host {
             .map(Descriptor::Directory)
             .map_err(|error| errno::from_io_error(&error));
         }
+        let required_permission = if open_flags.requests_write() { Permission::Write } else { Permission::Read };
         let file = match target {
-            ResolvedPath::Root(_)
-                if !preopen.allows(if open_flags.requests_write() { Permission::Write } else { Permission::Read }) =>
-            {
-                return Err(wasi::ERRNO_NOTCAPABLE);
-            }
+            ResolvedPath::Root(_) if !preopen.allows(required_permission) => return Err(wasi::ERRNO_NOTCAPABLE),
             ResolvedPath::Root(path) => open_flags.to_open_options().open(path),
+            // Files below an input directory are read-only.
             ResolvedPath::Descendant(_) if open_flags.requests_write() => return Err(wasi::ERRNO_NOTCAPABLE),
+            // A symlink could lead out of the output directory. An exclusive create never follows one.
             ResolvedPath::Child(path) if is_symlink(&path) && !open_flags.has_flag(wasi::OFLAGS_EXCL) => {
                 return Err(wasi::ERRNO_LOOP);
             }
@@ -87,7 +87,8 @@ impl Host {
 
     /// Returns the file type and size of a path.
     pub(super) fn stat(&self, dir_fd: u32, path: &[u8], follow_symlinks: bool) -> Result<(Filetype, u64), Errno> {
-        let metadata = match self.resolve(dir_fd, path)?.1 {
+        let (_, target) = self.resolve(dir_fd, path)?;
+        let metadata = match target {
             ResolvedPath::Root(path) if follow_symlinks => fs::metadata(path),
             ResolvedPath::Root(path) => fs::symlink_metadata(path),
             // Never follow a symlink out of the directory.
@@ -111,7 +112,8 @@ impl Host {
 
     /// Removes a file in the output directory, or a temporary file.
     pub(super) fn remove_file(&self, dir_fd: u32, path: &[u8]) -> Result<(), Errno> {
-        match self.resolve(dir_fd, path)?.1 {
+        let (_, target) = self.resolve(dir_fd, path)?;
+        match target {
             ResolvedPath::Child(path) => fs::remove_file(path).map_err(|error| errno::from_io_error(&error)),
             ResolvedPath::Root(_) | ResolvedPath::Descendant(_) => Err(wasi::ERRNO_NOTCAPABLE),
         }
@@ -120,9 +122,13 @@ impl Host {
     /// Renames a file within the output directory, or replaces an output file with a temporary file.
     /// `from` and `to` are each a preopen's descriptor and a path relative to that preopen.
     pub(super) fn rename(&self, from: (u32, &[u8]), to: (u32, &[u8])) -> Result<(), Errno> {
-        let renamed = match (self.resolve(from.0, from.1)?.1, self.resolve(to.0, to.1)?) {
-            (ResolvedPath::Child(from), (_, ResolvedPath::Child(to))) => fs::rename(from, to),
-            (ResolvedPath::Child(from), (preopen, ResolvedPath::Root(to))) if preopen.allows(Permission::Write) => {
+        let (from_dir_fd, from_path) = from;
+        let (to_dir_fd, to_path) = to;
+        let (_, source) = self.resolve(from_dir_fd, from_path)?;
+        let (target_preopen, target) = self.resolve(to_dir_fd, to_path)?;
+        let renamed = match (source, target) {
+            (ResolvedPath::Child(from), ResolvedPath::Child(to)) => fs::rename(from, to),
+            (ResolvedPath::Child(from), ResolvedPath::Root(to)) if target_preopen.allows(Permission::Write) => {
                 atomic_write::replace(&from, to)
             }
             _ => return Err(wasi::ERRNO_NOTCAPABLE),

@@ -55,6 +55,7 @@ fn define_process_functions(linker: &mut Linker<Host>) -> Result<()> {
     // The guest needs random numbers, so that concurrent runs in one directory pick different temporary file names.
     linker.func_wrap(WASI_MODULE_NAME, "random_get", |context: Context, offset: u32, length: u32| {
         with_memory(context, |_, memory| {
+            // Each `RandomState` has new random keys, so hashing a constant gives 8 random bytes.
             let random_bytes = || RandomState::new().hash_one(0).to_le_bytes();
             memory.bytes_mut(offset, length)?.chunks_mut(8).for_each(|bytes| write_at(bytes, 0, &random_bytes()));
             Ok(())
@@ -67,6 +68,7 @@ fn define_process_functions(linker: &mut Linker<Host>) -> Result<()> {
 fn define_descriptor_functions(linker: &mut Linker<Host>) -> Result<()> {
     linker.func_wrap(WASI_MODULE_NAME, "fd_prestat_get", |context: Context, fd: u32, offset: u32| {
         with_memory(context, |host, memory| {
+            // A WASI `prestat` holds the preopen's type at byte 0, and the length of its name at byte 4.
             memory.write_u32(offset, wasi::PREOPENTYPE_DIR.raw().into())?;
             memory.write_u32(offset + 4, length_as_u32(host.preopen_name(fd)?.as_encoded_bytes())?)
         })
@@ -250,10 +252,11 @@ fn write_strings(
     mut pointers_ptr: u32,
     mut buffer_ptr: u32,
 ) -> Result<(), Errno> {
+    const POINTER_BYTES: u32 = 4;
     for string in strings {
         memory.write_u32(pointers_ptr, buffer_ptr)?;
         memory.write(buffer_ptr, string)?;
-        pointers_ptr += 4;
+        pointers_ptr += POINTER_BYTES;
         buffer_ptr += length_as_u32(string)?;
     }
     Ok(())
@@ -275,26 +278,35 @@ type Rights = wasi::Rights;
 
 /// Writes a `filestat` with the file type, the size and a link count of 1. Timestamps and device numbers stay hidden.
 fn write_filestat(memory: &mut Memory, offset: u32, (filetype, size): (Filetype, u64)) -> Result<(), Errno> {
-    let mut bytes = [0; 64];
-    write_at(&mut bytes, 16, &[filetype.raw()]);
-    write_at(&mut bytes, 24, &1_u64.to_le_bytes());
-    write_at(&mut bytes, 32, &size.to_le_bytes());
+    const FILESTAT_BYTES: usize = 64;
+    const FILETYPE_OFFSET: usize = 16;
+    const LINK_COUNT_OFFSET: usize = 24;
+    const SIZE_OFFSET: usize = 32;
+    let mut bytes = [0; FILESTAT_BYTES];
+    write_at(&mut bytes, FILETYPE_OFFSET, &[filetype.raw()]);
+    write_at(&mut bytes, LINK_COUNT_OFFSET, &1_u64.to_le_bytes());
+    write_at(&mut bytes, SIZE_OFFSET, &size.to_le_bytes());
     memory.write(offset, &bytes)
 }
 
 /// Encodes the directory entries after `cookie`, each as a `dirent` header followed by the name.
 /// `cookie` is the number of entries that the guest has already read.
 fn encode_dir_entries(descriptor: &Descriptor, cookie: u64) -> Result<Vec<u8>, Errno> {
+    const HEADER_BYTES: usize = 24;
+    const NEXT_COOKIE_OFFSET: usize = 0;
+    const INODE_OFFSET: usize = 8;
+    const NAME_LENGTH_OFFSET: usize = 16;
+    const FILETYPE_OFFSET: usize = 20;
     let Descriptor::Directory(entries) = descriptor else { return Err(wasi::ERRNO_NOTDIR) };
     let mut bytes = Vec::new();
     for ((name, filetype), next_cookie) in entries.iter().zip(1_u64..).filter(|(_, next_cookie)| *next_cookie > cookie)
     {
-        let mut header = [0; 24];
-        write_at(&mut header, 0, &next_cookie.to_le_bytes());
+        let mut header = [0; HEADER_BYTES];
+        write_at(&mut header, NEXT_COOKIE_OFFSET, &next_cookie.to_le_bytes());
         // Report a fake non-zero inode number. For inode 0, wasi-libc makes an extra call to look up the real one.
-        write_at(&mut header, 8, &next_cookie.to_le_bytes());
-        write_at(&mut header, 16, &length_as_u32(name.as_bytes())?.to_le_bytes());
-        write_at(&mut header, 20, &[filetype.raw()]);
+        write_at(&mut header, INODE_OFFSET, &next_cookie.to_le_bytes());
+        write_at(&mut header, NAME_LENGTH_OFFSET, &length_as_u32(name.as_bytes())?.to_le_bytes());
+        write_at(&mut header, FILETYPE_OFFSET, &[filetype.raw()]);
         bytes.extend(header);
         bytes.extend(name.as_bytes());
     }

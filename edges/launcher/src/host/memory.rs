@@ -33,10 +33,10 @@ impl Memory<'_> {
     pub(super) fn read_iovecs(&self, offset: u32, count: u32) -> Result<Vec<(u32, u32)>, Errno> {
         let array = self.bytes(offset, count.checked_mul(IOVEC_BYTES).ok_or(wasi::ERRNO_INVAL)?)?;
         let (iovecs, _) = array.as_chunks::<{ IOVEC_BYTES as usize }>();
-        let pair = |[a, b, c, d, e, f, g, h]: &[u8; 8]| {
+        let decode_pointer_and_length = |[a, b, c, d, e, f, g, h]: &[u8; 8]| {
             (u32::from_le_bytes([*a, *b, *c, *d]), u32::from_le_bytes([*e, *f, *g, *h]))
         };
-        Ok(iovecs.iter().map(pair).collect())
+        Ok(iovecs.iter().map(decode_pointer_and_length).collect())
     }
 }
 
@@ -55,9 +55,11 @@ mod tests {
         // In 16 bytes, the last `u32` starts at offset 12, and only two 8-byte `iovec`s fit.
         assert_eq!(memory.write_u32(13, 0), Err(wasi::ERRNO_FAULT));
         assert_eq!(memory.read_iovecs(0, 3), Err(wasi::ERRNO_FAULT));
+        // This count overflows the size of the array.
         assert_eq!(memory.read_iovecs(0, u32::MAX), Err(wasi::ERRNO_INVAL));
         assert_eq!(memory.bytes(16, 0), Ok(&[][..]));
         assert_eq!(memory.write_u32(12, 1), Ok(()));
+        // The pointer consists of four of the initial bytes (7). The length is the 1 that was just written.
         assert_eq!(memory.read_iovecs(8, 1), Ok(vec![(0x0707_0707, 1)]));
     }
 }

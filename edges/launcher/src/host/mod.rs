@@ -69,12 +69,13 @@ pub fn run(engine: &Engine, module: &Module, invocation: &Invocation, limits: Li
 
 /// Returns the exit code if the guest called `proc_exit`, and otherwise describes the trap.
 fn exit_code(error: &wasmtime::Error, limits: Limits) -> Result<u8, LaunchError> {
+    const MIB: usize = 1024 * 1024;
     if let Some(Exit(code)) = error.downcast_ref() {
         return Ok(u8::try_from(*code).unwrap_or(LaunchError::EXIT_CODE));
     }
     let message = match error.downcast_ref() {
         _ if error.is::<OutOfMemory>() => {
-            format!("the command exceeded the sandbox memory limit of {} MiB", limits.memory_bytes >> 20)
+            format!("the command exceeded the sandbox memory limit of {} MiB", limits.memory_bytes / MIB)
         }
         Some(Trap::Interrupt) => format!("the command exceeded the sandbox CPU time limit of {} s", limits.cpu_seconds),
         Some(Trap::StackOverflow) => "the input is nested too deeply for the sandbox".to_owned(),

@@ -72,12 +72,14 @@ impl<'a> Decision<'a> {
     /// Combines two alternative decisions; the network plugin determines which one applies. Returns `Unknown` unless
     /// both are `Allowed` or both are `Denied`.
     pub(in crate::analysis::connectivity) fn merge_alternative(self, other: &Self) -> Self {
-        match (self.policy().or(other.policy()), &self, other) {
-            (None, ..) | (_, Self::Denied(_), Self::Denied(_)) => self,
-            (Some(policy), ..) => Self::Unknown(policy),
+        let are_both_denied = matches!((&self, other), (Self::Denied(_), Self::Denied(_)));
+        match self.policy().or(other.policy()) {
+            Some(policy) if !are_both_denied => Self::Unknown(policy),
+            _ => self,
         }
     }
 
+    /// Returns the policy that restricts, denies or may deny the connection; `None` if the connection is allowed.
     pub(in crate::analysis::connectivity) fn policy(&self) -> Option<&'a Identity> {
         match self {
             Self::Allowed => None,
@@ -151,6 +153,7 @@ impl Policies {
         match self.decide_egress(&client, Peer::Pod(to), port).and(self.decide_dns(&client)) {
             Decision::Denied(policy) => {
                 let is_same_namespace = |other: &&Policy| other.identity.namespace == policy.namespace;
+                // A policy that selects Pods by label might select the client, and allow its egress.
                 let may_allow = |other: &Policy| {
                     !is_empty(&other.selector) && other.egress.as_ref().is_some_and(|rules| !rules.is_empty())
                 };
@@ -166,7 +169,8 @@ impl Policies {
     /// Pod, or if a rule matches fully. A third-party policy that selects the Pod makes the result `Unknown`.
     fn decide(&self, request: &Request<'_>) -> Decision<'_> {
         let pod = request.pod;
-        let (mut isolating, mut unsupported, mut best, mut sources) = (None, None, Match::No, Vec::new());
+        let (mut isolating_policy, mut third_party_policy) = (None, None);
+        let (mut best, mut sources) = (Match::No, Vec::new());
         let mut is_certain = false;
         for policy in self.candidate_policies(pod.namespace, &pod.labels) {
             if !self.spend_comparisons(comparison_cost(&policy.selector)) {
@@ -175,19 +179,19 @@ impl Policies {
             let rules = if request.is_ingress { &policy.ingress } else { &policy.egress };
             let Some(rules) = rules.as_ref().filter(|_| policy.selector.matches(&pod.labels)) else { continue };
             if !policy.is_standard {
-                unsupported = Some(&policy.identity);
+                third_party_policy = Some(&policy.identity);
                 continue;
             }
             // The result is uncertain if the policy has a namespace and the workload has none: the workload may be
             // applied to a different namespace.
             is_certain |= pod.namespace.is_some() || policy.identity.namespace.is_none();
-            isolating = isolating.or(Some(&policy.identity));
+            isolating_policy = isolating_policy.or(Some(&policy.identity));
             for rule in rules {
                 best = best.max(self.match_rule(rule, request, &mut sources));
             }
         }
         is_certain &= !pod.is_on_host_network;
-        match (unsupported, isolating, best) {
+        match (third_party_policy, isolating_policy, best) {
             (None, None, _) | (None, _, Match::Yes) => Decision::Allowed,
             (None, Some(policy), Match::Some) if is_certain => Decision::Restricted(policy, sources),
             (None, Some(policy), Match::No) if is_certain => Decision::Denied(policy),
@@ -238,6 +242,7 @@ impl Policies {
                 let by_labels = pods.map_or(Match::Yes, |selector| match other {
                     Peer::Pod(pod) => selector.matches(&pod.labels).into(),
                     Peer::Dns if selector.matches(&single_label("k8s-app", "kube-dns")) => Match::Yes,
+                    // The rule selects, in all namespaces, Pods whose labels have nothing to do with DNS.
                     Peer::Dns if namespaces.as_ref().is_some_and(is_empty) && !mentions_dns(selector) => Match::No,
                     Peer::Dns => Match::Maybe,
                     _ => Match::Some,
@@ -263,6 +268,7 @@ impl Policies {
             (None, Peer::OtherNamespace) => Match::No,
             (None, Peer::Dns) => (own_namespace == name).into(),
             (None, _) => (own_namespace.is_none() || own_namespace == name).into(),
+            // Some other namespace can match, unless the selector names only the Pod's own namespace.
             (Some(selector), Peer::OtherNamespace) => {
                 let allows_only_own_namespace = |expression: &Expression| {
                     let has_only_own = expression.values.iter().all(|value| Some(value.as_str()) == own_namespace);
@@ -289,6 +295,7 @@ impl Policies {
             labels.extend(declared.clone());
             return selector.matches(&labels).into();
         }
+        // Match only the conditions on the name. If the selector has others, the result is at best `Maybe`.
         let mut by_name = selector.clone();
         by_name.labels.retain(|key, _| key == NAMESPACE_NAME_LABEL);
         by_name.expressions.retain(|expression| expression.key == NAMESPACE_NAME_LABEL);
@@ -297,6 +304,7 @@ impl Policies {
     }
 }
 
+/// Matches the protocol and destination port of a connection against one entry of a rule's `ports` list.
 fn port_matches(rule: &RulePort, request: &Request<'_>) -> Match {
     let is_dns = matches!(request.peer, Peer::Dns);
     let protocol = if is_dns { "UDP" } else { "TCP" };

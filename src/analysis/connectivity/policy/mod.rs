@@ -11,6 +11,7 @@ use crate::analysis::discovery::{Labels, Selector};
 use crate::k8s::documents::{self, Identity, Object};
 use crate::yaml::{Mapping, Node, Value};
 
+/// The port of the cluster DNS, which an egress policy must allow for name resolution to work.
 pub(crate) const DNS_PORT: u16 = 53;
 
 /// The network policies in the manifests, indexed by the Pods that they can select.
@@ -25,6 +26,7 @@ pub(super) struct Policies {
     remaining_comparisons: Cell<usize>,
 }
 
+/// A parsed network policy. `selector` selects the Pods that it applies to.
 struct Policy {
     identity: Identity,
     selector: Selector,
@@ -71,6 +73,8 @@ const THIRD_PARTY_POLICY_KINDS: [(&str, &[&str]); 6] = [
 impl Policies {
     /// Reads the policies in the manifests. The limit on comparisons grows with the number of servers.
     pub(super) fn new(documents: &[Node], server_count: usize) -> Self {
+        const BASE_COMPARISONS: usize = 1_000_000;
+        const COMPARISONS_PER_OBJECT: usize = 5_000;
         let (mut policies, mut namespaces) = (BTreeMap::new(), BTreeMap::new());
         for object in documents.iter().flat_map(documents::objects) {
             if object.identity.is_kind("", "Namespace") {
@@ -85,8 +89,8 @@ impl Policies {
             }
         }
         let all: Vec<Policy> = policies.into_values().collect();
-        let remaining_comparisons =
-            Cell::new((server_count + all.len()).saturating_mul(5_000).saturating_add(1_000_000));
+        let limit = (server_count + all.len()).saturating_mul(COMPARISONS_PER_OBJECT).saturating_add(BASE_COMPARISONS);
+        let remaining_comparisons = Cell::new(limit);
         Self { by_label: index_by_rarest_label(&all), all, namespaces, remaining_comparisons }
     }
 
@@ -102,8 +106,10 @@ impl Policies {
 
     /// Returns the policies that can select a Pod with these labels in this namespace.
     fn candidate_policies(&self, namespace: Option<&str>, labels: &Labels) -> impl Iterator<Item = &Policy> {
+        // The empty key holds the policies whose selector has no labels.
         let keys = labels.iter().map(label_key).chain([String::new()]);
         let lists = keys.filter_map(|key| self.by_label.get(&key)).flat_map(move |by_namespace| {
+            // A policy without a namespace may apply anywhere, and a Pod without one may be in any namespace.
             let matching = namespace.map(|name| [by_namespace.get(&Some(name.to_owned())), by_namespace.get(&None)]);
             let any = namespace.is_none().then(|| by_namespace.values());
             matching.into_iter().flatten().flatten().chain(any.into_iter().flatten())
@@ -132,7 +138,8 @@ fn index_by_rarest_label(policies: &[Policy]) -> BTreeMap<String, BTreeMap<Optio
 }
 
 impl Policy {
-    /// Parses a NetworkPolicy or a third-party policy. Returns `None` for other kinds of object.
+    /// Parses a NetworkPolicy or a third-party policy, whose rules are not read.
+    /// Returns `None` for other kinds of object.
     fn new(Object { identity, node, .. }: &Object<'_>) -> Option<Self> {
         let spec = node.get("spec");
         let selector = |field| spec?.get(field).and_then(Selector::from_node);
@@ -153,9 +160,12 @@ impl Policy {
                 is_standard: true,
             });
         }
-        THIRD_PARTY_POLICY_KINDS
+        let is_third_party_policy = THIRD_PARTY_POLICY_KINDS
             .iter()
-            .find(|(group, kinds)| kinds.iter().any(|kind| identity.is_kind(group, kind)))?;
+            .any(|(group, kinds)| kinds.iter().any(|kind| identity.is_kind(group, kind)));
+        if !is_third_party_policy {
+            return None;
+        }
         // Drop the labels that Cilium matches on but Pods do not carry. An unreadable selector may select any Pod.
         let mut selector = selector("endpointSelector").or_else(|| selector("selector")).unwrap_or_default();
         selector.labels.retain(|key, _| !key.contains(':') && !key.starts_with("io."));
@@ -192,6 +202,7 @@ impl RulePort {
         let range = match (value("port"), value("endPort")) {
             (Some(Value::Int(first)), Some(Value::Int(last))) => PortRange::Numbers(*first, *last),
             (Some(Value::Int(port)), _) => PortRange::Numbers(*port, *port),
+            // A named port, or else no port at all, which matches every port.
             _ => node
                 .get("port")
                 .and_then(Node::as_str)

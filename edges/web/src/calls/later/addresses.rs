@@ -40,11 +40,12 @@ pub(crate) struct Response {
     purposes: Vec<String>,
 }
 
+/// Lists the addresses of the requested cluster, both as data and as text in the requested format and language.
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     request.cluster.access(sources).map(|cluster| {
         let addresses = list_addresses(&cluster);
         let translator = translator(request.language);
-        let purpose =
+        let translated_purpose =
             |address: &Address| (translator.text)(address.purpose).unwrap_or_else(|| address.purpose.to_owned());
         let output = match request.format {
             Format::Table => addresses::table_in(&addresses, translator),
@@ -52,6 +53,6 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
             Format::Json => addresses::json(&addresses),
             Format::Firewalld => addresses::firewalld_in(&addresses, translator),
         };
-        Response { output, purposes: addresses.iter().map(purpose).collect(), addresses }
+        Response { output, purposes: addresses.iter().map(translated_purpose).collect(), addresses }
     })
 }

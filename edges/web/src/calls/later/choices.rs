@@ -29,11 +29,12 @@ pub(crate) struct Response {
 /// A valid value and its display name.
 #[derive(Debug, Serialize)]
 struct Choice {
-    /// The keyword that requests use, such as `java`.
+    /// The keyword that requests use, such as `k3s`.
     word: &'static str,
     title: &'static str,
 }
 
+/// Lists the valid values of each enumerated request field. A `word` is the keyword by which a request selects a value.
 pub(crate) fn handle(_: Request, _: &mut Sources) -> Report<Response> {
     let response = Response {
         strategies: Strategy::NAMES,

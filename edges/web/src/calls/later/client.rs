@@ -32,9 +32,11 @@ struct SourceFile {
     text: String,
 }
 
+/// Generates the source files of an example client, for the requested language and client location.
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
-    let file = |File { name, text }| SourceFile { name, text };
-    let cluster = request.cluster.connectivity(sources);
-    let files = cluster.and_then(|cluster| code::program(&cluster, request.language.0, request.from));
-    files.map(|files| Response { files: files.into_iter().map(file).collect() })
+    let Request { cluster, language: Keyword(language), from: client_position } = request;
+    let to_source_file = |File { name, text }| SourceFile { name, text };
+    let connectivity = cluster.connectivity(sources);
+    let files = connectivity.and_then(|connectivity| code::program(&connectivity, language, client_position));
+    files.map(|files| Response { files: files.into_iter().map(to_source_file).collect() })
 }

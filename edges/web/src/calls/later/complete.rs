@@ -17,11 +17,14 @@ pub(crate) struct Response {
     items: Vec<Completion>,
 }
 
+/// Returns the completions at the cursor, and the UTF-16 range that they replace. Both are empty if none apply.
 pub(crate) fn handle(cursor: Cursor, _: &mut Sources) -> Report<Response> {
     let Cursor { text, offset } = cursor;
-    let at = byte_offset(&text, offset);
-    let (range, items) =
-        editor::complete(&text, at).map_or((at..at, Vec::new()), |completions| (completions.range, completions.items));
+    let cursor_byte = byte_offset(&text, offset);
+    let (range, items) = match editor::complete(&text, cursor_byte) {
+        Some(completions) => (completions.range, completions.items),
+        None => (cursor_byte..cursor_byte, Vec::new()),
+    };
     Report::ok(Response { range: Utf16Index::new(&text).range(&range), items })
 }
 
@@ -37,7 +40,7 @@ mod tests {
         for (typed, end, first_label) in
             [("rep", start + 3, "replicas"), ("reps", start + 4, "replicas"), ("", start, "groups")]
         {
-            // The cursor is after at most three typed characters.
+            // In `reps`, the cursor is before the `s`. The range to replace still covers the whole word.
             let offset = start + typed.len().min(3);
             let request =
                 serde_json::json!({"text": format!("{before}{typed}\n# 尾 🚀\n"), "offset": offset}).to_string();

@@ -21,6 +21,7 @@ pub(crate) struct Request {
     language: Language,
 }
 
+/// Returns the CoreDNS config that resolves the host names of the requested cluster.
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Output> {
     let Request { cluster, strategy, language } = request;
     let cluster = cluster.access(sources);

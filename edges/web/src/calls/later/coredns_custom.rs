@@ -32,9 +32,10 @@ pub(crate) struct Response {
     beside: String,
 }
 
+/// Returns the distribution's custom DNS config in `output`, and any explanation to show next to it in `beside`.
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
-    let Request { cluster, distribution, strategy, node_local, language } = request;
+    let Request { cluster, distribution: Keyword(distribution), strategy, node_local, language } = request;
     let cluster = cluster.access(sources);
-    let config = cluster.and_then(|cluster| distribution.0.custom(&cluster, strategy, node_local, language));
+    let config = cluster.and_then(|cluster| distribution.custom(&cluster, strategy, node_local, language));
     config.map(|config| Response { output: config.text, beside: config.beside })
 }

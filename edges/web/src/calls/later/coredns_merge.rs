@@ -46,12 +46,15 @@ pub(crate) struct Response {
     after: String,
 }
 
+/// Applies the requested action (`job`) to the Corefile. Returns the result, and the two texts for the diff view.
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let cluster = request.cluster.access(sources);
     let file = sources.add(request.file.name, request.file.text);
     let merge_action = match request.job {
+        // Without a strategy, `merge_corefile` uses the one in the values.
         Action::Put => request.strategy.map(MergeAction::Put),
         Action::Remove => Some(MergeAction::Remove),
+        // Make the node-local DNS cache forward the cluster's names to CoreDNS.
         Action::NodeLocalDns => Some(MergeAction::AskCoreDns),
     };
     let merged = cluster.and_then(|cluster| pipeline::merge_corefile(&cluster, sources, file, merge_action, None));

@@ -38,6 +38,7 @@ fn deserialize_as_some<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Opt
     serde_json::Value::deserialize(deserializer).map(Some)
 }
 
+/// Returns the text edits that set or remove the value at `request.path` in a values file.
 pub(crate) fn handle(request: Request, _: &mut Sources) -> Report<Response> {
     let edits = editor::edit(&request.text, &to_field_path(request.path), request.value.map(json_to_node));
     Report::from(edits).map(|edits| {
@@ -80,18 +81,21 @@ mod tests {
         let request = serde_json::json!({"text": text, "path": ["broker", "replicas"], "value": 5}).to_string();
         let response: serde_json::Value = serde_json::from_str(&respond(&request, handle).unwrap()).unwrap();
         let change = &response["changes"][0];
-        let at = text.encode_utf16().collect::<Vec<u16>>().iter().position(|unit| *unit == u16::from(b'3')).unwrap();
-        assert_eq!((&change["from"], &change["to"], &change["insert"]), (&at.into(), &(at + 1).into(), &"5".into()));
+        // The edit replaces the digit `3` with `5`.
+        let start = text.encode_utf16().collect::<Vec<u16>>().iter().position(|unit| *unit == u16::from(b'3')).unwrap();
+        assert_eq!((&change["from"], &change["to"]), (&start.into(), &(start + 1).into()));
+        assert_eq!(change["insert"], "5");
     }
 
     #[test]
     fn absent_value_differs_from_null() {
-        let changes = |value: &str| {
-            let request = format!(r#"{{"text": "mode: dledger\nname: a\n", "path": ["mode"]{value}}}"#);
+        let inserted_text = |value_field: &str| {
+            let request = format!(r#"{{"text": "mode: dledger\nname: a\n", "path": ["mode"]{value_field}}}"#);
             let response: serde_json::Value = serde_json::from_str(&respond(&request, handle).unwrap()).unwrap();
             response["changes"][0]["insert"].as_str().map(str::to_owned)
         };
-        assert_eq!(changes(r#", "value": null"#).as_deref(), Some("null"));
-        assert_eq!(changes("").as_deref(), Some(""));
+        assert_eq!(inserted_text(r#", "value": null"#).as_deref(), Some("null"));
+        // Without a `value` field, the key is removed, so the edit inserts nothing.
+        assert_eq!(inserted_text("").as_deref(), Some(""));
     }
 }

@@ -46,11 +46,12 @@ pub(super) fn add_pasted_files(files: Vec<File>, sources: &mut Sources) -> (Vec<
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let (files, paste_notices) = add_pasted_files(request.files, sources);
     let mut result = pipeline::lint(sources, &files);
-    let has_skipped_files = !result.left.is_empty();
-    if !has_skipped_files {
+    let skipped_files = &result.left;
+    if skipped_files.is_empty() {
         result.findings.extend(paste_notices);
     }
-    let tool = result.left.iter().find_map(|(_, skipped)| match skipped {
+    // The tool that must first render a skipped file into manifests.
+    let tool = skipped_files.iter().find_map(|(_, skipped)| match skipped {
         SkippedFile::Template | SkippedFile::ChartValues => Some("helm"),
         SkippedFile::Kustomization => Some("kustomize"),
         SkippedFile::Compose | SkippedFile::Settings => None,
@@ -58,9 +59,10 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     let translate =
         |message: &Message| (translator(request.language).sentence)(message).unwrap_or_else(|| message.to_string());
     let unchecked_components = result.unseen_said.iter().map(translate).collect();
+    let component_count = result.seen;
     let mut diagnostics = lint::apply_ignores(sources, &files, &result.findings);
-    for (source, skipped) in &result.left {
+    for (source, skipped) in skipped_files {
         diagnostics.push(skipped.to_error(sources, Location { source: *source, span: Span::new(0, 0) }));
     }
-    Report { value: Some(Response { seen: result.seen, unseen: unchecked_components, tool }), diagnostics }
+    Report { value: Some(Response { seen: component_count, unseen: unchecked_components, tool }), diagnostics }
 }

@@ -22,6 +22,7 @@ pub(crate) struct Response {
     place: Option<Range>,
 }
 
+/// Returns, as `place`, the UTF-16 range of the value at `request.path` in a values file.
 pub(crate) fn handle(request: Request, _: &mut Sources) -> Report<Response> {
     let utf16 = Utf16Index::new(&request.text);
     let bytes = editor::locate(&request.text, &to_field_path(request.path));

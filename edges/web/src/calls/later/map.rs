@@ -52,12 +52,15 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     let Some(cluster) = report.value.take() else { return Report::failed(report.diagnostics) };
     let diagram = Diagram::from_cluster(&cluster, &report.diagnostics);
     let diagram = if request.examples { diagram.with_example_nodes() } else { diagram };
+    // `is_alone` is false, because the SVG is embedded in a page instead of being a standalone file.
     let options = SvgOptions { width: request.width, language: request.language, is_alone: false };
-    Report::ok(draw_with_failure_outcome(diagram, Setup::from(&cluster), options, request.without))
+    let failed_names = request.without;
+    Report::ok(draw_with_failure_outcome(diagram, Setup::from(&cluster), options, failed_names))
         .prepend(report.diagnostics)
 }
 
-/// Draws a diagram, and reports the outcome when the zones, nodes and Pods in `without` fail.
+/// Draws a diagram, and reports the outcome when the zones, nodes and Pods in `without` fail. If `without` is empty,
+/// reports the outcome when any one node fails.
 pub(crate) fn draw_with_failure_outcome(
     diagram: Diagram,
     setup: Setup,
@@ -81,6 +84,7 @@ pub(crate) fn draw_with_failure_outcome(
     Response {
         svg: diagram::svg(&diagram, options),
         is_survived: verdict.map(|verdict| verdict.outcome().is_survived()),
+        // If the failure cannot be assessed, the error text gives the reason.
         outcome: assessments.map_or_else(String::from, |all| {
             survival::report(
                 &all.iter().map(|assessment| (&labelled_failure, assessment)).collect::<Vec<_>>(),
@@ -91,7 +95,10 @@ pub(crate) fn draw_with_failure_outcome(
     }
 }
 
-/// Returns the assessments to report, with the verdict first. `node_zones` has the zone of each node in the diagram.
+/// Assesses `failure`. `node_zones` pairs each node in the diagram with its zone.
+///
+/// For an unnamed failure in a cluster with zones, also assesses the loss of any one zone. That assessment comes
+/// first, because the first one decides whether the cluster survives.
 fn assess(setup: Setup, node_zones: Vec<(String, String)>, failure: &Failure) -> Known<Vec<Assessment>> {
     Ok(match failure {
         Failure::Named(names) => vec![setup.with_zones(node_zones).with_nodes(names).assess(failure)?],
@@ -112,6 +119,7 @@ mod tests {
             let request = serde_json::json!({"cluster": {}, "width": "wide", "language": "en", "without": names});
             serde_json::from_str(&respond(&request.to_string(), handle).unwrap()).unwrap()
         };
+        // `without` lists the nodes and Pods that fail. The default cluster has no `node9`.
         assert_eq!(response_without(&["node9"]), response_without(&[]));
         assert_eq!(response_without(&["node9", "rocketmq-broker-0"]), response_without(&["rocketmq-broker-0"]));
     }

@@ -99,11 +99,13 @@ mod tests {
         let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: b}\nspec: {containers: [{name: b, image: a/rocketmq-broker:1}]}";
         for language in ["en", "zh"] {
             let is_in_language = |text: &Value| {
+                // English text is pure ASCII, and Chinese text is not.
                 let is_ascii = text.as_str().unwrap().is_ascii();
                 if language == "en" { is_ascii } else { !is_ascii }
             };
             let request =
                 from_value(json!({"files": [{"name": "a.yaml", "text": pod}], "language": language})).unwrap();
+            // The Pod's config cannot be checked, so the response lists it under `unseen`.
             let linted = to_value(lint::handle(request, &mut Sources::new()).value).unwrap();
             let request = from_value(json!({"language": language})).unwrap();
             let table = to_value(addresses::handle(request, &mut Sources::new()).value).unwrap();

@@ -28,10 +28,12 @@ pub(crate) struct Request {
     language: Language,
 }
 
+/// Describes the effect on a running cluster of changing from the `old` to the `new` manifests or values.
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Output> {
     let Request { old, new, name, namespace, language } = request;
-    let [(old, mut notices), (new, new_notices)] =
-        [old, new].map(|file| documents::add_pasted(sources, file.name, file.text));
+    // `add_pasted` strips terminal output that was pasted with a file, and returns notices about it.
+    let (old, mut notices) = documents::add_pasted(sources, old.name, old.text);
+    let (new, new_notices) = documents::add_pasted(sources, new.name, new.text);
     notices.extend(new_notices);
     let release = RequestedRelease { name, namespace, helm_namespace: None };
     let assessment =

@@ -46,6 +46,7 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     });
     let translator = super::translator(request.language);
     let report = report::text_in(sources, &result, translator);
+    // If the input is a KRM function's `ResourceList`, the output is one too. Otherwise it is multi-document YAML.
     let resource_list_output = results::resource_list(sources, stream, &result);
     let output_text =
         |result: PostRendered| resource_list_output.unwrap_or_else(|| result.texts(sources.text(stream)).collect());

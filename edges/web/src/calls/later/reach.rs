@@ -33,6 +33,7 @@ pub(crate) struct Response {
     remedy_zh: Option<&'static str>,
 }
 
+/// Reports whether a client at `request.from` can connect: in English, plus the reason and remedy in Chinese (`_zh`).
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     request.cluster.connectivity(sources).map(|cluster| {
         let answer = cluster.answer(request.from);

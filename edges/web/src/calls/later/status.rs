@@ -26,7 +26,7 @@ pub(crate) struct Response {
     coverage: String,
 }
 
-/// Returns the cluster's problems as the report's diagnostics.
+/// Assesses the health of a running cluster from a snapshot file. Its problems become the report's diagnostics.
 pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response> {
     let file = sources.add(request.snapshot.name, request.snapshot.text);
     let translator = translator(request.language);

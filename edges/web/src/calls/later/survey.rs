@@ -44,7 +44,8 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
             reported_by_location.entry(finding.location).or_default().push(finding);
         }
         survey.faults.retain(|entry| {
-            reported_by_location.get(&entry.finding.location).is_some_and(|all| all.contains(&&entry.finding))
+            let reported_here = reported_by_location.get(&entry.finding.location);
+            reported_here.is_some_and(|findings| findings.contains(&&entry.finding))
         });
         let diagram = Diagram::from_manifests(&survey.model, survey.access.as_ref(), &survey.faults);
         let inputs: Vec<Input> = files.iter().copied().map(Input::File).collect();
@@ -81,8 +82,8 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
 
 /// Adds client connectivity to the diagram. Returns the diagram unchanged if connectivity cannot be determined.
 fn with_connectivity(diagram: Diagram, sources: &Sources, inputs: &[Input]) -> Diagram {
-    pipeline::connectivity(sources, inputs, &RequestedRelease::default())
-        .value
-        .iter()
-        .fold(diagram, Diagram::with_connectivity)
+    match pipeline::connectivity(sources, inputs, &RequestedRelease::default()).value {
+        Some(connectivity) => diagram.with_connectivity(&connectivity),
+        None => diagram,
+    }
 }

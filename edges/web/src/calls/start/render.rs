@@ -81,7 +81,8 @@ fn format_manifests(manifests: &Manifests, format: Format) -> Result<String, Dia
 fn locate_objects(rendered: &[Rendered]) -> Vec<Object> {
     let mut from = 0;
     let locate = |document: &Rendered| {
-        let to = from + manifest::pieces(std::slice::from_ref(document)).map(utf16_len).sum::<usize>();
+        let printed_fragments = manifest::pieces(std::slice::from_ref(document));
+        let to = from + printed_fragments.map(utf16_len).sum::<usize>();
         let range = Range { from, to };
         from = to;
         describe_object(document, range)
