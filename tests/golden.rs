@@ -96,8 +96,10 @@ fn examples_match_the_golden_files() {
 /// Describes the first line in which `text` differs from the golden file.
 fn describe_first_mismatch(path: &Path, text: &str) -> String {
     let golden = std::fs::read_to_string(path).unwrap_or_default();
-    let lines = golden.lines().map(Some).chain(std::iter::repeat(None));
-    let mut pairs = text.lines().map(Some).chain([None]).zip(lines).enumerate();
+    // `None` marks the end of a text, so that a missing or an extra line is a mismatch too.
+    let golden_lines = golden.lines().map(Some).chain(std::iter::repeat(None));
+    let actual_lines = text.lines().map(Some).chain([None]);
+    let mut pairs = actual_lines.zip(golden_lines).enumerate();
     match pairs.find(|(_, (new, old))| new != old) {
         Some((index, (new, old))) => format!("line {}: expected {old:?}, found {new:?}", index + 1),
         None => "only the line breaks differ".to_owned(),
@@ -127,12 +129,12 @@ fn the_stream_parses_back_to_the_rendered_objects() {
             chunks.iter().map(|chunk| parse_object(stream.get(chunk.content.range()).unwrap())).collect();
         assert_eq!(documents.len(), example.manifests.objects.len(), "{}", example.name);
         for (document, object) in documents.iter().zip(&example.manifests.objects) {
-            let text =
+            let string_at =
                 |path: [&str; 2]| document.get(path[0]).and_then(|node| node.get(path[1])).and_then(Node::as_str);
             assert_eq!(document.get("apiVersion").and_then(Node::as_str), Some(object.api_version));
             assert_eq!(document.get("kind").and_then(Node::as_str), Some(object.kind));
-            assert_eq!(text(["metadata", "name"]), Some(object.name.as_str()));
-            assert_eq!(text(["metadata", "namespace"]), object.namespace.as_deref());
+            assert_eq!(string_at(["metadata", "name"]), Some(object.name.as_str()));
+            assert_eq!(string_at(["metadata", "namespace"]), object.namespace.as_deref());
         }
     }
 }
@@ -237,6 +239,7 @@ struct Mutation {
     path: &'static str,
 }
 
+/// Schema errors to inject. RMQ101 is an unknown field, and RMQ102 is a field of the wrong type.
 const MUTATIONS: [Mutation; 5] = [
     Mutation {
         kind: "StatefulSet",
@@ -280,17 +283,18 @@ fn an_injected_schema_error_is_reported_at_its_location() {
     let manifests = render_valid("");
     for mutation in MUTATIONS {
         let object = manifests.objects.iter().find(|object| object.kind == mutation.kind).unwrap();
-        let position =
+        let line_index =
             object.text.lines().position(|line| line == mutation.line).unwrap_or_else(|| panic!("{}", mutation.line));
-        let line = position + mutation.replacement.matches('\n').count() + 1;
+        // The error is on the last line of the replacement. Line numbers start at 1.
+        let line = line_index + mutation.replacement.matches('\n').count() + 1;
         let text = object.text.replacen(&format!("\n{}\n", mutation.line), &format!("\n{}\n", mutation.replacement), 1);
         let errors = schema::check(&parse_object(&text));
         let errors: Vec<_> = errors.iter().collect();
         assert_eq!(errors.len(), 1, "{}: {errors:#?}", mutation.path);
         assert_eq!(errors[0].code.to_string(), mutation.code, "{}", mutation.path);
         assert_eq!(errors[0].path.as_deref(), Some(mutation.path));
-        let before = text.get(..errors[0].location.unwrap().span.start as usize).unwrap();
-        assert_eq!(before.matches('\n').count() + 1, line, "{}", mutation.path);
+        let text_before_error = text.get(..errors[0].location.unwrap().span.start as usize).unwrap();
+        assert_eq!(text_before_error.matches('\n').count() + 1, line, "{}", mutation.path);
     }
 }
 
@@ -300,6 +304,7 @@ fn every_proxy_setting_is_a_known_rocketmq_key() {
     use rmq::rocketmq::{Version, keys};
     let golden =
         std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/proxies.yaml")).unwrap();
+    // Skip the ConfigMap key and the opening brace. Each following line has one `"name": value` setting.
     let file = golden.lines().skip_while(|line| !line.contains("rmq-proxy.json: |")).skip(2);
     let names: Vec<&str> =
         file.take_while(|line| line.trim() != "}").map(|line| line.split('"').nth(1).unwrap()).collect();

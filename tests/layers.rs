@@ -56,6 +56,7 @@ fn architecture_table(name: &str) -> Vec<Vec<String>> {
     let inside = page.split_once(&begin).and_then(|(_, rest)| rest.split_once(&end));
     let (inside, _) = inside.unwrap_or_else(|| panic!("no table {name}"));
     let cells = |line: &str| line.trim_matches('|').split('|').map(|cell| cell.trim().to_owned()).collect();
+    // Skip the header row and the separator row.
     inside.lines().filter(|line| line.starts_with('|')).skip(2).map(cells).collect()
 }
 
@@ -73,6 +74,7 @@ fn read_code(path: &str) -> String {
 fn module_imports() -> BTreeMap<String, BTreeSet<String>> {
     let mut imports = BTreeMap::<String, BTreeSet<String>>::new();
     for path in files_under("src/", ".rs") {
+        // The second path segment, as in `src/MODULE/…` or `src/MODULE.rs`.
         let module = path.split(['/', '.']).nth(1).unwrap();
         if ["lib", "main"].contains(&module) {
             continue;
@@ -90,31 +92,31 @@ fn module_imports() -> BTreeMap<String, BTreeSet<String>> {
 /// Returns the identifier after each occurrence of `prefix`. Skips occurrences that continue a longer name or path.
 fn identifiers_after<'a>(code: &'a str, prefix: &'a str) -> impl Iterator<Item = String> + 'a {
     let is_name = |ch: char| ch.is_alphanumeric() || ch == '_';
-    let starts = code.match_indices(prefix).filter(move |(at, _)| {
-        let before = code.get(..*at).and_then(|before| before.chars().next_back());
+    let starts = code.match_indices(prefix).filter(move |(start, _)| {
+        let before = code.get(..*start).and_then(|before| before.chars().next_back());
         !before.is_some_and(|ch| is_name(ch) || ch == ':' || ch == '$')
     });
-    starts.map(move |(at, _)| {
-        code.get(at + prefix.len()..).unwrap_or_default().chars().take_while(|c| is_name(*c)).collect()
+    starts.map(move |(start, _)| {
+        code.get(start + prefix.len()..).unwrap_or_default().chars().take_while(|c| is_name(*c)).collect()
     })
 }
 
 #[test]
 fn modules_import_only_lower_layers() {
     let module_imports = module_imports();
-    let mut lower = BTreeSet::new();
+    let mut lower_modules = BTreeSet::new();
     for layer in architecture_table("imports").iter().map(|row| backticked_names(&row[0])) {
         for module in &layer {
             let used = module_imports.get(module).unwrap_or_else(|| panic!("there is no module {module}"));
-            let upward: Vec<&String> = used.difference(&lower).collect();
+            let upward: Vec<&String> = used.difference(&lower_modules).collect();
             assert!(
                 upward.is_empty(),
                 "{module} imports {upward:?}, which docs/ARCHITECTURE.md does not list above it"
             );
         }
-        lower.extend(layer);
+        lower_modules.extend(layer);
     }
-    assert_eq!(module_imports.into_keys().collect::<BTreeSet<_>>(), lower, "left: src/, right: docs/ARCHITECTURE.md");
+    assert_eq!(module_imports.into_keys().collect::<BTreeSet<_>>(), lower_modules, "left: src/, right: docs/ARCHITECTURE.md");
 }
 
 #[test]
@@ -169,11 +171,12 @@ fn npm_packages_match_the_dependency_table() {
 /// Returns the crate names in all `[*dependencies]` sections of a Cargo.toml.
 fn dependency_names(manifest: &str) -> Vec<String> {
     let mut crate_names = Vec::new();
-    let mut is_inside = false;
+    let mut is_in_dependencies = false;
     for line in manifest.lines() {
+        // A dependency line is `name = …` or `name.workspace = true`. Comments and continuation lines are skipped.
         if let Some(section) = line.strip_prefix('[') {
-            is_inside = section.trim_end().trim_end_matches(']').ends_with("dependencies");
-        } else if let Some((name, _)) = line.split_once('=').filter(|_| is_inside && !line.starts_with(['#', ' '])) {
+            is_in_dependencies = section.trim_end().trim_end_matches(']').ends_with("dependencies");
+        } else if let Some((name, _)) = line.split_once('=').filter(|_| is_in_dependencies && !line.starts_with(['#', ' '])) {
             crate_names.push(name.trim().split('.').next().unwrap_or_default().to_owned());
         }
     }
@@ -231,6 +234,7 @@ fn unsafe_code_is_confined_and_has_a_safety_comment() {
         let text = read(&path);
         let lines: Vec<&str> = text.lines().map(str::trim_start).collect();
         for (number, line) in lines.iter().enumerate() {
+            // Ignore comments, and string literals such as the patterns below.
             let is_code = !line.starts_with("//") && !line.contains(concat!("\"", "unsafe"));
             if !is_code
                 || !["unsafe {", "unsafe(", "unsafe fn", "unsafe extern", "unsafe impl"]
@@ -243,10 +247,10 @@ fn unsafe_code_is_confined_and_has_a_safety_comment() {
                 .iter()
                 .any(|prefix| path.starts_with(prefix));
             assert!(is_allowed, "{path}:{} is unsafe", number + 1);
-            let before =
+            let preamble =
                 lines.iter().take(number).rev().take_while(|line| line.starts_with("//") || line.starts_with("#["));
             assert!(
-                before.into_iter().any(|line| line.starts_with("// SAFETY: ")),
+                preamble.into_iter().any(|line| line.starts_with("// SAFETY: ")),
                 "{path}:{} gives no reason",
                 number + 1
             );
@@ -254,6 +258,7 @@ fn unsafe_code_is_confined_and_has_a_safety_comment() {
     }
 }
 
+/// The Jinja filter `safe` would disable escaping.
 #[test]
 fn every_template_is_embedded_and_none_disables_escaping() {
     let environment = read("src/render/environment.rs");
@@ -322,6 +327,7 @@ fn machine_paths() -> Vec<String> {
     let mut paths: Vec<String> =
         ["Users", "home", "root", "work", "builds"].iter().map(|name| format!("/{name}/")).collect();
     paths.push(format!("{}/", project_root().display()));
+    // A very short `HOME`, such as `/`, would match unrelated text.
     paths.extend(std::env::var("HOME").ok().filter(|home| home.len() > 3).map(|home| format!("{home}/")));
     paths
 }
@@ -348,10 +354,10 @@ fn no_file_names_a_machine_path_or_a_registry() {
 ///
 /// The home directories in the official RocketMQ and Argo CD images are allowed.
 fn contains_path(line: &str, path: &str) -> bool {
-    line.match_indices(path).any(|(at, _)| {
-        let before = line.get(..at).and_then(|before| before.chars().next_back());
+    line.match_indices(path).any(|(start, _)| {
+        let before = line.get(..start).and_then(|before| before.chars().next_back());
         let is_inside_longer_path = before.is_some_and(|ch| ch.is_alphanumeric() || "._-$}/".contains(ch));
-        let is_user = |user| line.get(at..).is_some_and(|rest| rest.starts_with(&format!("{path}{user}")));
+        let is_user = |user| line.get(start..).is_some_and(|rest| rest.starts_with(&format!("{path}{user}")));
         let is_image_home = is_user("rocketmq") || is_user("argocd");
         !is_inside_longer_path && !is_image_home
     })

@@ -25,12 +25,10 @@ fn lint_findings(name: &str, text: &str) -> Vec<String> {
         .map(|finding| {
             support::chinese::assert_translated(finding);
             let location = finding.location.unwrap();
-            let line = sources
-                .get(location.source)
-                .unwrap()
-                .position(u32::try_from(location.span.range().start).unwrap())
-                .line;
-            format!("{} {} | {}", finding.severity.as_str(), finding.code, text.lines().nth(line - 1).unwrap().trim())
+            let offset = u32::try_from(location.span.range().start).unwrap();
+            let line_number = sources.get(location.source).unwrap().position(offset).line;
+            let source_line = text.lines().nth(line_number - 1).unwrap();
+            format!("{} {} | {}", finding.severity.as_str(), finding.code, source_line.trim())
         })
         .collect();
     actual.sort();

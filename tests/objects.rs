@@ -69,6 +69,7 @@ fn load_balancers_get_both_external_dns_annotations() {
 
 #[test]
 fn argo_cd_needs_confirmation_to_prune_brokers() {
+    // Returns the StatefulSet's Argo CD sync options. Also asserts that its Pod template has no Argo CD annotation.
     let sync_options = |values: &str, set: &str| {
         let manifests = render_valid(values);
         let object = parse_object(&find_object(&manifests.objects, "StatefulSet", set).text);

@@ -28,8 +28,8 @@ fn main_container(values: &str, component: &str) -> Value {
 /// Renders a standalone broker with `config` as its `broker.config`. Returns every value of `key` in its config file.
 fn broker_setting(version: &str, config: &str, key: &str) -> Vec<String> {
     let values = format!("{{mode: standalone, version: {version}, broker: {{config: {{{config}}}}}}}");
-    let maps = render_objects(&values, "ConfigMap");
-    let file = maps.iter().find_map(|map| map["data"]["rocketmq-broker-0.conf"].as_str()).unwrap();
+    let config_maps = render_objects(&values, "ConfigMap");
+    let file = config_maps.iter().find_map(|map| map["data"]["rocketmq-broker-0.conf"].as_str()).unwrap();
     file.lines().filter_map(|line| line.strip_prefix(key)?.strip_prefix('=')).map(str::to_owned).collect()
 }
 
@@ -131,15 +131,16 @@ fn a_cpu_limit_removes_the_default_cpu_request_of_auxiliary_pods() {
 /// A Job's Pod template is immutable, so a change of its resource requests must also change the Job's name.
 #[test]
 fn changing_resource_requests_changes_the_job_name() {
-    let names = |extra_values: &str| {
+    let job_names = |extra_values: &str| {
         let jobs = render_objects(&format!("{{topics: [{{name: orders}}], {extra_values}}}"), "Job");
         jobs.iter().map(|job| job["metadata"]["name"].clone()).collect::<Vec<_>>()
     };
     let none = "{resources: {requests: {cpu: null, memory: null}}}";
-    let (old, new) = (names(&format!("topicsJob: {none}, smokeTest: {none}")), names(""));
+    let (old, new) = (job_names(&format!("topicsJob: {none}, smokeTest: {none}")), job_names(""));
     assert!(new.len() == 2 && new.iter().all(|name| !old.contains(name)), "{old:?} {new:?}");
 }
 
+/// Each row lists the components whose PodDisruptionBudget always allows the eviction of unready Pods.
 #[test]
 fn unready_pods_block_a_drain_only_where_an_eviction_can_lose_data() {
     let without_field =

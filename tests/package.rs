@@ -21,9 +21,10 @@ fn the_package_has_every_embedded_file_and_no_tests() {
         let text = std::fs::read_to_string(source).unwrap();
         let non_test_code =
             if source.ends_with("tests.rs") { "" } else { text.split("#[cfg(test)]\nmod tests {").next().unwrap() };
-        for rest in
-            non_test_code.split("include_str!(\"").skip(1).chain(non_test_code.split("include_bytes!(\"").skip(1))
-        {
+        // Each of these pieces starts with the path of an embedded file.
+        let text_includes = non_test_code.split("include_str!(\"").skip(1);
+        let byte_includes = non_test_code.split("include_bytes!(\"").skip(1);
+        for rest in text_includes.chain(byte_includes) {
             let file = source.with_file_name(rest.split('"').next().unwrap()).canonicalize().unwrap();
             assert!(packaged.contains(&file), "{} is not in the package", file.display());
             embedded_files += 1;

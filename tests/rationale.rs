@@ -34,7 +34,8 @@ fn every_rationale_matches_an_object_of_its_template() {
     let templates: BTreeSet<&str> = objects.iter().map(|object| object.template).collect();
     for template in templates {
         let template_objects: Vec<&Rendered> = objects.iter().filter(|object| object.template == template).collect();
-        let matched_at: Vec<Anchor> = template_objects
+        // `reason.at` is a rationale's anchor: the manifest field or line that it explains.
+        let matched_anchors: Vec<Anchor> = template_objects
             .iter()
             .flat_map(|object| rationale::annotate(object))
             .map(|matched| matched.reason.at)
@@ -42,7 +43,7 @@ fn every_rationale_matches_an_object_of_its_template() {
         let rationales = rationale::all(template);
         assert!(!rationales.is_empty(), "{template} has no reason");
         for reason in rationales {
-            assert!(matched_at.contains(&reason.at), "{template}: no {:?} in any example", reason.at);
+            assert!(matched_anchors.contains(&reason.at), "{template}: no {:?} in any example", reason.at);
         }
     }
 }
@@ -54,6 +55,7 @@ fn a_rationale_points_at_its_key() {
         assert!(rationales.windows(2).all(|pair| pair[0].range.start <= pair[1].range.start));
         for matched in rationales {
             let text = &object.text[matched.range.clone()];
+            // `at` is the anchor: a field path that ends with the key, or the start of a line.
             let (Anchor::Field(at) | Anchor::Line(at)) = matched.reason.at;
             assert!(at.trim_end_matches(']').ends_with(text) || text.starts_with(at), "{at}: {text}");
         }

@@ -32,7 +32,8 @@ fn analyze_reachability(values: &str, position: Position) -> Reach {
 /// Returns `(DNS name, target, resolver)` for broker 1, or `None` if the client needs no DNS name.
 fn broker_dns_name(reach: &Reach) -> Option<(&str, &str, Resolver)> {
     let name = reach.names.iter().find(|name| name.name.starts_with("rocketmq-broker-1"))?;
-    Some((&name.name, &name.leads_to, name.by))
+    let (target, resolver) = (&name.leads_to, name.by);
+    Some((&name.name, target, resolver))
 }
 
 /// Returns the host and port at which the client connects to broker 1.
@@ -96,7 +97,7 @@ fn every_exposure_has_the_expected_verdict_for_every_client_location() {
 
 #[test]
 fn name_servers_are_given_by_name_inside_and_by_address_outside() {
-    for (values, position, first) in [
+    for (values, position, first_address) in [
         (IN_CLUSTER_VALUES, OtherNamespace, "rocketmq-namesrv-0.rocketmq-namesrv-headless.mq.svc.cluster.local:9876"),
         (
             ADVERTISE_NAME_VALUES,
@@ -108,7 +109,7 @@ fn name_servers_are_given_by_name_inside_and_by_address_outside() {
         (ADVERTISE_ADDRESS_VALUES, Outside, "10.0.0.1:30001"),
     ] {
         let reach = analyze_reachability(values, position);
-        assert_eq!((reach.name_servers.len(), reach.name_servers[0].as_str()), (3, first), "{values}{position:?}");
+        assert_eq!((reach.name_servers.len(), reach.name_servers[0].as_str()), (3, first_address), "{values}{position:?}");
     }
     assert!(analyze_reachability(IN_CLUSTER_VALUES, Outside).name_servers.is_empty());
 }
@@ -121,6 +122,7 @@ fn a_node_with_a_dns_name_is_listed_once() {
     let source = sources.add("values.yaml".to_owned(), text);
     let release = RequestedRelease { name: None, namespace: None, helm_namespace: None };
     let reach = pipeline::access(&sources, &[Input::File(source)], &release).value.unwrap().reach(Outside);
+    // `by` is the resolver that is responsible for the name.
     let names: Vec<_> = reach.names.iter().map(|name| (name.name.as_str(), name.by)).collect();
     assert_eq!(names, [("b.example.com", Resolver::NetworkDns)]);
 }

@@ -50,6 +50,7 @@ fn discover(stream: &str) -> Inventory {
 
 impl Example {
     fn components(&self, role: Role) -> Vec<(&DiscoveredComponent, &Workload)> {
+        // `parts` lists the discovered RocketMQ components.
         let components = self.inventory.parts.iter().filter(|component| component.role == role);
         components.map(|component| (component, self.inventory.workload(component).unwrap())).collect()
     }
@@ -79,6 +80,7 @@ fn every_component_is_discovered_once() {
         let has_dedicated = cluster.controllers.as_ref().is_some_and(|controllers| controllers.process.is_some());
         assert_eq!(example.components(Role::Controller).len(), usize::from(has_dedicated), "{name}");
         assert_eq!(example.components(Role::Proxy).len(), usize::from(cluster.proxies.is_some()), "{name}");
+        // `unsure` lists the containers whose role could not be determined.
         assert!(example.inventory.unsure.is_empty(), "{name}: {:?}", example.inventory.unsure);
         // `Role` sorts name servers and brokers first.
         for component in example.inventory.parts.iter().filter(|component| component.role <= Role::Broker) {
@@ -119,7 +121,7 @@ fn replicas_listeners_and_addresses_match_the_cluster() {
                 assert_eq!(port_of(Listener::Main), Some(member.port));
                 // RocketMQ opens its VIP channel two ports below the main port.
                 assert_eq!(port_of(Listener::Vip), Some(member.port - 2));
-                // A broker without replicas still opens the replication port.
+                // `copy_port` is the replication or Raft port. A standalone broker still opens the default one.
                 let default = (Listener::Replication, member.port + 1);
                 let (listener, expected) = group.copy_port().unwrap_or(default);
                 assert_eq!(port_of(listener), Some(expected));

@@ -2,7 +2,7 @@
 
 use rmq::values::editor;
 
-/// Returns the labels offered at the cursor, and the text after accepting the first one.
+/// Returns the completion labels at the cursor, which `▮` marks, and the text after accepting the first completion.
 fn complete_at_cursor(text_with_cursor: &str) -> (Vec<String>, String) {
     let offset = text_with_cursor.find('▮').expect("a mark");
     let text = text_with_cursor.replace('▮', "");
@@ -12,6 +12,7 @@ fn complete_at_cursor(text_with_cursor: &str) -> (Vec<String>, String) {
     (completion.items.into_iter().map(|item| item.label).collect(), completed_text)
 }
 
+/// `▮` marks the cursor.
 #[test]
 fn keys_are_offered_where_they_are_valid() {
     for (text_with_cursor, first_label, completed_text) in [
@@ -56,6 +57,7 @@ fn keys_are_offered_where_they_are_valid() {
     }
 }
 
+/// `▮` marks the cursor.
 #[test]
 fn values_are_offered_after_their_keys() {
     for (text_with_cursor, offered) in [
@@ -78,13 +80,16 @@ fn values_are_offered_after_their_keys() {
         ("version: '5.5▮", "version: '5.5.0"),
         ("console: # 中\n  enabled:▮\r\n", "console: # 中\n  enabled: true\r\n"),
     ] {
-        assert_eq!(complete_at_cursor(text_with_cursor).1, completed_text, "{text_with_cursor}");
+        let (_, text) = complete_at_cursor(text_with_cursor);
+        assert_eq!(text, completed_text, "{text_with_cursor}");
     }
-    assert!(complete_at_cursor("version: ▮").0.contains(&"4.9.7".to_owned()));
+    let (versions, _) = complete_at_cursor("version: ▮");
+    assert!(versions.contains(&"4.9.7".to_owned()));
 }
 
 #[test]
 fn existing_and_unsupported_keys_are_not_offered() {
+    // Returns the completion labels at the cursor, which `▮` marks.
     let offered = |text_with_cursor: &str| complete_at_cursor(text_with_cursor).0;
     assert!(
         !offered("broker:\n  replicas: 3\n  ▮\n  groups: 1\n").iter().any(|key| key == "replicas" || key == "groups")
@@ -111,17 +116,18 @@ fn existing_and_unsupported_keys_are_not_offered() {
 #[test]
 fn hover_documents_the_key_under_the_cursor() {
     let text = "# 中文\nbroker:\n  config:\n    flushDiskType: SYNC_FLUSH\n  replicas: 3\n";
-    let at = |needle: &str| editor::hover(text, text.find(needle).expect("the word") + 1);
-    let replicas = at("replicas").expect("a field");
+    let hover_on = |needle: &str| editor::hover(text, text.find(needle).expect("the word") + 1);
+    let replicas = hover_on("replicas").expect("a field");
     assert_eq!(
         (&text[replicas.range.clone()], replicas.path.as_str(), replicas.default.as_deref()),
         ("replicas", "broker.replicas", Some("3"))
     );
     assert!(replicas.doc_zh.contains("每组的 Broker 数"));
-    let key = at("flushDiskType").expect("a key of broker.conf");
+    let key = hover_on("flushDiskType").expect("a key of broker.conf");
     assert_eq!((key.path.as_str(), key.default.as_deref()), ("broker.config.flushDiskType", Some("ASYNC_FLUSH")));
-    assert_eq!((at("SYNC_FLUSH"), at("中文")), (None, None));
+    assert_eq!((hover_on("SYNC_FLUSH"), hover_on("中文")), (None, None));
     let text = "mode: dledger\n---\nkind: RocketMQCluster # 🚀\r\nspec:\r\n  \"broker\":\r\n    replicas: 3\r\n";
+    // Six bytes before the end, the cursor is on the last letter of `replicas`.
     let hover = editor::hover(text, text.len() - 6).expect("a field in the second document");
     assert_eq!((&text[hover.range.clone()], hover.path.as_str()), ("replicas", "broker.replicas"));
 }

@@ -89,13 +89,13 @@ fn a_removal_also_removes_emptied_parents() {
 
 #[test]
 fn list_items_are_appended() {
-    let row = || {
+    let node_b = || {
         let mut mapping = rmq::yaml::Mapping::new();
         mapping.insert(rmq::yaml::Entry { key: "name".into(), key_location: None, value: Node::generated("b") });
         mapping
     };
-    assert_eq!(set_value("nodes:\n- name: a\n", "nodes.1", row()), "nodes:\n- name: a\n- name: b\n");
-    assert_eq!(set_value("mode: dledger\n", "nodes.0", row()), "mode: dledger\nnodes:\n- name: b\n");
+    assert_eq!(set_value("nodes:\n- name: a\n", "nodes.1", node_b()), "nodes:\n- name: a\n- name: b\n");
+    assert_eq!(set_value("mode: dledger\n", "nodes.0", node_b()), "mode: dledger\nnodes:\n- name: b\n");
 }
 
 #[test]
@@ -126,8 +126,9 @@ fn an_edit_that_cannot_be_made_in_place_is_rejected_with_the_reason() {
 #[test]
 fn locate_returns_the_value_or_its_nearest_parent() {
     let text = "# 中文\nbroker:\n  replicas: 3\n";
-    let locate = |at: &str| editor::locate(text, &parse_path(at)).map(|range| text[range].trim_end());
+    let locate = |path: &str| editor::locate(text, &parse_path(path)).map(|range| text[range].trim_end());
     assert_eq!(locate("broker.replicas"), Some("3"));
+    // `groups` is missing, so the result is the value of its parent, `broker`.
     assert_eq!(locate("broker.groups"), Some("replicas: 3"));
     assert_eq!(editor::locate("a: [", &parse_path("a")), None);
 }

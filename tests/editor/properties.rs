@@ -20,7 +20,7 @@ fn example_texts() -> Vec<String> {
 
 /// Requests completion and hover at an offset, and checks that the returned ranges are valid in the text.
 fn check_ranges(text: &str, offset: usize) {
-    let is_valid_offset = |at: usize| text.is_char_boundary(at) && at <= text.len();
+    let is_valid_offset = |position: usize| text.is_char_boundary(position) && position <= text.len();
     if let Some(result) = editor::complete(text, offset) {
         assert!(
             is_valid_offset(result.range.start) && is_valid_offset(result.range.end) && result.range.start <= offset
@@ -34,14 +34,15 @@ fn check_ranges(text: &str, offset: usize) {
 #[test]
 fn every_prefix_of_every_example_gives_valid_ranges() {
     for text in example_texts() {
-        let boundaries = (0..=text.len()).filter(|at| text.is_char_boundary(*at));
+        let boundaries = (0..=text.len()).filter(|index| text.is_char_boundary(*index));
         for end in boundaries {
             let typed = &text[..end];
             check_ranges(typed, end);
             check_ranges(typed, 0);
+            // Only check that this does not panic.
             let _ = editor::explicit_values(typed);
         }
-        for offset in (0..=text.len()).filter(|at| text.is_char_boundary(*at)) {
+        for offset in (0..=text.len()).filter(|index| text.is_char_boundary(*index)) {
             check_ranges(&text, offset);
         }
     }
@@ -80,6 +81,7 @@ proptest! {
 
     #[test]
     fn arbitrary_text_causes_no_panic(text in "\\PC{0,80}|([ a-z:\\-\n#{}]|中|🚀){0,60}", seed in 0..400_usize) {
+        // Use the last character boundary at or before `seed` as the cursor.
         let offset = (0..=seed.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0);
         check_ranges(&text, offset);
         let _ = editor::edit(&text, &parse_path("broker.replicas"), Some(Node::generated(5)));

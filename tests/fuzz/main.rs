@@ -26,6 +26,7 @@ fn check_corpus(target: &str, property: fn(&Case)) {
 
 #[test]
 fn the_yaml_corpus_is_parsed_as_kubernetes_parses_it() {
+    // `results` holds the recorded output of Kubernetes' parser.
     check_corpus("reader", |input| properties::reader::check(&input.text, &input.results.join("\n")));
 }
 

@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use super::Importer;
 
+/// A RocketMQ `plain_acl.yml` with one administrator. Tests append further accounts to it.
 const ADMIN_ACL_FILE: &str = "accounts:\n- {accessKey: the-admin, secretKey: abcdefgh, admin: true}\n";
 
 /// Returns the ACL rules of all users in the values, separated by spaces. Each rule has the form `topic:orders=sub`.
@@ -90,7 +91,8 @@ fn generated_acl_rule_count_is_not_quadratic() {
     }
     text += "topicConfigTable:\n";
     (0..500).for_each(|number| writeln!(text, "  t{number}: {{writeQueueNums: 1}}").unwrap());
-    let count = importer.import(&[&text]).0.matches("- topic: ").count();
+    let (values, _) = importer.import(&[&text]);
+    let count = values.matches("- topic: ").count();
     assert!((499..10_000).contains(&count), "{count}");
 }
 
@@ -115,6 +117,7 @@ fn a_duplicated_account_gets_the_intersection_of_its_permissions() {
     let second = "accounts: [{accessKey: shop, secretKey: second, defaultTopicPerm: SUB, defaultGroupPerm: SUB}]";
     let (values, warnings) = importer.import(&[&first, second]);
     assert_eq!(format_acl_rules(&values), "topic:*=sub");
+    // `1:1` is line 1 of the second input file: the files are named `0` and `1`.
     assert!(
         warnings.contains("`shop` (1:1)") && importer.read("secrets.yaml").contains("password: first"),
         "{warnings}"
@@ -143,6 +146,7 @@ fn number_like_credentials_are_imported_verbatim() {
     }
 }
 
+/// Each row is `(ACL file, part of the warning)`. `0:1` is line 1 of the input file, which is named `0`.
 #[test]
 fn an_acl_file_without_usable_accounts_still_enables_acl() {
     let importer = Importer::new("unusable");

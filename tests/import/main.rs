@@ -53,8 +53,9 @@ impl Importer {
         (String::from_utf8(stdout).unwrap(), stderr)
     }
 
-    /// Imports the texts as files named `0`, `1`, …, and checks that the resulting values render. Returns `(values,
-    /// RMQ045 warnings)`.
+    /// Imports the texts as files named `0`, `1`, …, and checks that the resulting values render.
+    ///
+    /// Returns the values, and the warnings (RMQ045) about what was not imported exactly.
     fn import(&self, texts: &[&str]) -> (String, String) {
         let _ = fs::remove_file(self.0.join("secrets.yaml"));
         let mut args = String::from("import --secrets secrets.yaml --message-format concise");
@@ -97,6 +98,7 @@ fn a_whole_cluster_becomes_values_and_secrets() {
 #[test]
 fn a_password_is_never_printed() {
     let importer = Importer::new("passwords");
+    // The password of an account in `plain_acl.yml`.
     let password = "12345678";
     let (values, stderr) = importer.run_ok("import plain_acl.yml");
     assert!(!values.contains(password) && !stderr.contains(password));
@@ -116,7 +118,8 @@ fn utf16_and_crlf_files_give_the_same_values() {
     importer.write("utf16.json", utf16);
     importer.write("crlf.json", format!("\u{feff}{}", text.replace('\n', "\r\n")));
     for name in ["utf16.json", "crlf.json"] {
-        assert_eq!(importer.run_ok(&format!("import {name} plain_acl.yml")).0, values, "{name}");
+        let (imported, _) = importer.run_ok(&format!("import {name} plain_acl.yml"));
+        assert_eq!(imported, values, "{name}");
     }
 }
 
@@ -129,16 +132,19 @@ fn queues_of_several_brokers_are_summed_across_files_and_documents() {
     let expected = "topics:\n- name: orders\n  queues: 12\n";
     importer.write("a.json", topics(4));
     importer.write("b.json", topics(8));
-    assert_eq!(importer.run_ok("import a.json b.json").0, expected);
+    let (from_files, _) = importer.run_ok("import a.json b.json");
+    assert_eq!(from_files, expected);
     importer.write("both.json", format!("---\n{}\n---\n{}\n", topics(4), topics(8)));
-    assert_eq!(importer.run_ok("import both.json").0, expected);
+    let (from_documents, _) = importer.run_ok("import both.json");
+    assert_eq!(from_documents, expected);
 }
 
 #[test]
 fn a_topic_without_a_number_of_queues_gets_the_default() {
     let importer = Importer::new("no-queues");
     importer.write("a.json", r#"{"topicConfigTable":{"orders":{"perm":6}}}"#);
-    assert_eq!(importer.run_ok("import a.json").0, "topics:\n- name: orders\n");
+    let (values, _) = importer.run_ok("import a.json");
+    assert_eq!(values, "topics:\n- name: orders\n");
 }
 
 #[test]

@@ -11,6 +11,8 @@ fn warnings_match(warnings: &str, expected: &str) -> bool {
     warnings.contains(expected) && warnings.is_empty() == expected.is_empty()
 }
 
+/// Each row is `(topic fields, extra lines in the values, part of the warning)`. `perm` is a bit mask: 4 is read, and 2
+/// is write. `0:1` is line 1 of the input file, which is named `0`.
 #[test]
 fn each_topic_field_is_kept_or_reported() {
     let importer = Importer::new("topic-fields");
@@ -105,15 +107,17 @@ fn differences_and_repetitions_between_files_are_reported() {
     let (values, warnings) = importer.import(&[&read_only, &read_write]);
     assert_eq!(values, "topics:\n- name: t\n  queues: 8\n  allow: sub\n");
     assert!(warnings.contains("`t` (perm)"), "{warnings}");
-    assert!(importer.import(&[&read_write, &read_write]).1.contains("counted more than once: `1:1`"));
-    assert!(
-        importer.import(&[&format!("{read_write}\n---\n\noffsetTable: {{a: 1}}\n")]).1.contains("(offsetTable, 0:4)")
-    );
+    // Locations have the form `FILE:LINE`, and the input files are named `0` and `1`.
+    let (_, warnings) = importer.import(&[&read_write, &read_write]);
+    assert!(warnings.contains("counted more than once: `1:1`"));
+    let (_, warnings) = importer.import(&[&format!("{read_write}\n---\n\noffsetTable: {{a: 1}}\n")]);
+    assert!(warnings.contains("(offsetTable, 0:4)"));
 }
 
 #[test]
 fn fastjson_keys_and_numeric_names_are_read() {
     let importer = Importer::new("fastjson");
+    // RocketMQ's fastjson writes integer keys without quotes, as in `{0:[…]}`.
     let first =
         r#"{"topicConfigTable":{"t":{"writeQueueNums":8}},"topicQueueMappingDetailMap":{"t":{"q":{0:[{"a":1}]}}}}"#;
     let (values, warnings) = importer.import(&[&format!(r#"{first}{{"subscriptionGroupTable":{{"g":{{}}}}}}"#)]);
@@ -123,6 +127,7 @@ fn fastjson_keys_and_numeric_names_are_read() {
     assert_eq!(values, "groups:\n- name: \"007\"\n- name: \"7\"\n- name: \"on\"\n");
 }
 
+/// Each row is `(fields of group g, top-level fields, whether g is imported, part of the warning)`.
 #[test]
 fn each_group_field_is_kept_or_reported() {
     let importer = Importer::new("group-fields");
@@ -149,6 +154,7 @@ fn each_group_field_is_kept_or_reported() {
         (r#""consumeEnable":false"#, "", false, "`g` (consumeEnable: false)"),
         ("", r#""forbiddenTable":{"g":{"t":4}}"#, false, "`g` (forbiddenTable: t)"),
     ] {
+        // The first group is a system group, which is never imported. The second only resembles one.
         let groups = format!(r#""CID_RMQ_SYS_TRANS":{{}},"CID_SYS_RMQ_mine":{{}},"g":{{{fields}}}"#);
         let (values, warnings) =
             importer.import(&[&format!(r#"{{"subscriptionGroupTable":{{{groups}}},{top_level_fields}}}"#)]);
@@ -162,6 +168,7 @@ fn a_topic_name_cannot_inject_yaml_through_a_comment() {
     // With more than 50 invalid names, the list moves from the warning into a comment in the values.
     let entries: Vec<String> = (0..60).map(|number| format!(r#""{number}\nmode: x\u2028mode: y":{{}}"#)).collect();
     let (values, _) = Importer::new("comment").import(&[&topic_table_json(&entries.join(","))]);
+    // One heading line, and one line for each name.
     assert_eq!(values.lines().count(), 61);
     assert!(values.split_terminator(['\n', '\u{2028}']).all(|line| line.starts_with('#')), "{values}");
 }

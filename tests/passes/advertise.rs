@@ -48,6 +48,7 @@ spec:
     )
 }
 
+/// The Service spec lines that give each Pod a DNS name, even before it is ready.
 const HEADLESS_SERVICE_FIELDS: &str = "\n  clusterIP: None\n  publishNotReadyAddresses: true";
 /// The `data` of a ConfigMap with a single broker.conf.
 const SINGLE_CONF_DATA: &str = "\n  broker.conf: |\n    brokerName=a";
@@ -67,6 +68,7 @@ fn a_stateful_set_pod_with_its_own_config_advertises_its_dns_name() {
                 expected: adds_lines(["brokerIP1=b-0.headless.mq.svc", "brokerIP2=b-0.headless.mq.svc"]),
             },
             Case {
+                // The manifests set no namespace, and the test harness uses the release namespace `prod`.
                 name: "the release namespace",
                 stream: broker_manifests("", 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS),
                 expected: adds_lines(["brokerIP1=b-0.headless.prod.svc", "brokerIP2=b-0.headless.prod.svc"]),
@@ -116,7 +118,7 @@ fn a_configured_address_is_unchanged() {
 
 #[test]
 fn the_pass_is_skipped_if_the_dns_name_may_be_unreachable() {
-    let outside = broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS)
+    let with_node_port = broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS)
         + "---\napiVersion: v1\nkind: Service\nmetadata: {name: outside, namespace: mq}\nspec: {type: NodePort, selector: {app: b}, ports: [{port: 10911}]}\n";
     let with_pod_field = |line: &str| {
         broker_manifests(MQ_NAMESPACE, 1, "broker.conf", SINGLE_CONF_DATA, HEADLESS_SERVICE_FIELDS)
@@ -150,7 +152,7 @@ fn the_pass_is_skipped_if_the_dns_name_may_be_unreachable() {
             },
             Case {
                 name: "external clients",
-                stream: outside,
+                stream: with_node_port,
                 expected: Expected::Skipped("external clients connect through Service mq/outside"),
             },
             Case {

@@ -49,10 +49,10 @@ fn written_checksum(stream: &str) -> String {
 
 #[test]
 fn the_checksum_covers_exactly_the_mounted_content() {
-    let first = written_checksum(&broker_manifests("brokerId=0", ""));
+    let base_checksum = written_checksum(&broker_manifests("brokerId=0", ""));
     assert_eq!(
         written_checksum(&broker_manifests("brokerId=0", "").replace("name: b\n", "name: b2\n")),
-        first,
+        base_checksum,
         "another name"
     );
     assert_eq!(
@@ -61,7 +61,7 @@ fn the_checksum_covers_exactly_the_mounted_content() {
                 .replace("  other.txt: b\n", "")
                 .replace("\ndata:\n", "\ndata:\n  other.txt: b\n")
         ),
-        first,
+        base_checksum,
         "another order"
     );
     for other in [
@@ -70,7 +70,7 @@ fn the_checksum_covers_exactly_the_mounted_content() {
         broker_manifests("brokerId=0", "").replace("other.txt: b", "more.txt: b"),
         broker_manifests("brokerId=0", "") + "binaryData: {a: YQ==}\n",
     ] {
-        assert_ne!(written_checksum(&other), first, "{other}");
+        assert_ne!(written_checksum(&other), base_checksum, "{other}");
     }
 }
 
@@ -78,21 +78,22 @@ fn the_checksum_covers_exactly_the_mounted_content() {
 fn unmounted_keys_do_not_affect_the_checksum() {
     let all_keys = "configMap: {name: c}";
     let one_key = "configMap: {name: c, items: [{key: broker.conf, path: broker.conf}]}";
-    let sub_path = ("mountPath: /etc/mq}", "mountPath: /etc/mq/broker.conf, subPath: broker.conf}");
-    let first = broker_manifests("brokerId=0", "");
+    let directory_mount = "mountPath: /etc/mq}";
+    let file_mount = "mountPath: /etc/mq/broker.conf, subPath: broker.conf}";
+    let base = broker_manifests("brokerId=0", "");
     for (stream, mounts_all_keys) in [
-        (first.clone(), true),
-        (first.replace(all_keys, one_key), false),
-        (first.replace(sub_path.0, sub_path.1), false),
-        (first.replace(all_keys, one_key).replace(sub_path.0, sub_path.1), false),
-        (first.replace(sub_path.0, "mountPath: /etc/mq, subPathExpr: $(X)}"), true),
+        (base.clone(), true),
+        (base.replace(all_keys, one_key), false),
+        (base.replace(directory_mount, file_mount), false),
+        (base.replace(all_keys, one_key).replace(directory_mount, file_mount), false),
+        (base.replace(directory_mount, "mountPath: /etc/mq, subPathExpr: $(X)}"), true),
     ] {
         let before = written_checksum(&stream);
         let covers_other_key = written_checksum(&stream.replace("other.txt: b", "other.txt: secret")) != before;
         assert_eq!(covers_other_key, mounts_all_keys, "{stream}");
         assert_ne!(written_checksum(&stream.replace("brokerId=0", "brokerId=1")), before, "{stream}");
     }
-    let unused = first.replace("{name: config, mountPath: /etc/mq}, ", "");
+    let unused = base.replace("{name: config, mountPath: /etc/mq}, ", "");
     assert_eq!(run_pass("checksum", &unused).text, unused);
 }
 
@@ -129,6 +130,7 @@ fn an_existing_checksum_or_reloader_suffices_unless_a_pass_changes_the_file() {
             },
         ],
     );
+    // `config-keys` removes this unknown key. The chart's checksum does not cover that edit, so rmq adds its own.
     let with_unknown_key = broker_manifests("isolateLogs=true", chart_checksum);
     let names = ["config-keys", "checksum"].map(str::to_owned).to_vec();
     let run_both_passes = |text: &str| run(text, &Config { passes: names.clone(), ..Config::default() }).text;
@@ -152,11 +154,10 @@ fn the_checksum_covers_the_edited_file_in_any_document_order() {
     let checksum_line =
         |text: &str| text.lines().find(|line| line.contains("mounted-config")).map(str::to_owned).unwrap();
     assert_eq!(checksum_line(&config_map_first), checksum_line(&config_map_last));
+    // The checksum must equal the one that is computed afresh from the edited ConfigMap.
+    let without_checksum = config_map_first.replace(&checksum_line(&config_map_first), "");
     assert_eq!(
         checksum_line(&config_map_first).trim(),
-        format!(
-            "rmq.dev/mounted-config-checksum: {}",
-            written_checksum(&config_map_first.replace(&checksum_line(&config_map_first), ""))
-        )
+        format!("rmq.dev/mounted-config-checksum: {}", written_checksum(&without_checksum))
     );
 }

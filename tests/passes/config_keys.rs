@@ -39,6 +39,7 @@ fn expect_changed(added: &[&'static str], removed: &[&'static str]) -> Expected 
     Expected::Changed { added: added.to_vec(), removed: removed.to_vec() }
 }
 
+/// Each case is `(name, image, broker.conf, expect_changed(added lines, removed lines))`.
 #[test]
 fn unknown_keys_are_removed_and_misparsed_values_are_corrected() {
     let cases = [
@@ -177,12 +178,11 @@ fn check_config_cases<const N: usize>(cases: [(&'static str, &str, &str, Expecte
 fn a_config_file_is_unchanged_unless_exactly_one_known_version_reads_it() {
     let conf = "brokerName=a\nbrokerClusterName=c\nnoSuchKey=1";
     let elsewhere = broker_manifests(IMAGE_V4, conf).replace("-c, /etc/mq/broker.conf", "-c, /tmp/broker.conf");
-    let other = format!(
-        "{}---\n{}",
-        broker_manifests(IMAGE_V4, conf),
-        broker_manifests(IMAGE_V5, conf).split_once("---\n").unwrap().1
-    )
-    .replacen("name: b\n", "name: a\n", 1);
+    // Two StatefulSets, `a` on RocketMQ 4 and `b` on RocketMQ 5, that mount the same ConfigMap.
+    let v5_manifests = broker_manifests(IMAGE_V5, conf);
+    let (_, v5_stateful_set) = v5_manifests.split_once("---\n").unwrap();
+    let two_versions = format!("{}---\n{}", broker_manifests(IMAGE_V4, conf), v5_stateful_set);
+    let two_versions = two_versions.replacen("name: b\n", "name: a\n", 1);
     check_pass(
         "config-keys",
         vec![
@@ -193,7 +193,7 @@ fn a_config_file_is_unchanged_unless_exactly_one_known_version_reads_it() {
             },
             Case {
                 name: "two versions",
-                stream: other,
+                stream: two_versions,
                 expected: Expected::Skipped("several components or RocketMQ versions read the file"),
             },
             Case {
@@ -210,6 +210,7 @@ fn lines_keep_their_order_indentation_and_comments() {
     let conf = "# 第一\nbrokerName = a\n# 第二\nisolateLogs=true\n\n  deleteWhen=04\nfileReservedTime = 96\t";
     let (map, set) =
         broker_manifests(IMAGE_V4, conf).split_once("---\n").map(|(a, b)| (a.to_owned(), b.to_owned())).unwrap();
+    // Double the indentation of broker.conf in the ConfigMap.
     let stream = format!("{}---\n{set}", map.replace("    ", "        "));
     let expected = "        # 第一\n        brokerName = a\n        # 第二\n\n          deleteWhen=04\n        fileReservedTime = 96\n---";
     let output = run_pass("config-keys", &stream);

@@ -137,6 +137,7 @@ fn a_new_pdb_matches_the_helm_annotations_and_format_of_the_input() {
     let output = run_pass("disruption-budget", servers.trim_end()).text;
     assert!(output.contains("command: [sh, mqnamesrv]\n---\n"), "{output}");
 
+    // In a `List`, the PDB must become another item. Drop the `---` and `# Source` lines to build that list.
     let item = indent(servers.split_once("yaml\n").unwrap().1, 2);
     let list = format!("apiVersion: v1\nkind: List\nitems:\n- {}", item.trim_start());
     let output = run_pass("disruption-budget", &list).text;

@@ -18,8 +18,8 @@ fn code_blocks<'a>(text: &'a str, fence: &str) -> Vec<&'a str> {
 
 /// Returns the last YAML example in a Markdown text. A code block that begins with `---` continues the previous block.
 fn last_yaml_example(text: &str) -> String {
-    let next = |stream: String, block: &str| if block.starts_with("---") { stream + block } else { block.to_owned() };
-    code_blocks(text, "```yaml\n").into_iter().fold(String::new(), next)
+    let continue_or_restart = |stream: String, block: &str| if block.starts_with("---") { stream + block } else { block.to_owned() };
+    code_blocks(text, "```yaml\n").into_iter().fold(String::new(), continue_or_restart)
 }
 
 /// Returns the lines of `stream` plus the lines of `diff` that start with `sign` (`+` or `-`), sorted.
@@ -33,6 +33,7 @@ fn with_diff_lines<'a>(stream: &'a str, diff: &'a str, sign: char) -> Vec<&'a st
 fn every_hardening_pass_has_a_section_with_a_correct_example() {
     for path in ["docs/harden.md", "docs/zh/harden.md"] {
         let page = read(path);
+        // A pass's `extent` is its trigger: a configuration setting or a hardening request.
         for name in post_render::ALL.iter().filter(|entry| entry.extent.is_hardening()).map(|entry| entry.name) {
             let (above, below) =
                 page.split_once(&format!("\n### {name}\n")).unwrap_or_else(|| panic!("{path}: {name}"));

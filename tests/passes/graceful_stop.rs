@@ -42,6 +42,7 @@ fn expect_changed(added: &[&'static str], removed: &[&'static str]) -> Expected 
     Expected::Changed { added: added.to_vec(), removed: removed.to_vec() }
 }
 
+/// `expect_changed` takes the added lines, and then the removed lines.
 #[test]
 fn start_scripts_are_replaced_by_exec_java() {
     let exec_java_item = "- \"exec java -server -XX:+UseG1GC ${JAVA_OPT} ${JAVA_OPT_EXT} -cp \\\"${ROCKETMQ_HOME}/conf:${ROCKETMQ_HOME}/lib/*\\\" org.apache.rocketmq.broker.BrokerStartup -c /etc/mq/broker.conf\"";
@@ -67,6 +68,7 @@ fn start_scripts_are_replaced_by_exec_java() {
                     &with_heap("args: [./mqbroker, -c, /etc/mq/broker.conf]"),
                     LONG_GRACE_PERIOD,
                 ),
+                // The grace period is already long enough, so the last of the new lines is not added.
                 expected: expect_changed(&new_lines[..4], &["args: [./mqbroker, -c, /etc/mq/broker.conf]"]),
             },
             Case {
@@ -134,6 +136,7 @@ fn a_container_that_stops_gracefully_is_unchanged() {
     }
 }
 
+/// Each case is `(name, image, container lines, part of the reason in the report)`.
 #[test]
 fn a_command_that_cannot_be_rewritten_safely_is_skipped() {
     let script = "command: [sh, mqbroker]";

@@ -93,6 +93,7 @@ fn anti_affinity_yaml(topology_key: &str, selector: &str, extra_fields: &str) ->
 #[test]
 fn replicas_of_a_group_and_name_servers_get_anti_affinity() {
     let (namesrv_lines, mut broker_lines) = (&ANTI_AFFINITY, ANTI_AFFINITY);
+    // Line 5 is the label in the selector, which is `app: ns` for the name servers.
     broker_lines[5] = "app: b";
     let added_term = &["- labelSelector:", "matchLabels:", "app: b", "topologyKey: kubernetes.io/hostname"];
     check_pass(
@@ -166,10 +167,10 @@ fn equivalent_existing_anti_affinity_is_left_unchanged() {
 
 #[test]
 fn workloads_that_are_not_known_to_be_a_group_are_skipped() {
-    let two_workloads = |labels: [&str; 2], names: [&str; 2]| {
+    let two_workloads = |labels: [&str; 2], broker_names: [&str; 2]| {
         let conf = |name: &str| GROUP_CONF.replace("=g", &format!("={name}"));
-        broker_manifests("a", 1, labels[0], &conf(names[0]), "")
-            + &broker_manifests("b", 1, labels[1], &conf(names[1]), "")
+        broker_manifests("a", 1, labels[0], &conf(broker_names[0]), "")
+            + &broker_manifests("b", 1, labels[1], &conf(broker_names[1]), "")
     };
     check_pass(
         "placement",
@@ -232,6 +233,7 @@ fn a_raft_group_with_a_generated_config_is_recognized_by_its_peers() {
     let stream = stream.replace("[sh, mqbroker, -c, /etc/rocketmq/broker.conf]", script);
     let output = run_pass("placement", &stream);
     assert!(output.text.contains("topologyKey"), "{}", output.report);
+    // Six Pods do not match the three peers, so they are not known to be one group.
     let output = run_pass("placement", &stream.replace("replicas: 3", "replicas: 6"));
     assert!(output.report.contains("sets `brokerName` is unknown"), "{}", output.report);
 }
@@ -243,14 +245,14 @@ fn a_group_in_many_workloads_gets_one_term_on_a_shared_label() {
         broker_manifests(&format!("b{number}"), 1, &labels.replace('#', &number.to_string()), &conf, "")
     };
     // 21 workloads are too many for one anti-affinity term per workload. `#` stands for the replica number.
-    let all = |labels: &str| (0..21).map(|number| replica(number, labels)).collect::<String>();
-    let shared = run_pass("placement", &all("{part: broker, set: b#}"));
+    let whole_group = |labels: &str| (0..21).map(|number| replica(number, labels)).collect::<String>();
+    let shared = run_pass("placement", &whole_group("{part: broker, set: b#}"));
     assert_eq!(shared.text.matches("topologyKey").count(), 21, "{}", shared.report);
     assert_eq!(shared.text.matches("part: broker\n").count(), 21, "one label for all: {}", shared.text);
     assert_eq!(run_pass("placement", &shared.text).text, shared.text);
 
     let other_group = broker_manifests("x", 1, "{part: broker, set: x}", &GROUP_CONF.replace("=g", "=h"), "");
-    for stream in [all("{set: b#}"), all("{part: broker, set: b#}") + &other_group] {
+    for stream in [whole_group("{set: b#}"), whole_group("{part: broker, set: b#}") + &other_group] {
         let output = run_pass("placement", &stream);
         assert!(!output.text.contains("topologyKey"), "{}", output.text);
         assert!(output.report.contains("its broker group spans 21 workloads"), "{}", output.report);
@@ -263,13 +265,13 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
     let affinity = |kind: &str, rule: &str| {
         with_pod_field(&format!("affinity: {{{kind}: {{requiredDuringSchedulingIgnoredDuringExecution: {rule}}}}}"))
     };
-    let nodes = |list: &str, key: &str, names: &str| {
+    let node_affinity = |list: &str, key: &str, names: &str| {
         affinity(
             "nodeAffinity",
             &format!("{{nodeSelectorTerms: [{{{list}: [{{key: {key}, operator: In, values: [{names}]}}]}}]}}"),
         )
     };
-    let volume = |ordinal: u32, node: &str| {
+    let local_volume = |ordinal: u32, node: &str| {
         format!(
             "---\napiVersion: v1\nkind: PersistentVolume\nmetadata: {{name: pv{ordinal}}}\nspec:\n  \
              claimRef: {{namespace: mq, name: store-b-{ordinal}}}\n  nodeAffinity: {{required: {{nodeSelectorTerms: \
@@ -283,14 +285,14 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
         "      volumes:\n",
         "      volumes:\n      - {name: logs, persistentVolumeClaim: {claimName: logs}}\n",
     );
-    let pinned = "pinned to node `n1`";
+    let pinned_reason = "pinned to node `n1`";
     let skipped = [
-        ("nodeSelector", with_pod_field("nodeSelector: {kubernetes.io/hostname: n1}"), pinned),
-        ("nodeName", with_pod_field("nodeName: n1"), pinned),
-        ("node affinity", nodes("matchExpressions", "kubernetes.io/hostname", "n1"), pinned),
-        ("node affinity by field", nodes("matchFields", "metadata.name", "n1"), "leave one Pending"),
-        ("local volumes", unpinned.clone() + &volume(0, "n1") + &volume(1, "n1"), pinned),
-        ("two workloads", replica("a") + &replica("b"), pinned),
+        ("nodeSelector", with_pod_field("nodeSelector: {kubernetes.io/hostname: n1}"), pinned_reason),
+        ("nodeName", with_pod_field("nodeName: n1"), pinned_reason),
+        ("node affinity", node_affinity("matchExpressions", "kubernetes.io/hostname", "n1"), pinned_reason),
+        ("node affinity by field", node_affinity("matchFields", "metadata.name", "n1"), "leave one Pending"),
+        ("local volumes", unpinned.clone() + &local_volume(0, "n1") + &local_volume(1, "n1"), pinned_reason),
+        ("two workloads", replica("a") + &replica("b"), pinned_reason),
     ];
     check_pass(
         "placement",
@@ -303,7 +305,7 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
         assert!(!hardened.text.contains("podAntiAffinity") && hardened.report.contains(reason), "{}", hardened.report);
         assert!(run_pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
-    for stream in [with_pod_field("nodeSelector: {pool: mq}"), unpinned + &volume(0, "n1") + &volume(1, "n2")] {
+    for stream in [with_pod_field("nodeSelector: {pool: mq}"), unpinned + &local_volume(0, "n1") + &local_volume(1, "n2")] {
         assert!(run_pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
 }

@@ -63,6 +63,7 @@ fn the_node_port_is_set_to_the_advertised_port() {
     check_pass(
         "ports",
         vec![
+            // The broker advertises `listenPort`, 30911. `expect_changed` takes the added, then the removed lines.
             Case { name: "equal", stream: stream("{port: 30911, nodePort: 30911}"), expected: Expected::Unchanged },
             Case {
                 name: "another",
@@ -114,10 +115,10 @@ fn a_node_port_that_cannot_be_set_safely_is_unchanged() {
     let stream_with = |conf: &str, port: &str| broker_manifests(conf, "", &service_spec("NodePort", &[port]));
     let in_use = stream_with("listenPort=30911", "{port: 30911, nodePort: 31000}")
         + "---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {type: NodePort, ports: [{port: 80, nodePort: 30911}]}\n";
-    let several = stream_with("listenPort=30911", "{port: 30911, nodePort: 31000}")
+    let several_brokers = stream_with("listenPort=30911", "{port: 30911, nodePort: 31000}")
         .replace(", statefulset.kubernetes.io/pod-name: b-0", "")
         .replace("spec:\n  selector: {matchLabels", "spec:\n  replicas: 2\n  selector: {matchLabels");
-    let unknown = stream_with("listenPort=30911", "{port: 30911, nodePort: 31000}").replace("-c, /etc", "-c, /tmp");
+    let unknown_config = stream_with("listenPort=30911", "{port: 30911, nodePort: 31000}").replace("-c, /etc", "-c, /tmp");
     check_pass(
         "ports",
         vec![
@@ -133,12 +134,12 @@ fn a_node_port_that_cannot_be_set_safely_is_unchanged() {
             },
             Case {
                 name: "several brokers",
-                stream: several,
+                stream: several_brokers,
                 expected: Expected::Skipped("several brokers share one node port"),
             },
             Case {
                 name: "another file",
-                stream: unknown,
+                stream: unknown_config,
                 expected: Expected::Skipped("the broker's config file is unknown: the file is inside the image"),
             },
         ],
@@ -268,8 +269,8 @@ fn container_ports_without_a_listener_are_removed() {
 #[test]
 fn the_ports_field_is_removed_with_its_last_port() {
     let cluster_ip = service_spec("ClusterIP", &["{port: 10911, targetPort: old}"]);
-    let all = "        ports:\n        - containerPort: 10910\n        - containerPort: 20911\n";
-    let output = run_pass("ports", &broker_manifests("brokerId=0", all, &cluster_ip));
+    let stale_ports = "        ports:\n        - containerPort: 10910\n        - containerPort: 20911\n";
+    let output = run_pass("ports", &broker_manifests("brokerId=0", stale_ports, &cluster_ip));
     assert_eq!(output.text, broker_manifests("brokerId=0", "", &cluster_ip));
     assert!(output.report.contains("nothing listens on 10910, 20911"), "{}", output.report);
 }

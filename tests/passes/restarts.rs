@@ -94,6 +94,8 @@ fn find_document<'a>(stream: &'a str, kind: &str) -> &'a str {
 
 #[test]
 fn a_broker_that_would_lose_its_messages_is_not_restarted_by_any_pass() {
+    // Each case is `(volumeMounts item, reason)`. The volumes `gone`, `bare` and `new` are ephemeral, `disk` is a PVC,
+    // and `node` is a hostPath.
     let cases = [
         ("", "/home/rocketmq/store/commitlog is not on a volume"),
         ("        - {name: gone, mountPath: /home/rocketmq/store}\n", "is on volume `gone`, which is deleted with"),
@@ -117,6 +119,7 @@ fn a_broker_that_would_lose_its_messages_is_not_restarted_by_any_pass() {
             output.report
         );
         assert!(output.text.contains("kind: PodDisruptionBudget"), "a PDB restarts nothing: {}", output.text);
+        // Also run each hardening pass alone. A pass's `extent` is its trigger.
         for entry in post_render::ALL.iter().filter(|entry| entry.extent.is_hardening()) {
             let alone = run_pass(entry.name, &stream).text;
             assert_eq!(find_document(&alone, "StatefulSet"), find_document(&stream, "StatefulSet"), "{}", entry.name);
@@ -158,10 +161,10 @@ fn a_controller_that_would_lose_its_state_is_not_restarted() {
     let (empty_dir, pvc) = ("emptyDir: {}", "persistentVolumeClaim: {claimName: c}");
     let raft = "controllerType=jRaft\njRaftGroupId=c";
     let embedded = format!("enableControllerInNamesrv=true\n{raft}");
-    let other = format!("{raft}\ncontrollerStorePath=/data");
+    let other_store_path = format!("{raft}\ncontrollerStorePath=/data");
     for (script, conf, volume, reason) in [
         ("mqcontroller", raft, empty_dir, "no broker can register: /home/rocketmq/jRaftController is on volume"),
-        ("mqcontroller", &other, pvc, "no broker can register: /data is not on a volume"),
+        ("mqcontroller", &other_store_path, pvc, "no broker can register: /data is not on a volume"),
         ("mqnamesrv", &embedded, empty_dir, "no broker can register: /home/rocketmq/jRaftController is on volume"),
     ] {
         let stream = controller_manifests(script, conf, volume);
@@ -175,6 +178,7 @@ fn a_controller_that_would_lose_its_state_is_not_restarted() {
         ("mqnamesrv", &embedded.replace("true", "false"), empty_dir),
     ] {
         let output = harden(&controller_manifests(script, conf, volume));
+        // With persistent state, or without a controller, the workload is hardened and so gains a `seccompProfile`.
         assert!(output.text.contains("seccompProfile"), "{script} {conf}: {}", output.report);
     }
 }
@@ -188,17 +192,18 @@ fn the_store_path_depends_on_the_version_and_the_user() {
     };
     let loss_warning = "a restart can lose messages";
     // Before RocketMQ 4.9.4, `storePathRootDir` does not move the commit log.
-    let (old, new) = ("apache/rocketmq:4.9.3", "apache/rocketmq:4.9.4");
-    assert!(harden_report(old, "", "").contains("/home/rocketmq/store/commitlog is not on a volume"));
+    let (old_image, new_image) = ("apache/rocketmq:4.9.3", "apache/rocketmq:4.9.4");
+    assert!(harden_report(old_image, "", "").contains("/home/rocketmq/store/commitlog is not on a volume"));
     assert!(
-        harden_report(old, "", "      securityContext: {runAsUser: 0}\n")
+        harden_report(old_image, "", "      securityContext: {runAsUser: 0}\n")
             .contains("root/store/commitlog is not on a volume")
     );
-    assert!(!harden_report(old, "\nstorePathCommitLog=/data/log", "").contains(loss_warning));
-    assert!(!harden_report(new, "", "").contains(loss_warning));
-    assert!(harden_report(new, "\nstorePathCommitLog=/data/log,/x/log", "").contains("/x/log is not on a volume"));
+    assert!(!harden_report(old_image, "\nstorePathCommitLog=/data/log", "").contains(loss_warning));
+    assert!(!harden_report(new_image, "", "").contains(loss_warning));
+    assert!(harden_report(new_image, "\nstorePathCommitLog=/data/log,/x/log", "").contains("/x/log is not on a volume"));
 }
 
+/// The volume `share` is NFS, `node` is a hostPath, and `disk` is a PVC.
 #[test]
 fn a_broker_with_a_persistent_store_is_hardened() {
     let node_selector = "      nodeSelector: {kubernetes.io/hostname: a}\n";
@@ -218,6 +223,7 @@ fn a_broker_with_a_persistent_store_is_hardened() {
     }
 }
 
+/// The volume `disk` is a PVC, and `gone` is an `emptyDir`. The pass adds a `seccompProfile` only if a restart is safe.
 #[test]
 fn an_unknown_store_path_is_assumed_to_be_the_default() {
     for (image, container, is_store_persistent) in [
@@ -244,6 +250,7 @@ fn a_sub_path_with_the_pod_name_is_not_persistent_in_a_deployment() {
     assert!(!output.text.contains("maxSurge"), "{}", output.text);
 }
 
+/// Removing an unknown key needs no restart, but trimming a value does, and so does any edit that Reloader watches.
 #[test]
 fn a_config_map_is_skipped_if_editing_it_restarts_an_ephemeral_broker() {
     let conf = format!("{CONTROLLER_MODE_CONF}\nsendMessageThreadPoolNums=16 ");
@@ -263,6 +270,7 @@ fn a_config_map_is_skipped_if_editing_it_restarts_an_ephemeral_broker() {
     );
 }
 
+/// RMQ110 warns that replicas of one broker group restart at the same time.
 #[test]
 fn simultaneous_restarts_within_a_broker_group_get_a_warning() {
     let broker = |name, conf: &str, container| {
@@ -285,6 +293,7 @@ fn simultaneous_restarts_within_a_broker_group_get_a_warning() {
     assert!(!two_groups.report.contains("RMQ110"), "{}", two_groups.report);
 }
 
+/// RMQ110 warns that replicas of one broker group restart at the same time.
 #[test]
 fn the_broker_name_env_var_identifies_groups_for_the_restart_warning() {
     let broker = |name, variable: &str| {
@@ -331,14 +340,14 @@ fn the_report_states_the_number_of_nodes_needed() {
 fn a_single_broker_deployment_stops_the_old_pod_before_starting_the_new_one() {
     let broker =
         |workload| Broker { kind: "Deployment", replicas: 1, workload, container: STORE_MOUNT, ..Broker::default() };
-    let strategy = "  strategy:\n    rollingUpdate:\n      maxSurge: 0\n      maxUnavailable: 1\n";
+    let no_surge = "  strategy:\n    rollingUpdate:\n      maxSurge: 0\n      maxUnavailable: 1\n";
     for workload in ["", "  strategy: {type: RollingUpdate}\n"] {
         let output = run_pass("security", &broker(workload).to_yaml());
         assert!(output.text.contains("maxSurge") && output.text.contains("seccompProfile"), "{}", output.text);
         assert!(output.report.contains("could otherwise block forever (security; no restart)"), "{}", output.report);
         assert_eq!(run_pass("security", &output.text).text, output.text);
     }
-    for workload in [strategy, "  strategy: {type: Recreate}\n"] {
+    for workload in [no_surge, "  strategy: {type: Recreate}\n"] {
         let stream = broker(workload).to_yaml();
         let output = run_pass("security", &stream);
         assert!(output.text.contains("seccompProfile"), "{}", output.report);

@@ -17,7 +17,7 @@ pub(crate) struct Output {
     pub(crate) report: String,
 }
 
-/// Runs every pass.
+/// Runs every hardening pass.
 pub(crate) fn harden(stream: &str) -> Output {
     run(stream, &Config { harden: true, ..Config::default() })
 }
@@ -33,6 +33,7 @@ pub(crate) fn run(stream: &str, config: &Config) -> Output {
     let source = sources.add("in.yaml", stream);
     let release = RequestedRelease { namespace: Some("prod".to_owned()), ..RequestedRelease::default() };
     let result = pipeline::post_render(&sources, source, config, &release);
+    // These two translation hooks only assert that a Chinese translation exists. The report stays in English.
     let text = |english: &str| {
         assert!(is_translated(english), "add it to cli.txt: {english}");
         None
@@ -121,11 +122,11 @@ fn to_strings(lines: &[&str]) -> Vec<String> {
 /// Returns the lines that only `old` has and the lines that only `new` has, in order.
 fn diff_lines(old: &[String], new: &[String]) -> (Vec<String>, Vec<String>) {
     let difference = |left: &[String], right: &[String]| {
-        let mut rest = right.to_vec();
+        let mut unmatched = right.to_vec();
         let mut difference = Vec::new();
         for line in left {
-            match rest.iter().position(|other| other == line) {
-                Some(index) => drop(rest.remove(index)),
+            match unmatched.iter().position(|other| other == line) {
+                Some(index) => drop(unmatched.remove(index)),
                 None => difference.push(line.clone()),
             }
         }

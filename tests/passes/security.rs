@@ -46,8 +46,8 @@ fn expect_added(line_groups: &[&[&'static str]]) -> Expected {
 
 #[test]
 fn containers_of_the_official_image_run_as_its_non_root_user() {
-    let mounted = "        volumeMounts:\n        - {name: store, mountPath: /home/rocketmq/store}\n";
-    let home = "        volumeMounts:\n        - {name: store, mountPath: /home/rocketmq}\n        - {name: tmp, mountPath: /tmp}\n      volumes:\n      - {name: tmp, emptyDir: {}}\n";
+    let store_mount = "        volumeMounts:\n        - {name: store, mountPath: /home/rocketmq/store}\n";
+    let all_paths_mounted = "        volumeMounts:\n        - {name: store, mountPath: /home/rocketmq}\n        - {name: tmp, mountPath: /tmp}\n      volumes:\n      - {name: tmp, emptyDir: {}}\n";
     check_pass(
         "security",
         vec![
@@ -58,7 +58,7 @@ fn containers_of_the_official_image_run_as_its_non_root_user() {
             },
             Case {
                 name: "a PVC",
-                stream: broker_manifest(IMAGE, mounted, PVC_TEMPLATE),
+                stream: broker_manifest(IMAGE, store_mount, PVC_TEMPLATE),
                 expected: expect_added(&[
                     &SECURITY_CONTEXT,
                     &["- ALL", "securityContext:", "fsGroup: 3000", "fsGroupChangePolicy: OnRootMismatch"],
@@ -66,7 +66,7 @@ fn containers_of_the_official_image_run_as_its_non_root_user() {
             },
             Case {
                 name: "every written path is mounted",
-                stream: broker_manifest(IMAGE, home, PVC_TEMPLATE),
+                stream: broker_manifest(IMAGE, all_paths_mounted, PVC_TEMPLATE),
                 expected: expect_added(&[
                     &SECURITY_CONTEXT,
                     &[
@@ -145,8 +145,8 @@ fn root_privileged_and_unknown_users_are_skipped() {
             },
         ],
     );
-    let adds = "        securityContext: {capabilities: {add: [SYS_NICE]}}\n";
-    let output = run_pass("security", &broker_manifest(IMAGE, adds, "").replace("mqbroker", "mqnamesrv"));
+    let added_capability = "        securityContext: {capabilities: {add: [SYS_NICE]}}\n";
+    let output = run_pass("security", &broker_manifest(IMAGE, added_capability, "").replace("mqbroker", "mqnamesrv"));
     assert!(
         output.report.contains("keeps its capabilities: it sets `capabilities.add`") && !output.text.contains("drop"),
         "{}",

@@ -48,8 +48,8 @@ const OFFICIAL_IMAGE: &str = "apache/rocketmq:5.3.0";
 #[test]
 fn a_broker_that_does_not_read_the_mounted_config_is_skipped() {
     let in_no_volume = "/home/rocketmq/store/commitlog is not on a volume";
-    let unproven = "the store may not be on a volume";
-    let elsewhere =
+    let maybe_ephemeral = "the store may not be on a volume";
+    let other_version_mount =
         "        - {name: conf, mountPath: /home/rocketmq/rocketmq-4.9.7/conf/broker.conf, subPath: broker.conf}\n";
     for (image, command, extra_mounts, reason) in [
         (OFFICIAL_IMAGE, "[sh, mqbroker, -c, ../conf/broker.conf]", "", in_no_volume),
@@ -59,12 +59,12 @@ fn a_broker_that_does_not_read_the_mounted_config_is_skipped() {
             "",
             in_no_volume,
         ),
-        (OFFICIAL_IMAGE, "[sh, mqbroker, -c, ../conf/broker.conf]", elsewhere, in_no_volume),
-        (OFFICIAL_IMAGE, "[sh, mqbroker, -c, /opt/broker.conf]", "", unproven),
+        (OFFICIAL_IMAGE, "[sh, mqbroker, -c, ../conf/broker.conf]", other_version_mount, in_no_volume),
+        (OFFICIAL_IMAGE, "[sh, mqbroker, -c, /opt/broker.conf]", "", maybe_ephemeral),
         (OFFICIAL_IMAGE, "[sh, mqbroker]", "", in_no_volume),
         ("apache/rocketmq:latest", "[sh, mqbroker, -c, ../conf/broker.conf]", "", in_no_volume),
-        ("registry.example/mq/rocketmq:5.3.0", "[sh, mqbroker, -c, ../conf/broker.conf]", "", unproven),
-        ("registry.example/mq/rocketmq:5.3.0", "[sh, mqbroker]", "", unproven),
+        ("registry.example/mq/rocketmq:5.3.0", "[sh, mqbroker, -c, ../conf/broker.conf]", "", maybe_ephemeral),
+        ("registry.example/mq/rocketmq:5.3.0", "[sh, mqbroker]", "", maybe_ephemeral),
         ("registry.example/mq/rocketmq:5.3.0", "[sh, /home/rocketmq/rocketmq-5.3.0/bin/mqbroker]", "", in_no_volume),
     ] {
         let stream = broker_manifests(image, command, extra_mounts);

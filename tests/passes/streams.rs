@@ -56,6 +56,7 @@ fn hardening_is_idempotent_and_its_output_is_valid() {
 #[test]
 fn each_pass_is_idempotent() {
     for (name, stream) in read_input_streams() {
+        // A pass's `extent` is its trigger: a configuration setting or a hardening request.
         for entry in post_render::ALL.iter().filter(|pass| pass.extent.is_hardening()) {
             let once = run_pass(entry.name, &stream).text;
             assert_eq!(run_pass(entry.name, &once).text, once, "{name}: {}", entry.name);
@@ -88,6 +89,7 @@ fn rendered_manifests_need_no_hardening() {
 fn unrelated_documents_keep_their_bytes() {
     for (name, stream) in read_input_streams() {
         let output = harden(&stream).text;
+        // A chunk's `whole` span is one document with its `---` line.
         let chunks = yaml::split(&stream).unwrap();
         // The input files mark each document that is unrelated to RocketMQ with the word `foreign`.
         let unrelated: Vec<&str> = chunks

@@ -71,6 +71,8 @@ fn upgrading_a_script_launched_proxy_only_restarts_it() {
 #[test]
 fn only_the_released_join_script_is_equivalent_to_the_agent() {
     let new = render("mode: standalone\nnamesrv: {join: ['old:9876']}\n");
+    // Builds old manifests whose `join` init container runs `script` instead of the Java agent, and returns whether
+    // the plan reports the change of that script as not assessed.
     let is_script_unassessed = |script: &str| {
         let argument = format!("        - {}\n", serde_json::Value::from(script));
         let edits = [
@@ -95,6 +97,7 @@ fn a_new_agent_build_only_restarts_pods() {
     }
 }
 
+/// Each edit is an `(old, new)` text replacement in the default manifests.
 #[test]
 fn edits_that_break_the_agent_are_reported_as_unassessed() {
     let old = render("");

@@ -16,6 +16,7 @@ pub(crate) fn render_as_live(values: &str, broker_fields: &str) -> String {
         &text,
         &[
             (BROKER_STATEFUL_SET_HEADER, &format!("{broker_fields}\n{BROKER_STATEFUL_SET_HEADER}")),
+            // The same quantity in another notation, which must not count as a change.
             ("memory: 3Gi", "memory: 3072Mi"),
         ],
     )
@@ -50,6 +51,7 @@ fn live_objects_that_apply_would_not_touch_are_ignored() {
             "        kubectl.kubernetes.io/restartedAt: now\n        rmq.dev/config-checksum",
         )],
     );
+    // The empty text stands for the default values.
     for old in [render_as_live("", "") + &pvc, other_release + &render_as_live("", ""), restarted] {
         assert_eq!(plan_text(&assess(&old, "")), "No changes.\n");
     }
@@ -70,17 +72,18 @@ fn only_fields_owned_by_the_applying_field_manager_count_as_removed() {
     let values = "broker: {podAnnotations: {example.com/inject: 'yes'}}";
     for (owned, is_restarted) in [("f:example.com/inject", true), ("f:other", false)] {
         let fields = format!("{{f:spec: {{f:template: {{f:metadata: {{f:annotations: {{{owned}: {{}}}}}}}}}}}}");
-        let managers = format!(
+        let header_with_managers = format!(
             "{BROKER_STATEFUL_SET_HEADER}  managedFields: [{{manager: kubectl, operation: Apply, fieldsV1: {fields}}}]\n"
         );
         let result =
-            assess(&apply_replacements(&render_as_live(values, ""), &[(BROKER_STATEFUL_SET_HEADER, &managers)]), "");
+            assess(&apply_replacements(&render_as_live(values, ""), &[(BROKER_STATEFUL_SET_HEADER, &header_with_managers)]), "");
         assert_eq!(!result.restarts.is_empty(), is_restarted, "{}", plan_text(&result));
     }
 }
 
 #[test]
 fn a_restart_with_unready_pods_is_an_outage() {
+    // `Severity::Stop` is an outage.
     for (ready, severity) in [(3, Severity::Restart), (2, Severity::Stop)] {
         let result =
             assess(&render_as_live("", &format!("status: {{replicas: 3, readyReplicas: {ready}}}")), RESTARTING_VALUES);

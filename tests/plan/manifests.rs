@@ -26,6 +26,7 @@ fn messages_are_lost_when_the_store_moves_to_another_directory() {
     let on_4_9_0 =
         HANDWRITTEN_MANIFESTS.replace("5.3.0", "4.9.0").replace("mountPath: /data", "mountPath: /home/rocketmq");
     let on_4_9_0 = on_4_9_0.replace("/data/store", "/home/rocketmq/other");
+    // Each row is `(old manifests, text replacements, whether the plan must report message loss)`.
     for (before, edits, is_lost) in [
         (HANDWRITTEN_MANIFESTS, &[("claimName: one", "claimName: two")][..], true),
         (
@@ -97,15 +98,16 @@ fn check_edit_cases(before: &str, cases: &[EditCase]) {
 /// A comment in the test manifests. Cases replace it to add YAML.
 const END_MARKER: &str = "# end";
 
+/// Each case is `(text replacements, worst severity, whether all changes must be assessed, text in the first line)`.
 #[test]
 fn an_unknown_change_is_not_assessed() {
-    use Severity::Restart;
+    use Severity::{Behind as Deferred, Restart};
     check_edit_cases(
         CHART_MANIFESTS,
         &[
             (
                 &[("brokerRole=SLAVE", "brokerRole=SLAVE\n    haTransferBatchSize=1")],
-                Some(Severity::Behind),
+                Some(Deferred),
                 false,
                 "1 change is not assessed",
             ),
@@ -155,10 +157,12 @@ fn unrelated_objects_are_only_counted() {
         CHART_MANIFESTS,
         &apply_replacements(CHART_MANIFESTS, &[("nginx:1", "nginx:2"), ("port: 80", "port: 81")]),
     );
+    // The web server's Deployment and Service change, and neither belongs to RocketMQ.
     assert_eq!((result.unrelated, result.plan.changed), (2, 2));
     assert!(plan_text(&result).starts_with("No changes in RocketMQ objects.\n"), "{}", plan_text(&result));
 }
 
+/// Each case is `(text replacements, worst severity, whether all changes must be assessed, text in the first line)`.
 #[test]
 fn an_equivalent_spelling_is_not_a_change() {
     check_edit_cases(
@@ -177,32 +181,33 @@ fn an_equivalent_spelling_is_not_a_change() {
     );
 }
 
+/// Each case is `(text replacements, worst severity, whether all changes must be assessed, text in the first line)`.
 #[test]
 fn service_changes_are_assessed_by_the_pods_they_select() {
-    use Severity::{Refused, Stop, Unread};
+    use Severity::{Refused, Stop as Outage, Unread as Unreadable};
     check_edit_cases(
         CHART_MANIFESTS,
         &[
             (
                 &[("selector: {role: namesrv}", "selector: {role: nameserver}")],
-                Some(Stop),
+                Some(Outage),
                 false,
                 "no longer select their server Pods",
             ),
-            (&[("{port: 9876}", "{port: 9876, targetPort: 9877}")], Some(Stop), false, "does not listen"),
+            (&[("{port: 9876}", "{port: 9876, targetPort: 9877}")], Some(Outage), false, "does not listen"),
             (
                 &[("{port: 9876}", "{port: 9877, targetPort: 9876}")],
-                Some(Stop),
+                Some(Outage),
                 false,
                 "all of these addresses stop working",
             ),
             (
                 &[("kind: Service\nmetadata: {name: namesrv}", "kind: Service\nmetadata: {name: ns}")],
-                Some(Stop),
+                Some(Outage),
                 false,
                 "all of these addresses stop working",
             ),
-            (&[("role: namesrv", "role: ns")], Some(Unread), false, "select no Pod"),
+            (&[("role: namesrv", "role: ns")], Some(Unreadable), false, "select no Pod"),
             (
                 &[("selector: {role: namesrv}", "clusterIP: None, selector: {role: namesrv}")],
                 Some(Refused),
@@ -214,7 +219,7 @@ fn service_changes_are_assessed_by_the_pods_they_select() {
                     END_MARKER,
                     "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: d}\nspec: {podSelector: {}}",
                 )],
-                Some(Stop),
+                Some(Outage),
                 false,
                 "NetworkPolicy blocks",
             ),
@@ -222,19 +227,20 @@ fn service_changes_are_assessed_by_the_pods_they_select() {
     );
 }
 
+/// Each case is `(text replacements, worst severity, whether all changes must be assessed, text in the first line)`.
 #[test]
 fn rollout_impact_depends_on_the_update_strategy() {
-    use Severity::{Behind, Restart, Stop};
+    use Severity::{Behind as Deferred, Restart, Stop as Outage};
     // Changes the chart label in the Pod template, which restarts the master.
     const RESTART_MASTER: (&str, &str) = ("chart: mq-1", "chart: mq-2");
     check_edit_cases(
         CHART_MANIFESTS,
         &[
             (&[("chart: slave-1", "chart: slave-2")], Some(Restart), true, "master keeps accepting"),
-            (&[RESTART_MASTER], Some(Stop), true, "Producers cannot send while brokers restart"),
+            (&[RESTART_MASTER], Some(Outage), true, "Producers cannot send while brokers restart"),
             (
                 &[RESTART_MASTER, ("# master spec", "updateStrategy: {type: OnDelete}")],
-                Some(Behind),
+                Some(Deferred),
                 true,
                 "no longer restart",
             ),
@@ -247,7 +253,7 @@ fn rollout_impact_depends_on_the_update_strategy() {
             ),
             (
                 &[("[sh, mqbroker, -c, /conf/slave.conf]", "[sh, -c, mqbroker -c /conf/slave.conf]")],
-                Some(Stop),
+                Some(Outage),
                 false,
                 "RMQ330",
             ),
@@ -266,14 +272,14 @@ fn rollout_impact_depends_on_the_update_strategy() {
 
 #[test]
 fn removed_objects_are_assessed_by_their_dependents() {
-    use Severity::{Loss, Restart, Stop};
+    use Severity::{Loss, Restart, Stop as Outage};
     let without = |name: &str| {
         CHART_MANIFESTS.split("---\n").filter(|object| !object.contains(name)).collect::<Vec<_>>().join("---\n")
     };
     for (name, severity, expected) in [
         ("metadata: {name: slave}\nspec:\n", Restart, "replicas are removed"),
-        ("metadata: {name: master}\nspec:\n", Stop, "The master is removed"),
-        ("metadata: {name: conf}", Stop, "Pods cannot restart"),
+        ("metadata: {name: master}\nspec:\n", Outage, "The master is removed"),
+        ("metadata: {name: conf}", Outage, "Pods cannot restart"),
         ("metadata: {name: master-store}", Loss, "data on this PVC is lost"),
     ] {
         let result = assess(CHART_MANIFESTS, &without(name));
@@ -285,9 +291,10 @@ fn removed_objects_are_assessed_by_their_dependents() {
     }
 }
 
+/// Each case is `(text replacements, worst severity, whether all changes must be assessed, text in the first line)`.
 #[test]
 fn storage_and_versions_are_assessed() {
-    use Severity::{Loss, Refused, Stop, Unread};
+    use Severity::{Loss, Refused, Stop as Outage, Unread as Unreadable};
     check_edit_cases(
         CHART_MANIFESTS,
         &[
@@ -297,9 +304,9 @@ fn storage_and_versions_are_assessed() {
                 true,
                 "spec of a PVC is immutable",
             ),
-            (&[("rocketmq:5.3.2", "rocketmq:4.9.7")], Some(Unread), false, "timer messages are never delivered"),
-            (&[("rocketmq:5.3.2", "rocketmq:5.1.4")], Some(Stop), false, "not assessed"),
-            (&[("-Xmx2g", "-Xmx8g")], Some(Stop), true, "RMQ306"),
+            (&[("rocketmq:5.3.2", "rocketmq:4.9.7")], Some(Unreadable), false, "timer messages are never delivered"),
+            (&[("rocketmq:5.3.2", "rocketmq:5.1.4")], Some(Outage), false, "not assessed"),
+            (&[("-Xmx2g", "-Xmx8g")], Some(Outage), true, "RMQ306"),
             (
                 &[("fileReservedTime=72", "fileReservedTime=1"), ("{name: conf}", "{name: conf-2}")],
                 Some(Loss),

@@ -41,15 +41,15 @@ fn fail_on_unknown_fails_only_for_changes_that_are_not_assessed() {
         let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_rmq"));
         command.args(["plan", "examples/minimal.yaml", &new]).args(flags).output().unwrap().status.code()
     };
-    let (unknown, known) = ("broker: {extraEnv: [{name: A, value: b}]}", "timezone: Asia/Shanghai");
-    assert_eq!(exit_code(unknown, &["--fail-on", "stop"]), Some(0));
-    assert_eq!(exit_code(unknown, &["--fail-on-unknown"]), Some(1));
-    assert_eq!(exit_code(known, &["--fail-on", "stop", "--fail-on-unknown"]), Some(0));
-    assert_eq!(exit_code(known, &["--fail-on", "restart"]), Some(1));
-    // The restart that `known` causes reaches the first group of levels, but not the second.
+    let (unassessed, restart_only) = ("broker: {extraEnv: [{name: A, value: b}]}", "timezone: Asia/Shanghai");
+    assert_eq!(exit_code(unassessed, &["--fail-on", "stop"]), Some(0));
+    assert_eq!(exit_code(unassessed, &["--fail-on-unknown"]), Some(1));
+    assert_eq!(exit_code(restart_only, &["--fail-on", "stop", "--fail-on-unknown"]), Some(0));
+    assert_eq!(exit_code(restart_only, &["--fail-on", "restart"]), Some(1));
+    // The restart that `restart_only` causes reaches the first group of levels, but not the second.
     for (levels, expected) in [("small minor behind orphaned", 1), ("outage refused rejected unread unreadable", 0)] {
         for level in levels.split(' ') {
-            assert_eq!(exit_code(known, &["--fail-on", level]), Some(expected), "{level}");
+            assert_eq!(exit_code(restart_only, &["--fail-on", level]), Some(expected), "{level}");
         }
     }
 }

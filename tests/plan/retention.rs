@@ -5,30 +5,32 @@ use rmq::analysis::plan::Severity;
 use crate::live::render_as_live;
 use crate::{apply_replacements, assess, plan_text, render, worst_severity};
 
+/// The start of the plan's message about a shorter effective retention.
 const DROPS: &str = "The effective retention drops from";
 
-fn values(per_second: u32, broker: &str) -> String {
+/// Returns values with this many messages per second, and with `broker` as the fields of the `broker` section.
+fn traffic_values(per_second: u32, broker: &str) -> String {
     format!("{{traffic: {{perSecond: {per_second}}}, broker: {{{broker}}}}}")
 }
 
 /// A 20Gi volume keeps 14.9 GiB after a deletion, and a message of 1 KiB takes 1255 bytes: 35 hours at 100 per second.
 #[test]
 fn a_shorter_effective_retention_is_reported_with_both_durations() {
-    let base = values(100, "");
+    let base = traffic_values(100, "");
     let document = |per_second: u32| {
-        let spec = values(per_second, "");
+        let spec = traffic_values(per_second, "");
         format!("apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata: {{name: mq}}\nspec: {spec}\n")
     };
     for (old, new, expected) in [
-        (values(10, ""), base.clone(), "about 72 hours to about 35 hours"),
+        (traffic_values(10, ""), base.clone(), "about 72 hours to about 35 hours"),
         (document(10), document(100), "about 72 hours to about 35 hours"),
-        (base.clone(), values(200, ""), "about 35 hours to about 17 hours"),
-        (base.clone(), values(101, ""), "about 2130 minutes to about 2108 minutes"),
+        (base.clone(), traffic_values(200, ""), "about 35 hours to about 17 hours"),
+        (base.clone(), traffic_values(101, ""), "about 2130 minutes to about 2108 minutes"),
         (base.clone(), "traffic: {perSecond: 100, size: 4Ki}".to_owned(), "about 35 hours to about 10 hours"),
-        (values(200, "groups: 2"), values(200, ""), "about 35 hours to about 17 hours"),
-        (render("broker: {groups: 2}"), values(200, ""), "about 35 hours to about 17 hours"),
-        (base.clone(), values(100, "config: {diskSpaceCleanForciblyRatio: 50}"), "about 35 hours to about 18 hours"),
-        (render_as_live("", ""), values(100, "config: {deleteFileBatchMax: 10}"), "about 35 hours to about 16 hours"),
+        (traffic_values(200, "groups: 2"), traffic_values(200, ""), "about 35 hours to about 17 hours"),
+        (render("broker: {groups: 2}"), traffic_values(200, ""), "about 35 hours to about 17 hours"),
+        (base.clone(), traffic_values(100, "config: {diskSpaceCleanForciblyRatio: 50}"), "about 35 hours to about 18 hours"),
+        (render_as_live("", ""), traffic_values(100, "config: {deleteFileBatchMax: 10}"), "about 35 hours to about 16 hours"),
     ] {
         let result = assess(&old, &new);
         let text = plan_text(&result);
@@ -39,18 +41,19 @@ fn a_shorter_effective_retention_is_reported_with_both_durations() {
 
 #[test]
 fn an_equal_or_longer_effective_retention_is_not_reported() {
-    let overloaded = values(1000, "");
+    let overloaded = traffic_values(1000, "");
     for (old, new) in [
-        (values(10, ""), values(20, "")),
-        (overloaded.clone(), values(500, "")),
+        (traffic_values(10, ""), traffic_values(20, "")),
+        (overloaded.clone(), traffic_values(500, "")),
         ("{}".to_owned(), overloaded.clone()),
         (render_as_live("", ""), overloaded.clone()),
     ] {
         assert_eq!(plan_text(&assess(&old, &new)), "No changes.\n", "{new}");
     }
-    // At 20Gi, the derived batch grows from one file to two. Kubernetes rejects the smaller volume.
+    // From 19Gi to 20Gi, the derived deletion batch grows from one file to two. From 50Gi, the volume shrinks.
+    // Kubernetes rejects both changes, so neither may be reported as a loss of messages.
     for (old, new) in [("19Gi", "20Gi"), ("50Gi", "20Gi")] {
-        let [old, new] = [old, new].map(|size| values(1000, &format!("persistence: {{size: {size}}}")));
+        let [old, new] = [old, new].map(|size| traffic_values(1000, &format!("persistence: {{size: {size}}}")));
         assert_eq!(worst_severity(&assess(&old, &new)), Some(Severity::Refused), "{new}");
     }
 }
@@ -58,7 +61,7 @@ fn an_equal_or_longer_effective_retention_is_not_reported() {
 #[test]
 fn more_traffic_on_a_volume_of_unknown_size_is_not_assessed() {
     let [old, new] = [10, 1000]
-        .map(|rate| values(rate, "persistence: {type: emptyDir}").replacen('{', "{acceptKnownDataLoss: true, ", 1));
+        .map(|rate| traffic_values(rate, "persistence: {type: emptyDir}").replacen('{', "{acceptKnownDataLoss: true, ", 1));
     let text = plan_text(&assess(&old, &new));
     assert!(text.starts_with("1 change is not assessed") && text.contains("depends on the volume size"), "{text}");
 }
@@ -66,7 +69,7 @@ fn more_traffic_on_a_volume_of_unknown_size_is_not_assessed() {
 #[test]
 fn a_longer_retention_is_harmless_only_if_the_volume_holds_it() {
     for (per_second, is_reached) in [(10, true), (40, false), (1000, false)] {
-        let result = assess(&values(per_second, ""), &values(per_second, "config: {fileReservedTime: 168}"));
+        let result = assess(&traffic_values(per_second, ""), &traffic_values(per_second, "config: {fileReservedTime: 168}"));
         let text = plan_text(&result);
         assert_eq!(result.harmless.iter().any(|note| note.change.starts_with("fileReservedTime")), is_reached);
         assert_eq!(text.lines().next().unwrap().contains("168 hours is not reached"), !is_reached, "{text}");
@@ -74,6 +77,8 @@ fn a_longer_retention_is_harmless_only_if_the_volume_holds_it() {
     }
 }
 
+/// Each row is `(messages per second, old broker fields, new broker fields, worst severity, text in the first line)`.
+/// `Severity::Stop` is an outage.
 #[test]
 fn the_deletion_keys_are_assessed() {
     let (no_forced_deletion, batch) = ("config: {cleanFileForciblyEnable: false}", "config: {deleteFileBatchMax: 1}");
@@ -85,15 +90,16 @@ fn the_deletion_keys_are_assessed() {
         (1000, "", no_forced_deletion, Severity::Stop, "brokers then reject messages"),
         (1, no_forced_deletion, "", Severity::Loss, "deletes its oldest messages"),
     ] {
-        let result = assess(&values(per_second, old), &values(per_second, new));
+        let result = assess(&traffic_values(per_second, old), &traffic_values(per_second, new));
         let text = plan_text(&result);
         assert!(result.not_assessed.is_empty() && text.lines().next().unwrap().contains(expected), "{new}: {text}");
         assert_eq!(worst_severity(&result), Some(severity), "{new}: {text}");
     }
 }
 
+/// `rmq` derives `deleteFileBatchMax` from the volume size. Manifests of older versions lack it, so RocketMQ uses 10.
 #[test]
-fn adding_the_derived_batch_restarts_no_broker() {
+fn adding_the_derived_deletion_batch_size_restarts_no_broker() {
     let old = apply_replacements(&render(""), &[("    deleteFileBatchMax=2\n", "")]);
     let result = assess(&old, "{}");
     let text = plan_text(&result);
@@ -105,9 +111,9 @@ fn adding_the_derived_batch_restarts_no_broker() {
 }
 
 #[test]
-fn expanding_the_volumes_only_needs_the_guide() {
+fn a_larger_volume_size_is_rejected_with_a_link_to_the_guide() {
     for size in ["50Gi", "200Gi"] {
-        let result = assess(&values(1000, ""), &values(1000, &format!("persistence: {{size: {size}}}")));
+        let result = assess(&traffic_values(1000, ""), &traffic_values(1000, &format!("persistence: {{size: {size}}}")));
         let text = plan_text(&result);
         let effects: Vec<_> = result.plan.effects.iter().map(|effect| (effect.severity, effect.guide)).collect();
         assert_eq!(effects, [(Severity::Refused, Some("grow-volume.md"))], "{text}");

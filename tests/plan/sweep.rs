@@ -19,27 +19,20 @@ const EXAMPLES: [&str; 3] = ["minimal", "replicated", "three-nodes"];
 fn harmless_verdict(result: &Assessment) -> Option<String> {
     let reasons: BTreeSet<&str> = result.harmless.iter().filter_map(|change| change.reason.as_deref()).collect();
     let reasons = reasons.into_iter().collect::<Vec<_>>().join("; ");
-    let has_no_effects = result.plan.effects.is_empty();
-    let has_no_restarts = result.restarts.is_empty();
-    match (has_no_effects, has_no_restarts) {
-        _ if !result.not_assessed.is_empty() => None,
-        (true, _) if reasons.is_empty() => Some("NO VERDICT".to_owned()),
-        (true, _) => Some(reasons),
-        // Every effect concerns only workloads that restart.
-        (false, false)
-            if !reasons.is_empty()
-                && result
-                    .plan
-                    .effects
-                    .iter()
-                    .all(|effect| effect.objects.iter().all(|object| result.restarts.contains(object))) =>
-        {
-            let is_only_restart =
-                result.plan.effects.iter().map(|effect| effect.objects.len()).sum::<usize>() == result.restarts.len();
-            is_only_restart.then(|| format!("restart only: {reasons}"))
-        }
-        _ => None,
+    if !result.not_assessed.is_empty() {
+        return None;
     }
+    if result.plan.effects.is_empty() {
+        return Some(if reasons.is_empty() { "NO VERDICT".to_owned() } else { reasons });
+    }
+    if reasons.is_empty() || result.restarts.is_empty() {
+        return None;
+    }
+    // The restarts are the only effects if the effects list each restarting workload once, and no other object.
+    let affected_objects = || result.plan.effects.iter().flat_map(|effect| &effect.objects);
+    let is_only_restart = affected_objects().all(|object| result.restarts.contains(object))
+        && affected_objects().count() == result.restarts.len();
+    is_only_restart.then(|| format!("restart only: {reasons}"))
 }
 
 /// Runs `plan` from `old` to each `(name, manifests)` mutant, and returns one line per harmless mutation.
@@ -86,6 +79,7 @@ fn expand_braces(path: &str) -> Vec<String> {
 #[test]
 fn every_field_of_the_values_gets_a_verdict() {
     let table = read("tests/rules/flips.txt");
+    // Each case is `(base values, --set-json expression)`.
     let mut cases = Vec::new();
     for line in table.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         // Each line has the form `PATHS BASE VALUE`, where `BASE` names a values file.
@@ -104,18 +98,20 @@ fn every_field_of_the_values_gets_a_verdict() {
     let lines = collect_verdicts(&cases, |cases| {
         let compare_with_base = |cases: &[(String, String)]| {
             // Values that do not render, and changes that leave the manifests equal, give `plan` nothing to assess.
-            let Some(old) = try_render(&cases[0].0, None) else { return Vec::new() };
+            let (shared_base, _) = &cases[0];
+            let Some(old) = try_render(shared_base, None) else { return Vec::new() };
             let mutants = cases
                 .iter()
                 .filter_map(|(base, set)| Some((set.clone(), try_render(base, Some(set)).filter(|new| *new != old)?)));
             list_harmless_mutations(&old, mutants)
         };
-        cases.chunk_by(|left, right| left.0 == right.0).flat_map(compare_with_base).collect()
+        cases.chunk_by(|(left_base, _), (right_base, _)| left_base == right_base).flat_map(compare_with_base).collect()
     });
     assert_golden("tests/data/plan/harmless-values.txt", &lines.into_iter().collect::<String>());
 }
 
-/// Collects a mutated copy of `root` for each scalar below `pointer`, and for each line of a config file.
+/// Appends a named, mutated copy of `root` for each scalar below the JSON pointer `pointer`, and for each line of a
+/// config file. A mutation negates a boolean, increments a number, or appends `x` to a string.
 fn collect_mutations(root: &Value, pointer: &str, mutants: &mut Vec<(String, Value)>) {
     let mut push = |name: String, value: Value| {
         let mut mutant = root.clone();
@@ -155,6 +151,7 @@ fn every_leaf_of_the_manifests_gets_a_verdict() {
         let manifests = support::mask_agent_build(&render(&read(&format!("examples/{example}.yaml"))));
         let objects: Vec<Value> = manifests.split("\n---\n").map(|text| serde_yaml::from_str(text).unwrap()).collect();
         let texts: Vec<String> = objects.iter().map(Value::to_string).collect();
+        // Each case is `(index of the object, JSON pointer of the leaf, mutated object)`.
         let mut cases = Vec::new();
         for (index, object) in objects.iter().enumerate() {
             let mut mutants = Vec::new();

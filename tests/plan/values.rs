@@ -15,7 +15,7 @@ const CHANGES_PATH: &str = "tests/data/plan/changes.txt";
 fn changes_match_the_case_file() {
     let file = read(CHANGES_PATH);
     let mut cases = file.split("\n== ");
-    let mut written = cases.next().unwrap().to_owned();
+    let mut regenerated = cases.next().unwrap().to_owned();
     for case in cases {
         let mut lines = case.lines();
         let title = lines.next().unwrap();
@@ -27,12 +27,12 @@ fn changes_match_the_case_file() {
             assert!(!chinese.contains(effect.message.as_str()), "{title}: {chinese}");
             assert!(effect.commands.is_empty() && !plan_text(&result).contains("kubectl delete"), "{title}");
         }
-        write!(written, "\n== {title}\n- {old}\n+ {new}\n> {}\n", plan_text(&result).lines().next().unwrap()).unwrap();
+        write!(regenerated, "\n== {title}\n- {old}\n+ {new}\n> {}\n", plan_text(&result).lines().next().unwrap()).unwrap();
         for effect in &result.plan.effects {
-            writeln!(written, "{} | {}", effect.severity.as_str(), effect.objects.join(", ")).unwrap();
+            writeln!(regenerated, "{} | {}", effect.severity.as_str(), effect.objects.join(", ")).unwrap();
         }
     }
-    assert_golden(CHANGES_PATH, &written);
+    assert_golden(CHANGES_PATH, &regenerated);
 }
 
 #[test]
@@ -58,7 +58,8 @@ fn ordinary_changes_are_assessed() {
     for (base, change) in bases.iter().flat_map(|base| changes.map(|change| (base, change))) {
         let result =
             assess(base, &crate::try_render(base, Some(change)).unwrap_or_else(|| panic!("{base} with {change}")));
-        // A rolling restart stops producers in modes without failover. Any other serious effect is a false alarm.
+        // A rolling restart stops producers in modes without failover. Any other effect that is worse than minor
+        // (`Severity::Small`) is a false alarm.
         let is_alarm = result.plan.effects.iter().any(|effect| {
             let is_rollout =
                 effect.objects.iter().all(|object| result.restarts.contains(object)) && !effect.changes.is_empty();
@@ -115,9 +116,11 @@ fn a_cluster_document_is_expanded_among_the_other_objects() {
     let deny =
         "---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: deny}\nspec: {podSelector: {}}\n";
     let result = assess(&format!("{cluster}{web}"), &format!("{cluster}{web}{deny}"));
+    // The deny-all policy selects the Pods of the expanded cluster, which causes an outage (`Severity::Stop`).
     assert_eq!(worst_severity(&result), Some(Severity::Stop), "{}", plan_text(&result));
 }
 
+/// RMQ064 reports that the old and the new input do not describe the same RocketMQ cluster.
 #[test]
 fn different_clusters_are_not_compared() {
     let service = "apiVersion: v1\nkind: Service\nmetadata: {name: web}\n";

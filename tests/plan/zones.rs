@@ -5,7 +5,9 @@ use rmq::analysis::plan::{Assessment, Severity};
 use crate::live::render_as_live;
 use crate::{assess, plan_text, worst_severity};
 
+/// A phrase in the plan if a stricter zone spread may conflict with existing volumes.
 const VOLUMES_STAY: &str = "existing zonal volumes stay in their zone";
+/// A phrase in the plan if a change weakens the zone spread.
 const WEAKER: &str = "no longer certain to survive a zone outage";
 const ZONE_KEY: &str = "topologyKey: topology.kubernetes.io/zone";
 const BROKER_SELECTOR: &str = "labelSelector: {matchLabels: {app.kubernetes.io/component: broker}}";
@@ -80,6 +82,7 @@ fn a_new_tighter_or_newly_effective_rule_is_not_assessed() {
     }
 }
 
+/// `live_cluster` takes one letter per node for its zone (`-` for none), and then the node index of each broker.
 #[test]
 fn live_pods_and_nodes_decide_whether_the_rollout_stalls() {
     assert_only_restarts(&assess(&live_cluster("abca", [0, 1, 2]), "zones: 3"));
@@ -113,9 +116,9 @@ fn a_constraint_that_selects_no_pods_needs_only_the_zone_label() {
 #[test]
 fn a_user_constraint_before_the_zone_spread_does_not_change_the_spread() {
     let soft = "{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, ";
-    let both = format!("{{zones: 3, broker: {{topologySpread: [{soft}{BROKER_SELECTOR}}}]}}}}");
-    assert_only_restarts(&assess("zones: 3", &both));
-    assert_only_restarts(&assess(&both, "zones: 3"));
+    let with_user_constraint = format!("{{zones: 3, broker: {{topologySpread: [{soft}{BROKER_SELECTOR}}}]}}}}");
+    assert_only_restarts(&assess("zones: 3", &with_user_constraint));
+    assert_only_restarts(&assess(&with_user_constraint, "zones: 3"));
 }
 
 #[test]

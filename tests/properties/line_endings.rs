@@ -46,14 +46,14 @@ proptest! {
 
     #[test]
     fn every_unchanged_line_keeps_its_line_ending(crlf_flags in prop::collection::vec(any::<bool>(), BROKER_MANIFESTS.lines().count())) {
-        let ended = |(line, is_crlf): (&str, &bool)| format!("{line}{}", if *is_crlf { "\r\n" } else { "\n" });
-        let mixed: Vec<String> = BROKER_MANIFESTS.lines().zip(&crlf_flags).map(ended).collect();
+        let with_line_ending = |(line, is_crlf): (&str, &bool)| format!("{line}{}", if *is_crlf { "\r\n" } else { "\n" });
+        let mixed: Vec<String> = BROKER_MANIFESTS.lines().zip(&crlf_flags).map(with_line_ending).collect();
         let hardened = run(FAST_PATH, &mixed.concat(), &harden_config()).unwrap();
         prop_assert_eq!(Some(hardened.replace('\r', "")), run(FAST_PATH, BROKER_MANIFESTS, &harden_config()));
-        let mut after = hardened.split_inclusive('\n');
+        let mut output_lines = hardened.split_inclusive('\n');
         // Hardening removes the lines that contain `gone`, except for the comment line in broker.conf.
         for line in mixed.iter().filter(|line| !line.contains("gone") || line.contains("comment")) {
-            prop_assert!(after.any(|kept| kept == line), "{line:?} in {hardened:?}");
+            prop_assert!(output_lines.any(|kept| kept == line), "{line:?} in {hardened:?}");
         }
     }
 }

@@ -17,6 +17,7 @@ fn deployment_manifest(container: &str) -> String {
 
 #[test]
 fn the_fast_path_detects_obfuscated_commands() {
+    // In the last two streams, only the keys in a mounted ConfigMap show that the container is a broker.
     let config_map_head = "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata:\n  a: |\n    ";
     let config_map_user = deployment_manifest("{name: broker, image: a}");
     for stream in [

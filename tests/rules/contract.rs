@@ -18,6 +18,7 @@ const MODEL_RULE_FILES: [&str; 6] = ["mod.rs", "doc.md", "doc.zh.md", "bad.yaml"
 const RULE_DOC_HEADINGS: [&str; 1] = ["## Fix"];
 const RULE_DOC_HEADINGS_ZH: [&str; 1] = ["## 解决办法"];
 
+/// Returns the code of every lint rule: those that can check values, and then those that check only manifests.
 fn rule_codes() -> impl Iterator<Item = Code> {
     MODEL_RULES.iter().map(|rule| rule.code).chain(CODES.iter().copied())
 }
@@ -46,6 +47,7 @@ fn every_directory_is_a_rule_and_has_its_files() {
         .collect();
     let rules: BTreeSet<String> = rule_codes().map(|code| code.name.replace('-', "_")).collect();
     assert_eq!(directories, rules);
+    // `CODES` lists the rules that check only manifests. `MODEL_RULES` also check values, and so have fixtures.
     for code in CODES {
         assert_eq!(
             list_file_names(&format!("{RULES_DIRECTORY}/{}", code.name.replace('-', "_"))),

@@ -42,7 +42,9 @@ fn annotated_codes(text: &str) -> BTreeSet<(Option<usize>, String)> {
     expected
 }
 
-/// Returns false for `large-deletion-batch` in the fixtures of other rules: it applies to every default 4.9 cluster.
+/// Returns whether a finding counts when testing the fixtures of `rule`.
+///
+/// `large-deletion-batch` counts only for its own fixtures, because it reports every default RocketMQ 4.9 cluster.
 fn is_relevant(rule: rmq::diagnostic::Code, finding: rmq::diagnostic::Code) -> bool {
     finding == rule || finding.name != "large-deletion-batch"
 }

@@ -27,6 +27,7 @@ struct FieldMutation {
 
 const MUTATION_TABLE: &str = include_str!("flips.txt");
 
+/// `flips.txt` must have a row for each leaf field of the values, and each row's change must affect the output.
 #[test]
 fn every_value_has_an_effect() {
     let rows = parse_mutation_table();
@@ -37,6 +38,8 @@ fn every_value_has_an_effect() {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
+/// Applies every change in `flips.txt` to two base files. Each must change the output or cause a "key is ignored"
+/// warning.
 #[test]
 fn a_value_without_effect_is_reported() {
     let mut silent = BTreeSet::new();
@@ -92,6 +95,7 @@ fn is_path_prefix(prefix: &str, path: &str) -> bool {
 
 #[test]
 fn labels_and_annotations_reach_every_object_of_a_component() {
+    // Each row is `(section of the values, component name, base values in which the component is rendered)`.
     for (section, name, base) in [
         ("namesrv", "namesrv", "everything"),
         ("broker", "broker", "everything"),
@@ -143,15 +147,15 @@ fn render_with_smoke_test(base: &str, set_json: Option<&str>) -> [RenderResult; 
 
 /// Returns all output that a change can affect, except the warning about an ineffective key.
 fn observable_output(outcomes: &[RenderResult; 2]) -> Vec<String> {
-    let mut effect = Vec::new();
+    let mut output = Vec::new();
     for outcome in outcomes {
         let findings = outcome.diagnostics.iter().filter(|finding| finding.code != code::IGNORED_KEY);
-        effect.extend(findings.map(|finding| format!("{:?} {} {}", finding.severity, finding.code, finding.message)));
+        output.extend(findings.map(|finding| format!("{:?} {} {}", finding.severity, finding.code, finding.message)));
         let Some(manifests) = &outcome.manifests else { continue };
-        effect.push(manifests.next_steps(&ApplyCommands::piped("rmq render …"), Language::English));
-        effect.extend(manifests.objects.iter().map(|object| object.text.clone()));
+        output.push(manifests.next_steps(&ApplyCommands::piped("rmq render …"), Language::English));
+        output.extend(manifests.objects.iter().map(|object| object.text.clone()));
     }
-    effect
+    output
 }
 
 /// Reads `NAME.yaml` from `tests/rules/bases`, or from `examples` if it is not there.
@@ -160,6 +164,7 @@ fn read_base_values(name: &str) -> String {
     if project_path(&local_path).is_file() { read(&local_path) } else { read(&format!("examples/{name}.yaml")) }
 }
 
+/// Parses the `PATH BASE VALUE` rows of `flips.txt`, and returns them by field path, with `{a,b}` expanded.
 fn parse_mutation_table() -> BTreeMap<String, FieldMutation> {
     let mut rows = BTreeMap::new();
     for line in MUTATION_TABLE.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {

@@ -34,12 +34,12 @@ fn port_lines(kind: &str, text: &str) -> BTreeSet<String> {
         if line.ends_with(".conf: |") || line.ends_with(".conf: |-") {
             file = line;
         }
-        let starts: &[&str] = match kind {
+        let prefixes: &[&str] = match kind {
             "Service" => &["port: ", "targetPort: ", "nodePort: "],
             "ConfigMap" => &["listenPort=", "brokerIP1="],
             _ => &["containerPort: "],
         };
-        if starts.iter().chain(&["rmq.dev/group: ", "rmq.dev/mode: "]).any(|start| line.starts_with(start)) {
+        if prefixes.iter().chain(&["rmq.dev/group: ", "rmq.dev/mode: "]).any(|prefix| line.starts_with(prefix)) {
             lines.insert(format!("{file}{line}"));
         }
     }

@@ -81,6 +81,7 @@ impl LintRun {
     }
 }
 
+/// Returns whether the rule checks the cluster model, which is built from manifests as well as from values.
 fn applies_to_manifests(rule: &ModelRule) -> bool {
     matches!(rule.rule, ModelCheck::Model(_) | ModelCheck::Both(..))
 }
@@ -122,6 +123,7 @@ fn manifests_of_good_values_have_no_findings() {
     for rule in MODEL_RULES {
         let directory = rule_directory(rule);
         let run = lint(render_without_lint(&read(&format!("{directory}/good.yaml"))));
+        // `seen` counts the checked components. Without any, the absence of findings would prove nothing.
         assert!(run.linted.seen > 0, "{directory}: nothing was recognised");
         if !run.linted.findings.is_empty() {
             let _ = write!(unexpected, "{directory}\n{}", run.format_findings());

@@ -42,11 +42,13 @@ fn assert_findings(name: &str, text: &str, expected: &[&str]) {
     assert!(is_same, "want {expected:#?}, got {actual:#?}");
 }
 
+/// Each row is `(replacements in the healthy fixture, text of the only finding)`.
 #[test]
 fn messages_include_the_numbers_from_the_input() {
     let flush = "flushDiskType=ASYNC_FLUSH";
     for (edits, expected) in [
         (
+            // The sixth failed probe comes after 7 + 5 * 4 = 27 s.
             &[("initialDelaySeconds: 60", "initialDelaySeconds: 7, periodSeconds: 4, failureThreshold: 6")][..],
             "about 27 s",
         ),
@@ -55,6 +57,7 @@ fn messages_include_the_numbers_from_the_input() {
             "needs 3072 MiB of direct memory, but the JVM allows 1024 MiB",
         ),
         (&[(flush, "mappedFileSizeCommitLog=536870912"), ("50Gi", "1Gi")], "which grows to 512Mi"),
+        // The suggested grace period is the preStop hook's 150 s plus 60 s for the broker.
         (&[("sleep 20", "sleep 150")], "terminationGracePeriodSeconds: 210"),
         (&[("-Xms2g -Xmx2g -Xmn1g", "-Xms3g -Xmx2g")], "`-Xms` (3072 MiB) exceeds `-Xmx` (2048 MiB)"),
         (
@@ -88,6 +91,8 @@ fn each_ignored_key_in_a_quoted_file_is_reported() {
     assert_findings("mq.json", text, &["`firstUnknown`", "`secondUnknown`"]);
 }
 
+/// A config file is recognised by its name or by a distinctive key. A number that starts an expected text is the
+/// finding's line.
 #[test]
 fn config_files_are_recognised_when_most_keys_are_wrong() {
     let json = r#"{"grpcPort": 8081, "nameServer": "mq:9876"}"#;
@@ -96,9 +101,9 @@ fn config_files_are_recognised_when_most_keys_are_wrong() {
     assert_findings("settings.json", json, &[]);
     assert_findings("a.json", &json.replace('{', r#"{"rocketMQClusterName": "a", "#), &expected);
     assert_findings("rmq-proxy.json", "{\n  \"proxyMode\": \"CLUSTER\",\n", &["2 error[RMQ325] the proxy exits"]);
-    let map = format!("metadata: {{name: a}}\ndata:\n  rmq-proxy.json: '{json}'\n");
-    assert_findings("mq.yaml", &map, &["1 error[RMQ124]", expected[0], expected[1]]);
-    assert_findings("mq.yaml", &map.replace("rmq-proxy", "other"), &[]);
+    let config_map = format!("metadata: {{name: a}}\ndata:\n  rmq-proxy.json: '{json}'\n");
+    assert_findings("mq.yaml", &config_map, &["1 error[RMQ124]", expected[0], expected[1]]);
+    assert_findings("mq.yaml", &config_map.replace("rmq-proxy", "other"), &[]);
     assert_findings("broker.conf", "brokerName=a\nfirst=1\nsecond=2\n", &["`first`", "`second`"]);
     assert!(
         !lint_findings(&[("broker.conf", "clusterName=a\nbrokerServicePort=6650\nwebServicePort=80\n")])
@@ -107,15 +112,16 @@ fn config_files_are_recognised_when_most_keys_are_wrong() {
     );
 }
 
+/// Each expected text starts with the finding's line number.
 #[test]
 fn findings_in_an_acl_file_point_at_their_own_line() {
-    let tab = "accounts:\n- accessKey: rocketmq\n  admin: true\n\tsecretKey: abcdefgh\n";
-    assert_findings("acl.yml", tab, &["4 error[RMQ706]"]);
-    assert!(lint_findings(&[("acl.yml", tab)]).concat().contains("tab"));
-    let names = "accounts:\n- accessKey: operator\n  secretKey: long-enough\n  admin: true\n- accessKey: admin\n  secretKey: long-enough\n";
-    assert_findings("acl.yml", names, &["5 error[RMQ706]"]);
-    let map = format!("apiVersion: v1\nkind: ConfigMap\ndata:\n  acl.yml: |\n    {}", names.replace('\n', "\n    "));
-    assert_findings("mq.yaml", &map, &["4 warning[RMQ702]", "9 error[RMQ706]"]);
+    let with_tab = "accounts:\n- accessKey: rocketmq\n  admin: true\n\tsecretKey: abcdefgh\n";
+    assert_findings("acl.yml", with_tab, &["4 error[RMQ706]"]);
+    assert!(lint_findings(&[("acl.yml", with_tab)]).concat().contains("tab"));
+    let short_name = "accounts:\n- accessKey: operator\n  secretKey: long-enough\n  admin: true\n- accessKey: admin\n  secretKey: long-enough\n";
+    assert_findings("acl.yml", short_name, &["5 error[RMQ706]"]);
+    let config_map = format!("apiVersion: v1\nkind: ConfigMap\ndata:\n  acl.yml: |\n    {}", short_name.replace('\n', "\n    "));
+    assert_findings("mq.yaml", &config_map, &["4 warning[RMQ702]", "9 error[RMQ706]"]);
 }
 
 #[test]
@@ -146,6 +152,7 @@ fn clients_cannot_connect_to_an_address_that_is_not_a_host() {
         let mut sources = Sources::new();
         let input = Input::File(sources.add("mq.yaml", text));
         let report = pipeline::connectivity(&sources, &[input], &RequestedRelease::default());
+        // RMQ325 reports an invalid line in a config file.
         let has_config_line_finding = report.diagnostics.iter().any(|finding| finding.code.number == 325);
         assert_eq!(has_config_line_finding, !works, "{address}");
         let can_connect = report.value.unwrap().answer(Position::Outside).reach.verdict != Verdict::Fails;

@@ -22,9 +22,11 @@ fn a_job_is_rejected_only_if_etcd_cannot_store_it() {
         let names: Vec<String> = (0..count).map(|number| format!("{{name: t{number:099}}}")).collect();
         format!("topics: [{}]", names.join(", "))
     };
+    // The result is `(severity of the size finding, whether rendering succeeded)`. Each name has 100 characters.
     assert_eq!(render_size_verdict(&topics(11_000), &[]), (None, true));
     assert_eq!(render_size_verdict(&topics(12_800), &[]), (Some("warning"), true));
     assert_eq!(render_size_verdict(&topics(14_000), &[]), (Some("error"), false));
+    // With `--only broker`, the oversized topics Job is not rendered.
     assert_eq!(render_size_verdict(&topics(14_000), &["broker"]), (None, true));
 }
 

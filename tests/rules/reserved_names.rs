@@ -11,19 +11,19 @@ use crate::call::{read, render};
 /// already has.
 fn colliding_values_items(pod: &Node) -> Vec<(&'static str, String)> {
     let container = &pod.get("containers").unwrap().as_sequence().unwrap()[0];
-    let texts = |node: &Node, list: &str, key: &str| -> Vec<String> {
+    let item_fields = |node: &Node, list: &str, key: &str| -> Vec<String> {
         let items = node.get(list).and_then(Node::as_sequence).unwrap_or_default();
         items.iter().map(|item| item.get(key).unwrap().as_str().unwrap().to_owned()).collect()
     };
-    let named = |name: String, rest: &str| format!("{{\"name\": \"{name}\"{rest}}}");
+    let json_item = |name: String, rest: &str| format!("{{\"name\": \"{name}\"{rest}}}");
     let name = container.get("name").unwrap().as_str().unwrap().to_owned();
-    let mut items = vec![("sidecars", named(name, ", \"image\": \"x\""))];
+    let mut items = vec![("sidecars", json_item(name, ", \"image\": \"x\""))];
     // `rmq` leaves this variable out if the user sets it.
-    let variables = texts(container, "env", "name").into_iter().filter(|name| name != "ROCKSDB_SHAREDLIB_DIR");
-    items.extend(variables.map(|name| ("extraEnv", named(name, ""))));
-    items.extend(texts(pod, "volumes", "name").into_iter().map(|name| ("extraVolumes", named(name, ""))));
+    let variables = item_fields(container, "env", "name").into_iter().filter(|name| name != "ROCKSDB_SHAREDLIB_DIR");
+    items.extend(variables.map(|name| ("extraEnv", json_item(name, ""))));
+    items.extend(item_fields(pod, "volumes", "name").into_iter().map(|name| ("extraVolumes", json_item(name, ""))));
     // Skip the mounts in the RocketMQ directory, whose path depends on the version.
-    let mounts = texts(container, "volumeMounts", "mountPath").into_iter().filter(|path| !path.contains("/rocketmq-"));
+    let mounts = item_fields(container, "volumeMounts", "mountPath").into_iter().filter(|path| !path.contains("/rocketmq-"));
     let mount = |path| format!("{{\"name\": \"tmp\", \"mountPath\": \"{path}\"}}");
     items.extend(mounts.map(|path| ("extraVolumeMounts", mount(path))));
     // The agent's volume and heap variable are not reserved: the user may reuse their names. See `tests/agent.rs`.

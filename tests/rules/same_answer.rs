@@ -47,7 +47,8 @@ const PATCHES: &[(&str, &str)] = &[
     ("namesrv", "{replicas: 3}"),
 ];
 
-/// Returns `(values, manifests)` for each valid test case. Only one in `step` changes in `flips.txt` is included.
+/// Returns `(values, rendered manifests)` for the examples, `VALUES_CASES`, `PATCHES` and every `step`-th change in
+/// `flips.txt`. Changes that do not render are skipped.
 fn values_with_manifests(step: usize) -> Vec<(String, String)> {
     let example = |name: &str| read(&format!("examples/{name}"));
     let mut all: Vec<String> = values_files("examples", "").iter().map(|name| example(name)).collect();
@@ -64,6 +65,7 @@ fn values_with_manifests(step: usize) -> Vec<(String, String)> {
         all.iter().map(|values| (values.clone(), manifests(values).unwrap_or_else(|| panic!("{values}")))).collect();
     let mutated = mutations().into_iter().step_by(step).filter_map(|(base, set_json)| apply_set_json(&base, &set_json));
     all.extend(mutated.filter_map(|values| Some((values.clone(), manifests(&values)?))));
+    // A lower bound, so that the test cannot pass with most cases skipped.
     assert!(all.len() > 50 + 200 / step, "{}", all.len());
     all
 }
@@ -99,7 +101,7 @@ fn lint_differences(values: &str, manifests: &str) -> Vec<String> {
     let (from_values, from_manifests) = (lint(values), lint(manifests));
     // A finding in the manifests needs at least the same severity in the values, but a warning matches an error.
     let has_finding = |all: &BTreeSet<(u16, Severity)>, code, minimum| {
-        all.iter().any(|finding| finding.0 == code && finding.1 >= minimum)
+        all.iter().any(|&(found_code, severity)| found_code == code && severity >= minimum)
     };
     let missing =
         from_manifests.iter().filter(|(code, level)| !has_finding(&from_values, *code, *level.min(&Severity::Warning)));
@@ -124,9 +126,11 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
     let mut sources = Sources::new();
     let input = Input::File(sources.add("values.yaml", values));
     let cluster = pipeline::cluster(&sources, &[input], &RequestedRelease::default()).value.unwrap();
-    let (from_values, mut other_setups) = (load_failure_setup(values), vec![]);
+    let from_values = load_failure_setup(values);
+    let mut other_setups = Vec::new();
     // Manifests have no node list. Skip them if the result depends on it: an exposed proxy, or too few nodes.
     let model = from_values.model();
+    // `entrance` is the address for external clients.
     let has_external_proxy = model.proxies.iter().any(|proxies| proxies.entrance.is_some());
     let has_too_few_nodes = (1..*cluster.brokers.replicas as usize).contains(&model.nodes.len());
     if !has_external_proxy && !has_too_few_nodes {
@@ -136,6 +140,7 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
     if cluster.patches.is_empty() {
         other_setups.push(("page", Setup::from(&cluster)));
     }
+    // `teams` holds the Pods of each broker group.
     let first_broker_pod = model.brokers[0].teams[0].pods[0].clone();
     let mut differences = Vec::new();
     for failure in [

@@ -6,6 +6,7 @@ use crate::manifests::lint;
 /// Lints the manifests, and returns the message and source line of each finding with this code.
 fn findings_with_code(code: &str, manifests: String) -> Vec<String> {
     let run = lint(manifests);
+    // `seen` counts the checked components. Without any, the absence of findings would prove nothing.
     assert!(run.linted.seen > 0, "nothing was recognised");
     let findings = run.linted.findings.iter().filter(|finding| finding.code.to_string() == code);
     findings
@@ -54,14 +55,14 @@ fn pods_that_share_a_config_file_clash_unless_they_get_distinct_identities() {
 
 #[test]
 fn every_way_to_require_a_dashboard_login_is_recognised() {
-    let open = "error the RocketMQ Dashboard is exposed externally without a login | type: NodePort";
+    let no_login_error = "error the RocketMQ Dashboard is exposed externally without a login | type: NodePort";
     for (entry, expected) in [
         ("{name: rocketmq.config.loginRequired, value: 'true'}", &[][..]),
         ("{name: ROCKETMQ_CONFIG_LOGINREQUIRED, value: 'true'}", &[]),
         ("{name: ROCKETMQ_CONFIG_LOGIN_REQUIRED, value: 'TRUE'}", &[]),
         ("{name: JAVA_OPTS, value: -Drocketmq.config.loginRequired=true}", &[]),
-        ("{name: rocketmq.config.loginRequired, value: 'false'}", &[open]),
-        ("{name: LOGIN_REQUIRED, value: 'true'}", &[open]),
+        ("{name: rocketmq.config.loginRequired, value: 'false'}", &[no_login_error]),
+        ("{name: LOGIN_REQUIRED, value: 'true'}", &[no_login_error]),
     ] {
         let manifests = format!(
             "apiVersion: v1\nkind: Service\nmetadata: {{name: d}}\nspec:\n  type: NodePort\n  selector: {{app: d}}\n---\n\
@@ -74,13 +75,13 @@ fn every_way_to_require_a_dashboard_login_is_recognised() {
 
 #[test]
 fn heap_headroom_check_allows_small_jvms() {
-    let (fits, error, warning) = (None, Some("error"), Some("warning"));
+    let (no_finding, error, warning) = (None, Some("error"), Some("warning"));
     for (heap, limit, expected) in [
-        ("128m", "256Mi", fits),
+        ("128m", "256Mi", no_finding),
         ("128m", "180Mi", error),
         ("1g", "1Gi", error),
         ("1g", "1100Mi", warning),
-        ("1g", "1300Mi", fits),
+        ("1g", "1300Mi", no_finding),
     ] {
         let manifests = format!(
             "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: n}}\nspec:\n  template:\n    spec:\n      containers:\n\
@@ -96,6 +97,7 @@ fn heap_headroom_check_allows_small_jvms() {
     }
 }
 
+/// RMQ401 reports too few controllers. Findings have the form `SEVERITY MESSAGE | SOURCE LINE`.
 #[test]
 fn controllers_are_counted_from_replicas_autoscaler_or_operator_resource() {
     let set = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: c}\nspec:\n  template: {spec: {containers: \

@@ -59,13 +59,13 @@ fn conflicting_arguments_are_rejected() {
 }
 
 #[test]
-fn the_script_has_quoted_options() {
-    let plain = rmq(&["status", "--collector"]).run().success();
-    assert!(!plain.contains("@JAR@") && !plain.contains("@OPTIONS@"));
+fn the_collector_script_quotes_its_options() {
+    let default_script = rmq(&["status", "--collector"]).run().success();
+    assert!(!default_script.contains("@JAR@") && !default_script.contains("@OPTIONS@"));
     let script = rmq(&["status", "--collector", "--tls", "--namesrv", "a:1, $(b)':2"]).run().success();
     let options = "RMQ_NAMESRV='a:1;$(b)'\\'':2'\nRMQ_TLS=true\n";
     assert!(script.contains(options));
-    assert_eq!(script.replacen(options, "", 1), plain);
+    assert_eq!(script.replacen(options, "", 1), default_script);
 }
 
 #[test]
@@ -76,6 +76,7 @@ fn the_script_contains_the_jar() {
     let (before, after) = template.split_once("@JAR@\n").unwrap();
     let encoded = script.strip_prefix(before).unwrap().strip_suffix(after).unwrap();
     let jar = std::fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/agent/rmq-collector.jar")).unwrap();
+    // `run_bytes` returns the exit code and stdout.
     assert!(Invocation::new("base64", ["-d"]).stdin(encoded).run_bytes() == (0, jar));
 }
 

@@ -3,6 +3,7 @@
 use crate::cli::rmq;
 use crate::recorded_text;
 
+/// The notice that `kubectl exec` prints if a Pod has several containers.
 const NOTICE: &str = "Defaulted container \"broker\" out of: broker, wait-for-dns (init)\n";
 
 fn snapshot() -> String {
@@ -13,14 +14,14 @@ fn snapshot() -> String {
 fn terminal_output_and_encodings_do_not_change_the_report() {
     let text = snapshot();
     let expected = rmq(&["status", "-"]).stdin(text.clone()).run().success();
-    let sorted = serde_json::to_string_pretty(&serde_json::from_str::<serde_json::Value>(&text).unwrap()).unwrap();
+    let reformatted = serde_json::to_string_pretty(&serde_json::from_str::<serde_json::Value>(&text).unwrap()).unwrap();
     let variants: [Vec<u8>; 6] = [
         format!("{NOTICE}{text}").into(),
         format!("$ sh collect.sh\nPicked up JAVA_TOOL_OPTIONS: -Xss1m\n{text}pod \"x\" deleted\n").into(),
         format!("\u{feff}{text}").into(),
         format!("{NOTICE}{text}").replace('\n', "\r\n").into(),
         format!("\u{feff}{NOTICE}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
-        sorted.into(),
+        reformatted.into(),
     ];
     for variant in variants {
         assert_eq!(rmq(&["status", "-"]).stdin(variant).run().success(), expected);

@@ -18,10 +18,13 @@ use rmq::{CheckState, Language, Sources, Status, output, pipeline};
 use serde_json::{Value, json};
 use support::chinese::{assert_translated, is_chinese};
 
-/// The addresses in `healthy()`, and the indexes of the brokers in its `brokers` list.
+/// The master's address in the `healthy()` snapshot.
 const MASTER_ADDRESS: &str = "127.0.0.1:29911";
+/// The replica's address in the `healthy()` snapshot.
 const REPLICA_ADDRESS: &str = "127.0.0.1:29901";
+/// The master's index in the `brokers` list of the `healthy()` snapshot.
 const MASTER: usize = 1;
+/// The replica's index in the `brokers` list of the `healthy()` snapshot.
 const REPLICA: usize = 0;
 
 fn read(path: &str) -> String {
@@ -32,6 +35,7 @@ fn recorded_text(name: &str) -> String {
     read(&format!("tests/data/status/{name}.json"))
 }
 
+/// Returns a snapshot that was recorded on a real cluster.
 fn recorded(name: &str) -> Value {
     serde_json::from_str(&recorded_text(name)).unwrap()
 }
@@ -70,7 +74,7 @@ fn assert_check(snapshot: &Value, number: u16, state: CheckState, expected: &str
 }
 
 /// Returns a copy of `snapshot` with one change.
-fn with(snapshot: &Value, change: impl FnOnce(&mut Value)) -> Value {
+fn mutated(snapshot: &Value, change: impl FnOnce(&mut Value)) -> Value {
     let mut changed = snapshot.clone();
     change(&mut changed);
     changed
@@ -84,18 +88,20 @@ fn remove(object: &mut Value, key: &str) {
     object.as_object_mut().unwrap().remove(key).unwrap();
 }
 
-/// Sets a broker's statistic in both samples.
+/// Sets a broker's statistic in both of the snapshot's samples. `broker` is an index into its `brokers` list.
 fn set_stat(snapshot: &mut Value, broker: usize, key: &str, value: &str) {
     for sample in ["stats", "laterStats"] {
         snapshot["brokers"][broker][sample][key] = value.into();
     }
 }
 
+/// Records in the snapshot that a request to `address` failed. `kind` is the cause, such as `timeout`.
 fn add_failure(snapshot: &mut Value, address: &str, kind: &str) {
     push(&mut snapshot["failures"], json!({"address": address, "request": "GET_BROKER_CONFIG", "kind": kind}));
 }
 
-/// Removes everything that a broker reported, as if its requests had failed for this reason.
+/// Removes everything that a broker reported, as if its requests had failed with the cause `kind`.
+/// A broker that denies access still counts as having responded.
 fn fail_broker(snapshot: &mut Value, broker: usize, kind: &str) {
     let address = snapshot["brokers"][broker]["address"].as_str().unwrap().to_owned();
     snapshot["brokers"][broker] =

@@ -4,9 +4,11 @@ use rmq::Health;
 
 use crate::{assess, read, recorded, report};
 
-/// The code and a part of the message of each finding.
+/// The expected findings, each as its code number and a part of its message.
 type Findings = &'static [(u16, &'static str)];
 
+/// The findings for the faulty consumer groups: a duplicate client ID (809), stalled consumption or inconsistent
+/// subscriptions (810), and lag without a consumer (808).
 const FAULTY_CONSUMERS: Findings =
     &[(809, "`twins`"), (810, "`billing`"), (810, "`blocked`"), (810, "`twins`"), (808, "`abandoned`")];
 

@@ -19,6 +19,7 @@ fn parse_changes(case: &Case) -> Vec<Change> {
 
 #[test]
 fn edits_match_the_case_file() {
+    // A case's `results` lines hold its changes and the expected error, and `after` holds the expected text.
     let edited = cases().into_iter().map(|mut case| {
         let outcome = edit::apply_changes(&case.text, &parse_changes(&case));
         case.results.retain(|line| !line.starts_with(ERROR_PREFIX));
@@ -65,10 +66,11 @@ fn annotated_documents() -> Vec<String> {
     let path = FieldPath::from(["metadata", "annotations", "example.com/on"]);
     let change = [Change::Set(path, Node::generated("on"))];
     let non_deviating_cases = crate::cases().iter().filter(|case| !crate::reading::is_deviation(&case.name));
-    let parts = non_deviating_cases.flat_map(|case| crate::split_documents(&case.text));
-    parts.filter_map(|part| edit::apply_changes(part, &change).ok()).collect()
+    let documents = non_deviating_cases.flat_map(|case| crate::split_documents(&case.text));
+    documents.filter_map(|document| edit::apply_changes(document, &change).ok()).collect()
 }
 
+/// Parses a `VERB PATH [VALUE]` line, whose path and value are JSON. `follow` inserts items after a list item.
 fn parse_change(line: &str) -> Change {
     let (verb, rest) = line.split_once(' ').unwrap();
     let mut values = serde_json::Deserializer::from_str(rest).into_iter::<Json>().map(Result::unwrap);

@@ -47,6 +47,7 @@ fn nesting_just_below_the_limit_round_trips() {
 
 #[test]
 fn alias_expansion_is_bounded() {
+    // The 1 MiB string is expanded about 1,000 times, which exceeds the 64 MiB limit.
     let long = "x".repeat(1 << 20);
     let text = format!("a: &a {long}\nb: [{}]\n", vec!["*a"; 1000].join(", "));
     assert!(parse(&text).unwrap_err().contains("64 MiB"));
@@ -63,6 +64,7 @@ fn large_documents_are_read() {
     assert!(parse(&(comments + "a: 1\n")).is_ok());
 }
 
+/// Each expected text is `CODE MESSAGE at BYTE_OFFSET`.
 #[test]
 fn syntax_errors_have_a_message_a_location_and_help() {
     for (text, expected) in [

@@ -24,6 +24,7 @@ fn serde_yaml_silently_disagrees_with_kubernetes() {
     let mut counts = ComparisonCounts::default();
     for case in crate::cases() {
         let oracle_result = kubernetes_result(case);
+        // Compare only the cases in which Kubernetes reads at least one document.
         if oracle_result.error.is_some() || oracle_result.documents.is_empty() {
             continue;
         }

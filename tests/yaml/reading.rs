@@ -35,8 +35,9 @@ const DEVIATIONS: &[(&str, Deviation, &str)] = &[
 fn cases_are_parsed_as_kubernetes_parses_them() {
     let mut failures = String::new();
     for case in crate::cases() {
-        let (name, oracle_result, rmq_result) =
-            (&case.name, kubernetes_result(case), ParseResult::from_rmq(&case.text));
+        let name = &case.name;
+        let (oracle_result, rmq_result) = (kubernetes_result(case), ParseResult::from_rmq(&case.text));
+        // `None` means that the two parsers agree.
         let actual = compare_results(&rmq_result, &oracle_result);
         let expected = DEVIATIONS.iter().find(|(case, ..)| case == name).map(|(_, deviation, _)| Ok(*deviation));
         if actual != expected {

@@ -250,7 +250,8 @@ fn round_trip_documents() -> Vec<Node> {
     documents
 }
 
-/// Returns the document written in each style.
+/// Returns the document in three styles. If it has a string under the key `value`, also returns three ways of writing
+/// that string alone.
 fn write_in_all_styles(node: &Node) -> Vec<String> {
     let mut styles = vec![
         yaml::write::document(node),
@@ -287,6 +288,7 @@ fn kubernetes_reads_back_what_is_written() {
     }
     let recorded: Vec<String> = serde_json::from_str(&std::fs::read_to_string(&path).unwrap()).unwrap();
     assert!(recorded == written, "the writer changed: run with RMQ_BLESS=1, then `cargo xtask go-oracle --bless`");
+    // answers.json holds the recorded result of Kubernetes' parser for each written text.
     let results: Vec<String> =
         serde_json::from_str(&std::fs::read_to_string(fixture_path("written/answers.json")).unwrap()).unwrap();
     let edited = edited.iter().map(|text| serde_json::to_value(parse_yaml(text)).unwrap());

@@ -23,7 +23,9 @@ static ORACLE: LazyLock<Mutex<Oracle>> = LazyLock::new(|| {
     Mutex::new(Oracle { _process: process, requests, responses })
 });
 
-/// Sends a YAML stream to the oracle, and returns its parse result.
+/// Sends a YAML stream to the `go-oracle` process, and returns the result of Kubernetes' parser.
+///
+/// The request and the response are each one line with a JSON array of one string.
 fn query(text: &str) -> String {
     let mut oracle = ORACLE.lock().unwrap();
     let request = serde_json::to_string(&[text]).unwrap() + "\n";

@@ -42,6 +42,7 @@ fn config_from_bits(bits: u32) -> Config {
 
 /// Checks that no diagnostic reports a bug in `rmq` itself.
 fn assert_no_internal_error(diagnostics: &Diagnostics) {
+    // `NOT_READ_BACK` means that an edited document failed `rmq`'s own verification.
     let internal_error =
         diagnostics.iter().find(|error| [code::NOT_READ_BACK, code::TEMPLATE_FAILURE].contains(&error.code));
     assert!(internal_error.is_none(), "{internal_error:?}");
@@ -50,12 +51,15 @@ fn assert_no_internal_error(diagnostics: &Diagnostics) {
 /// Checks that every edited document parses to a different value than before.
 fn check_edits(stream: &str, result: &PostRendered) {
     for chunk in yaml::split(stream).unwrap_or_default() {
-        let range = chunk.whole.range();
-        let is_inside = |edit: &&edit::Edit| edit.0.start >= range.start && edit.0.end <= range.end;
-        let inside = result.edits.iter().filter(is_inside);
-        let relative_edits: Vec<edit::Edit> =
-            inside.map(|(at, new)| (at.start - range.start..at.end - range.start, new.clone())).collect();
-        let before = stream.get(range).unwrap();
+        // The byte range of the document, including its `---` line.
+        let document = chunk.whole.range();
+        let relative_edits: Vec<edit::Edit> = result
+            .edits
+            .iter()
+            .filter(|(range, _)| range.start >= document.start && range.end <= document.end)
+            .map(|(range, text)| (range.start - document.start..range.end - document.start, text.clone()))
+            .collect();
+        let before = stream.get(document).unwrap();
         let after = edit::apply(before, &relative_edits);
         let is_changed = ParseResult::from_rmq(before).documents != ParseResult::from_rmq(&after).documents;
         assert!(relative_edits.is_empty() || is_changed, "{relative_edits:?} change nothing in {before:?}");

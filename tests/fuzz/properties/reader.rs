@@ -25,6 +25,7 @@ const ALLOWED_ERRORS: &[&str] = &[
 pub fn check(text: &str, oracle_output: &str) {
     let (rmq_result, kubernetes_result) = (ParseResult::from_rmq(text), ParseResult::from_oracle(oracle_output));
     let are_objects = kubernetes_result.documents.iter().all(|document| document.starts_with('{'));
+    // `Err` means that the parsed values differ. `Deviation::Strict` means that only rmq rejects the stream.
     let mismatch = match compare_results(&rmq_result, &kubernetes_result) {
         // The keys `1`, `1.0` and `"1"` collide only in JSON, and Kubernetes then keeps either value.
         Some(Err(_)) if has_duplicate_keys(text) => return,
@@ -59,9 +60,10 @@ fn has_duplicate_keys(text: &str) -> bool {
     })
 }
 
-/// Returns true for a text without brackets, anchors, tags, escapes, directives and `...`.
+/// Returns true for printable ASCII text without brackets, anchors, tags, escapes, directives and `...`.
 fn is_simple_yaml(text: &str) -> bool {
-    let is_special = |ch: char| ch != '\n' && !(' '..='~').contains(&ch) || "[]{}&!%\\".contains(ch);
+    let is_printable_ascii = |ch: char| ch == '\n' || (' '..='~').contains(&ch);
+    let is_special = |ch: char| !is_printable_ascii(ch) || "[]{}&!%\\".contains(ch);
     !text.contains(is_special) && !text.contains("...")
 }
 

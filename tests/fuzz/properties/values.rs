@@ -13,9 +13,9 @@ use rmq::yaml::{self, Duplicates, Entry, Mapping, Node, Value, write};
 pub fn check(text: &str) {
     let Some(manifests) = render(text) else { return };
     let node = parse_first_document(text);
-    let again = render(&write::document(&node));
+    let rerendered = render(&write::document(&node));
     assert!(
-        again.is_some_and(|again| again.objects == manifests.objects),
+        rerendered.is_some_and(|rerendered| rerendered.objects == manifests.objects),
         "the reserialized values render other manifests"
     );
     let objects = manifests.objects.iter().map(parse_rendered).collect::<Vec<_>>();
@@ -65,9 +65,9 @@ fn sanitize(node: &Node) -> Node {
         Value::String(text) if text.contains(is_special) => text.replace(|ch: char| !ch.is_alphanumeric(), "x").into(),
         Value::Sequence(items) => items.iter().map(sanitize).collect::<Vec<_>>().into(),
         Value::Mapping(mapping) => {
-            let mut safe = Mapping::new();
-            mapping.iter().for_each(|item| safe.insert(entry(item)));
-            safe.into()
+            let mut sanitized = Mapping::new();
+            mapping.iter().for_each(|item| sanitized.insert(entry(item)));
+            sanitized.into()
         }
         scalar => scalar.clone(),
     })

@@ -25,7 +25,7 @@ pub fn is_translated(english: &str) -> bool {
     is_translated
 }
 
-/// Returns whether a text has no English words. Text between backticks is user input and is ignored.
+/// Returns whether a text has none of the common `ENGLISH_WORDS`. Text between backticks is user input and is ignored.
 pub fn is_chinese(text: &str) -> bool {
     let mut words = text.split('`').step_by(2).flat_map(|part| part.split(|ch: char| !ch.is_ascii_graphic()));
     !words.any(|word| ENGLISH_WORDS.contains(&word))

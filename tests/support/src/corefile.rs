@@ -48,10 +48,10 @@ pub fn remove_block(cluster: &Access, text: &str) -> String {
 /// Returns the number of strategies that accept the Corefile.
 pub fn check_merge_properties(clusters: [&Access; 2], text: &str) -> usize {
     let [first, second] = clusters;
-    let mut count = 0;
+    let mut accepted_count = 0;
     for strategy in STRATEGIES {
         let Some(merged) = merge_block(first, text, strategy) else { continue };
-        count += 1;
+        accepted_count += 1;
         assert_ne!(merged, text, "{strategy:?}");
         assert!(is_single_insertion(&parsed_tokens(text), &parsed_tokens(&merged)), "{strategy:?} {text:?} {merged:?}");
         assert_eq!(merge_block(first, &merged, strategy).as_ref(), Some(&merged), "{strategy:?} twice: {text:?}");
@@ -70,7 +70,7 @@ pub fn check_merge_properties(clusters: [&Access; 2], text: &str) -> usize {
             assert_eq!(remove_block(second, &remove_block(first, &both)), text, "{strategy:?} with {next:?}: {text:?}");
         }
     }
-    count
+    accepted_count
 }
 
 /// Returns the tokens that CoreDNS reads, in order.
@@ -87,6 +87,7 @@ fn parsed_tokens(corefile: &str) -> Vec<String> {
 /// Returns whether `after` is `before` with tokens inserted at one position.
 fn is_single_insertion(before: &[String], after: &[String]) -> bool {
     let prefix_length = before.iter().zip(after).take_while(|(before, after)| before == after).count();
-    let rest = before.iter().skip(prefix_length).rev().zip(after.iter().rev());
-    rest.take_while(|(before, after)| before == after).count() == before.len() - prefix_length
+    let pairs_from_end = before.iter().skip(prefix_length).rev().zip(after.iter().rev());
+    let suffix_length = pairs_from_end.take_while(|(before, after)| before == after).count();
+    prefix_length + suffix_length == before.len()
 }

@@ -8,11 +8,13 @@ const CHECKSUM_ANNOTATION: &str = "    rmq.dev/agent-sha256: ";
 
 /// Zeroes the hashes that depend on the agent, and empties the files in the agent's ConfigMap. Manifests stay valid.
 pub fn mask_agent_build(text: &str) -> String {
-    let (mut out, mut is_in_file) = (String::new(), false);
+    let mut out = String::new();
+    // Whether the current line belongs to the content of an agent file, which is indented by four spaces.
+    let mut is_in_file = false;
     for line in text.split_inclusive('\n') {
         is_in_file &= line.starts_with("    ") || line == "\n";
-        let is_start = |name: &&str| line.strip_prefix("  ").is_some_and(|rest| rest.starts_with(name));
-        if let Some(name) = ["probe.sh: ", "run.sh: ", "rmq-agent.jar: "].into_iter().find(is_start) {
+        let starts_file = |name: &&str| line.strip_prefix("  ").is_some_and(|rest| rest.starts_with(name));
+        if let Some(name) = ["probe.sh: ", "run.sh: ", "rmq-agent.jar: "].into_iter().find(starts_file) {
             out.extend(["  ", name, "\"\"\n"]);
             is_in_file = true;
         } else if line.starts_with(CHECKSUM_ANNOTATION) {

@@ -25,9 +25,9 @@ pub enum Deviation {
 impl ParseResult {
     /// Reads the output of `go-oracle` for a stream.
     pub fn from_oracle(text: &str) -> Self {
-        let lines =
-            |kind: &'static str| text.lines().filter_map(move |line| line.strip_prefix(kind)).map(str::to_owned);
-        Self { documents: lines("document ").collect(), error: lines("error ").next() }
+        let with_prefix =
+            |prefix: &'static str| text.lines().filter_map(move |line| line.strip_prefix(prefix)).map(str::to_owned);
+        Self { documents: with_prefix("document ").collect(), error: with_prefix("error ").next() }
     }
 
     /// Parses a stream with rmq's parser.
@@ -70,6 +70,7 @@ pub fn compare_results(
         .all(|(rmq_json, kubernetes_json)| is_same_json_text(rmq_json, kubernetes_json));
     match (&rmq_result.error, &kubernetes_result.error) {
         (None, Some(_)) => Some(Ok(Deviation::Lenient)),
+        // Both parsers reject the stream.
         (Some(_), Some(_)) => None,
         _ if !is_same => Some(Err("another value")),
         (Some(_), None) => Some(Ok(Deviation::Strict)),

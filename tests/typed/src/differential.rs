@@ -15,26 +15,28 @@ pub(super) fn check_schema(object: &Value) -> Diagnostics {
 /// Replaces each value below `pointer` with values of other JSON types, one at a time. Calls `check` with each mutated
 /// copy of `root`.
 fn for_each_mutation(root: &Value, pointer: &str, check: &mut impl FnMut(&str, Value)) {
-    let at = root.pointer(pointer).unwrap();
-    for other in [json!(true), json!("text"), json!(3), json!(3_000_000_000_i64), json!([]), json!({})] {
+    let current = root.pointer(pointer).unwrap();
+    // 3,000,000,000 fits an int64 field, but not an int32 field.
+    for replacement in [json!(true), json!("text"), json!(3), json!(3_000_000_000_i64), json!([]), json!({})] {
         let mut changed = root.clone();
-        *changed.pointer_mut(pointer).unwrap() = other;
+        *changed.pointer_mut(pointer).unwrap() = replacement;
         check(pointer, changed);
     }
-    let keys: Vec<String> = match at {
+    let keys: Vec<String> = match current {
         Value::Object(fields) => fields.keys().cloned().collect(),
         Value::Array(items) => (0..items.len()).map(|index| index.to_string()).collect(),
         _ => Vec::new(),
     };
     for key in keys {
+        // Escape the key for a JSON pointer.
         let key = key.replace('~', "~0").replace('/', "~1");
         for_each_mutation(root, &format!("{pointer}/{key}"), check);
     }
 }
 
 fn find_validator(object: &Value) -> Option<Validate> {
-    let is = |field: &str, value: &str| object[field] == *value;
-    KINDS.iter().find(|kind| is("apiVersion", kind.api_version) && is("kind", kind.kind)).map(|kind| kind.validate)
+    let has_field = |field: &str, value: &str| object[field] == *value;
+    KINDS.iter().find(|kind| has_field("apiVersion", kind.api_version) && has_field("kind", kind.kind)).map(|kind| kind.validate)
 }
 
 /// Returns every object of the golden files, as JSON.

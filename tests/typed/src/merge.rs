@@ -12,9 +12,9 @@ fn merge_with_k8s_openapi(object: &str, patch: &str) -> serde_json::Value {
         object: &str,
         patch: &str,
     ) -> serde_json::Value {
-        let mut read: T = serde_json::from_str(object).unwrap();
-        read.merge_from(serde_json::from_str(patch).unwrap());
-        serde_json::to_value(read).unwrap()
+        let mut typed_object: T = serde_json::from_str(object).unwrap();
+        typed_object.merge_from(serde_json::from_str(patch).unwrap());
+        serde_json::to_value(typed_object).unwrap()
     }
     if object.contains("StatefulSet") { merged::<StatefulSet>(object, patch) } else { merged::<Service>(object, patch) }
 }

@@ -146,7 +146,8 @@ impl<'de> Deserializer<'de> for Recorder<'_> {
         if is_first_visit {
             self.types.borrow_mut().insert(name.clone(), Vec::new());
         }
-        // A type that is already recorded gets only the field without which it cannot be deserialized.
+        // On the first visit, pass every field to the visitor. On later visits, pass only the one field that
+        // deserialization requires, so that recursive types terminate.
         let must_yield = |field: &&&str| is_first_visit || **field == REQUIRED_FIELD;
         let remaining: Vec<_> = fields.iter().filter(must_yield).copied().collect();
         let is_resource = fields.starts_with(&["apiVersion", "kind"]);
