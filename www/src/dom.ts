@@ -1,8 +1,10 @@
 /** DOM helpers. Strings always become text nodes and are never parsed as HTML, so pasted input cannot inject code. */
 
+/** A child node or text. Null, undefined and false are skipped, which allows conditional children. */
 type Child = Node | string | null | undefined | false;
 type Listener<K extends keyof HTMLElementEventMap> = (event: HTMLElementEventMap[K]) => void;
 
+/** The HTML attributes of an element. `on` holds its event listeners, by event name. */
 interface Attributes {
   class?: string;
   on?: { [K in keyof HTMLElementEventMap]?: Listener<K> };

@@ -18,6 +18,7 @@ export function download(name: string, content: string | Uint8Array<ArrayBuffer>
 /** Downloads files as a reproducible ZIP archive. */
 export function downloadZip(name: string, files: readonly { name: string; text: string }[]): void {
   const entries = Object.fromEntries(files.map((file) => [file.name, strToU8(file.text)]));
+  // A fixed modification time, the earliest that ZIP supports, makes the archive reproducible.
   download(name, zipSync(entries, { mtime: new Date(1980, 0, 1), level: 9 }) as Uint8Array<ArrayBuffer>, "application/zip");
 }
 

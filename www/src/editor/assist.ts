@@ -17,6 +17,7 @@ export function completionAndHover(engine: Engine, language: () => Language): Ex
 
 /** Returns the completions at the cursor, or null if there are none or the request fails. */
 async function fetchCompletions(engine: Engine, language: Language, context: CompletionContext): Promise<CompletionResult | null> {
+  // Unless the user asked for completions explicitly, offer them only directly after a word.
   if (!context.explicit && context.matchBefore(/[\w.-]+$/) === null) return null;
   const request = { text: context.state.doc.toString(), offset: context.pos };
   const response = await engine.run("complete", request, "complete").catch(() => null);

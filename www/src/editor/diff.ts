@@ -14,7 +14,7 @@ export class DiffView {
   readonly host: HTMLElement;
   #root: ShadowRoot;
   #view: EditorView | null = null;
-  #shown: [before: string, after: string, label: string] | null = null;
+  #shown: { before: string; after: string; label: string } | null = null;
 
   constructor() {
     const { host, root } = createShadowHost("viewer");
@@ -23,8 +23,8 @@ export class DiffView {
   }
 
   show(before: string, after: string, label: string): void {
-    if (this.#shown?.[0] === before && this.#shown[1] === after && this.#shown[2] === label) return;
-    this.#shown = [before, after, label];
+    if (this.#shown?.before === before && this.#shown.after === after && this.#shown.label === label) return;
+    this.#shown = { before, after, label };
     this.#view?.destroy();
     const extensions = [
       lineNumbers(),

@@ -16,6 +16,7 @@ import { createShadowHost } from "./shadow";
 import { theme } from "./theme";
 import { minimalChange, MAX_HIGHLIGHT_LENGTH } from "./viewer";
 
+/** The CodeMirror editor for YAML text. Attach `host` to the page to display it. */
 export class Editor {
   readonly host: HTMLElement;
   readonly #view: EditorView;

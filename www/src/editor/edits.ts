@@ -18,10 +18,12 @@ export async function applyEdits({ engine, editor, t }: AppContext, computeEdits
   const before = editor.text;
   let text = before;
   try {
+    // The `given` call parses the values that the text sets explicitly.
     const { tree, defaults = [] } = await engine.run("given", { text });
     for (const edit of computeEdits(tree ?? {}, defaults).flatMap(toScalarEdits)) {
       const { changes, diagnostics } = await engine.run("edit", { text, ...edit });
       if (changes === undefined) return t("editFailed", diagnostics[0]?.message ?? "");
+      // Apply the changes from last to first, so that the earlier offsets stay valid.
       for (const change of [...changes].sort((a, b) => b.from - a.from)) {
         text = text.slice(0, change.from) + change.insert + text.slice(change.to);
       }

@@ -11,7 +11,10 @@
 import type { Call, FromWorker, ModuleVariant, Request, Response, ToWorker } from "./protocol";
 import { createWorker, moduleSource } from "./source";
 
-/** The reason why a request got no response. */
+/**
+ * The reason why a request got no response: the WebAssembly module did not load (`unavailable`), trapped (`crashed`),
+ * timed out (`slow`) or threw an error (`rejected`), or a newer request replaced this one (`superseded`).
+ */
 export class EngineError extends Error {
   constructor(
     readonly reason: "unavailable" | "crashed" | "slow" | "rejected" | "superseded",
@@ -88,9 +91,11 @@ export class Engine {
     worker.onmessage = (event: MessageEvent<FromWorker>) => this.#onMessage(event.data);
     worker.onerror = (event) => {
       event.preventDefault();
+      // A worker that has loaded a module has crashed. Otherwise, it failed to start.
       if (this.#exportedCalls.size > 0) this.#restart("crashed", event.message || "the worker stopped");
       else this.#onLoadFailure(event.message || "the worker did not start");
     };
+    // `start` is the small module with the calls that are needed at startup.
     this.#loadModule("start");
   }
 
@@ -115,6 +120,7 @@ export class Engine {
     const pending = this.#queue.find(({ call }) => this.#exportedCalls.has(call));
     const waiting = this.#queue.filter(({ call }) => !this.#exportedCalls.has(call));
     if (waiting.length > 0) this.#loadFullModule();
+    // Show the loading indicator if a call that the user is waiting for needs the full module.
     if (this.status.state === "ready" && waiting.some(({ call }) => !BACKGROUND_CALLS.includes(call))) this.#setStatus({ state: "loading" });
     if (pending === undefined) return;
     this.#queue.splice(this.#queue.indexOf(pending), 1);

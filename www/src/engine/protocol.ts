@@ -158,6 +158,7 @@ export interface Field {
   fields?: Field[];
 }
 
+/** A completion item. `label` is shown in the list, and `insert` replaces the typed text. */
 export interface Completion {
   label: string;
   insert: string;
@@ -179,10 +180,12 @@ export interface HoverHelp {
   default?: string;
 }
 
-/** The options of the UI's selectors: CoreDNS strategies, Kubernetes distributions, and client properties. */
+/** The options of the UI's drop-downs: CoreDNS strategies, Kubernetes distributions, and client properties. */
 export interface SelectorOptions {
   strategies: string[];
+  /** The Kubernetes distributions, each with its identifier (`word`) and display name. */
   distributions: { word: string; title: string }[];
+  /** The programming languages of the sample clients. */
   languages: string[];
   /** The client locations, such as `same-namespace`. */
   positions: string[];
@@ -245,7 +248,7 @@ interface MapOptions {
 /** `outcome` describes the simulated failure of `without`. `isSurvived` is null if the outcome is unknown. */
 export type MapResponse = Result<{ svg: string; outcome: string; isSurvived: boolean | null; without: string[] }>;
 
-/** The request and response type of each call, by name. */
+/** The `[request, response]` types of each call of the WebAssembly module, by name. */
 export interface Calls {
   render: [{ cluster: ClusterInput; only?: string[] }, Result<{ output: string; objects: RenderedObject[] }>];
   coredns: [{ cluster: ClusterInput; strategy?: string; language: "en" | "zh" }, Result<{ output: string }>];
@@ -261,6 +264,7 @@ export interface Calls {
   hosts: [{ cluster: ClusterInput; os: string; block: boolean }, Result<{ output: string }>];
   client: [{ cluster: ClusterInput; language: string; from: string }, Result<{ files: SourceFile[] }>];
   addresses: [{ cluster: ClusterInput; format: string; language: "en" | "zh" }, Result<{ output: string; addresses: Address[]; purposes: string[] }>];
+  /** Reports whether a client at the location `from` can connect. */
   reach: [{ cluster: ClusterInput; from: string }, Result<{ output: string; reach: Reachability; reasonZh: string; remedyZh: string | null }>];
   plan: [{ old: SourceFile; new: SourceFile; name?: string; namespace?: string; language: "en" | "zh" }, Result<{ output: string }>];
   lint: [{ files: SourceFile[]; language?: "en" | "zh" }, Result<LintCoverage>];
@@ -277,18 +281,22 @@ export interface Calls {
   map: [{ cluster: ClusterInput; examples: boolean } & MapOptions, MapResponse];
   /** Draws the map of third-party manifests. */
   survey: [{ files: SourceFile[] } & MapOptions, MapResponse];
+  /** Returns the options of the UI's drop-downs. */
   choices: [Record<string, never>, Result<SelectorOptions>];
   fields: [Record<string, never>, Result<{ fields: Field[] }>];
   /** Parses a values file. `tree` holds the values that it sets explicitly. */
   given: [{ text: string }, Result<{ readable: boolean; tree: unknown; defaults: [string, unknown][] }>];
   edit: [{ text: string; path: (string | number)[]; value?: unknown }, Result<{ changes: TextChange[] }>];
+  /** Returns the text range (`place`) of the value at `path`, or of its nearest parent. */
   locate: [{ text: string; path: (string | number)[] }, Result<{ place: { from: number; to: number } | null }>];
   complete: [{ text: string; offset: number }, Result<{ from: number; to: number; items: Completion[] }>];
   hover: [{ text: string; offset: number }, Result<{ hover: HoverHelp | null }>];
 }
 
 export type Call = keyof Calls;
+/** The request type of a call: the first element of its entry in `Calls`. */
 export type Request<C extends Call> = Calls[C][0];
+/** The response type of a call: the second element of its entry in `Calls`. */
 export type Response<C extends Call> = Calls[C][1];
 
 /** Which WebAssembly module to load: the small one for startup, or the full one with every call. */

@@ -1,6 +1,6 @@
 /** The web worker. It runs the WebAssembly module off the main thread, so that calls never block typing. */
 
-import * as start from "rmq-engine/start/rmq_web.js";
+import * as startupModule from "rmq-engine/start/rmq_web.js";
 import type { FromWorker, ModuleVariant, ToWorker } from "./protocol";
 
 /** The exported functions of the loaded WebAssembly module. They are replaced when the full module has loaded. */
@@ -15,7 +15,7 @@ self.onmessage = (event: MessageEvent<ToWorker>) => {
 /** Instantiates a WebAssembly module, and tells the main thread which calls it exports or why it failed to load. */
 async function load(module: ModuleVariant, wasm: string | ArrayBuffer): Promise<void> {
   try {
-    const bindings = module === "start" ? start : await import("rmq-engine/whole/rmq_web.js");
+    const bindings = module === "start" ? startupModule : await import("rmq-engine/whole/rmq_web.js");
     await bindings.default({ module_or_path: wasm });
     wasmExports = bindings as unknown as typeof wasmExports;
     post({ ready: Object.keys(bindings) });

@@ -10,6 +10,7 @@ import { sectionControl } from "./section";
 import { tableControl } from "./table";
 import { stringListControl } from "./string-list";
 
+/** The keys and list indexes that lead to a field of the values. */
 export type Path = readonly (string | number)[];
 
 /** Sets the value at `path`, or removes the key if `value` is absent. */
@@ -26,12 +27,17 @@ export interface FieldBinding {
   reveal: (path: Path) => void;
 }
 
+/** A form control that displays and edits one field of the values. */
 export interface Control {
   element: HTMLElement;
   /** Displays the field's value, which is undefined if the YAML does not set it. */
   set(value: unknown): void;
 }
 
+/**
+ * Creates the control for a field's type. `amount` is a Kubernetes quantity, `settings` a map of RocketMQ config keys,
+ * `rows` a list of objects, and `table` a map of objects.
+ */
 export function createControl(field: Field, binding: FieldBinding): Control {
   switch (field.type) {
     case "section":

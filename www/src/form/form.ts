@@ -9,6 +9,7 @@ import { createControl, type Control, type Path } from "./control";
 import { formatValue } from "./scalar";
 import { SECTIONS_BY_ELEMENT } from "./section";
 
+/** The form view of the values. Its controls edit the YAML text, and `refresh` updates them from that text. */
 export class Form {
   readonly element: HTMLElement;
   readonly #context: AppContext;
@@ -43,6 +44,7 @@ export class Form {
   async refresh(): Promise<void> {
     if (this.#controls.length === 0) return;
     const text = this.#context.editor.text;
+    // The `given` call parses the YAML. `readable` is false for invalid YAML, and undefined if the call failed.
     const noResponse = { readable: undefined, tree: undefined, defaults: undefined };
     const { readable, tree, defaults = [] } = await this.#context.engine.run("given", { text }, "given").catch(() => noResponse);
     if (readable === undefined || text !== this.#context.editor.text) return;
@@ -109,6 +111,7 @@ export class Form {
     else throw error;
   }
 
+  /** Copies the help text of the field that contains `target` to the shared help area. */
   #showHelp(target: EventTarget | null): void {
     const help = target instanceof Element ? target.closest(".field")?.querySelector(":scope > .quiet") : null;
     setChildren(this.#helpText, ...(help === null || help === undefined ? [] : [...help.childNodes].map((node) => node.cloneNode(true))));
@@ -126,6 +129,7 @@ export class Form {
   async #revealInEditor(path: Path): Promise<void> {
     const { engine, editor, store } = this.#context;
     store.update({ view: "yaml" });
+    // `place` is the value's text range. Without one, move the cursor to the end of the text.
     const { place } = await engine.run("locate", { text: editor.text, path: [...path] }).catch(() => ({ place: null }));
     if (place === null || place === undefined) {
       editor.reveal(editor.text.length);

@@ -4,10 +4,12 @@ import { button, h, renderInlineCode, uniqueId } from "../dom";
 import type { Field } from "../engine/protocol";
 import { formatPath, type FieldBinding } from "./control";
 
+/** The label, help text and reset button around a form control. */
 export interface FieldFrame {
   element: HTMLElement;
   /** The id that the control must use to be associated with its label. */
   id: string;
+  /** The ids of the help and error texts, for the control's `aria-describedby`. */
   describedBy: string;
   /** Marks the field as set or unset in the YAML. Only a set field has a reset button. */
   setHasValue(hasValue: boolean): void;
@@ -17,10 +19,10 @@ export interface FieldFrame {
 export function createFrame(field: Field, binding: FieldBinding, createBody: (id: string, describedBy: string) => HTMLElement, isGroup = false): FieldFrame {
   const { t, language } = binding.context;
   const id = uniqueId("field");
-  const help = uniqueId("help");
-  const error = uniqueId("error");
+  const helpId = uniqueId("help");
+  const errorId = uniqueId("error");
   const reset = button("↺", () => binding.edit(binding.path), { class: "reset", "aria-label": `${t("formReset")}: ${field.name}`, title: t("formReset"), hidden: true });
-  const describedBy = `${help} ${error}`;
+  const describedBy = `${helpId} ${errorId}`;
   const label = isGroup ? h("span", { class: "name", id: `${id}-name` }, field.name) : h("label", { class: "name", for: id }, field.name);
   const content = createBody(id, describedBy);
   if (isGroup) {
@@ -29,8 +31,8 @@ export function createFrame(field: Field, binding: FieldBinding, createBody: (id
   }
   const element = h("div", { class: "field", "data-path": formatPath(binding.path) },
     h("div", { class: "field-head" }, label, reset), content,
-    h("p", { class: "quiet", id: help }, ...renderInlineCode(language === "zh" && field.docZh !== "" ? field.docZh : field.doc)),
-    h("p", { class: "error", id: error, lang: "en" }));
+    h("p", { class: "quiet", id: helpId }, ...renderInlineCode(language === "zh" && field.docZh !== "" ? field.docZh : field.doc)),
+    h("p", { class: "error", id: errorId, lang: "en" }));
   return {
     element,
     id,

@@ -7,6 +7,7 @@ import { createFrame } from "./frame";
 import { setInputValue, formatValue } from "./scalar";
 import { suggestKeys } from "./suggestions";
 
+/** Creates the control for a map of scalars: a row for each entry, and a row to add an entry. */
 export function keyValueControl(field: Field, binding: FieldBinding): Control {
   const { t } = binding.context;
   const list = h("div", { class: "rows" });
@@ -29,6 +30,7 @@ export function keyValueControl(field: Field, binding: FieldBinding): Control {
     element: frame.element,
     set(mapping) {
       const entries = Object.entries((mapping ?? {}) as Record<string, unknown>);
+      // Rebuild the rows only if the keys changed, so that the focused input is kept.
       if (entries.map(([name]) => name).join("\n") !== [...inputs.keys()].join("\n")) {
         inputs.clear();
         setChildren(list, ...entries.map(([name]) => createRow(field, binding, name, inputs)));
@@ -57,5 +59,6 @@ function createRow(field: Field, binding: FieldBinding, name: string, inputs: Ma
 function parseValue(field: Field, text: string): unknown {
   if (field.type !== "settings") return text;
   if (text === "true" || text === "false") return text === "true";
+  // At most 15 digits, so that the integer is exact as a JavaScript number.
   return /^(0|-?[1-9]\d{0,14})$/.test(text) ? Number(text) : text;
 }

@@ -9,6 +9,7 @@ import { createFrame } from "./frame";
 export function listControl(field: Field, binding: FieldBinding): Control {
   const { t } = binding.context;
   const list = h("div", { class: "rows" });
+  // The controls, by item index and then by field index.
   let controls: Control[][] = [];
   const add = button(t("formAdd"), () => {
     const required = (field.fields ?? []).filter((child) => child.required === true);

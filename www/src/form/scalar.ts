@@ -11,6 +11,7 @@ export function booleanControl(field: Field, binding: FieldBinding): Control {
 }
 
 export function enumControl(field: Field, binding: FieldBinding): Control {
+  // `words` lists the allowed values. Each is also its own label.
   return selectControl(field, binding, (field.words ?? []).map((option) => [option, option]), (option) => option);
 }
 
@@ -28,6 +29,7 @@ export function numberControl(field: Field, binding: FieldBinding): Control {
   const bounds = { min: field.min ?? null, max: field.max ?? null };
   const input = h("input", { type: "number", step: 1, ...bounds, placeholder: defaultText(field, binding) });
   input.addEventListener("input", () => {
+    // An empty input removes the key. The browser also reports half-typed text as empty, but sets `badInput`.
     if (input.value === "" && !input.validity.badInput) binding.edit(binding.path);
     else if (Number.isSafeInteger(input.valueAsNumber)) binding.edit(binding.path, input.valueAsNumber);
   });

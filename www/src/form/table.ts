@@ -22,9 +22,10 @@ export function tableControl(field: Field, binding: FieldBinding): Control {
     element: frame.element,
     set(value) {
       const entries = Object.entries((value ?? {}) as Record<string, Record<string, unknown> | null>);
+      // Rebuild the controls only if the keys changed, so that the focused input is kept.
       if (entries.map(([name]) => name).join("\n") !== [...controls.keys()].join("\n")) {
-        const fields = (name: string) => (field.fields ?? []).map((child): [Field, Control] => [child, createControl(child, { ...binding, path: [...binding.path, name, child.name] })]);
-        controls = new Map(entries.map(([name]) => [name, fields(name)]));
+        const createControls = (name: string) => (field.fields ?? []).map((child): [Field, Control] => [child, createControl(child, { ...binding, path: [...binding.path, name, child.name] })]);
+        controls = new Map(entries.map(([name]) => [name, createControls(name)]));
         setChildren(list, ...[...controls].map(([name, row]) => createItem(field, binding, name, row)));
       }
       for (const [name, entry] of entries) for (const [child, control] of controls.get(name) ?? []) control.set(entry?.[child.name]);

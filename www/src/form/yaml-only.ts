@@ -5,6 +5,9 @@ import type { Field } from "../engine/protocol";
 import type { Control, FieldBinding } from "./control";
 import { createFrame } from "./frame";
 
+const MAX_SUMMARY_LENGTH = 60;
+
+/** Creates the control for a free-form value: a short summary, and a button that opens it in the YAML editor. */
 export function yamlOnlyControl(field: Field, binding: FieldBinding): Control {
   const { t } = binding.context;
   const summary = h("code", { class: "summary" });
@@ -14,7 +17,7 @@ export function yamlOnlyControl(field: Field, binding: FieldBinding): Control {
     element: frame.element,
     set(value) {
       const text = value === undefined ? "" : JSON.stringify(value);
-      summary.textContent = text.length > 60 ? `${text.slice(0, 60)}…` : text;
+      summary.textContent = text.length > MAX_SUMMARY_LENGTH ? `${text.slice(0, MAX_SUMMARY_LENGTH)}…` : text;
       frame.setHasValue(value !== undefined);
     },
   };
