@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 #[serde(try_from = "String", into = "String")]
 pub struct Quantity {
     text: String,
+    /// The amount in thousandths of a unit, rounded up.
     milli: u128,
 }
 
@@ -107,11 +108,12 @@ fn decimal_suffix_exponent(suffix: &str) -> Option<i32> {
     (-99..=99).contains(&power).then_some(power)
 }
 
-/// Multiplies `digits` by ten to the `power`, rounding up.
+/// Multiplies `digits` by ten to the `power`, rounding up and saturating on overflow.
 fn scale_by_ten_power(digits: u128, power: i32) -> u128 {
     match 10_u128.checked_pow(power.unsigned_abs()) {
         Some(factor) if power >= 0 => digits.saturating_mul(factor),
         Some(factor) => digits.div_ceil(factor),
+        // The factor itself overflows: a non-zero product saturates, and a non-zero quotient rounds up to 1.
         None if power >= 0 && digits > 0 => u128::MAX,
         None => u128::from(digits > 0),
     }

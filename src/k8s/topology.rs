@@ -14,12 +14,11 @@ pub(crate) const REGION_LABEL: &str = "topology.kubernetes.io/region";
 /// Returns true if a topology spread constraint counts no Pods, and therefore spreads none. The scheduler treats an
 /// empty `labelSelector` like a missing one, unless `matchLabelKeys` adds to it.
 pub(crate) fn counts_no_pods(constraint: &Node) -> bool {
-    constraint.get("labelSelector").filter(|selector| selector.as_mapping().is_some()).is_none_or(|selector| {
-        let labels = selector.get("matchLabels").and_then(Node::as_mapping);
-        labels.is_none_or(|labels| labels.iter().next().is_none())
-            && selector.items("matchExpressions").is_empty()
-            && constraint.items("matchLabelKeys").is_empty()
-    })
+    let selector = constraint.get("labelSelector").filter(|selector| selector.as_mapping().is_some());
+    let Some(selector) = selector else { return true };
+    let labels = selector.get("matchLabels").and_then(Node::as_mapping);
+    let has_no_labels = labels.is_none_or(|labels| labels.iter().next().is_none());
+    has_no_labels && selector.items("matchExpressions").is_empty() && constraint.items("matchLabelKeys").is_empty()
 }
 
 /// Returns true if a topology spread constraint is about zones, and blocks scheduling when it cannot be satisfied.

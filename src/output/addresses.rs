@@ -54,26 +54,32 @@ fn internal_row(address: &Address, suffix: &str, translator: Translator) -> [Str
 fn external_row(address: &Address, translator: Translator) -> Option<[String; 5]> {
     let node = address.node.as_ref()?;
     let external = address.outside.clone().unwrap_or_else(|| EMPTY_CELL.to_owned());
-    let at = match node.name.as_str() {
+    let exposed_at = match node.name.as_str() {
         ANY_NODE => translator.message(&msg!("any node {}", host_and_port(node))),
         name => format!("{name} {}", host_and_port(node)),
     };
     let (source, purpose) = (translator.translate_text(address.source), translator.translate_text(address.purpose));
-    Some([address.component.to_owned(), external, at, source, purpose])
+    Some([address.component.to_owned(), external, exposed_at, source, purpose])
 }
 
 /// Returns the longest domain suffix that all in-cluster hosts share, including its leading dot.
 fn common_domain(addresses: &[Address]) -> String {
     let hosts = addresses.iter().filter_map(|address| Some(address.inside.rsplit_once(':')?.0));
-    let common = |suffix: String, host: &str| {
+    // Drops leading labels from `suffix` until `host` ends with it.
+    let shorten_to_fit = |suffix: String, host: &str| {
         let mut rest = suffix.as_str();
         while !host.ends_with(rest) {
-            rest = rest.get(1..).and_then(|rest| rest.find('.').and_then(|at| rest.get(at..))).unwrap_or_default();
+            rest = rest.get(1..).and_then(from_first_dot).unwrap_or_default();
         }
         rest.to_owned()
     };
-    let first = hosts.clone().next().and_then(|host| host.find('.').and_then(|at| host.get(at..))).unwrap_or_default();
-    hosts.fold(first.to_owned(), common)
+    let first_domain = hosts.clone().next().and_then(from_first_dot).unwrap_or_default();
+    hosts.fold(first_domain.to_owned(), shorten_to_fit)
+}
+
+/// Returns a DNS name without its first label, such as `.b.c` for `a.b.c`; `None` if the name has no dot.
+fn from_first_dot(name: &str) -> Option<&str> {
+    name.get(name.find('.')?..)
 }
 
 /// Formats a table with aligned columns.

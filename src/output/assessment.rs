@@ -51,6 +51,7 @@ fn translate_line(message: &Message, language: Language) -> String {
 fn translate_label(text: &str, language: Language) -> String {
     let sign = ["+ ", "- ", "~ "].into_iter().find(|sign| text.starts_with(sign)).unwrap_or_default();
     let label = text.strip_prefix(sign).and_then(|label| label.split_once(' '));
+    // Only `KIND NAME` is translated. Text with more words is not a resource label.
     let translated = label.filter(|(_, name)| !name.contains(' ')).and_then(|(word, name)| {
         let kind = RESOURCE_KINDS.iter().find(|kind| kind.text(Language::English) == word)?;
         Some(format!("{sign}{} {name}", kind.text(language)))
@@ -67,7 +68,9 @@ fn translate_sentence(message: &Message, language: Language) -> String {
 /// Returns the first line: the worst effect, and whether the assessment is complete.
 fn summary(assessment: &Assessment, language: Language) -> String {
     let plan = &assessment.plan;
-    let effects = [plan.effects.first(), assessment.notable.and_then(|index| plan.effects.get(index))];
+    let worst_effect = plan.effects.first();
+    let other_notable_effect = assessment.notable.and_then(|index| plan.effects.get(index));
+    let effects = [worst_effect, other_notable_effect];
     let mut parts: Vec<String> =
         effects.into_iter().flatten().map(|effect| translate_sentence(&effect.message, language)).collect();
     let unknown = match assessment.not_assessed.len() {
@@ -76,18 +79,23 @@ fn summary(assessment: &Assessment, language: Language) -> String {
         count => Some(MANY_UNASSESSED_CHANGES.format(language, &[&count.to_string()])),
     };
     // Unassessed changes come first unless the worst known effect is more severe than a restart.
-    let is_severe = plan.effects.first().is_some_and(|effect| effect.severity > Severity::Restart);
+    let is_severe = worst_effect.is_some_and(|effect| effect.severity > Severity::Restart);
     if let Some(unknown) = unknown {
         parts.insert(if is_severe { parts.len() } else { 0 }, unknown);
     }
     if !parts.is_empty() {
         return parts.join(Localized(" ", "").text(language));
     }
-    let text = match plan.changed + plan.added {
-        differences if differences > assessment.unrelated || !assessment.harmless.is_empty() => ALL_CHANGES_HARMLESS,
-        _ if assessment.unrelated > 0 => ONLY_UNRELATED_CHANGES,
-        _ if !assessment.not_compared.is_empty() => COMPARED_OBJECTS_UNCHANGED,
-        _ => UNCHANGED,
+    // `unrelated` counts the changed objects that do not belong to RocketMQ.
+    let has_rocketmq_changes = plan.changed + plan.added > assessment.unrelated;
+    let text = if has_rocketmq_changes || !assessment.harmless.is_empty() {
+        ALL_CHANGES_HARMLESS
+    } else if assessment.unrelated > 0 {
+        ONLY_UNRELATED_CHANGES
+    } else if assessment.not_compared.is_empty() {
+        UNCHANGED
+    } else {
+        COMPARED_OBJECTS_UNCHANGED
     };
     text.text(language).to_owned()
 }
@@ -116,6 +124,8 @@ fn sections(assessment: &Assessment, language: Language) -> Vec<Section> {
     sections
 }
 
+/// Returns the lines below an effect's heading: its objects, changes, help, commands and guide. Long lists end with
+/// `… +N`, the number of omitted entries.
 fn effect_detail_lines(effect: &Effect, language: Language) -> Vec<String> {
     let overflow_note =
         |count: usize| count.checked_sub(MAX_LISTED).filter(|rest| *rest > 0).map(|rest| format!("… +{rest}"));
@@ -183,6 +193,7 @@ fn count_lines(assessment: &Assessment, language: Language) -> Vec<String> {
 pub fn text(assessment: &Assessment, language: Language) -> String {
     let (summary, sections) = (summary(assessment, language), sections(assessment, language));
     let mut paragraphs = Vec::new();
+    // Omit the summary if the first heading repeats it.
     if sections.first().is_none_or(|first| first.heading != summary) {
         paragraphs.push(summary);
     }
@@ -197,7 +208,9 @@ pub fn text(assessment: &Assessment, language: Language) -> String {
 /// Returns the assessment as Markdown, for a pull request comment.
 pub fn markdown(assessment: &Assessment, language: Language) -> String {
     let emoji = match assessment.plan.effects.first().map(|effect| effect.severity) {
+        // The API server rejects the change, or messages become unreadable or are lost.
         Some(Severity::Refused | Severity::Unread | Severity::Loss) => "🛑",
+        // Restarts, an outage, an effect on clients, or orphaned objects and deferred changes.
         Some(Severity::Restart | Severity::Stop | Severity::Clients | Severity::Behind) => "⚠️",
         _ if !assessment.not_assessed.is_empty() => "❓",
         _ => "✅",

@@ -13,9 +13,10 @@ pub fn lines(sources: &Sources, diagnostics: &Diagnostics) -> String {
 
 /// Formats one diagnostic with `message`, which may be a translation.
 pub(super) fn format_line(positions: &Positions<'_>, diagnostic: &Diagnostic, message: &str) -> String {
-    let location = positions.get(diagnostic.location);
-    let location =
-        location.map_or("rmq".to_owned(), |(name, at)| format!("{}:{}:{}", one_line(name), at.line, at.column));
+    let location = match positions.get(diagnostic.location) {
+        Some((file, position)) => format!("{}:{}:{}", one_line(file), position.line, position.column),
+        None => "rmq".to_owned(),
+    };
     format!("{location}: {}[{}] {}\n", diagnostic.severity.as_str(), diagnostic.code, one_line(message))
 }
 
@@ -33,6 +34,7 @@ mod tests {
             .at(Location { source, span: Span::new(5, 10) });
         let bare = Diagnostic::warning(code::UNREADABLE_FILE, "cannot read");
         let text = lines(&sources, &[diagnostic, bare].into_iter().collect());
+        // The line break becomes a space, and the escape character becomes U+FFFD.
         assert_eq!(text, "a.yaml:2:1: error[RMQ010] unknown key `a \u{fffd}[31mb`\nrmq: warning[RMQ007] cannot read\n");
     }
 }

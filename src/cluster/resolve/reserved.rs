@@ -149,7 +149,7 @@ pub(super) fn check_reserved_names(input: &ResolveInput<'_>, cluster: &Cluster, 
         check(
             &["initContainers", "sidecars"],
             "name",
-            // `own-name` is the init container that waits until the Pod's own DNS name resolves.
+            // `own-name` is the init container that waits until a broker's advertised DNS name resolves.
             &[&[names.container, "own-name"], ACL_RESERVED_NAMES, join_container],
         );
     }

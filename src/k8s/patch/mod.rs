@@ -60,7 +60,8 @@ fn read_patch(index: usize, item: &Node, diagnostics: &mut Diagnostics) -> Patch
         let text = item.get("target").and_then(|target| target.get(name)).and_then(Node::as_str);
         text.filter(|text| !text.is_empty()).map(str::to_owned)
     };
-    let target = Target { kind: target_field("kind"), name: target_field("name"), component: target_field("component") };
+    let target =
+        Target { kind: target_field("kind"), name: target_field("name"), component: target_field("component") };
     let non_empty = |name| item.get(name).filter(|node| node.as_mapping().is_some_and(|mapping| !mapping.is_empty()));
     let operations = item.items("json").iter().enumerate();
     let json = operations

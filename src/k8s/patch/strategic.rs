@@ -41,6 +41,7 @@ const DIRECTIVE_KEY: &str = "$patch";
 /// Applies a strategic merge patch.
 pub(super) fn merge(object: &Node, patch: &Node) -> Result<Node, PatchError> {
     let group = object.get("apiVersion").and_then(Node::as_str).and_then(|version| version.split_once('/'));
+    // The core group has no name, and the other built-in groups have no dot, as in `apps`, or end in `.k8s.io`.
     let is_built_in = group.is_none_or(|(group, _)| !group.contains('.') || group.ends_with(".k8s.io"));
     let merger = Merger { is_built_in, kind: object.get("kind").and_then(Node::as_str).unwrap_or_default() };
     if parse_directive(patch)? == Some(Directive::Delete) {
@@ -50,6 +51,7 @@ pub(super) fn merge(object: &Node, patch: &Node) -> Result<Node, PatchError> {
             help: "disable the component that the object belongs to",
         });
     }
+    // The root has neither a field name nor a parent field.
     Ok(merger.merge_value(Some(object), patch, "", "")?.unwrap_or_else(|| object.clone()))
 }
 
@@ -82,6 +84,8 @@ impl Merger<'_> {
         }
     }
 
+    /// Merges the entries of `patch` into the mapping `old`, which is the value of the key `field`.
+    /// `$patch: replace` discards the old entries first, and `$patch: delete` gives an empty mapping.
     fn merge_mapping(&self, old: Option<&Node>, patch: &Node, field: &str) -> Result<Node, PatchError> {
         let mut new = match parse_directive(patch)? {
             Some(Directive::Delete) => return Ok(Node { value: Mapping::new().into(), location: patch.location }),
@@ -99,6 +103,7 @@ impl Merger<'_> {
     }
 
     /// Merges each list item in `patch` with the item in `old` that has the same merge key value.
+    /// `field` is the list's key, and `parent_field` is the key above it. A list without a merge key is replaced.
     fn merge_list(
         &self,
         old: Option<&Node>,
@@ -163,16 +168,16 @@ fn order_merged_items(
 ) -> Vec<Node> {
     let mut untouched =
         existing.iter().enumerate().filter(|(position, _)| !patched_indexes.contains(position)).peekable();
-    let mut new = Vec::with_capacity(existing.len() + patched.len());
-    for (position, item) in patched {
-        while let Some((_, other)) = untouched.next_if(|(other, _)| position.is_some_and(|position| *other < position))
-        {
-            new.push(other.clone());
+    let mut merged = Vec::with_capacity(existing.len() + patched.len());
+    for (old_index, item) in patched {
+        // First add the untouched items that preceded this item in `existing`.
+        while let Some((_, earlier)) = untouched.next_if(|(index, _)| old_index.is_some_and(|old| *index < old)) {
+            merged.push(earlier.clone());
         }
-        new.push(item);
+        merged.push(item);
     }
-    new.extend(untouched.map(|(_, other)| other.clone()));
-    new
+    merged.extend(untouched.map(|(_, item)| item.clone()));
+    merged
 }
 
 /// A value of the `$patch` key that changes how a mapping or list item is merged.

@@ -26,6 +26,7 @@ fn parse_yaml(text: &str) -> Node {
     parse(Sources::new().add("", ""), text, Span::new(0, text.len()), Duplicates::Refuse).unwrap()
 }
 
+/// Parses a patch that targets every StatefulSet. `patch_yaml` holds its other keys, such as `merge: {…}`.
 fn parse_patch(patch_yaml: &str) -> Report<Vec<Patch>> {
     read(Some(&parse_yaml(&format!("- target: {{kind: StatefulSet}}\n  {patch_yaml}\n"))))
 }
@@ -54,7 +55,7 @@ fn assert_applied<const N: usize>(cases: [(String, &str, &str); N]) {
         let value = value.unwrap_or_else(|| panic!("{patch_yaml}: {lines:?}"));
         let want = parse_yaml(&STATEFUL_SET_YAML.replacen(old, new, 1));
         assert!(value.is_same(&want), "{patch_yaml}\n{}", write::document(&value));
-        assert_eq!(lines, [""; 0], "{patch_yaml}");
+        assert_eq!(lines, Vec::<String>::new(), "{patch_yaml}");
     }
 }
 
@@ -69,7 +70,8 @@ fn assert_rejected(cases: &[(&str, &str)]) {
 
 #[test]
 fn strategic_and_merge_patches_are_applied() {
-    // Opens the mappings down to the Pod spec. Each case is (patch, old text, new text).
+    // Each case is (patch, old text in `STATEFUL_SET_YAML`, the text that replaces it). `pod` opens the mappings down
+    // to the Pod spec, and each patch closes them. `format!` doubles all literal braces.
     let pod = "spec: {template: {spec: ";
     assert_applied([
         (format!("strategic: {{{pod} {{containers: [{{name: broker, args: [z]}}]}}}}}}}}"), "[x, y]", "[z]"),
@@ -119,6 +121,7 @@ fn strategic_and_merge_patches_are_applied() {
 
 #[test]
 fn json_patches_are_applied() {
+    // Each case is (patch, old text in `STATEFUL_SET_YAML`, the text that replaces it).
     assert_applied([
         (
             "json: [{op: add, path: /metadata/labels/b~1c, value: \"2\"}]".to_owned(),
@@ -149,6 +152,7 @@ fn json_patches_are_applied() {
             "{a: \"1\"}",
             "{a: \"1\", b: \"1\"}",
         ),
+        // The parts run in the order strategic, merge, JSON. Together they leave the object unchanged.
         (
             "strategic: {metadata: {labels: {b: \"1\"}}}\n  merge: {metadata: {labels: {b: \"2\"}}}\n  \
              json: [{op: test, path: /metadata/labels/b, value: \"2\"}, {op: remove, path: /metadata/labels/b}]"
@@ -163,6 +167,7 @@ fn json_patches_are_applied() {
 fn a_custom_resource_has_no_merge_keys() {
     let object = "apiVersion: example.com/v1\nkind: StatefulSet\nspec: {containers: [{name: a, b: 1}]}\n";
     let (value, _) = apply(object, "strategic: {spec: {containers: [{name: a}]}}");
+    // The list is replaced instead of merged by name, so `b` is lost.
     assert!(value.unwrap().is_same(&parse_yaml(&object.replace(", b: 1", ""))));
 }
 
@@ -272,6 +277,7 @@ fn changing_a_guarded_field_is_reported() {
 fn an_unused_field_of_an_operation_is_reported() {
     let report = parse_patch("json: [{op: remove, path: /spec/replicas, value: 1, from: /a}]");
     let lines: Vec<String> = report.diagnostics.iter().map(format_diagnostic).collect();
+    // `remove` uses neither `value` nor `from`.
     assert_eq!(lines.len(), 2, "{lines:?}");
     assert!(report.value.is_some() && lines.iter().all(|line| line.starts_with("info RMQ017 ")), "{lines:?}");
 }

@@ -26,6 +26,7 @@ pub(super) fn type_accepts_value(type_name: &str, value: &Value) -> Option<bool>
 fn as_integer(value: &Value) -> Option<i64> {
     match value {
         Value::Int(number) => Some(*number),
+        // 9.2e18 is just below `i64::MAX`.
         #[expect(clippy::cast_possible_truncation, reason = "the value is an integer within the range of `i64`")]
         Value::Float(number) if number.fract() == 0.0 && number.abs() < 9.2e18 => Some(*number as i64),
         _ => None,
@@ -34,8 +35,11 @@ fn as_integer(value: &Value) -> Option<i64> {
 
 /// Returns true for an RFC 3339 timestamp that Go's `time.Parse` accepts.
 fn is_rfc3339_time(text: &str) -> bool {
-    let (Some((date, rest)), true) = (text.split_once('T'), text.is_ascii()) else { return false };
-    let Some((clock, rest)) = rest.split_at_checked(8) else { return false };
+    if !text.is_ascii() {
+        return false;
+    }
+    let Some((date, rest)) = text.split_once('T') else { return false };
+    let Some((clock, rest)) = rest.split_at_checked("HH:MM:SS".len()) else { return false };
     let after_fraction =
         rest.strip_prefix(['.', ',']).map(|rest| rest.trim_start_matches(|ch: char| ch.is_ascii_digit()));
     // A fraction needs at least one digit after its separator.
@@ -50,12 +54,10 @@ fn is_rfc3339_time(text: &str) -> bool {
 
 /// Returns true for a valid calendar date in the form `YYYY-MM-DD`.
 fn is_date(text: &str) -> bool {
-    let Some((year, rest)) = text.split_at_checked(4) else { return false };
-    let (Some(year), Some([month, day])) =
-        (parse_digits(year), rest.strip_prefix('-').and_then(|rest| parse_two_digit_numbers(rest, '-')))
-    else {
-        return false;
-    };
+    let Some((year, rest)) = text.split_at_checked("YYYY".len()) else { return false };
+    let Some(year) = parse_digits(year) else { return false };
+    let Some(month_and_day) = rest.strip_prefix('-') else { return false };
+    let Some([month, day]) = parse_two_digit_numbers::<2>(month_and_day, '-') else { return false };
     let is_leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
     let days = match month {
         2 => 28 + u32::from(is_leap),
@@ -72,6 +74,7 @@ fn parse_two_digit_numbers<const COUNT: usize>(text: &str, separator: char) -> O
     parsed?.try_into().ok()
 }
 
+/// Parses a number that consists only of digits. Unlike `str::parse`, rejects a leading `+`.
 fn parse_digits(text: &str) -> Option<u32> {
     text.bytes().all(|byte| byte.is_ascii_digit()).then(|| text.parse().ok())?
 }

@@ -45,6 +45,7 @@ fn assert_type_errors(rows: &[(Node, &str, Option<&str>)]) {
         let finding = single_diagnostic(&findings);
         assert_eq!((finding.message.as_str(), finding.help.as_deref()), (*want, *help));
         assert_eq!(finding.code, code::WRONG_FIELD_TYPE);
+        // The message starts with the field path in backticks.
         assert_eq!(finding.path.as_deref(), want.split('`').nth(1), "{want}");
     }
 }
@@ -69,7 +70,7 @@ fn valid_values_yield_no_diagnostics() {
         parse_yaml("text"),
         parse_yaml(""),
     ] {
-        assert_eq!(messages(&check(&valid)), [""; 0], "{valid:?}");
+        assert_eq!(messages(&check(&valid)), Vec::<&str>::new(), "{valid:?}");
     }
 }
 
@@ -77,6 +78,7 @@ fn valid_values_yield_no_diagnostics() {
 fn scalar_type_errors_name_both_types() {
     assert_type_errors(&[
         (
+            // In YAML 1.1, which Kubernetes uses, `y` is a boolean.
             pod_with_container("image: y"),
             "`spec.containers[0].image` is a boolean, but a string is expected",
             Some("quote the value"),
@@ -187,6 +189,7 @@ fn unknown_fields_have_a_path_and_the_nearest_name() {
 
 #[test]
 fn all_errors_are_reported_in_order() {
+    // In YAML 1.1, which Kubernetes uses, `y` and `on` are booleans.
     let invalid = pod("containerz: [], hostNetwork: 'no', containers: \
                    [{image: 1, port: 80, ports: [{containerPort: x}, y], args: [on, b, 3]}]");
     assert_eq!(
@@ -268,6 +271,7 @@ fn deep_nesting_does_not_overflow_a_2_mib_stack() {
             (format!("spec: {lists}"), 1),
             (format!("metadata: {{annotations: {{a: {lists}}}}}"), 1),
             (format!("metadata: {{managedFields: {lists}}}"), 1),
+            // `fieldsV1` accepts any value. Each of the other cases has one unknown field or one type error.
             (format!("metadata: {{managedFields: [{{fieldsV1: {lists}}}]}}"), 0),
         ] {
             assert_eq!(check(&object("v1", "Namespace", &fields)).iter().count(), finding_count, "{fields:.40}");

@@ -40,9 +40,11 @@ fn parse_table(text: &'static str) -> Table {
         if let Some(field) = line.strip_prefix(' ') {
             table.types.entry(current_type).or_default().extend(field.split_once(' '));
         } else if let Some(entry) = line.strip_prefix('=') {
-            let identity =
-                entry.rsplit_once(' ').and_then(|(kind, type_name)| Some((kind.split_once(' ')?, type_name)));
-            table.kinds.extend(identity);
+            if let Some((identity, type_name)) = entry.rsplit_once(' ')
+                && let Some((api_version, kind)) = identity.split_once(' ')
+            {
+                table.kinds.insert((api_version, kind), type_name);
+            }
         } else {
             current_type = line;
             table.types.entry(current_type).or_default();

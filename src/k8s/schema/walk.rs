@@ -57,6 +57,8 @@ impl<'a> Validator<'a> {
         }
     }
 
+    /// Checks each item of a list against the item type `type_name`. Warns once and stops after `MAX_ITEMS` items in
+    /// the whole object.
     fn check_items(&mut self, node: &'a Node, type_name: &str) {
         let Some(items) = node.as_sequence() else { return self.report_type_mismatch(node, "[]") };
         for (index, item) in items.iter().enumerate() {
@@ -110,8 +112,13 @@ impl<'a> Validator<'a> {
         self.report(finding, type_error_help(&node.value, type_name, is_in_data).map(Message::from));
     }
 
+    /// Records a finding at the current field path.
     fn report(&mut self, finding: Diagnostic, help: Option<Message>) {
-        self.diagnostics.push(help.into_iter().fold(finding.path(self.path()), Diagnostic::help));
+        let finding = finding.path(self.path());
+        self.diagnostics.push(match help {
+            Some(help) => finding.help(help),
+            None => finding,
+        });
     }
 
     /// Returns the path as the API server prints it: `spec.containers[0].image`, `metadata.labels[a.b/c]`.
@@ -158,7 +165,7 @@ fn type_error_help(value: &Value, type_name: &str, is_in_data: bool) -> Option<&
 
 /// Converts quoted numbers and booleans to the types that the schema expects, recursively.
 pub(crate) fn unquote(node: &mut Node, type_name: &str) {
-    let value = match (&mut node.value, type_name) {
+    let converted = match (&mut node.value, type_name) {
         (Value::String(text), "boolean") => parse_bool(text).map(Value::Bool),
         (Value::String(text), "int32" | "int64") => parse_int(text).map(Value::Int),
         (Value::Sequence(items), _) => {
@@ -166,6 +173,7 @@ pub(crate) fn unquote(node: &mut Node, type_name: &str) {
             return items.iter_mut().for_each(|item| unquote(item, type_name));
         }
         (Value::Mapping(mapping), _) => {
+            // `{}T` is a map with values of type `T`. Other types list their fields. An unknown type is `""`.
             let (value_type, fields) = (type_name.strip_prefix("{}"), types::fields(type_name).unwrap_or_default());
             return mapping.iter_mut().for_each(|entry| {
                 unquote(&mut entry.value, value_type.or_else(|| field_type(fields, &entry.key)).unwrap_or_default());
@@ -173,7 +181,7 @@ pub(crate) fn unquote(node: &mut Node, type_name: &str) {
         }
         _ => None,
     };
-    if let Some(value) = value {
+    if let Some(value) = converted {
         node.value = value;
     }
 }

@@ -15,7 +15,8 @@ pub(super) fn title(client: &Client, diagram: &Diagram, language: Language) -> S
         Position::OtherNamespace => labels::OTHER_NAMESPACE,
         Position::SameNamespace => match &diagram.namespace {
             Some(name) => {
-                return labels::SAME_NAMESPACE.format(language, &[&truncate(name, 180, Font::Proportional(13))]);
+                let (max_width_px, font) = (180, Font::Proportional(13));
+                return labels::SAME_NAMESPACE.format(language, &[&truncate(name, max_width_px, font)]);
             }
             None => labels::SAME_NAMESPACE_UNNAMED,
         },
@@ -23,6 +24,7 @@ pub(super) fn title(client: &Client, diagram: &Diagram, language: Language) -> S
     name.text(language).to_owned()
 }
 
+/// Returns the status text in a client's box: the outage if there is one, and otherwise whether it can connect.
 pub(super) fn verdict_label(client: &Client, language: Language) -> String {
     if let Some(outage) = client.outage {
         return outage.text(language);
@@ -49,6 +51,8 @@ pub(super) fn css_class(client: &Client) -> &'static str {
 }
 
 /// Returns the verdict that the status icon shows. A short pause counts as working.
+///
+/// `WorksWithNames` selects the warning icon, so it also stands for every state that is uncertain or needs attention.
 pub(super) fn icon_verdict(client: &Client) -> Verdict {
     match client.outage {
         None if client.is_uncertain => Verdict::WorksWithNames,
@@ -82,21 +86,25 @@ pub(super) fn draw_icon(svg: &mut SvgWriter, (x, y): Point, verdict: Verdict) {
 /// The arrow is dashed if the client needs DNS configuration before it can connect.
 pub(super) fn draw_arrow(svg: &mut SvgWriter, (x, from): Point, to: i32, verdict: Verdict) {
     let direction = if to > from { 1 } else { -1 };
-    let arrowhead_y = to - direction * 8;
+    let arrowhead_height = 8;
+    let arrowhead_y = to - direction * arrowhead_height;
+    // The CSS class `way` draws a connection line, `once` makes it dashed, and `sign` fills with the status colour.
     let line_classes = if verdict == Verdict::Works { "way" } else { "way once" };
     svg.path(&format!("M{x} {from}V{arrowhead_y}"), line_classes);
-    svg.path(&format!("M{} {arrowhead_y}h10l-5 {}z", x - 5, direction * 8), "sign");
+    svg.path(&format!("M{} {arrowhead_y}h10l-5 {}z", x - 5, direction * arrowhead_height), "sign");
 }
 
 /// Draws a blocked connection: a short line that ends in a bar.
 /// The line starts at `(x, from)`. `direction` is 1 to draw it downwards, and -1 to draw it upwards.
 pub(super) fn draw_blocked(svg: &mut SvgWriter, (x, from): Point, direction: i32) {
+    // A line of 22 pixels, then a bar of 16 pixels across it. `way` is the CSS class of connection lines.
     svg.path(&format!("M{x} {from}v{}m-8 0h16", direction * 22), "way");
 }
 
 /// Draws a client's box and its connection to the cluster.
 ///
 /// `layout` holds the top left corner of the box, the width of the box, and the y coordinate of the cluster's edge.
+/// In the CSS classes, `way` is a connection line, `sign` takes the status colour, and `quiet` is muted text.
 pub(super) fn draw(
     svg: &mut SvgWriter,
     diagram: &Diagram,
@@ -106,9 +114,11 @@ pub(super) fn draw(
 ) {
     let ((x, y), width, cluster_edge_y) = layout;
     let direction = if cluster_edge_y > y { 1 } else { -1 };
-    let (line_x, from) = (x + 21, if direction > 0 { y + 48 } else { y });
+    let box_height = 48;
+    // The connection leaves the box on the side that faces the cluster.
+    let (line_x, from) = (x + 21, if direction > 0 { y + box_height } else { y });
     svg.open_group(&[("class", css_class(client)), ("data-from", client.position.as_str())]);
-    svg.rect((x, y), (width, 48), 6, "box");
+    svg.rect((x, y), (width, box_height), 6, "box");
     svg.text((x + 14, y + 20), &title(client, diagram, language), "head");
     draw_icon(svg, (line_x, y + 34), icon_verdict(client));
     svg.text((x + 36, y + 38), &verdict_label(client, language), "sign");
@@ -118,20 +128,21 @@ pub(super) fn draw(
         svg.text((line_x + 15, from + direction * 18 + 4), first_hop, "small quiet");
         return svg.close_group();
     }
-    let hop_ys = [from + direction * 18, from + direction * 38];
+    let (first_hop_y, second_hop_y) = (from + direction * 18, from + direction * 38);
     // Unless an outage is shown, the first hop (to the name servers) is drawn as working.
     let [first_path, first_dot] = if client.outage.is_none() { ["way good", "sign good"] } else { ["way", "sign"] };
-    svg.path(&format!("M{line_x} {from}V{}", hop_ys[0]), first_path);
-    draw_arrow(svg, (line_x, hop_ys[0]), cluster_edge_y, client.verdict);
-    svg.circle((line_x, hop_ys[0]), 4, first_dot);
+    svg.path(&format!("M{line_x} {from}V{first_hop_y}"), first_path);
+    draw_arrow(svg, (line_x, first_hop_y), cluster_edge_y, client.verdict);
+    svg.circle((line_x, first_hop_y), 4, first_dot);
     if client.verdict == Verdict::Works {
-        svg.circle((line_x, hop_ys[1]), 4, "sign");
+        svg.circle((line_x, second_hop_y), 4, "sign");
     } else {
-        svg.path(&format!("M{line_x} {}l6 6-6 6-6-6z", hop_ys[1] - 6), "sign");
+        // A diamond instead of a dot marks a hop that needs DNS configuration.
+        svg.path(&format!("M{line_x} {}l6 6-6 6-6-6z", second_hop_y - 6), "sign");
     }
-    svg.text((line_x + 15, hop_ys[0] + 4), first_hop, "small quiet");
+    svg.text((line_x + 15, first_hop_y + 4), first_hop, "small quiet");
     svg.text(
-        (line_x + 15, hop_ys[1] + 4),
+        (line_x + 15, second_hop_y + 4),
         second_hop,
         if client.verdict == Verdict::Works { "small quiet" } else { "small" },
     );

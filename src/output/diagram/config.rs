@@ -17,7 +17,10 @@ impl Diagram {
     /// Builds the diagram of a broker config file. Returns `None` if `text` is not a broker config file.
     pub fn from_config(text: &str, findings: &Diagnostics) -> Option<Self> {
         let entries = read(text);
-        entries.iter().find(|entry| entry.key.starts_with("broker") && entry.key != "broker")?;
+        // A broker config has a key such as `brokerName`. The bare key `broker` belongs to a values file.
+        if !entries.iter().any(|entry| entry.key.starts_with("broker") && entry.key != "broker") {
+            return None;
+        }
         let value = |key: &str| Some(entries.iter().rfind(|entry| entry.key == key)?.value.trim());
         let entry_of = |finding: &Diagnostic| {
             let start = finding.location?.span.range().start;
@@ -27,11 +30,11 @@ impl Diagram {
         // the broker.
         let findings_for = |key: Option<&str>| {
             let server_key =
-                |entry: &Entry| SERVER_ADDRESS_KEYS.iter().map(|server| server.0).find(|key| *key == entry.key);
+                |entry: &Entry| SERVER_ADDRESS_KEYS.iter().map(|(key, ..)| *key).find(|key| *key == entry.key);
             let matching = findings.iter().filter(|finding| entry_of(finding).and_then(server_key) == key);
-            PodFinding::from_diagnostics(
-                &matching.map(|finding| (finding, entry_of(finding).map_or(1, |entry| entry.line))).collect::<Vec<_>>(),
-            )
+            let with_line_numbers: Vec<_> =
+                matching.map(|finding| (finding, entry_of(finding).map_or(1, |entry| entry.line))).collect();
+            PodFinding::from_diagnostics(&with_line_numbers)
         };
         let row = |(key, role, title)| {
             let pod =

@@ -10,6 +10,7 @@ use crate::values::Exposure;
 
 /// Converts the connectivity result for one client position into the client that the diagram draws.
 pub(super) fn diagram_client(access: &Access, reach: &Reach) -> Client {
+    // The user must add these names to the cluster DNS (`ToldClusterDns`) or to a hosts file.
     let needs_setup = |name: &&Name| matches!(name.by, Resolver::ToldClusterDns | Resolver::HostsFile);
     Client {
         position: reach.position,
@@ -22,6 +23,7 @@ pub(super) fn diagram_client(access: &Access, reach: &Reach) -> Client {
 }
 
 /// Returns the labels of the two hops: the client queries a name server, then connects to the advertised broker.
+/// If the client cannot connect, both labels give the reason.
 fn hop_labels(access: &Access, reach: &Reach) -> [Localized; 2] {
     let uses_load_balancer = *access.external.exposure == Exposure::LoadBalancer;
     if reach.verdict == Verdict::Fails {
@@ -66,11 +68,15 @@ fn broker_hop_label(access: &Access, reach: &Reach, uses_load_balancer: bool) ->
     }
     let broker = reach.connections.iter().find(|connection| connection.role == Role::Broker);
     let is_in_cluster = broker.is_some_and(|broker| broker.host.ends_with(&access.cluster_domain));
-    match () {
-        // A name without a dot is resolved through the DNS search list of the Pod.
-        () if reach.names.iter().any(|name| !name.name.contains('.')) => labels::BROKERS_BY_SERVICE,
-        () if is_in_cluster => labels::BROKERS_BY_POD,
-        () if uses_load_balancer => labels::BROKERS_AT_LOAD_BALANCERS,
-        () => labels::BROKERS_AT_NODES,
+    // A name without a dot is resolved through the DNS search list of the Pod.
+    let uses_short_service_name = reach.names.iter().any(|name| !name.name.contains('.'));
+    if uses_short_service_name {
+        labels::BROKERS_BY_SERVICE
+    } else if is_in_cluster {
+        labels::BROKERS_BY_POD
+    } else if uses_load_balancer {
+        labels::BROKERS_AT_LOAD_BALANCERS
+    } else {
+        labels::BROKERS_AT_NODES
     }
 }

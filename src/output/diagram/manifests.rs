@@ -17,6 +17,7 @@ impl Diagram {
     /// Builds the diagram of discovered workloads. Without `access`, the diagram has no clients.
     pub fn from_manifests(model: &Model, access: Option<&Access>, findings: &[WorkloadFinding]) -> Self {
         let builder = PodBuilder::new(model, access, findings);
+        // `teams` holds the Pods of each broker group.
         let groups: Vec<&PodGroup> = model.brokers.iter().flat_map(|workload| &workload.teams).collect();
         let fits_one_row = groups.len() <= MAX_STANDALONE_IN_ROW && groups.iter().all(|group| group.pods.len() == 1);
         let nodes = assigned_node_names(&groups);
@@ -27,34 +28,34 @@ impl Diagram {
                 Err(_) => brokers.push(vec![builder.collapsed_brokers(workload)]),
             }
         }
+        // Draw a few single-broker groups side by side, unless a workload was collapsed into one box.
         if fits_one_row && brokers.len() == groups.len() {
             brokers = vec![brokers.concat()];
         }
+        let name_servers = &model.registries;
+        let storage_type =
+            common_value(model.brokers.iter().map(|workload| Some(storage_label(**workload.store.as_ref().ok()?))));
+        let storage_bytes = common_value(model.brokers.iter().map(|workload| workload.claim_size.as_deref().copied()));
         let diagram = Self {
             version: common_value(
                 model.brokers.iter().map(|workload| workload.version.as_ref().ok().map(|version| version.to_string())),
             ),
             namespace: access.map(|access| access.release.namespace.clone()),
             replication: weakest_replication(model),
-            may_share_node: nodes.is_empty() && may_share_node(&groups, &model.registries),
+            may_share_node: nodes.is_empty() && may_share_node(&groups, name_servers),
             nodes: nodes.iter().map(|name| Node { name: name.clone(), address: String::new() }).collect(),
             has_placement: true,
             rows: builder.build_rows(model, &nodes),
             groups: BrokerGroups {
                 mode: common_value(model.brokers.iter().map(|workload| workload.mode.as_ref().ok().copied())),
                 brokers,
-                store: common_value(
-                    model.brokers.iter().map(|workload| Some(storage_label(**workload.store.as_ref().ok()?))),
-                )
-                .map(|store| {
-                    (store, common_value(model.brokers.iter().map(|workload| workload.claim_size.as_deref().copied())))
-                }),
+                store: storage_type.map(|label| (label, storage_bytes)),
                 memory: common_value(memory_requests(model)),
             },
             unpinned: builder.unpinned_pods(model),
             clients: access
                 .iter()
-                .flat_map(|access| CLIENT_POSITIONS.map(|from| diagram_client(access, &access.reach(from))))
+                .flat_map(|access| CLIENT_POSITIONS.map(|position| diagram_client(access, &access.reach(position))))
                 .collect(),
             findings: builder.general_findings(),
             name: builder.name,
@@ -92,9 +93,10 @@ impl<'a> PodBuilder<'a> {
         ];
         // A controller is standalone unless it is embedded in a name server.
         let is_standalone = |group: &&PodGroup| model.registries.iter().all(|other| other.name != group.name);
+        let has_embedded_controllers = model.controllers.iter().any(|set| !is_standalone(&&set.team));
         let rows = rows.map(|(role, title, groups)| {
             let matching = groups.into_iter().filter(|group| role == Role::NameServer || is_standalone(group));
-            let title = if role == Role::NameServer && model.controllers.iter().any(|set| !is_standalone(&&set.team)) {
+            let title = if role == Role::NameServer && has_embedded_controllers {
                 labels::NAME_SERVERS_WITH_CONTROLLERS
             } else {
                 title
@@ -128,6 +130,7 @@ impl<'a> PodBuilder<'a> {
 
     /// Returns all brokers of a workload as one box, for a workload whose groups are unknown.
     fn collapsed_brokers(&self, brokers: &Brokers) -> Pod {
+        // The label has the form `StatefulSet mq/broker`. Keep only the workload name.
         let name = brokers.label.rsplit([' ', '/']).next().unwrap_or_default();
         self.build_pod(name, brokers.replicas.as_ref().map_or(1, |replicas| replicas.value))
     }
@@ -135,11 +138,13 @@ impl<'a> PodBuilder<'a> {
     /// Returns one box per workload that runs no name server, controller or broker. Sidecar containers are not drawn.
     fn unpinned_pods(&self, model: &Model) -> Vec<Pod> {
         let is_server = |role| matches!(role, Role::NameServer | Role::Controller | Role::Broker);
+        // Containers are named after their workload. Servers are drawn elsewhere, and `insert` skips repeated names.
         let mut drawn = BTreeSet::new();
         drawn.extend(model.containers.iter().filter(|container| is_server(container.role)).map(|server| &server.name));
         let matching =
             model.containers.iter().zip(&self.workloads).filter(|(container, _)| drawn.insert(&container.name));
         let count = |name: &String| {
+            // Only proxies have a known replica count. `team` holds their Pods.
             let group = model.proxies.iter().map(|proxies| &proxies.team).find(|group| group.name == *name);
             group.map_or(1, |group| u32::try_from(group.pods.len()).unwrap_or(u32::MAX))
         };
@@ -196,7 +201,8 @@ fn assigned_node_names(groups: &[&PodGroup]) -> Vec<String> {
 fn may_share_node(brokers: &[&PodGroup], name_servers: &[PodGroup]) -> bool {
     let has_replicas = |group: &&&PodGroup| group.pods.len() > 1;
     if let Some(replicated_group) = brokers.iter().find(has_replicas) {
-        return !replicated_group.is_apart;
+        let has_anti_affinity = replicated_group.is_apart;
+        return !has_anti_affinity;
     }
     match brokers {
         // Single-broker groups avoid each other's nodes only if all have the same anti-affinity scope (`circle`).
@@ -217,7 +223,8 @@ fn memory_requests(model: &Model) -> impl Iterator<Item = Option<u64>> {
     brokers.map(|broker| Some(broker.memory.resources.requests.get("memory")?.units()))
 }
 
-/// Returns the replication of the broker group that tolerates the fewest failures.
+/// Returns the replication of the broker group that tolerates the fewest failures; among equals, the smallest.
+/// Returns `None` if the groups, mode or write quorum of any workload are unknown.
 fn weakest_replication(model: &Model) -> Option<Replication> {
     let controllers = model.controllers.iter().map(|controllers| *controllers.replicas).min();
     let mut weakest: Option<Replication> = None;
@@ -226,9 +233,8 @@ fn weakest_replication(model: &Model) -> Option<Replication> {
         let min_acks = brokers.acknowledged.as_ref().ok()?.needs;
         for group in groups {
             let replication = Replication::new(mode, u32::try_from(group.pods.len()).ok()?, min_acks, controllers);
-            if weakest.is_none_or(|known| {
-                (replication.tolerated_failures, replication.count) < (known.tolerated_failures, known.count)
-            }) {
+            let strength = |candidate: Replication| (candidate.tolerated_failures, candidate.count);
+            if weakest.is_none_or(|weakest| strength(replication) < strength(weakest)) {
                 weakest = Some(replication);
             }
         }

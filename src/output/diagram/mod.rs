@@ -63,7 +63,9 @@ pub fn svg(diagram: &Diagram, options: SvgOptions) -> String {
         Width::Wide => wide::draw(diagram, options.language),
         Width::Narrow => narrow::draw(diagram, options.language),
     };
-    let (key, title) = (options.width.as_str(), labels::TITLE.format(options.language, &[&diagram.name]));
+    // The element IDs start with the layout's name, so that one page can contain both layouts.
+    let key = options.width.as_str();
+    let title = labels::TITLE.format(options.language, &[&diagram.name]);
     let mut svg = SvgWriter::default();
     svg.push_raw(&format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\" \
@@ -71,13 +73,15 @@ pub fn svg(diagram: &Diagram, options: SvgOptions) -> String {
     ));
     svg.push_element("title", &format!("{key}-title"), &title);
     svg.push_element("desc", &format!("{key}-text"), &alt_text(diagram, options.language));
-    if options.is_alone {
+    let is_standalone_file = options.is_alone;
+    if is_standalone_file {
         svg.push_raw("<style>");
         svg.push_raw(COLOURS_CSS);
         svg.push_raw(SHAPES_CSS.trim_end());
         svg.push_raw("</style>");
     }
-    svg.rect((0, 0), (width, height), 12, "ground");
+    let (corner_radius, background_class) = (12, "ground");
+    svg.rect((0, 0), (width, height), corner_radius, background_class);
     svg.push_raw(&content.into_text());
     svg.push_raw("</svg>\n");
     svg.into_text()

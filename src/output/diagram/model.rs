@@ -233,9 +233,9 @@ impl Diagram {
     /// Returns the number of columns: enough for all nodes, for all zones and for the largest broker group.
     /// If the input names no nodes, there are also enough columns for all name servers and for all controllers.
     pub(super) fn column_count(&self) -> usize {
-        let members = self.groups.brokers.iter().map(Vec::len).max().unwrap_or(0);
-        let others = self.rows.iter().map(|row| row.pods.len()).max().filter(|_| self.nodes.is_empty());
-        members.max(self.nodes.len()).max(others.unwrap_or(1)).max(self.zoned_node_count).max(1)
+        let largest_group = self.groups.brokers.iter().map(Vec::len).max().unwrap_or(0);
+        let longest_row = self.rows.iter().map(|row| row.pods.len()).max().filter(|_| self.nodes.is_empty());
+        largest_group.max(self.nodes.len()).max(longest_row.unwrap_or(1)).max(self.zoned_node_count).max(1)
     }
 
     /// Returns the number of nodes that the diagram shows.
@@ -288,9 +288,10 @@ impl Replication {
     /// Failover needs `min_acks` remaining brokers. In controller mode, it also needs a quorum of the `controllers`.
     pub(super) fn new(mode: Mode, count: u32, min_acks: u32, controllers: Option<u32>) -> Self {
         let has_failover = matches!(mode, Mode::Dledger | Mode::Controller);
-        let brokers = if has_failover { count.saturating_sub(min_acks) } else { 0 };
-        let controllers = controllers.filter(|_| mode == Mode::Controller).map(|all| all.saturating_sub(1) / 2);
-        Self { count, tolerated_failures: brokers.min(controllers.unwrap_or(brokers)), has_failover }
+        let spare_brokers = if has_failover { count.saturating_sub(min_acks) } else { 0 };
+        let spare_controllers = controllers.filter(|_| mode == Mode::Controller).map(|all| all.saturating_sub(1) / 2);
+        let tolerated_failures = spare_brokers.min(spare_controllers.unwrap_or(spare_brokers));
+        Self { count, tolerated_failures, has_failover }
     }
 
     pub(super) fn text(self, language: Language) -> String {
@@ -345,14 +346,14 @@ pub(super) fn storage_label(kind: PersistenceType) -> Localized {
 fn diagram_groups(cluster: &Cluster, brokers: &[Pod]) -> BrokerGroups {
     let persistence = &cluster.brokers.persistence;
     let memory = cluster.brokers.process.memory.resources.requests.get("memory");
-    let members = cluster.groups.first().map_or(1, |group| group.members.len()).max(1);
+    let group_size = cluster.groups.first().map_or(1, |group| group.members.len()).max(1);
     // Standalone brokers usually run on different nodes, so draw them as one row.
-    let is_row =
+    let is_single_row =
         *cluster.mode == Mode::Standalone && cluster.nodes.is_empty() && brokers.len() <= MAX_STANDALONE_IN_ROW;
-    let members = if is_row { brokers.len() } else { members };
+    let row_length = if is_single_row { brokers.len() } else { group_size };
     BrokerGroups {
         mode: Some(*cluster.mode),
-        brokers: brokers.chunks(members).map(<[Pod]>::to_vec).collect(),
+        brokers: brokers.chunks(row_length).map(<[Pod]>::to_vec).collect(),
         store: Some((storage_label(persistence.r#type), Some(persistence.size.units()))),
         memory: memory.map(|memory| memory.units()),
     }
@@ -381,7 +382,8 @@ fn unpinned_pods(cluster: &Cluster, access: &Access) -> Vec<Pod> {
     proxies.chain(consoles).chain(exporter).chain(toolbox).collect()
 }
 
-/// Formats a size with the largest binary unit that keeps the number at or above 1.
+/// Formats a size with the largest binary unit that keeps the number at or above 1, such as `1.5Gi` or `20Gi`.
+/// The number is rounded down, and has one decimal only below 10.
 pub(super) fn format_bytes(bytes: u64) -> String {
     let units = [("Pi", 50), ("Ti", 40), ("Gi", 30), ("Mi", 20), ("Ki", 10)];
     let Some((unit, shift)) = units.into_iter().find(|(_, shift)| bytes >> shift > 0) else { return bytes.to_string() };

@@ -188,7 +188,7 @@ impl Context<'_> {
 pub struct DnsConfig {
     /// The text to apply or save, starting with comments.
     pub text: String,
-    /// The usage instructions, to print separately if `text` is JSON, which cannot have comments. Empty for other formats.
+    /// Usage instructions to print separately if `text` is JSON, which cannot have comments. Empty for other formats.
     pub beside: String,
 }
 
