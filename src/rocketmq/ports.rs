@@ -51,6 +51,7 @@ mod tests {
 
     #[test]
     fn derived_ports_stay_in_range() {
+        // The VIP port is two below the default broker port, 10911. The replication port is one above it.
         assert_eq!((vip(BROKER), replication(BROKER)), (Some(10909), Some(10912)));
         assert_eq!((vip(2), vip(0), replication(u16::MAX)), (None, None, None));
     }

@@ -3,7 +3,8 @@
 //! A pending timer message is stored only in the commit log. `TimerMessageStore` appends it again ("rolls" it) once per
 //! roll window, and skips a message whose commit log file was deleted. The window must be shorter than the retention.
 
-/// The config keys that decide whether a timer message is rolled before it expires.
+/// The broker settings that decide whether a pending delayed message is appended to the commit log again ("rolled")
+/// before retention deletes it.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TimerConfig {
     /// `timerRollWindowSlot`: the number of slots after which a pending message is appended to the commit log again.
@@ -24,10 +25,11 @@ impl TimerConfig {
         }
     }
 
-    /// Returns true if the roll window is shorter than the retention. RocketMQ replaces a window of fewer than two
-    /// slots with its maximum window.
+    /// Returns true if the roll window, after which a pending delayed message is rewritten, is shorter than the
+    /// retention. A window of fewer than two slots gives false, because RocketMQ replaces it with its maximum window.
     pub(crate) fn rolls_within_retention(self) -> bool {
-        self.roll_window_slots >= 2 && u64::from(self.roll_window_slots) * u64::from(self.slot_ms) < self.retention_ms()
+        let roll_window_ms = u64::from(self.roll_window_slots) * u64::from(self.slot_ms);
+        self.roll_window_slots >= 2 && roll_window_ms < self.retention_ms()
     }
 
     /// Returns a `timerRollWindowSlot` that spans half of the retention. The other half allows for broker downtime.

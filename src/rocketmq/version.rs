@@ -24,6 +24,7 @@ impl Version {
     /// Parses `MAJOR.MINOR.PATCH`. Anything else, including `5.3.4-SNAPSHOT`, is not a released version.
     pub fn parse(text: &str) -> Option<Self> {
         let mut numbers = text.split('.').map(parse_component);
+        // In each `??`, the first `?` rejects a missing number and the second an invalid one.
         let version = Self::new(numbers.next()??, numbers.next()??, numbers.next()??);
         numbers.next().is_none().then_some(version)
     }
@@ -194,6 +195,7 @@ mod tests {
     #[test]
     fn versions_compare_by_number() {
         assert!(Version::new(5, 10, 0) > Version::new(5, 9, 9));
+        // The version range of this predicate starts at 5.2.0.
         assert!(!Version::new(5, 1, 4).dledger_loses_messages());
         assert!(Version::new(5, 2, 0).dledger_loses_messages());
     }

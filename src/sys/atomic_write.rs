@@ -18,6 +18,7 @@ pub fn is_temp_file(name: &str) -> bool {
 pub fn parent_dir(file: &Path) -> &Path {
     match file.parent() {
         Some(parent) if !parent.as_os_str().is_empty() => parent,
+        // The parent of a bare file name is the empty path, which means the current directory.
         Some(_) => Path::new("."),
         None => file,
     }
@@ -37,12 +38,13 @@ pub fn replace(temp_file: &Path, file: &Path) -> io::Result<()> {
     fs::rename(temp_file, file)
 }
 
+/// Gives `temp_file` the owner and permissions of the file that it will replace. Fails if that file is read-only.
 #[cfg(unix)]
-fn copy_owner_and_permissions(temp_file: &Path, old: &fs::Metadata) -> io::Result<()> {
+fn copy_owner_and_permissions(temp_file: &Path, original: &fs::Metadata) -> io::Result<()> {
     use std::os::unix::fs::{MetadataExt as _, chown};
-    if old.permissions().readonly() {
+    if original.permissions().readonly() {
         return Err(io::ErrorKind::PermissionDenied.into());
     }
-    chown(temp_file, Some(old.uid()), Some(old.gid()))?;
-    fs::set_permissions(temp_file, old.permissions())
+    chown(temp_file, Some(original.uid()), Some(original.gid()))?;
+    fs::set_permissions(temp_file, original.permissions())
 }

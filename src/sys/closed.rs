@@ -31,6 +31,7 @@ mod linux {
     #[unsafe(link_section = ".init_array")]
     static DETECT_CLOSED: extern "C" fn() = detect_closed;
 
+    /// Records in `CLOSED` whether stdin and stdout are closed. Runs before the Rust runtime reopens them.
     extern "C" fn detect_closed() {
         for (closed, name) in CLOSED.iter().zip(["/proc/self/fd/0", "/proc/self/fd/1"]) {
             let is_missing = symlink_metadata(name).is_err_and(|error| error.kind() == ErrorKind::NotFound);

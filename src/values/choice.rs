@@ -140,7 +140,7 @@ string_enum! {
     }
     /// The address that a broker advertises to clients.
     Advertise {
-        /// Unset: the address is chosen from `external.type`.
+        /// Automatic (the field is unset): the address is chosen from `external.type`.
         ByType = "",
         /// The Pod's cluster-internal DNS name.
         Service = "service",
@@ -151,7 +151,7 @@ string_enum! {
     }
     /// How CoreDNS is configured to resolve the advertised broker names.
     DnsStrategy {
-        /// Unset: the `rmq coredns` command chooses the strategy.
+        /// Automatic (the field is unset): the `rmq coredns` command chooses the strategy.
         ByCommand = "",
         /// With `hosts` entries in the default server block.
         Hosts = "hosts",

@@ -22,7 +22,8 @@ pub(crate) const DERIVED_KEYS: &[(&str, &str)] = &[
     ("storePathRootDir", "set `broker.groupOverrides.INDEX.storePath`"),
 ];
 
-/// The broker.conf keys that `rmq` sets only in some modes, as (key, modes, help). Other modes do not use the key.
+/// The broker.conf keys that `rmq` sets only in some modes, as (key, those modes, help shown if the user sets the key).
+/// Other modes do not use the key.
 pub(crate) const MODE_SPECIFIC_KEYS: &[(&str, &[Mode], &str)] = &[
     ("allAckInSyncStateSet", &[Controller], "set `broker.acknowledge`"),
     ("controllerAddr", &[Controller], "set `controller.replicas`: `rmq` lists all controllers"),

@@ -45,7 +45,8 @@ pub(super) fn check_size(name: &str, bytes: usize) -> Result<(), Diagnostics> {
     Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help("pass a values file, not rendered manifests").into())
 }
 
-/// Reads an input other than a `--set` expression. A comment-only file yields no values and no diagnostics.
+/// Parses the values and metadata in a values file or an embedded `RocketMQCluster`. `input` must not be a `--set`
+/// expression.
 pub(super) fn read_input(input: &Input, text: &str) -> Report<ParsedValues> {
     match input {
         Input::Document { source, span } => {
@@ -55,6 +56,7 @@ pub(super) fn read_input(input: &Input, text: &str) -> Report<ParsedValues> {
         Input::Item { node, .. } => unwrap_document(node.clone(), text),
         _ => match parse_single_document(input.source(), text) {
             Ok(Some(node)) => unwrap_document(node, text),
+            // An empty or comment-only file is not an error: the report has neither values nor diagnostics.
             Ok(None) => Report::failed(Diagnostics::new()),
             Err(error) => Report::failed(error),
         },
@@ -104,6 +106,7 @@ fn root_type_error(node: &Node, text: &str) -> Diagnostic {
     let message = msg!("the values are {}, but a mapping is expected", node.value.type_name());
     let help = node.as_str().and_then(typo::missing_space_help).unwrap_or("use `key: value` lines");
     let diagnostic = Diagnostic::error(code::NOT_A_MAPPING, message).at(node.location).help(help);
+    // A look-alike character, such as a full-width colon, turns a mapping into a string. Report that character instead.
     node.as_str().and_then(|_| typo::as_lookalike_diagnostic(&diagnostic, text)).unwrap_or(diagnostic)
 }
 
@@ -192,6 +195,7 @@ fn not_a_string_error(path: &str, node: &Node) -> Diagnostic {
     Diagnostic::error(code::WRONG_TYPE, message).at(node.location).path(path).help("quote the value")
 }
 
+/// Returns an info diagnostic for each `metadata` key that `rmq` ignores, such as `uid`.
 fn unused_metadata_diagnostics(metadata: &Mapping) -> Diagnostics {
     let is_used = |entry: &&Entry| matches!(entry.key.as_str(), "name" | "namespace" | "labels" | "annotations");
     let unused = metadata.iter().filter(|entry| !is_used(entry));
@@ -210,6 +214,7 @@ fn not_a_mapping_error(path: &str, node: &Node) -> Diagnostic {
     Diagnostic::error(code::WRONG_TYPE, message).at(node.location).path(path)
 }
 
+/// Returns the error for an unknown top-level key of a `RocketMQCluster` document.
 fn unknown_key_error(entry: &Entry, key: &str) -> Diagnostic {
     let help = match nearest(key, ["metadata", "spec"]) {
         Some(suggestion) => Message::suggestion(suggestion),

@@ -147,9 +147,9 @@ impl Loaded {
 /// ```
 pub fn load(sources: &Sources, inputs: &[Input]) -> Report<Loaded> {
     let (mut merged, mut diagnostics) = (ParsedValues::default(), Diagnostics::new());
-    for input in
-        (0..=MAX_PRECEDENCE).flat_map(|precedence| inputs.iter().filter(move |input| input.precedence() == precedence))
-    {
+    let lowest_precedence_first =
+        (0..=MAX_PRECEDENCE).flat_map(|precedence| inputs.iter().filter(move |input| input.precedence() == precedence));
+    for input in lowest_precedence_first {
         diagnostics.extend(merged.merge_input(sources, input));
     }
     let ParsedValues { values, location, name, namespace, labels, annotations } = merged;
@@ -186,9 +186,10 @@ impl ParsedValues {
         let Some(source) = sources.get(input.source()) else { return Diagnostics::new() };
         // The size limit is for values files. It does not apply to a larger manifest file that embeds the values.
         let is_embedded = matches!(input, Input::Document { .. } | Input::Item { .. });
-        if let Err(error) = document::check_size(&source.name, if is_embedded { 0 } else { source.text.len() }) {
+        if !is_embedded && let Err(error) = document::check_size(&source.name, source.text.len()) {
             return error;
         }
+        // Only a `--set*` expression has a value syntax.
         if let Some(syntax) = input.syntax() {
             return apply(&mut self.values, &source.text, input.source(), &syntax).err().unwrap_or_default();
         }

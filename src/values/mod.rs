@@ -46,10 +46,11 @@ pub fn mode_of(mode: Option<&str>, version: Option<&str>) -> Mode {
     mode.and_then(Mode::parse).unwrap_or_else(|| fields::implied_mode(version))
 }
 
-/// Returns every field whose default depends on the mode, with its default in `mode`.
+/// Returns (field path, default in `mode`) for the `mode` field itself and for every field whose default depends on it.
 pub fn defaults_of_mode(mode: Mode) -> Vec<(String, Value)> {
-    let paths = Mode::ALL.iter().filter_map(|mode| fields::mode_default(*mode)).map(|(path, _)| path.to_string());
-    let defaults = paths.filter_map(|path| Some((path.clone(), default_at(mode, &path)?)));
+    let mode_dependent_paths =
+        Mode::ALL.iter().filter_map(|any_mode| fields::mode_default(*any_mode)).map(|(path, _)| path.to_string());
+    let defaults = mode_dependent_paths.filter_map(|path| Some((path.clone(), default_at(mode, &path)?)));
     [("mode".to_owned(), mode.as_str().into())].into_iter().chain(defaults).collect()
 }
 

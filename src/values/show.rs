@@ -30,8 +30,12 @@ fn input_secret_locations(sources: &Sources, input: &Input) -> Vec<Location> {
     match input.syntax() {
         // An input without a `--set` syntax is a values file.
         None => values = document::read_input(input, &source.text).value.map_or(values, |parsed| parsed.values),
-        Some(syntax) if set::apply(&mut values, &source.text, input.source(), &syntax).is_ok() => {}
-        Some(_) => return vec![location_after_equals(input, &source.text)],
+        Some(syntax) => {
+            if set::apply(&mut values, &source.text, input.source(), &syntax).is_err() {
+                // The expression is invalid, so any part of its value may be a secret.
+                return vec![location_after_equals(input, &source.text)];
+            }
+        }
     }
     secret::mask(ROOT, &mut Node::generated(values))
 }
@@ -54,6 +58,7 @@ impl Printer<'_> {
         if is_leaf(node) {
             return self.write_leaf(node);
         }
+        // A node is a mapping or a list, so only one of the two loops runs.
         for (index, entry) in node.as_mapping().into_iter().flatten().enumerate() {
             self.write_indent(if index > 0 { indent } else { 0 });
             self.out.extend([&write::scalar(&entry.key), ":"]);
@@ -80,15 +85,16 @@ impl Printer<'_> {
         self.out.extend([&value, "  # ", &origin, "\n"]);
     }
 
+    /// Returns where a value comes from: `FILE:LINE:COLUMN`, a command-line option, or `default` if it has no location.
     fn describe_origin(&self, location: Option<Location>) -> String {
-        let located = location.and_then(|at| Some((self.sources.get(at.source)?, at)));
-        let Some((source, at)) = located else { return "default".to_owned() };
+        let source_and_span = location.and_then(|location| Some((self.sources.get(location.source)?, location.span)));
+        let Some((source, span)) = source_and_span else { return "default".to_owned() };
         let name = display::clip(&source.name);
         // The source is a command-line option, such as `--set[0]`, so it has no file position.
         if source.name.starts_with("--") {
             return name;
         }
-        let position = source.position(at.span.start);
+        let position = source.position(span.start);
         format!("{name}:{}:{}", position.line, position.column)
     }
 

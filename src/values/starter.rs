@@ -37,6 +37,7 @@ pub struct Starter {
 impl Starter {
     /// Returns the arguments of the `rmq render` command that the header comment suggests.
     pub fn render(&self) -> String {
+        // An argument that has its default value is omitted.
         let format_arg = |flag: &str, value: &str, default| {
             if value == default { String::new() } else { format!("{flag}{} ", clip(value)) }
         };
@@ -59,7 +60,7 @@ pub fn starter(options: &Starter) -> String {
     starter_with_zones(options, None)
 }
 
-/// Like [`starter`], and sets `zones` if it is given.
+/// Generates the values file for `rmq init`. `zones` is the number of availability zones, if the user specified it.
 pub(crate) fn starter_with_zones(options: &Starter, zones: Option<u32>) -> String {
     let mut writer = StarterWriter { language: options.language, mode: options.mode, out: header_comment(options) };
     writer.write_string("mode", options.mode.as_str());
@@ -67,7 +68,11 @@ pub(crate) fn starter_with_zones(options: &Starter, zones: Option<u32>) -> Strin
     writer.write_default("timezone");
     writer.write_nodes(options);
     writer.out.push('\n');
-    writer.write_field(if zones.is_some() { "" } else { "# " }, "zones", &zones.unwrap_or(3).to_string());
+    match zones {
+        Some(count) => writer.write_field("", "zones", &count.to_string()),
+        // The prefix `# ` writes a field as a commented-out example.
+        None => writer.write_field("# ", "zones", "3"),
+    }
     writer.write_field("# ", "traffic", "{perSecond: 50, size: 1Ki}");
     writer.write_section("image");
     writer.write_string("image.registry", &options.registry);
@@ -93,6 +98,7 @@ pub(crate) fn starter_with_zones(options: &Starter, zones: Option<u32>) -> Strin
     writer.out
 }
 
+/// Returns the comment at the top of the file: the schema for editors, the install command and the mode's description.
 fn header_comment(options: &Starter) -> String {
     let mut header = String::new();
     if let Some(schema) = &options.schema {
@@ -155,6 +161,7 @@ impl StarterWriter {
         self.write_field("", path, &write::scalar(text));
     }
 
+    /// Writes the field at `path` with its default value in the selected mode.
     fn write_default(&mut self, path: &str) {
         let default = default_at(self.mode, path).unwrap_or(Value::Null);
         self.write_field("", path, &write::block(&Node::generated(default), 0));
@@ -193,6 +200,7 @@ impl StarterWriter {
              Remove this key if you reuse existing volumes: the file size of a message store cannot change.",
             "较小的 CommitLog 文件可以减少卷将满时 Broker 一次删除的消息量。沿用已有的卷时请删除此键：消息存储的文件大小不能更改。",
         );
+        // The key is two levels deep, so it is indented by four spaces. Its value is 128 MiB.
         write_comment(&mut self.out, 4, comment.text(self.language));
         self.write_line(4, "mappedFileSizeCommitLog: 134217728");
     }
@@ -251,6 +259,7 @@ fn last_path_segment(path: &str) -> &str {
     path.rsplit_once('.').map_or(path, |(_, key)| key)
 }
 
+/// Returns the text in double quotes, so that it is safe inside a YAML flow mapping (`{…}`).
 fn quote_flow_scalar(text: &str) -> String {
     write::flow(&Node::generated(text))
 }

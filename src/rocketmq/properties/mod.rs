@@ -29,8 +29,8 @@ pub fn escape_key(key: &str) -> Cow<'_, str> {
     escape(key, |_, character| matches!(character, '\\' | ' ' | '=' | ':' | '#' | '!'))
 }
 
-/// Escapes every character outside printable ASCII. `needs_backslash` receives a byte offset and a character, and
-/// selects the characters that get a backslash prefix.
+/// Escapes text for a properties file. A character gets a backslash prefix if `needs_backslash(byte offset, character)`
+/// is true. Any other character outside printable ASCII becomes `\uXXXX`.
 fn escape(text: &str, needs_backslash: fn(usize, char) -> bool) -> Cow<'_, str> {
     let is_printable = |character: char| (' '..='~').contains(&character);
     if text.char_indices().all(|(index, c)| is_printable(c) && !needs_backslash(index, c)) {

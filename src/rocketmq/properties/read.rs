@@ -22,19 +22,20 @@ pub fn read(text: &str) -> Vec<Entry> {
     let mut entries = Vec::new();
     let (mut start, mut line) = (0, 1);
     while start < text.len() {
-        let first = physical_line(text, start);
-        let head = text.get(first.clone()).unwrap_or_default().trim_start_matches(is_whitespace);
-        let is_entry = !head.is_empty() && !head.starts_with(['#', '!']);
-        let mut end = first.end;
+        let first_line = physical_line(text, start);
+        let unindented = text.get(first_line.clone()).unwrap_or_default().trim_start_matches(is_whitespace);
+        let is_entry = !unindented.is_empty() && !unindented.starts_with(['#', '!']);
+        // Extend `end` over the continuation lines. A comment cannot be continued.
+        let mut end = first_line.end;
         while is_entry && has_line_continuation(text, start..end) && next_line_start(text, end) < text.len() {
             end = physical_line(text, next_line_start(text, end)).end;
         }
-        let next = next_line_start(text, end);
+        let next_start = next_line_start(text, end);
         if is_entry {
-            entries.push(parse_entry(text, start..end, start..next, line));
+            entries.push(parse_entry(text, start..end, start..next_start, line));
         }
-        line += count_line_endings(text.get(start..next).unwrap_or_default());
-        start = next;
+        line += count_line_endings(text.get(start..next_start).unwrap_or_default());
+        start = next_start;
     }
     entries
 }
@@ -53,9 +54,11 @@ fn physical_line(text: &str, start: usize) -> Range<usize> {
 /// Returns the start of the next line, given the end of the current one.
 fn next_line_start(text: &str, end: usize) -> usize {
     let rest = text.get(end..).unwrap_or_default();
-    end + if rest.starts_with("\r\n") { 2 } else { usize::from(!rest.is_empty()) }
+    let line_ending_length = if rest.starts_with("\r\n") { 2 } else { usize::from(!rest.is_empty()) };
+    end + line_ending_length
 }
 
+/// Counts LF, CRLF and lone CR line endings. A CRLF counts once.
 fn count_line_endings(text: &str) -> usize {
     text.matches('\n').count() + text.replace("\r\n", "").matches('\r').count()
 }
@@ -67,33 +70,34 @@ fn has_line_continuation(text: &str, range: Range<usize>) -> bool {
     backslashes % 2 == 1
 }
 
-/// Parses the entry in the byte range `content`. `lines` and `line` are copied to the result.
-fn parse_entry(text: &str, content: Range<usize>, lines: Range<usize>, line: usize) -> Entry {
+/// Parses the entry in the byte range `content`. `lines_range` is the same range plus the final line ending.
+fn parse_entry(text: &str, content: Range<usize>, lines_range: Range<usize>, line_number: usize) -> Entry {
     let logical_line = text.get(content.clone()).unwrap_or_default();
-    let start = logical_line.len() - logical_line.trim_start_matches(is_whitespace).len();
-    let key_end = start + key_length(logical_line.get(start..).unwrap_or_default());
+    let key_start = logical_line.len() - logical_line.trim_start_matches(is_whitespace).len();
+    let key_end = key_start + key_length(logical_line.get(key_start..).unwrap_or_default());
     let after_key = logical_line.get(key_end..).unwrap_or_default();
     let rest = after_key.trim_start_matches(is_whitespace);
     let rest = rest.strip_prefix(['=', ':']).unwrap_or(rest).trim_start_matches(is_whitespace);
     let value_start = content.start + logical_line.len() - rest.len();
+    let raw_value_range = value_start..content.end;
     Entry {
-        key: unescape(logical_line.get(start..key_end).unwrap_or_default()),
+        key: unescape(logical_line.get(key_start..key_end).unwrap_or_default()),
         value: unescape(rest),
-        lines,
-        written: value_start..content.end,
-        line,
+        lines: lines_range,
+        written: raw_value_range,
+        line: line_number,
     }
 }
 
 /// Returns the length of the key, which ends at the first unescaped separator.
 fn key_length(text: &str) -> usize {
     let mut is_escaped = false;
-    for (at, character) in text.char_indices() {
+    for (offset, character) in text.char_indices() {
         match character {
             _ if is_escaped => is_escaped = false,
             '\\' => is_escaped = true,
-            '=' | ':' => return at,
-            ch if is_whitespace(ch) => return at,
+            '=' | ':' => return offset,
+            ch if is_whitespace(ch) => return offset,
             _ => {}
         }
     }
@@ -112,6 +116,7 @@ fn unescape(text: &str) -> String {
                 let digits: String = rest.clone().take(4).collect();
                 if let Ok(unit) = u16::from_str_radix(&digits, 16) {
                     units.push(unit);
+                    // Consume the four hexadecimal digits.
                     rest.nth(3);
                 }
             }
@@ -173,8 +178,8 @@ mod tests {
     fn entries_record_their_positions() {
         let text = "# 注释\na = 1 \nb=x\\\n y\nc=2";
         let parsed = read(text);
-        let written: Vec<&str> = parsed.iter().map(|entry| text.get(entry.written.clone()).unwrap()).collect();
-        assert_eq!(written, ["1 ", "x\\\n y", "2"]);
+        let raw_values: Vec<&str> = parsed.iter().map(|entry| text.get(entry.written.clone()).unwrap()).collect();
+        assert_eq!(raw_values, ["1 ", "x\\\n y", "2"]);
         let lines: Vec<(usize, &str)> =
             parsed.iter().map(|entry| (entry.line, text.get(entry.lines.clone()).unwrap())).collect();
         assert_eq!(lines, [(2, "a = 1 \n"), (3, "b=x\\\n y\n"), (5, "c=2")]);

@@ -6,13 +6,12 @@ use crate::rocketmq::keys::{self, DefaultValue, Key, KeyType, Table};
 use crate::values;
 use crate::yaml::Node;
 
-/// Returns the key table for the file's `version`, or for the default version.
+/// Returns the table of RocketMQ config keys for the `version` in a values file, or else for the default version.
 pub(super) fn key_table_for_file(text: &str) -> Option<Table> {
-    let specified = top_level_value(text, "version");
-    let mode = values::mode_of(top_level_value(text, "mode"), specified);
-    let (version, default_version) =
-        (specified.and_then(Version::parse), values::default_at(mode, "version").map(Node::generated));
-    let version = version.or_else(|| Version::parse(default_version?.as_str()?))?;
+    let version_text = top_level_value(text, "version");
+    let mode = values::mode_of(top_level_value(text, "mode"), version_text);
+    let default_version = values::default_at(mode, "version").map(Node::generated);
+    let version = version_text.and_then(Version::parse).or_else(|| Version::parse(default_version?.as_str()?))?;
     keys::for_version(version).table()
 }
 

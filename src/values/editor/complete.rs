@@ -57,17 +57,18 @@ pub fn complete(text: &str, offset: usize) -> Option<Completions> {
     (!items.is_empty()).then_some(Completions { range, items })
 }
 
+/// Returns a completion for each key that is valid at the cursor and that the enclosing mapping does not have yet.
 fn complete_keys(text: &str, context: &CursorContext) -> Vec<Completion> {
-    let is_new = |name: &str| context.siblings.iter().all(|sibling| sibling != name);
+    let is_absent = |name: &str| context.siblings.iter().all(|sibling| sibling != name);
     if broker_key::is_broker_config_path(&context.path) {
         let all_keys = broker_key::key_table_for_file(text).into_iter().flat_map(Table::broker_keys);
-        let available = all_keys.filter(|key| is_new(key.name) && !is_derived_key(key.name));
+        let available = all_keys.filter(|key| is_absent(key.name) && !is_derived_key(key.name));
         return available.map(|key| config_key_completion(&key, context)).collect();
     }
     let fields = nested_fields_at(ROOT, &context.path).unwrap_or(&[]);
-    let all = iter_fields(fields).filter(|field| is_new(field.name));
+    let absent_fields = iter_fields(fields).filter(|field| is_absent(field.name));
     let newline = if text.contains("\r\n") { "\r\n" } else { "\n" };
-    all.map(|field| field_completion(field, context, newline)).collect()
+    absent_fields.map(|field| field_completion(field, context, newline)).collect()
 }
 
 fn config_key_completion(key: &Key, context: &CursorContext) -> Completion {
@@ -82,6 +83,7 @@ fn config_key_completion(key: &Key, context: &CursorContext) -> Completion {
     }
 }
 
+/// Returns the completion for a field's key. For a mapping or list, the inserted text also starts its first child line.
 fn field_completion(field: &'static Field, context: &CursorContext, newline: &str) -> Completion {
     let indent = " ".repeat(context.column + 2);
     let suffix = match &field.kind {
@@ -89,6 +91,7 @@ fn field_completion(field: &'static Field, context: &CursorContext, newline: &st
         Kind::Section(_) | Kind::TextMap { .. } | Kind::Amounts { .. } | Kind::Settings(_) | Kind::Table { .. } => {
             format!(":{newline}{indent}")
         }
+        // Lists of mappings or of strings.
         Kind::Rows(_) | Kind::Texts(_) => format!(":{newline}{indent}- "),
         _ => ": ".to_owned(),
     };
@@ -115,9 +118,10 @@ fn complete_values(text: &str, context: &CursorContext, key: &str) -> Vec<Comple
     choices.into_iter().map(|value| value_completion(value, separator)).collect()
 }
 
+/// Returns the values to suggest for an enum, a boolean, or the top-level `version`. Other fields have none.
 fn allowed_values(field: &Field, context: &CursorContext) -> Vec<String> {
     match &field.kind {
-        Kind::Choice { words, .. } => words.iter().map(|word| (*word).to_owned()).collect(),
+        Kind::Choice { words: choices, .. } => choices.iter().map(|choice| (*choice).to_owned()).collect(),
         Kind::Switch(_) => vec!["true".to_owned(), "false".to_owned()],
         _ if field.name == "version" && context.path.is_empty() => {
             Table::all().map(|table| table.version().to_string()).collect()

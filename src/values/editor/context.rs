@@ -44,15 +44,16 @@ pub(super) fn cursor_context_at(text: &str, offset: usize) -> Option<CursorConte
     })
 }
 
-/// Returns the byte range of the word at `offset`, excluding a value's opening quote.
+/// Returns the byte range of the word at `offset`, excluding a value's opening quote. `line` ends at `offset`.
 fn word_range_at(text: &str, line: Line<'_>, offset: usize) -> Option<Range<usize>> {
     let before_cursor = line.value.trim_start();
     let quote_length = usize::from(line.key.is_some() && before_cursor.starts_with(['"', '\'']));
-    let is_word = |character: &char| {
+    let is_word_char = |character: &char| {
         !character.is_ascii() || character.is_ascii_alphanumeric() || ['.', '-', '_'].contains(character)
     };
-    let length_after_cursor: usize = text.get(offset..)?.chars().take_while(is_word).map(char::len_utf8).sum();
-    Some(offset.checked_sub(before_cursor.len())? + quote_length..offset + length_after_cursor)
+    let length_after_cursor: usize = text.get(offset..)?.chars().take_while(is_word_char).map(char::len_utf8).sum();
+    let word_start = offset.checked_sub(before_cursor.len())? + quote_length;
+    Some(word_start..offset + length_after_cursor)
 }
 
 /// Returns the path and byte range of the key at `offset`, if there is one.
@@ -83,11 +84,13 @@ fn lines_above(text: &str, line_start: usize) -> impl Iterator<Item = Line<'_>> 
 /// Returns the ancestor keys of a line, from the root of the document.
 fn ancestor_keys(text: &str, line_start: usize, line: Line<'_>) -> Vec<String> {
     let mut path = Vec::new();
-    // A list item may have the same indentation as the list's key.
+    // Walk upwards. `column` is the indentation of the child whose parent is sought; for a list item, that of its dash.
     let (mut column, mut is_item) = line.dash_column.map_or((line.column, false), |dash_column| (dash_column, true));
     for above in lines_above(text, line_start) {
         let Some(key) = above.key else { continue };
-        if above.column < column || (is_item && above.column == column && above.dash_column.is_none()) {
+        // A list item may have the same indentation as the list's key.
+        let is_key_of_unindented_list = is_item && above.column == column && above.dash_column.is_none();
+        if above.column < column || is_key_of_unindented_list {
             path.push(key.to_owned());
             (column, is_item) = above.dash_column.map_or((above.column, false), |dash_column| (dash_column, true));
         } else if let Some(dash_column) =
@@ -104,22 +107,23 @@ fn ancestor_keys(text: &str, line_start: usize, line: Line<'_>) -> Vec<String> {
 /// Returns the sibling keys above and below a line.
 fn sibling_keys(text: &str, line_start: usize, line: &Line<'_>) -> Vec<String> {
     let mut keys = Vec::new();
+    // A line with a dash starts a list item, so it has no siblings above it.
     if line.dash_column.is_none() {
         for above in lines_above(text, line_start) {
             if above.column < line.column {
                 break;
             }
             keys.extend(above.key.filter(|_| above.column == line.column).map(str::to_owned));
-            if above.column == line.column && above.dash_column.is_some() {
+            let starts_this_item = above.column == line.column && above.dash_column.is_some();
+            if starts_this_item {
                 break;
             }
         }
     }
     let below = text.get(line_start..).unwrap_or_default().split_inclusive('\n').skip(1);
     for line_below in below.filter(|line| has_content(line)).map(|line| Line::parse(line.trim_end())) {
-        if line_below.column < line.column
-            || line_below.dash_column.is_some_and(|dash_column| dash_column <= line.column)
-        {
+        let starts_next_item = line_below.dash_column.is_some_and(|dash_column| dash_column <= line.column);
+        if line_below.column < line.column || starts_next_item {
             break;
         }
         keys.extend(line_below.key.filter(|_| line_below.column == line.column).map(str::to_owned));
@@ -142,12 +146,12 @@ fn strip_spec_prefix(text: &str, mut path: Vec<String>) -> Option<Vec<String>> {
 
 /// Returns the value of a key at the root of the values, such as `version`.
 pub(super) fn top_level_value<'a>(text: &'a str, key: &str) -> Option<&'a str> {
-    let mut start = 0;
-    text.split_inclusive('\n').find_map(|content| {
-        let line = Line::parse(content.trim_end());
+    let mut line_start = 0;
+    text.split_inclusive('\n').find_map(|raw_line| {
+        let line = Line::parse(raw_line.trim_end());
         let is_top_level = line.key == Some(key)
-            && strip_spec_prefix(text, ancestor_keys(text, start, line)).is_some_and(|path| path.is_empty());
-        start += content.len();
+            && strip_spec_prefix(text, ancestor_keys(text, line_start, line)).is_some_and(|path| path.is_empty());
+        line_start += raw_line.len();
         is_top_level.then(|| strip_quotes_and_comment(line.value))
     })
 }

@@ -19,10 +19,12 @@ pub(super) struct ValuesDocument {
 ///
 /// The error holds the byte offset at which parsing failed, if that offset is known.
 pub(super) fn parse_values_document(text: &str) -> Result<ValuesDocument, Option<usize>> {
+    // The parser requires a source ID, but only byte offsets are used here.
     let source = Sources::new().add("", "");
     let parse_span = |span| {
-        let error_offset =
-            |errors: Diagnostics| errors.iter().find_map(|error| error.location).map(|at| at.span.range().start);
+        let error_offset = |errors: Diagnostics| {
+            errors.iter().find_map(|error| error.location).map(|location| location.span.range().start)
+        };
         let node = yaml::parse(source, text, span, Duplicates::LastWins).map_err(error_offset)?;
         let is_wrapped = node.get("kind").and_then(Node::as_str) == Some(KIND);
         let values_path = if is_wrapped { FieldPath::from(["spec"]) } else { FieldPath::root() };
@@ -31,7 +33,8 @@ pub(super) fn parse_values_document(text: &str) -> Result<ValuesDocument, Option
     let mut selected: Option<ValuesDocument> = None;
     for chunk in yaml::split(text).map_err(|error| error.line.range().start)? {
         let document = parse_span(chunk.content)?;
-        if selected.as_ref().is_none_or(|first| first.node.value == Value::Null && document.node.value != Value::Null) {
+        let has_content = document.node.value != Value::Null;
+        if selected.as_ref().is_none_or(|earlier| earlier.node.value == Value::Null && has_content) {
             selected = Some(document);
         }
     }

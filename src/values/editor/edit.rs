@@ -14,7 +14,7 @@ use crate::yaml::{FieldPath, Node, Step, Value};
 /// Returns RMQ061 if the value cannot be edited in place.
 pub fn edit(text: &str, path: &FieldPath, value: Option<Node>) -> Result<Vec<Edit>, Diagnostics> {
     let document = document::parse_values_document(text)
-        .map_err(|at| not_editable_error(text, path, CannotEdit::Unreadable, at))?;
+        .map_err(|error_offset| not_editable_error(text, path, CannotEdit::Unreadable, error_offset))?;
     let full_path = document.values_path.clone().join(path);
     if value.is_none() && document.node.at(&full_path).is_none() {
         return Ok(Vec::new());
@@ -26,9 +26,9 @@ pub fn edit(text: &str, path: &FieldPath, value: Option<Node>) -> Result<Vec<Edi
     let start = document.span.range().start;
     let content = text.get(document.span.range()).unwrap_or_default();
     let edits = edit::plan(content, &change)
-        .map_err(|reason| not_editable_error(text, path, reason, locate(text, path).map(|at| at.start)))?;
-    let shift = |(range, new): Edit| (range.start + start..range.end + start, new);
-    Ok(edits.into_iter().map(shift).collect())
+        .map_err(|reason| not_editable_error(text, path, reason, locate(text, path).map(|range| range.start)))?;
+    let to_file_offsets = |(range, replacement): Edit| (range.start + start..range.end + start, replacement);
+    Ok(edits.into_iter().map(to_file_offsets).collect())
 }
 
 /// Returns the path to delete. If deleting `path` would leave its ancestors empty, returns the outermost such ancestor.
@@ -36,11 +36,12 @@ fn outermost_removable_path(document: &ValuesDocument, mut path: FieldPath) -> F
     loop {
         let mut parent = path.clone();
         let path_is_list_item = matches!(parent.pop(), Some(Step::Index(_)));
-        let is_only_child = parent.steps().len() > document.values_path.steps().len()
-            && document.node.at(&parent).is_some_and(|node| child_count(node) == 1);
+        let parent_is_below_root = parent.steps().len() > document.values_path.steps().len();
+        let is_only_child = document.node.at(&parent).is_some_and(|node| child_count(node) == 1);
         // An empty list can be removed. An emptied list item must stay, because removing it would shift later items.
         let parent_is_list_item = matches!(parent.steps().last(), Some(Step::Index(_)));
-        if !is_only_child || (parent_is_list_item && !path_is_list_item) {
+        let parent_must_stay = parent_is_list_item && !path_is_list_item;
+        if !parent_is_below_root || !is_only_child || parent_must_stay {
             return path;
         }
         path = parent;

@@ -16,6 +16,7 @@ pub fn explicit_values(text: &str) -> Option<Node> {
     let document = document::parse_values_document(text).ok()?;
     let explicit = document.node.at(&document.values_path).filter(|node| node.value != Value::Null);
     let mut node = explicit.cloned().unwrap_or_else(|| Node::generated(Mapping::new()));
+    // Convert quoted numbers and booleans, such as `"3"`, to the types of their fields.
     unquote(values::ROOT, &mut node);
     Some(node)
 }

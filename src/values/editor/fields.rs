@@ -81,6 +81,7 @@ fn describe_field(field: &'static Field) -> FieldInfo {
     }
 }
 
+/// Returns the identifier by which the web UI recognizes a field type.
 fn kind_name(kind: &Kind) -> &'static str {
     match kind {
         Kind::Section(_) => "section",

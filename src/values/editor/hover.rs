@@ -37,8 +37,8 @@ pub struct Hover {
 pub fn hover(text: &str, offset: usize) -> Option<Hover> {
     let document = document_range_at(text, offset)?;
     let text = text.get(document.clone())?;
-    let (path, key) = key_at(text, offset - document.start)?;
-    let range = document.start + key.start..document.start + key.end;
+    let (path, key_range) = key_at(text, offset - document.start)?;
+    let range = document.start + key_range.start..document.start + key_range.end;
     let (title, parent_path) = path.split_last()?;
     if broker_key::is_broker_config_path(parent_path) {
         return config_key_hover(text, title, range);
@@ -55,11 +55,12 @@ pub fn hover(text: &str, offset: usize) -> Option<Hover> {
     })
 }
 
+/// Returns the documentation of the broker.conf key `name`, or `None` if the file's RocketMQ version lacks that key.
 fn config_key_hover(text: &str, name: &str, range: Range<usize>) -> Option<Hover> {
     let table = broker_key::key_table_for_file(text)?;
-    let ranges = versions_with(ConfigFile::Broker, name);
-    let versions: Vec<String> = ranges.iter().map(VersionRange::to_string).collect();
-    let versions_zh: Vec<String> = ranges.iter().map(format_range_zh).collect();
+    let version_ranges = versions_with(ConfigFile::Broker, name);
+    let versions: Vec<String> = version_ranges.iter().map(VersionRange::to_string).collect();
+    let versions_zh: Vec<String> = version_ranges.iter().map(format_range_zh).collect();
     let key = table.broker_key(name)?;
     Some(Hover {
         range,

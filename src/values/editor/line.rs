@@ -62,7 +62,8 @@ pub(super) fn document_range_at(text: &str, offset: usize) -> Option<std::ops::R
             if line_start > offset {
                 return Some(document_start..line_start);
             }
-            if line_end > offset || !line.ends_with('\n') {
+            let is_offset_on_separator = line_end > offset || !line.ends_with('\n');
+            if is_offset_on_separator {
                 return None;
             }
             document_start = line_end;

@@ -132,7 +132,7 @@ pub(super) const fn resources_field(fields: &'static [&'static [Field]]) -> Fiel
     )
 }
 
-/// Returns the field `requests` with this default.
+/// Returns the definition of `resources.requests`. `default` holds (resource name, quantity) pairs.
 pub(super) const fn requests_field(default: &'static [(&'static str, &'static str)]) -> Field {
     Field::new(
         "requests",
@@ -142,7 +142,7 @@ pub(super) const fn requests_field(default: &'static [(&'static str, &'static st
     )
 }
 
-/// Returns the field `limits` with this default.
+/// Returns the definition of `resources.limits`. `default` holds (resource name, quantity) pairs.
 pub(super) const fn limits_field(default: &'static [(&'static str, &'static str)]) -> Field {
     Field::new(
         "limits",

@@ -10,8 +10,7 @@ use crate::values::schema::{Kind, format};
 use crate::values::{Mode, PullPolicy};
 use crate::yaml::{FieldPath, Node, Value};
 
-/// Returns the path and default of the field that has a special default in this mode. A mode has at most one such
-/// field.
+/// Returns the default that `mode` overrides, as (field path, default in this mode). A mode overrides at most one.
 pub(in crate::values) fn mode_default(mode: Mode) -> Option<(FieldPath, Value)> {
     match mode {
         Mode::Controller | Mode::Replicated => None,

@@ -2,6 +2,7 @@
 
 use crate::values::schema::{Field, Kind, format};
 
+/// The fields of one item of `patches`: the target objects, and a patch in up to three formats.
 pub(super) const PATCH_FIELDS: &[Field] = &[
     Field::new(
         "target",

@@ -30,6 +30,7 @@ fn value_or_default(kind: &Kind, user_value: Option<&Node>) -> Node {
     match (kind, user_value.filter(|node| !is_null(node))) {
         (Kind::Section(fields), _) => section_with_defaults(fields, user_value),
         (Kind::Amounts { default, .. }, _) => merge_quantities(default, user_value),
+        // A required string has no default, so the empty string stands in for it.
         (Kind::Text { default: None, .. }, None) => Node::generated(""),
         (_, None) => Node::generated(json_schema::default(kind).unwrap_or(Value::Null)),
         (Kind::TextMap { .. }, Some(node)) => map_non_null_values(node, Node::clone),
@@ -46,8 +47,9 @@ fn value_or_default(kind: &Kind, user_value: Option<&Node>) -> Node {
 /// Merges the user's quantities over `defaults`. An explicit `null` removes one entry, or the whole default map.
 fn merge_quantities(defaults: &[(&str, &str)], user_value: Option<&Node>) -> Node {
     let mut mapping = Mapping::new();
-    let keeps_default = user_value.is_none_or(|node| !is_null(node) || node.is_omitted());
-    if keeps_default {
+    // `limits: null` removes the defaults, but `limits:` without a value keeps them.
+    let is_explicit_null = user_value.is_some_and(|node| is_null(node) && !node.is_omitted());
+    if !is_explicit_null {
         for (name, quantity) in defaults {
             mapping.insert(Entry { key: (*name).to_owned(), key_location: None, value: Node::generated(*quantity) });
         }

@@ -53,6 +53,7 @@ mod tests {
     #[test]
     fn values_are_truncated_and_escaped() {
         assert_eq!(clip("a\nb\u{202e}"), "a\\u{a}b\\u{202e}");
+        // U+2028 is a line break in YAML. Unescaped, it would end a comment that quotes this value.
         assert_eq!(clip("\u{2028}a: 1"), "\\u{2028}a: 1", "behind a comment");
         // The excerpt is followed by one ellipsis character.
         assert_eq!(clip(&"字".repeat(MAX_EXCERPT_CHARS + 10)).chars().count(), MAX_EXCERPT_CHARS + 1);

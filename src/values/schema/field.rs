@@ -197,7 +197,8 @@ pub fn find(fields: Fields, name: &str) -> Option<&'static Field> {
     iter_fields(fields).find(|field| field.name == name)
 }
 
-/// Returns the field at a path. The path includes the keys of [`Kind::Table`] maps, but no list indexes.
+/// Returns the field at a path. The path includes user-chosen map keys, such as the `0` in
+/// `broker.groupOverrides.0.uid`, but no list indexes.
 pub fn find_path(fields: Fields, path: &[impl AsRef<str>]) -> Option<&'static Field> {
     let (last, parent_path) = path.split_last()?;
     find(nested_fields_at(fields, parent_path)?, last.as_ref())

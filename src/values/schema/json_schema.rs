@@ -58,10 +58,11 @@ fn kind_constraints(kind: &Kind, language: Language) -> JsonMembers {
             ("minimum", (*min).into()),
             ("maximum", (*max).into()),
         ],
+        // The last argument of `string_schema` allows the empty string, which is valid only if it is the default.
         Kind::Text { default, format } => string_schema(&["string", "null"], format, *default == Some("")),
         Kind::Amount { format, .. } => string_schema(&["string", "number", "null"], format, false),
-        Kind::Choice { words, .. } => {
-            vec![("enum", list(words.iter().map(|word| Value::from(*word)).chain([Value::Null])))]
+        Kind::Choice { words: choices, .. } => {
+            vec![("enum", list(choices.iter().map(|choice| Value::from(*choice)).chain([Value::Null])))]
         }
         Kind::Texts(format) => array_schema(string_schema(&["string"], format, false)),
         Kind::TextMap { key, value } => map_schema(key, string_schema(&["string", "null"], value, false)),
@@ -77,6 +78,7 @@ fn kind_constraints(kind: &Kind, language: Language) -> JsonMembers {
     }
 }
 
+/// Returns the `type` and `pattern` keywords for a string in `format`. If `allow_empty`, the pattern also matches `""`.
 fn string_schema(type_names: &[&str], format: &Format, allow_empty: bool) -> JsonMembers {
     let empty = if allow_empty { "^$|" } else { "" };
     let pattern = format.pattern.map_or(Value::Null, |pattern| format!("{empty}{pattern}").into());

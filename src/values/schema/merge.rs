@@ -11,6 +11,7 @@ pub(crate) fn merge(base: &mut Mapping, overlay: Mapping) {
     for entry in overlay {
         match (base.get_mut(&entry.key).map(|existing| &mut existing.value.value), entry.value.value) {
             (Some(Value::Mapping(existing)), Value::Mapping(overlay)) => merge(existing, overlay),
+            // Insert the overlay's entry unchanged. It is reassembled because the `match` moved its value out.
             (_, value) => base.insert(Entry { value: Node { value, ..entry.value }, ..entry }),
         }
     }

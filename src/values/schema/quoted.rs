@@ -25,8 +25,11 @@ pub(crate) fn unquote(fields: Fields, mapping: &mut Node) {
             (Kind::Object(fragment) | Kind::Objects(fragment), _) => {
                 schema::unquote(&mut entry.value, fragment.as_str());
             }
-            // A value that cannot be converted is put back unchanged.
-            (kind, value) => *value = coerce(kind, value).unwrap_or_else(|| std::mem::replace(value, Value::Null)),
+            (kind, value) => {
+                if let Some(converted) = coerce(kind, value) {
+                    *value = converted;
+                }
+            }
         }
     }
 }

@@ -19,7 +19,7 @@ pub fn without_secrets(key: &str, node: &Node) -> Node {
 
 /// Masks every secret under `fields`, and returns the source locations of the secrets.
 pub(crate) fn mask(fields: Fields, node: &mut Node) -> Vec<Location> {
-    let mut masker = Masker { masks_commands: true, ..Masker::default() };
+    let mut masker = Masker { masks_free_text: true, ..Masker::default() };
     masker.mask_section(fields, node);
     masker.locations
 }
@@ -29,10 +29,11 @@ pub(crate) fn mask(fields: Fields, node: &mut Node) -> Vec<Location> {
 struct Masker {
     locations: Vec<Location>,
     /// Whether to also mask free text in `command`, `args` and ConfigMap `data`. Known safe tokens stay visible.
-    masks_commands: bool,
+    masks_free_text: bool,
 }
 
 impl Masker {
+    /// Masks the secrets in a mapping whose keys `fields` defines. Unknown keys are checked by name and content.
     fn mask_section(&mut self, fields: Fields, node: &mut Node) {
         let Value::Mapping(mapping) = &mut node.value else { return self.mask_untyped(node) };
         for entry in mapping {
@@ -44,6 +45,7 @@ impl Masker {
         }
     }
 
+    /// Masks the secrets inside a field that is not itself secret. `Rows` is a list of sections; `Table` is a map.
     fn mask_field(&mut self, kind: &Kind, node: &mut Node) {
         match (kind, &mut node.value) {
             (Kind::Section(fields), _) => self.mask_section(fields, node),
@@ -121,7 +123,7 @@ impl Masker {
             // A reference to a Secret holds names, not the secret itself.
             Value::Mapping(_) if is_secret && is_secret_reference_key(key) => self.mask_untyped(node),
             _ if is_secret => self.mask_all(node),
-            _ if self.masks_commands && matches!(key, "args" | "command" | "data") => {
+            _ if self.masks_free_text && matches!(key, "args" | "command" | "data") => {
                 self.mask_untyped(node);
                 mask_free_text(node);
             }
@@ -139,6 +141,7 @@ impl Masker {
         }
     }
 
+    /// Replaces a secret with its masked text, and records the secret's source location.
     fn replace_and_record(&mut self, node: &mut Node, masked: String) {
         self.locations.extend(node.location);
         node.value = masked.into();

@@ -7,6 +7,7 @@ use crate::yaml::Node;
 
 #[test]
 fn values_override_defaults_and_null_removes_entries() {
+    // Each case is (user values, field path, expected JSON at that path after defaults are applied).
     for (user, path, want) in [
         ("{}", "broker.replicas", "3"),
         (r#"{"broker": {"replicas": null}}"#, "broker.replicas", "3"),

@@ -27,6 +27,7 @@ const FULLY_POPULATED_VALUES: &str = r#"{
     "smokeTest": {"nodeSelector": {"a": "b"}}
 }"#;
 
+/// Calls `check` with every field under `fields` and its path, recursively.
 fn visit_fields(fields: Fields, path: &str, check: &mut impl FnMut(&Field, &str)) {
     for field in iter_fields(fields) {
         let path = crate::values::schema::path::join(path, field.name);
@@ -41,6 +42,7 @@ fn as_json(tree: &Node) -> serde_json::Value {
     serde_json::to_value(tree).expect("JSON")
 }
 
+/// A round trip through the `Values` struct would lose or add a key if the struct and the field definitions differed.
 #[test]
 fn the_field_table_matches_the_structs() {
     for user in ["{}", FULLY_POPULATED_VALUES] {

@@ -28,6 +28,7 @@ fn null_removes_default_quantities() {
         "--set broker.resources.limits.memory=null",
     ] {
         let resources = load_valid_values(text).values.broker.workload.resources;
+        // The two default requests, `cpu` and `memory`, are kept.
         assert!(resources.limits.is_empty() && resources.requests.len() == 2, "{text}: {resources:?}");
     }
 }
@@ -78,10 +79,12 @@ fn octal_numbers_are_reported() {
              decimal number",
         ),
         (
+            // Neither `0` nor `0x2` is reported as octal. The only finding is that the heap is too small.
             "broker: {jvm: {heap: 0}, groups: 0x2}",
             "RMQ013 1:22 `broker.jvm.heap` is `0`, but a size of at least 1Mi is expected | add a suffix, such as \
              `Mi` or `Gi`: a bare number means bytes",
         ),
+        // `07` has the same value in octal and decimal, so there is no finding.
         ("broker: {groups: 07}", ""),
     ]);
 }
@@ -210,6 +213,7 @@ fn strings_may_contain_lookalike_characters() {
     {
         assert_findings(&[(text, "")]);
     }
+    // An invisible character at the end of a string gets a warning, but the value is kept.
     assert_findings(&[(
         "broker: {annotations: {a: \"x\u{a0}\"}}",
         &format!("RMQ013 1:29 found invisible character U+00A0 {INVISIBLE_SPACE_SUFFIX}"),
@@ -223,6 +227,7 @@ fn strings_may_contain_lookalike_characters() {
 #[test]
 fn an_empty_key_that_unsets_earlier_values_is_reported() {
     let mut sources = crate::diagnostic::source::Sources::new();
+    // In the second file, `namesrv: null` is explicit and `console:` unsets nothing, so only `broker:` is reported.
     let files = ["broker: {groups: 2}\nnamesrv: {port: 1}", "broker:\nnamesrv: null\nconsole:\n"];
     let inputs = files.map(|text| crate::values::Input::File(sources.add("values.yaml", text)));
     let report = crate::values::load(&sources, &inputs);

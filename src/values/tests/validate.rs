@@ -7,9 +7,9 @@ use crate::values::{Input, Loaded, load};
 /// Builds an input from `text`: an expression if it starts with an option, as in `--set a=b`, otherwise a file.
 fn input_from(text: &str) -> (Sources, [Input; 1]) {
     let mut sources = Sources::new();
-    let mut parse_option = |name: &str, make: fn(SourceId) -> Input| {
+    let mut parse_option = |name: &str, to_input: fn(SourceId) -> Input| {
         let expression = text.strip_prefix(name)?.strip_prefix(' ')?;
-        Some(make(sources.add(format!("{name}[0]"), expression)))
+        Some(to_input(sources.add(format!("{name}[0]"), expression)))
     };
     let input = parse_option("--set", Input::Set)
         .or_else(|| parse_option("--set-string", Input::SetString))
@@ -24,13 +24,14 @@ pub(super) fn formatted_findings(text: &str) -> Vec<String> {
     let (sources, inputs) = input_from(text);
     let report = load(&sources, &inputs);
     assert_eq!(report.value.is_some(), !report.diagnostics.has_errors(), "{text}");
-    let line = |diagnostic: &Diagnostic| {
-        let position = diagnostic.location.and_then(|at| Some(sources.get(at.source)?.position(at.span.start)));
-        let position = position.map_or_else(|| "-".to_owned(), |at| format!("{}:{}", at.line, at.column));
+    let format_line = |diagnostic: &Diagnostic| {
+        let position =
+            diagnostic.location.and_then(|location| Some(sources.get(location.source)?.position(location.span.start)));
+        let position = position.map_or_else(|| "-".to_owned(), |start| format!("{}:{}", start.line, start.column));
         let help = diagnostic.help.as_deref().unwrap_or_else(|| panic!("no help: {}", diagnostic.message));
         format!("{} {position} {} | {help}", diagnostic.code, diagnostic.message)
     };
-    report.diagnostics.iter().map(line).collect()
+    report.diagnostics.iter().map(format_line).collect()
 }
 
 pub(super) fn load_valid_values(text: &str) -> Loaded {
@@ -252,7 +253,8 @@ fn rocketmq_cluster_document_yields_metadata_and_values() {
 #[test]
 fn all_problems_are_reported_in_order() {
     let diagnostics = formatted_findings("version: 5\nbrokr: 1\nbroker:\n  groups: x\n  port: -1\n");
-    // Compare the first 10 characters: the code, the line and the first digit of the column.
+    // Compare the first 10 characters: the code, the line and the first digit of the column. The codes mean a wrong
+    // type (RMQ011), an unknown key (RMQ010) and a number out of range (RMQ012).
     let prefixes: Vec<&str> = diagnostics.iter().map(|line| line.get(..10).unwrap_or_default()).collect();
     assert_eq!(prefixes, ["RMQ011 1:1", "RMQ010 2:1", "RMQ011 4:1", "RMQ012 5:9"]);
 }
@@ -260,6 +262,7 @@ fn all_problems_are_reported_in_order() {
 #[test]
 fn values_in_messages_are_truncated_and_escaped() {
     let diagnostics = formatted_findings(&format!("timezone: \"{}\\e[31m\"", "x y".repeat(50)));
+    // With the whole 150-character value, the message would be longer. `\e` is the escape character, U+001B.
     assert!(diagnostics[0].chars().count() < 250 && !diagnostics[0].contains('\u{1b}'), "{diagnostics:?}");
 }
 
@@ -309,9 +312,11 @@ fn inputs_merge_with_helm_precedence() {
         Input::File(second),
     ];
     let values = load(&sources, &inputs).value.expect("values").values;
+    // From lowest to highest precedence: files in order, `--set-json`, `--set`, `--set-string`, `--set-file`.
     assert_eq!(values.version, "4.9.6");
     assert_eq!(values.dns.cluster_domain, "set");
     assert_eq!(values.cluster_name, "b");
+    // `timezone: null` in the second file restores the default.
     assert_eq!(values.timezone, "UTC");
 }
 

@@ -44,7 +44,7 @@ pub const CIDR: Format = Format {
 
 /// Validates a CIDR. The API server rejects one with host bits set, such as `10.0.0.1/24`.
 fn check_cidr(text: &str) -> Result<(), FormatError> {
-    let range = text.split_once('/').and_then(|(address, bits)| Some((address.parse().ok()?, bits.parse().ok()?)));
+    let range = text.split_once('/').and_then(|(address, prefix)| Some((address.parse().ok()?, prefix.parse().ok()?)));
     let (address, prefix_length): (IpAddr, u32) = range.ok_or(FormatError::Plain)?;
     let (address_bits, width) = match address {
         IpAddr::V4(address) => (u128::from(address.to_bits()), 32),
@@ -53,6 +53,7 @@ fn check_cidr(text: &str) -> Result<(), FormatError> {
     if prefix_length > width {
         return Err(FormatError::Plain);
     }
+    // The host bits are the lowest `width - prefix_length` bits.
     let host_mask = u128::MAX.checked_shr(128 - width + prefix_length).unwrap_or(0);
     if address_bits & host_mask != 0 {
         return Err(FormatError::Because("use the network address of the range: all host bits must be 0"));
@@ -80,7 +81,8 @@ fn check_address(text: &str) -> Result<(), FormatError> {
     if text.contains([':', '/']) {
         return Err(FormatError::Because("remove the scheme, port and path from the address"));
     }
-    if text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.') {
+    let is_malformed_ipv4 = text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+    if is_malformed_ipv4 {
         return Err(FormatError::Plain);
     }
     check_dns_name(text)
@@ -99,11 +101,11 @@ fn check_server_address(text: &str) -> Result<(), FormatError> {
 }
 
 fn check_domain(text: &str) -> Result<(), FormatError> {
-    let is_number = text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+    let looks_like_ipv4 = text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     if text.starts_with('.') || text.ends_with('.') {
         return Err(FormatError::Because("remove the leading or trailing dot"));
     }
-    require(!is_number)?;
+    require(!looks_like_ipv4)?;
     check_dns_name(text)
 }
 
@@ -150,6 +152,7 @@ mod tests {
 
     #[test]
     fn help_mentions_upper_case_and_url_schemes() {
+        // `want` is a part of the specific help (`Because`), or `None` if only the general help applies (`Plain`).
         for (format, text, want) in [
             (&SERVER_ADDRESS, "Old-NS.example.com:9876", Some("lower case")),
             (&SERVER_ADDRESS, "http://10.0.0.1:9876", Some("without a scheme such as `http://`")),

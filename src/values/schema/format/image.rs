@@ -60,6 +60,7 @@ impl<'a> Reference<'a> {
         let tagged = rest.rsplit_once(':').filter(|(_, tag)| !tag.contains('/'));
         let (name, tag) = tagged.map_or((rest, None), |(name, tag)| (name, Some(tag)));
         let has_uppercase = |text: &str| text.bytes().any(|byte| byte.is_ascii_uppercase());
+        // A repository path must be lower-case, so a first component with upper-case letters can only be a host.
         let with_registry = name.split_once('/').filter(|(first, _)| is_registry_host(first) || has_uppercase(first));
         let (registry, path) = with_registry.map_or((None, name), |(registry, path)| (Some(registry), path));
         // Docker interprets 64 hexadecimal digits as the ID of a local image.
@@ -93,8 +94,10 @@ fn parse_unambiguous(text: &str) -> Option<Reference<'_>> {
     Reference::parse(text).filter(|reference| reference.registry.is_none_or(is_registry_host))
 }
 
+/// Validates a registry of the form `HOST[:PORT][/PATH]`. Common mistakes get specific help.
 fn check_registry(text: &str) -> Result<(), FormatError> {
     let (host, path) = text.split_once('/').unwrap_or((text, ""));
+    let is_valid_path = path.is_empty() || is_repository_path(path.strip_suffix('/').unwrap_or(path));
     let help = match () {
         () if text.contains("://") => {
             "remove the scheme: use `registry.example:5000`, not `https://registry.example:5000`"
@@ -103,11 +106,7 @@ fn check_registry(text: &str) -> Result<(), FormatError> {
             "remove the credentials: log in with the tool that copies the images, and use an image pull Secret for \
              Pods"
         }
-        () if !is_host_and_port(host)
-            || !(path.is_empty() || is_repository_path(path.strip_suffix('/').unwrap_or(path))) =>
-        {
-            return Err(FormatError::Plain);
-        }
+        () if !is_host_and_port(host) || !is_valid_path => return Err(FormatError::Plain),
         () if is_registry_host(host) => return Ok(()),
         () => "include a domain or port, such as `registry.example:5000`: a bare name is treated as a Docker Hub user",
     };
@@ -136,6 +135,7 @@ fn is_path_component(text: &str) -> bool {
     has_alphanumeric_ends(text) && text.split(is_alphanumeric).all(is_separator)
 }
 
+/// Returns true for an image tag: 1 to 128 letters, digits, `_`, `.` and `-`, not starting with `.` or `-`.
 fn is_tag(text: &str) -> bool {
     let is_allowed = |byte: u8| is_name_char(byte) || byte == b'.';
     (1..=128).contains(&text.len()) && text.bytes().all(is_allowed) && !text.starts_with(['.', '-'])
@@ -149,14 +149,16 @@ fn is_sha256(text: &str) -> bool {
     text.starts_with("sha256:") && is_digest(text)
 }
 
+/// Returns true for `ALGORITHM:HEX` with the number of lower-case hexadecimal digits that the algorithm produces.
 fn is_digest(text: &str) -> bool {
-    let length = |algorithm| match algorithm {
+    let hex_length = |algorithm| match algorithm {
         "sha256" => Some(64),
         "sha384" => Some(96),
         "sha512" => Some(128),
         _ => None,
     };
-    text.split_once(':').is_some_and(|(name, hex)| length(name) == Some(hex.len()) && hex.bytes().all(is_lowercase_hex))
+    let Some((algorithm, hex)) = text.split_once(':') else { return false };
+    hex_length(algorithm) == Some(hex.len()) && hex.bytes().all(is_lowercase_hex)
 }
 
 fn is_lowercase_hex(byte: u8) -> bool {

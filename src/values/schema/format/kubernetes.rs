@@ -80,13 +80,15 @@ pub(crate) const MESSAGE_SIZE: Format = Format {
     check: check_message_size,
 };
 
+/// Validates a message size: a Kubernetes quantity from 1 byte to 1Gi.
 fn check_message_size(text: &str) -> Result<(), FormatError> {
     if text.ends_with(['B', 'b', 'K']) {
         return Err(FormatError::Because("use the suffix `Ki` or `Mi`, such as `1Ki`; a bare number means bytes"));
     }
     check_quantity(text)?;
-    // From one byte (1000 thousandths) to 1Gi. The suffix `m` means thousandths, and is a typo for `M` here.
+    // `milli` counts thousandths of a byte, and `units` counts bytes.
     let is_in_range = |size: Quantity| size.milli() >= 1000 && size.units() <= 1 << 30;
+    // The suffix `m` means thousandths, and is a typo for `M` here.
     require(!text.ends_with('m') && Quantity::parse(text).is_some_and(is_in_range))
 }
 
@@ -118,16 +120,17 @@ fn has_wrong_case(text: &str) -> bool {
     valid_suffixes.iter().any(|valid| valid.to_ascii_lowercase() == suffix)
 }
 
+/// Validates a Kubernetes quantity of at least 1Mi (2^20 bytes).
 fn check_size(text: &str) -> Result<(), FormatError> {
     check_quantity(text)?;
     let quantity = Quantity::parse(text);
     if text.ends_with('m') {
         return Err(FormatError::Because("use `M` or `Mi`: the suffix `m` means a thousandth of a byte"));
     }
-    let lacks_suffix = text.bytes().all(|byte| byte.is_ascii_digit());
     if quantity.is_some_and(|quantity| quantity.units() >= 1 << 20) {
         return Ok(());
     }
+    let lacks_suffix = text.bytes().all(|byte| byte.is_ascii_digit());
     let missing_suffix = FormatError::Because("add a suffix, such as `Mi` or `Gi`: a bare number means bytes");
     Err(if lacks_suffix { missing_suffix } else { FormatError::Plain })
 }

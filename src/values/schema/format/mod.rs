@@ -40,9 +40,9 @@ pub struct Format {
 /// The error for a string that does not match a format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FormatError {
-    /// The string is invalid, and the format's general `help` text explains the fix.
+    /// A generic error: the format's general `help` text explains the fix.
     Plain,
-    /// The string is invalid, and this text replaces the format's general `help`.
+    /// An error with specific help: this text replaces the format's general `help`.
     Because(&'static str),
 }
 
@@ -53,7 +53,7 @@ impl Format {
     }
 }
 
-/// Returns `FormatError::Plain` unless `is_valid` is true.
+/// Fails unless `is_valid` is true. The error, `FormatError::Plain`, is generic: it carries no specific help.
 fn require(is_valid: bool) -> Result<(), FormatError> {
     if is_valid { Ok(()) } else { Err(FormatError::Plain) }
 }

@@ -29,7 +29,7 @@ pub const POINTER: Format = Format {
     help: "start with `/`; in a key, escape `/` as `~1` and `~` as `~0`",
     pattern: Some("^/([^~]|~[01])*$"),
     check: |text| {
-        let is_escaped = |rest: &str| rest.starts_with(['0', '1']);
-        require(text.starts_with('/') && text.split('~').skip(1).all(is_escaped))
+        let is_valid_escape = |after_tilde: &str| after_tilde.starts_with(['0', '1']);
+        require(text.starts_with('/') && text.split('~').skip(1).all(is_valid_escape))
     },
 };

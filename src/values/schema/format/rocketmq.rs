@@ -120,12 +120,13 @@ fn check_jvm_option(text: &str) -> Result<(), FormatError> {
         ));
     }
     let first_word = text.split(char::is_whitespace).next().unwrap_or_default();
-    if first_word.starts_with("--") && !first_word.contains('=') && first_word != text {
+    let has_space = first_word != text;
+    if has_space && first_word.starts_with("--") && !first_word.contains('=') {
         return Err(FormatError::Because(
             "replace the space with `=`, as in `--add-opens=java.base/java.nio=ALL-UNNAMED`",
         ));
     }
-    let is_single_option = first_word == text || option_allows_spaces(first_word);
+    let is_single_option = !has_space || option_allows_spaces(first_word);
     require(
         is_single_option
             && text.starts_with('-')
@@ -139,10 +140,12 @@ fn check_jvm_option(text: &str) -> Result<(), FormatError> {
 /// stops the JVM from starting.
 fn option_allows_spaces(first_word: &str) -> bool {
     match first_word.strip_prefix("-XX:") {
+        // An `-XX:NAME=VALUE` option takes a string unless its value is a number or a size, such as `512m`.
         Some(flag) => flag.split_once('=').is_some_and(|(_, value)| {
             let number = value.trim_end_matches(['k', 'K', 'm', 'M', 'g', 'G', 't', 'T']);
             number.parse::<f64>().is_err()
         }),
+        // System properties (`-D`) and options with a value, such as `-Xlog:gc`, take strings.
         None => first_word.starts_with("-D") || first_word.contains([':', '=']),
     }
 }
@@ -188,7 +191,8 @@ pub fn seconds(text: &str) -> Option<u32> {
         _ => return None,
     };
     let count: u32 = number.parse().ok()?;
-    (is_number(number, 5) && !number.starts_with('0')).then(|| count * unit_seconds)
+    let max_digits = 5;
+    (is_number(number, max_digits) && !number.starts_with('0')).then(|| count * unit_seconds)
 }
 
 /// A port range, such as `30000-32767`.
@@ -199,6 +203,7 @@ pub const PORT_RANGE: Format = Format {
     check: |text| require(PortRange::parse(text).is_some()),
 };
 
+/// Validates `MAJOR.MINOR.PATCH`: three numbers of at most four digits each.
 fn check_version(text: &str) -> Result<(), FormatError> {
     if text.split('.').count() == 3 && text.split('.').all(|part| is_number(part, 4)) {
         return Ok(());
@@ -226,6 +231,7 @@ fn is_absolute_path(text: &str) -> bool {
     is_well_formed && text.starts_with('/') && !text.split('/').any(|part| part == "..")
 }
 
+/// Returns true for a letter followed by letters, digits, `-`, `_` and `.`, with at most 128 characters in total.
 fn is_config_key(text: &str) -> bool {
     let is_valid = text.starts_with(|c: char| c.is_ascii_alphabetic()) && text.len() <= 128;
     is_valid && text.bytes().all(|byte| is_name_char(byte) || byte == b'.')

@@ -16,6 +16,7 @@ pub(crate) fn apply(tree: &mut Mapping, text: &str, source: SourceId, syntax: &V
         return merge_json_object(tree, text, source);
     }
     let assignments = parse(text, Some(source), syntax)?;
+    // `assign` needs a `Node`, so move the mapping into one. It is moved back even if an assignment fails.
     let mut root = Node::generated(std::mem::take(tree));
     let result = assignments.into_iter().try_for_each(|assignment| assign(&mut root, assignment));
     if let Value::Mapping(changed) = root.value {
@@ -46,22 +47,26 @@ fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result
     let mut previous: Option<&Segment> = None;
     for (position, segment @ (step, step_location)) in path.iter().enumerate() {
         // Errors point at the key of the parent collection, or at this step if the parent has no key.
-        let (is_list_item, location) = match previous.replace(segment) {
-            Some((Step::Key(_), key)) => (false, *key),
-            other => (other.is_some(), *step_location),
+        let (is_list_item, location) = match previous {
+            Some((Step::Key(_), key_location)) => (false, *key_location),
+            Some((Step::Index(_), _)) => (true, *step_location),
+            None => (false, *step_location),
         };
-        let (empty, expected) = match step {
+        previous = Some(segment);
+        let (empty_collection, expected) = match step {
             Step::Key(_) => (Value::Mapping(Mapping::new()), "a mapping"),
             Step::Index(_) => (Value::Sequence(Vec::new()), "a list"),
         };
         // As in Helm, `a[0].b=1` replaces the item `a[0]` with a mapping if the item has another type.
-        if node.value == Value::Null || (is_list_item && matches!(step, Step::Key(_)) && node.as_mapping().is_none()) {
-            *node = Node { value: empty, location };
+        let replaces_item = is_list_item && matches!(step, Step::Key(_)) && node.as_mapping().is_none();
+        if node.value == Value::Null || replaces_item {
+            *node = Node { value: empty_collection, location };
         }
         let actual = node.value.type_name();
         let child = match (step, &mut node.value) {
             (Step::Key(key), Value::Mapping(mapping)) => {
-                if position + 1 == path.len() || mapping.get(key).is_none_or(|entry| entry.value.value == Value::Null) {
+                let is_last_step = position + 1 == path.len();
+                if is_last_step || mapping.get(key).is_none_or(|entry| entry.value.value == Value::Null) {
                     mapping.insert(Entry { key: key.clone(), key_location: *step_location, value: null.clone() });
                 }
                 mapping.get_mut(key).map(|entry| &mut entry.value)

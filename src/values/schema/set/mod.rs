@@ -107,9 +107,10 @@ impl Parser<'_> {
     }
 
     fn check_depth(&self, path: &[Segment]) -> Result<(), Diagnostics> {
-        let indexes = path.iter().filter(|(step, _)| matches!(step, Step::Index(_))).count();
-        // The limit applies to dots, and a path has one more key than dots.
-        if indexes <= MAX_DEPTH && path.len() - indexes <= MAX_DEPTH + 1 {
+        let index_count = path.iter().filter(|(step, _)| matches!(step, Step::Index(_))).count();
+        let key_count = path.len() - index_count;
+        // The limit applies to the dots between the keys, so one more key is allowed.
+        if index_count <= MAX_DEPTH && key_count <= MAX_DEPTH + 1 {
             return Ok(());
         }
         let span = Span::new(0, self.scanner.offset());
@@ -154,6 +155,7 @@ impl Parser<'_> {
         self.source.map(|source| Location { source, span })
     }
 
+    /// Returns an `INVALID_SET` error at `span`, as an `Err` of any result type.
     fn error<T>(&self, span: Span, message: impl Into<Message>, help: &str) -> Result<T, Diagnostics> {
         Err(Diagnostic::error(code::INVALID_SET, message).at(self.locate(span)).help(help).into())
     }

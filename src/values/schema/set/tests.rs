@@ -21,6 +21,7 @@ fn assert_set_results(cases: &[(&str, &str, Option<&str>)], syntax: &ValueSyntax
     }
 }
 
+/// Each case is (base JSON, `--set` expression, expected JSON).
 #[test]
 fn scalar_types_are_inferred_as_in_helm() {
     assert_set_results(
@@ -82,6 +83,7 @@ fn backslash_escapes_delimiters() {
     );
 }
 
+/// Each case is (base JSON, expression, expected JSON). `None` means that the expression must fail.
 #[test]
 fn paths_create_nested_mappings_and_lists() {
     assert_set_results(
@@ -123,6 +125,7 @@ fn paths_create_nested_mappings_and_lists() {
     );
 }
 
+/// Each case is (base JSON, expression, `None`), where `None` means that the expression must fail.
 #[test]
 fn invalid_expressions_are_rejected() {
     let deep = format!("{}a=1", "a.".repeat(MAX_DEPTH + 1));
@@ -186,6 +189,7 @@ fn set_string_keeps_values_as_strings() {
     );
 }
 
+/// Each case is (base JSON, expression, expected JSON). `None` means that the expression must fail.
 #[test]
 fn set_json_parses_values_as_json() {
     assert_set_results(
@@ -210,6 +214,7 @@ fn set_json_parses_values_as_json() {
     );
 }
 
+/// Each case is (base JSON, expression, expected JSON). The file `p3` does not exist, so its case must fail.
 #[test]
 fn set_file_substitutes_file_contents() {
     let contents = [("p1".to_owned(), "one\n".to_owned()), ("p2".to_owned(), "two".to_owned())];

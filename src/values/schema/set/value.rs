@@ -35,6 +35,7 @@ impl Parser<'_> {
 
     fn parse_list(&mut self) -> Result<Node, Diagnostics> {
         let start = self.scanner.offset();
+        // Skip the opening `{`.
         self.scanner.skip(1);
         let mut items = Vec::new();
         loop {
@@ -72,7 +73,8 @@ impl Parser<'_> {
 
     /// Parses one JSON value. An empty value is `null`.
     fn parse_json(&mut self) -> Result<Node, Diagnostics> {
-        if self.skip_whitespace_and_comma() {
+        let is_empty = self.skip_whitespace_and_comma();
+        if is_empty {
             let location = self.locate(Span::new(self.scanner.offset(), self.scanner.offset()));
             return Ok(Node { value: Value::Null, location });
         }

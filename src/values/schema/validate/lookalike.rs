@@ -6,7 +6,7 @@ use crate::yaml::typo::{self, is_invisible, is_lookalike};
 
 impl Validator<'_> {
     /// Reports `diagnostic` for an invalid string. If the string is invalid only because of look-alike characters, such
-    /// as a full-width colon, reports the first of them instead.
+    /// as a full-width colon, reports the first of them instead. `is_valid` checks the string after their correction.
     pub(super) fn report_invalid(&mut self, text: &str, diagnostic: Diagnostic, is_valid: impl Fn(&str) -> bool) {
         let is_typo = text.contains(is_lookalike) && is_valid(&typo::correct_typos(text));
         let typo = if is_typo { self.as_lookalike_diagnostic(&diagnostic) } else { None };

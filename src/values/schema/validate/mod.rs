@@ -59,6 +59,7 @@ impl FieldValue<'_> {
 }
 
 impl Validator<'_> {
+    /// Adds a diagnostic, unless the limit on their number is reached.
     fn report(&mut self, diagnostic: Diagnostic) {
         if self.remaining_diagnostics > 0 {
             self.remaining_diagnostics -= 1;
@@ -77,6 +78,7 @@ impl Validator<'_> {
         self.check_required_fields(fields, node, path);
     }
 
+    /// Reports a key that `fields` does not define, or the look-alike character that made it unknown.
     fn report_unknown_key(&mut self, fields: Fields, entry: &Entry, path: &str) {
         let diagnostic = unknown::unknown_key_error(self.root_fields, fields, entry, path);
         self.report_invalid(&entry.key, diagnostic, |corrected| {
@@ -111,7 +113,7 @@ impl Validator<'_> {
             Kind::Number { min, max, .. } => self.check_number_range(target, *min, *max),
             Kind::Text { default, format } => self.check_string(target, format, *default),
             Kind::Amount { format, .. } => self.check_quantity(target, format),
-            Kind::Choice { words, .. } => self.check_choice(target, words),
+            Kind::Choice { words: choices, .. } => self.check_choice(target, choices),
             Kind::Texts(format) => {
                 self.check_items(target, |validator, target| validator.check_string_list_item(target, format));
             }
@@ -133,13 +135,14 @@ impl Validator<'_> {
         }
     }
 
+    /// Reports a value of the wrong type, or the look-alike character that made YAML read the value as a string.
     fn report_type_mismatch(&mut self, target: FieldValue, kind: &Kind) {
         let diagnostic = wrong_type::wrong_type_error(self.sources, target, kind);
         let Some(text) = target.node.as_str() else { return self.report(diagnostic) };
         self.report_invalid(text, diagnostic, |corrected| {
             // If a collection was parsed as a string, assume that the look-alike character broke its syntax.
-            let is_collection = !matches!(kind, Kind::Number { .. } | Kind::Switch(_));
-            is_collection || coerce(kind, &corrected.into()).is_some()
+            let expects_collection = !matches!(kind, Kind::Number { .. } | Kind::Switch(_));
+            expects_collection || coerce(kind, &corrected.into()).is_some()
         });
     }
 
@@ -183,7 +186,7 @@ impl Validator<'_> {
         }
     }
 
-    /// Validates the items of a list. Only the first null item is reported.
+    /// Validates the items of a list. Only the first null is checked, because `--set a[9]=x` creates nine of them.
     fn check_items(&mut self, target: FieldValue, check_item: impl Fn(&mut Self, FieldValue)) {
         let mut has_seen_null = false;
         for (index, node) in target.node.as_sequence().unwrap_or_default().iter().enumerate() {

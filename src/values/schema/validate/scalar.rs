@@ -27,7 +27,8 @@ impl Validator<'_> {
     /// Validates a string field against `format`. The empty string is also accepted if it is the field's default.
     pub(super) fn check_string(&mut self, target: FieldValue, format: &Format, default: Option<&str>) {
         let Some(text) = target.node.as_str() else { return };
-        if !(text.is_empty() && default == Some("")) {
+        let is_empty_default = text.is_empty() && default == Some("");
+        if !is_empty_default {
             self.check_format(target, format, text, default);
         }
     }
@@ -39,9 +40,8 @@ impl Validator<'_> {
 
     /// Warns about a number that YAML reads as octal because of a leading zero.
     fn warn_if_octal(&mut self, target: FieldValue) {
-        let (Some(literal), parsed) = (self.number_literal(target.node), scalar_to_string(&target.node.value)) else {
-            return;
-        };
+        let Some(literal) = self.number_literal(target.node) else { return };
+        let parsed = scalar_to_string(&target.node.value);
         let Some(decimal) = literal.parse::<i128>().ok().map(|number| number.to_string()) else { return };
         if decimal != parsed {
             let message = misread_number_message(target.path, &literal, &parsed);
@@ -77,7 +77,7 @@ impl Validator<'_> {
         self.report_type_mismatch(target, &kind);
     }
 
-    /// Validates a value for a properties file.
+    /// Validates a value for a properties file. Rejects a number that YAML parsing changes, such as `1.10` to `1.1`.
     pub(super) fn check_config_value(&mut self, target: FieldValue) {
         match &target.node.value {
             Value::Sequence(_) | Value::Mapping(_) => {
@@ -85,9 +85,11 @@ impl Validator<'_> {
             }
             value => {
                 let text = scalar_to_string(value);
-                let is_same = |literal: &str| literal == text || (!target.is_secret && is_same_number(literal, &text));
+                // `04` may become `4`, except in a secret, where every character matters.
+                let is_preserved =
+                    |literal: &str| literal == text || (!target.is_secret && is_same_number(literal, &text));
                 match self.number_literal(target.node) {
-                    Some(literal) if !is_same(&literal) => self.report_misread_number(target, &literal, &text),
+                    Some(literal) if !is_preserved(&literal) => self.report_misread_number(target, &literal, &text),
                     _ => self.check_format(target, &CONFIG_VALUE, &text, None),
                 }
             }
@@ -98,6 +100,7 @@ impl Validator<'_> {
     fn number_literal(&self, node: &Node) -> Option<String> {
         let location = node.location?;
         let is_number = matches!(node.value, Value::Int(_) | Value::Uint(_) | Value::Float(_));
+        // A source for a command-line value is named after its option, such as `--set[0]`.
         let is_in_file = !self.sources.get(location.source)?.name.starts_with("--");
         let literal = self.sources.slice(location)?;
         let looks_numeric = literal.starts_with(|first: char| first.is_ascii_digit() || "+-.".contains(first));

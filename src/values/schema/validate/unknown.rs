@@ -23,6 +23,7 @@ const MIN_UNRELATED_KEYS: usize = 3;
 
 /// Returns a single diagnostic, instead of one per key, if the values were written for another Helm chart.
 pub(super) fn other_chart_diagnostic(root_fields: Fields, tree: &Node) -> Option<Diagnostic> {
+    const MAX_LISTED_KEYS: usize = 4;
     let entries = tree.as_mapping()?;
     let is_unrelated = |entry: &&Entry| {
         find(root_fields, &entry.key).is_none()
@@ -34,7 +35,7 @@ pub(super) fn other_chart_diagnostic(root_fields: Fields, tree: &Node) -> Option
         return None;
     }
     let first = unrelated.first()?;
-    let names: Vec<String> = unrelated.iter().take(4).map(|entry| clip(&entry.key)).collect();
+    let names: Vec<String> = unrelated.iter().take(MAX_LISTED_KEYS).map(|entry| clip(&entry.key)).collect();
     let message = msg!("these values are for another chart: `rmq` does not recognize `{}`", names.join("`, `"));
     let diagnostic = Diagnostic::error(code::UNKNOWN_KEY, message).at(first.key_location.or(first.value.location));
     let help = "run `rmq init` to create a values file, or use `rmq lint` to check another chart's manifests";
@@ -45,7 +46,9 @@ pub(super) fn other_chart_diagnostic(root_fields: Fields, tree: &Node) -> Option
 const OTHER_CHART_KEY_SYNONYMS: [(&str, &str); 4] =
     [("dashboard", "console"), ("nameserver", "namesrv"), ("name-server", "namesrv"), ("auth", "acl")];
 
+/// Returns the most specific help for a key that is not in `fields`. `root_fields` are searched for its proper section.
 fn unknown_key_help(root_fields: Fields, fields: Fields, key: &str) -> Message {
+    const MAX_LISTED_KEYS: usize = 12;
     if let Some(missing_space_help) = typo::missing_space_help(key) {
         return missing_space_help.into();
     }
@@ -55,7 +58,7 @@ fn unknown_key_help(root_fields: Fields, fields: Fields, key: &str) -> Message {
     if let Some(suggestion) = nearest(key, iter_fields(fields).map(|field| field.name)) {
         return Message::suggestion(suggestion);
     }
-    let synonym = OTHER_CHART_KEY_SYNONYMS.iter().find(|(other, _)| other.eq_ignore_ascii_case(key));
+    let synonym = OTHER_CHART_KEY_SYNONYMS.iter().find(|(other_key, _)| other_key.eq_ignore_ascii_case(key));
     if let Some((_, equivalent)) = synonym.filter(|(_, equivalent)| find(fields, equivalent).is_some()) {
         return Message::suggestion(equivalent);
     }
@@ -63,7 +66,7 @@ fn unknown_key_help(root_fields: Fields, fields: Fields, key: &str) -> Message {
     if !sections.is_empty() {
         return msg!("`{}` belongs under {}", clip(key), format_alternatives(&sections));
     }
-    let names: Vec<&str> = iter_fields(fields).map(|field| field.name).take(12).collect();
+    let names: Vec<&str> = iter_fields(fields).map(|field| field.name).take(MAX_LISTED_KEYS).collect();
     msg!("use a supported key, such as {}", format_alternatives(&names))
 }
 
@@ -71,11 +74,9 @@ fn unknown_key_help(root_fields: Fields, fields: Fields, key: &str) -> Message {
 fn sections_with_key(root_fields: Fields, key: &str) -> Vec<String> {
     let mut sections = Vec::new();
     collect_sections_with_key(root_fields, key, "", &mut sections);
-    let (mut first, remaining): (Vec<_>, Vec<_>) =
+    let (broker_sections, other_sections): (Vec<_>, Vec<_>) =
         sections.into_iter().partition(|section| section.starts_with("broker"));
-    first.extend(remaining);
-    first.truncate(4);
-    first
+    broker_sections.into_iter().chain(other_sections).take(4).collect()
 }
 
 fn collect_sections_with_key(fields: Fields, key: &str, path: &str, sections: &mut Vec<String>) {

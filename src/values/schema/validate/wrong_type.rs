@@ -44,7 +44,7 @@ fn wrong_type_help(sources: &Sources, target: FieldValue, kind: &Kind) -> Messag
         (Value::Sequence(_) | Value::Mapping(_), Kind::Text { .. } | Kind::Choice { .. }) => {
             "use a single string".into()
         }
-        (_, Kind::Choice { words, .. }) => msg!("use {}", format_alternatives(words)),
+        (_, Kind::Choice { words: choices, .. }) => msg!("use {}", format_alternatives(choices)),
         (_, Kind::Text { default, format }) => string_help(sources, target, *default, format),
         // A list item such as `HOST:PORT` contains a colon. Suggest list syntax, not a space after the colon.
         (Value::String(text), Kind::Texts(_)) if !text.starts_with('-') => general_help(kind).into(),
@@ -72,7 +72,8 @@ fn string_help(sources: &Sources, target: FieldValue, default: Option<&str>, for
     }
 }
 
-/// Returns the command-line option that supplied a value, or `None` if it came from a file.
+/// Returns the command-line option that supplied a value, or `None` if it came from a file. The source of an option
+/// has a name such as `--set[0]`, which yields `--set`.
 fn originating_cli_option(sources: &Sources, location: Location) -> Option<&str> {
     let name = &sources.get(location.source)?.name;
     name.starts_with("--").then(|| name.split_once('[').map_or(name.as_str(), |(option, _)| option))
