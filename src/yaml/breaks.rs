@@ -27,8 +27,9 @@ fn is_space_or_tab(ch: char) -> bool {
 
 /// Fails at the first Unicode line break. In a hand-written file it is invisible and unintended.
 pub(super) fn reject_unicode_breaks(text: &str, range: Range<usize>) -> Result<(), ParseError> {
-    let slice = text.get(range.clone()).filter(|slice| !slice.is_ascii()).unwrap_or_default();
-    match slice.char_indices().find(|(_, ch)| is_unicode_break(*ch)) {
+    // Fast path: ASCII text has no Unicode line breaks, so it is replaced with an empty string.
+    let non_ascii_text = text.get(range.clone()).filter(|slice| !slice.is_ascii()).unwrap_or_default();
+    match non_ascii_text.char_indices().find(|(_, ch)| is_unicode_break(*ch)) {
         Some((offset, ch)) => Err(unicode_break_error(ch, range.start + offset)),
         None => Ok(()),
     }
@@ -55,11 +56,12 @@ pub(super) fn replace_unicode_breaks(text: &str) -> String {
 /// Decodes a scalar as Kubernetes does. Returns `None` for a block scalar with an explicit indentation indicator.
 pub(super) fn decode_scalar(raw: &str) -> Option<String> {
     let raw = &raw.replace("\r\n", "\n");
-    let inside = |quote: char| raw.strip_prefix(quote)?.strip_suffix(quote);
+    let strip_quotes = |quote: char| raw.strip_prefix(quote)?.strip_suffix(quote);
+    // Only a double-quoted scalar has escape sequences, so only that arm passes `true` to `fold_lines`.
     match raw.chars().next() {
         Some('|' | '>') => decode_block_scalar(raw),
-        Some('\'') => Some(fold_lines(inside('\'')?, false).replace("''", "'")),
-        Some('"') => unescape(&format!("\"{}\"", fold_lines(inside('"')?, true))),
+        Some('\'') => Some(fold_lines(strip_quotes('\'')?, false).replace("''", "'")),
+        Some('"') => unescape(&format!("\"{}\"", fold_lines(strip_quotes('"')?, true))),
         _ => Some(fold_lines(raw, false)),
     }
 }
@@ -71,11 +73,13 @@ fn fold_lines(raw: &str, has_escapes: bool) -> String {
     let (mut out, mut rest) = (String::with_capacity(raw.len()), raw);
     while let Some((line, tail)) = rest.find(is_break).and_then(|end| rest.split_at_checked(end)) {
         let next = tail.trim_start_matches(|ch| is_break(ch) || is_space_or_tab(ch));
-        let gap = tail.strip_suffix(next).unwrap_or_default();
-        let breaks: String = gap.chars().filter(|ch| is_break(*ch)).map(normalize_break).collect();
+        let whitespace = tail.strip_suffix(next).unwrap_or_default();
+        let breaks: String = whitespace.chars().filter(|ch| is_break(*ch)).map(normalize_break).collect();
         let text = line.trim_end_matches(is_space_or_tab);
         let (text, breaks) = match breaks.strip_prefix('\n') {
+            // A trailing backslash escapes the first line break, so both are dropped.
             _ if ends_with_escape(line) => (line.strip_suffix('\\').unwrap_or(line), skip_first_char(&breaks)),
+            // One line feed becomes a space. Of several, the first is dropped. A leading LS or PS is kept.
             Some("") => (text, " "),
             Some(remaining) => (text, remaining),
             None => (text, breaks.as_str()),
@@ -130,19 +134,23 @@ fn decode_block_scalar(raw: &str) -> Option<String> {
         skip_first_char(body).split_inclusive(is_break).map(|line| line.split_at(line.trim_end_matches(is_break).len()))
     };
     let leading_spaces = |line: &str| line.len() - line.trim_start_matches(' ').len();
+    // The first line that is not blank determines the indentation of the block.
     let indent = lines()
         .find(|(line, _)| leading_spaces(line) < line.len())
         .map_or(usize::MAX, |(line, _)| leading_spaces(line));
-    let (mut out, mut last_break, mut blank_lines, mut was_indented) =
-        (String::new(), String::new(), String::new(), false);
-    for (line, end) in lines() {
+    let mut out = String::new();
+    // The line break after the previous text line, and the line breaks of the blank lines since then.
+    let (mut last_break, mut blank_lines) = (String::new(), String::new());
+    let mut was_indented = false;
+    for (line, line_break) in lines() {
         let text = line.get(leading_spaces(line).min(indent)..)?;
-        let end: String = end.chars().map(normalize_break).collect();
+        let line_break: String = line_break.chars().map(normalize_break).collect();
         if text.is_empty() {
-            blank_lines.push_str(&end);
+            blank_lines.push_str(&line_break);
             continue;
         }
         let is_indented = text.starts_with(is_space_or_tab);
+        // With `>`, a line feed between two unindented lines becomes a space, or is dropped if blank lines follow it.
         let is_folded = indicators.starts_with('>') && last_break == "\n" && !was_indented && !is_indented;
         out.push_str(match (is_folded, blank_lines.as_str()) {
             (true, "") => " ",
@@ -151,7 +159,7 @@ fn decode_block_scalar(raw: &str) -> Option<String> {
         });
         out.push_str(&blank_lines);
         out.push_str(text);
-        (last_break, was_indented) = (end, is_indented);
+        (last_break, was_indented) = (line_break, is_indented);
         blank_lines.clear();
     }
     // Apply the chomping indicator: `-` strips the final line breaks, `+` keeps all, and the default keeps one.

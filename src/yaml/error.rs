@@ -87,6 +87,7 @@ fn error_offset(kind: &ErrorKind, text: &str, approximate: usize) -> usize {
     let (before, after) = text.split_at_checked(approximate).unwrap_or((text, ""));
     match kind {
         ErrorKind::UnknownQuotedScalarEscape => approximate + find_unknown_escape(after).unwrap_or(0),
+        // For a tab error, find the tab: at the reported offset, just before it, or later in the text.
         _ if !is_tab_error(kind) || after.starts_with('\t') => approximate,
         _ if before.ends_with('\t') => approximate - 1,
         _ => approximate + after.find('\t').unwrap_or(0),

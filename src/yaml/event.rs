@@ -48,10 +48,12 @@ pub(super) fn read(
 ) -> Result<(), ParseError> {
     let input_start = range.start;
     let original = with_final_newline(text.get(range.clone()).unwrap_or_default());
-    let has_unicode_breaks = check_characters(&original, input_start)?
-        && !is_leading_json(text.get(..input_start).unwrap_or_default(), &original);
+    let has_unicode_breaks = check_characters(&original, input_start)?;
+    // Kubernetes treats Unicode line breaks as line breaks in YAML, but not in JSON.
+    let replaces_breaks =
+        has_unicode_breaks && !is_leading_json(text.get(..input_start).unwrap_or_default(), &original);
     let input =
-        if has_unicode_breaks { breaks::replace_unicode_breaks(&original).into() } else { Cow::Borrowed(&*original) };
+        if replaces_breaks { breaks::replace_unicode_breaks(&original).into() } else { Cow::Borrowed(&*original) };
     let options = granit_parser::options! {
         disallow_directives: true,
         bom_inside_document_as_content: true,
@@ -60,7 +62,7 @@ pub(super) fn read(
         flow_nesting_limit: MAX_DEPTH,
         block_nesting_limit: MAX_DEPTH,
     };
-    let original = has_unicode_breaks.then_some(&*original);
+    let original = replaces_breaks.then_some(&*original);
     let mut converter = EventConverter {
         input: &input,
         original,
@@ -105,6 +107,7 @@ impl<'a> EventConverter<'a> {
     /// Converts one parser event. Returns `None` for an event that is not part of a value, such as a document start.
     fn convert_event(&mut self, parsed: Parsed<'a>, span: &Span) -> Result<Option<SpannedEvent<'a>>, ParseError> {
         let range = span.byte_range().unwrap_or(self.previous_end..self.previous_end);
+        // Anchor ID 0 means that the event defines no anchor.
         let (event, range, anchor, tag, is_flow) = match parsed {
             Parsed::Scalar(text, style, anchor, tag) => {
                 let is_plain = style == ScalarStyle::Plain;
@@ -157,8 +160,8 @@ impl<'a> EventConverter<'a> {
         let Some((offset, line_break)) = original.char_indices().find(|(_, ch)| breaks::is_unicode_break(*ch)) else {
             return Ok(text);
         };
-        let read = breaks::decode_scalar(original).map(Cow::Owned);
-        read.ok_or_else(|| breaks::unicode_break_error(line_break, self.absolute_offset(range.start + offset)))
+        let decoded = breaks::decode_scalar(original).map(Cow::Owned);
+        decoded.ok_or_else(|| breaks::unicode_break_error(line_break, self.absolute_offset(range.start + offset)))
     }
 
     /// Returns a scalar's range. For a block scalar, the parser's range omits the header and includes trailing blanks.
@@ -214,18 +217,20 @@ impl<'a> EventConverter<'a> {
 
     /// Rejects plain scalars in flow collections that YAML 1.1 reads differently: `[?a]`, `[a?b]`, `[:a]`, `{a:}`.
     fn check_flow_scalar(&self, range: &Range<usize>, is_plain: bool) -> Result<(), ParseError> {
-        if !is_plain || self.flow_stack.last() != Some(&true) {
+        let is_in_flow = self.flow_stack.last() == Some(&true);
+        if !is_plain || !is_in_flow {
             return Ok(());
         }
         let bytes = self.input.as_bytes();
         let text = bytes.get(range.clone()).unwrap_or_default();
-        let indicator = if text.first() == Some(&b':') { Some(0) } else { text.iter().position(|byte| *byte == b'?') };
+        let indicator_offset =
+            if text.first() == Some(&b':') { Some(0) } else { text.iter().position(|byte| *byte == b'?') };
         let is_key_without_space = bytes.get(range.end) == Some(&b':')
             && matches!(bytes.get(range.end + 1), Some(b',' | b'[' | b']' | b'{' | b'}'));
-        if indicator.is_none() && !is_key_without_space {
+        if indicator_offset.is_none() && !is_key_without_space {
             return Ok(());
         }
-        let position = self.absolute_offset(indicator.map_or(range.end, |indicator| range.start + indicator));
+        let position = self.absolute_offset(indicator_offset.map_or(range.end, |offset| range.start + offset));
         Err(ParseError::new(
             position..position + 1,
             "this unquoted string in brackets or braces is ambiguous: YAML parsers read it differently",
@@ -236,7 +241,8 @@ impl<'a> EventConverter<'a> {
     /// Rejects a tag directly before a comma, as in `[!a, b]`: Kubernetes reads the comma as part of a tag on `b`.
     fn check_tag_before_comma(&self, range: &Range<usize>, has_tag: bool) -> Result<(), ParseError> {
         let (before, after) = self.input.split_at_checked(range.start).unwrap_or_default();
-        if !has_tag || !range.is_empty() || !after.starts_with(',') || before.ends_with(char::is_whitespace) {
+        let is_tag_without_value = has_tag && range.is_empty();
+        if !is_tag_without_value || !after.starts_with(',') || before.ends_with(char::is_whitespace) {
             return Ok(());
         }
         let position = self.absolute_offset(range.start);
@@ -283,8 +289,9 @@ fn find_block_header(preceding_text: &str) -> Option<usize> {
 fn is_leading_json(preceding_text: &str, document: &str) -> bool {
     let preceding_text = preceding_text.trim_end();
     let is_separated = || preceding_text.lines().next_back().is_some_and(|line| line.starts_with("---"));
+    let follows_json_object = || preceding_text.ends_with('}') && !is_separated();
     document.trim_start().starts_with('{')
-        && (preceding_text.is_empty() || preceding_text.ends_with('}') && !is_separated())
+        && (preceding_text.is_empty() || follows_json_object())
         && serde_json::from_str::<IgnoredAny>(document).is_ok()
 }
 
@@ -323,6 +330,7 @@ fn check_characters(input: &str, input_start: usize) -> Result<bool, ParseError>
     Err(ParseError::new(range, message, "remove the character, or escape it in a double-quoted string"))
 }
 
+/// Returns true for the characters that YAML forbids: U+FFFE, U+FFFF, and controls other than tab, LF, CR and NEL.
 fn is_forbidden_char(ch: char) -> bool {
     match ch {
         '\t' | '\n' | '\r' | '\u{85}' => false,

@@ -23,8 +23,8 @@ impl CopyCost {
     pub(super) const COLLECTION: Self = Self { value_count: 1, bytes: size_of::<Node>() as u64, depth: 1 };
 
     pub(super) fn for_scalar(value: &Value) -> Self {
-        let text = if let Value::String(text) = value { text.len() } else { 0 };
-        Self { value_count: 1, bytes: (size_of::<Node>() + text) as u64, depth: 0 }
+        let text_len = if let Value::String(text) = value { text.len() } else { 0 };
+        Self { value_count: 1, bytes: (size_of::<Node>() + text_len) as u64, depth: 0 }
     }
 
     /// Adds the cost of a child to the cost of its collection.
@@ -34,7 +34,7 @@ impl CopyCost {
         self.depth = self.depth.max(child.depth + 1);
     }
 
-    /// Returns the cost of an alias of this value.
+    /// Returns the cost of an alias of this value. The alias itself counts as one more value.
     pub(super) fn for_alias(self) -> Self {
         Self { value_count: self.value_count.saturating_add(1), ..self }
     }
@@ -62,7 +62,7 @@ impl AliasBudget {
         self.check_limits()
     }
 
-    /// Counts an alias.
+    /// Counts an alias: the values that it repeats, plus one for the alias itself. Fails if a limit is exceeded.
     pub(super) fn count_alias(&mut self, cost: CopyCost) -> Result<(), &'static str> {
         self.decoded_values = self.decoded_values.saturating_add(cost.value_count).saturating_add(1);
         self.aliased_values = self.aliased_values.saturating_add(cost.value_count);
@@ -91,6 +91,7 @@ impl AliasBudget {
         const SMALL_DOCUMENT_VALUES: u64 = 400_000;
         const LARGE_DOCUMENT_VALUES: u64 = 4_000_000;
         let excess = self.decoded_values.clamp(SMALL_DOCUMENT_VALUES, LARGE_DOCUMENT_VALUES) - SMALL_DOCUMENT_VALUES;
+        // Interpolate linearly from 0.99 down to 0.10, a drop of 0.89.
         0.99 - 0.89 * (excess as f64 / (LARGE_DOCUMENT_VALUES - SMALL_DOCUMENT_VALUES) as f64)
     }
 }

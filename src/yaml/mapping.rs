@@ -61,6 +61,7 @@ impl Mapping {
             index.insert(entry.key.clone(), self.entries.len());
         }
         self.entries.push(entry);
+        // The mapping has just become large enough for an index, so build it from all entries.
         if self.entries.len() == INDEX_THRESHOLD {
             let positions = (0..).zip(&self.entries).map(|(position, entry)| (entry.key.clone(), position));
             self.index.get_or_insert_default().extend(positions);
@@ -69,15 +70,15 @@ impl Mapping {
 
     /// Removes and returns the entry for `key`.
     pub fn remove(&mut self, key: &str) -> Option<Entry> {
-        let removed = self.position(key)?;
+        let removed_position = self.position(key)?;
         if let Some(index) = &mut self.index {
             index.remove(key);
-            index.values_mut().filter(|position| **position > removed).for_each(|position| *position -= 1);
+            index.values_mut().filter(|position| **position > removed_position).for_each(|position| *position -= 1);
         }
         if self.entries.len() <= INDEX_THRESHOLD {
             self.index = None;
         }
-        Some(self.entries.remove(removed))
+        Some(self.entries.remove(removed_position))
     }
 
     /// Returns the entries in order.

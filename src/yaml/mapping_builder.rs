@@ -74,6 +74,7 @@ impl MappingBuilder {
         }
     }
 
+    /// Stores a key until its value arrives. Fails for an invalid key, and for a duplicate if duplicates are rejected.
     fn push_key(&mut self, value: Value, range: Range<usize>) -> Result<(), ParseError> {
         let name = scalar::key_to_string(value).map_err(|message| {
             ParseError::new(range.clone(), message, "use a string as the key; if this is a template, render it first")

@@ -23,8 +23,8 @@ fn parse_float(text: &str) -> Option<f64> {
 /// Parses a number that starts with a dot. In such a number, `_` is allowed only between two digits.
 pub(super) fn parse_leading_dot(text: &str) -> Option<f64> {
     let bytes = text.as_bytes();
-    let has_digit = |at: usize| bytes.get(at).is_some_and(u8::is_ascii_digit);
-    let is_between_digits = |(at, _): (usize, &str)| has_digit(at.saturating_sub(1)) && has_digit(at + 1);
+    let has_digit = |index: usize| bytes.get(index).is_some_and(u8::is_ascii_digit);
+    let is_between_digits = |(index, _): (usize, &str)| has_digit(index.saturating_sub(1)) && has_digit(index + 1);
     text.match_indices('_').all(is_between_digits).then(|| parse_float(&text.replace('_', "")))?
 }
 
@@ -60,7 +60,8 @@ fn parse_signed_binary(text: &str) -> Option<Value> {
 pub(super) fn format_json_float(float: f64) -> String {
     let magnitude = float.abs();
     if magnitude != 0.0 && !(1e-6..1e21).contains(&magnitude) {
-        return format_go_exponent(&format!("{float:e}"), 1);
+        let min_exponent_digits = 1;
+        return format_go_exponent(&format!("{float:e}"), min_exponent_digits);
     }
     float.to_string()
 }
@@ -74,6 +75,7 @@ pub(super) fn format_float_key(float: f64) -> String {
     match () {
         () if single.is_nan() => ".nan".to_owned(),
         () if single.is_infinite() => if single > 0.0 { ".inf" } else { "-.inf" }.to_owned(),
+        // Go uses an exponent of at least two digits for numbers below 1e-4, and from 1e6 on.
         () if !(-4..6).contains(&exponent) => format_go_exponent(&scientific, 2),
         () => single.to_string(),
     }

@@ -21,7 +21,7 @@ const ALIAS_LIMIT_HELP: &str = "inline the values instead of using aliases";
 pub enum Duplicates {
     /// The last value wins, as in Kubernetes.
     LastWins,
-    /// Duplicate keys are errors. Unicode line breaks are errors too: they are never intended in a hand-written file.
+    /// Reject duplicate keys. Unicode line breaks are errors too: they are never intended in a hand-written file.
     Refuse,
 }
 
@@ -268,6 +268,7 @@ impl Builder {
 
     /// Attaches a completed node to the open collection. `range` is where the node, or its alias, appears in the text.
     fn attach(&mut self, mut completed: CompletedNode, range: Range<usize>) -> Result<(), ParseError> {
+        // Only values are normalized, such as `1.0` to `1`. Keys follow other rules when they become strings.
         if !self.current_mapping().is_some_and(|mapping| mapping.expects_key()) {
             completed.node.value = scalar::normalize_float(completed.node.value).map_err(|message| {
                 ParseError::new(range.clone(), message, "use a finite number, or quote the value")

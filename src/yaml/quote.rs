@@ -38,9 +38,10 @@ pub fn literal(text: &str, indent: usize) -> String {
     out
 }
 
-/// Writes a literal block scalar. `body` is the result of [`literal_block_body`] for `text`.
+/// Writes `text` as a literal block scalar. `body` is `text` without its final newline, from [`literal_block_body`].
 pub(super) fn push_literal(out: &mut String, text: &str, body: &str, indent: usize) {
-    out.push_str(if body.len() == text.len() { "|-" } else { "|" });
+    let lacks_final_newline = body.len() == text.len();
+    out.push_str(if lacks_final_newline { "|-" } else { "|" });
     for line in body.split('\n') {
         out.push('\n');
         if !line.is_empty() {
@@ -52,6 +53,7 @@ pub(super) fn push_literal(out: &mut String, text: &str, body: &str, indent: usi
 
 pub(super) fn push_spaces(out: &mut String, count: usize) {
     const SPACES: &str = "                                ";
+    // Fast path: copy the spaces from a constant if it is long enough.
     match SPACES.get(..count) {
         Some(spaces) => out.push_str(spaces),
         None => out.extend(std::iter::repeat_n(' ', count)),
@@ -160,6 +162,7 @@ mod tests {
         ] {
             assert_eq!(literal(text, 2), want, "{text:?}");
         }
+        // Without indentation, the line `---` would be read as a document separator.
         assert_eq!(literal("---\n", 0), "\"---\\n\"");
     }
 }

@@ -118,6 +118,7 @@ pub(crate) fn from_base64(text: &str) -> Option<Vec<u8>> {
     }
     let mut out = Vec::with_capacity(bytes.len());
     for group in body.chunks(4) {
+        // Each digit holds 6 bits. Four digits give three bytes; a shorter last group is padded with zero bits.
         let bits = group.iter().try_fold(0u32, |bits, byte| Some(bits << 6 | decode_base64_digit(*byte)?))?;
         let [_, first, second, third] = (bits << (6 * (4 - group.len()))).to_be_bytes();
         out.extend([first, second, third].iter().take(group.len() * 3 / 4));
@@ -130,6 +131,7 @@ pub(crate) fn to_base64(bytes: &[u8]) -> String {
     const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     let mut out = String::with_capacity(bytes.len().div_ceil(3) * 4);
     for group in bytes.chunks(3) {
+        // Pack up to three bytes into 24 bits. Emit them as four 6-bit digits, with `=` for each missing byte.
         let bits = group.iter().fold(0, |bits, byte| bits << 8 | usize::from(*byte)) << (8 * (3 - group.len()));
         for index in 0..4 {
             out.push(if index <= group.len() { DIGITS[bits >> (18 - 6 * index) & 63].into() } else { '=' });

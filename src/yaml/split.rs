@@ -82,6 +82,7 @@ impl UnfinishedChunk {
 fn separator_lines(text: &str, start: usize) -> impl Iterator<Item = Range<usize>> {
     let rest = text.as_bytes().get(start..).unwrap_or_default();
     let first = rest.starts_with(DOCUMENT_SEPARATOR.as_bytes()).then_some(0);
+    // Each match starts at the newline before the separator line.
     let others = memmem::find_iter(rest, b"\n---").map(|before| before + 1);
     first.into_iter().chain(others).map(move |begin| {
         let line = rest.get(begin..).unwrap_or_default();
@@ -105,6 +106,7 @@ fn split_leading_json(text: &str) -> (Vec<Chunk>, usize) {
     }
     let end = yaml_start_offset(text, start);
     if let Some(last) = chunks.last_mut() {
+        // The last object's full span also covers the whitespace before the YAML, so that no byte is lost.
         last.whole = Span::new(last.whole.range().start, end);
     }
     (chunks, end)

@@ -15,7 +15,7 @@ const DASH_HELP: &str = "start each item with `- ` (a dash and a space)";
 /// A sentinel that `ascii_equivalent` returns for a zero-width character, which should be deleted.
 const DELETE_MARKER: char = '\0';
 
-/// Returns the ASCII character that a look-alike character resembles.
+/// Returns the ASCII character that a look-alike character resembles, or `DELETE_MARKER` for a zero-width character.
 fn ascii_equivalent(ch: char) -> Option<char> {
     Some(match ch {
         '\u{a0}' | '\u{1680}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{205f}' | '\u{3000}' => ' ',
@@ -115,7 +115,8 @@ const CONFLICT_HELP: &str =
 /// Looks for a typo in the line where parsing failed and in the previous line, because the parser often fails one line
 /// late. `is_key_error` is true if the parser reported a missing or unexpected key.
 pub(super) fn find_typo_near(text: &str, position: usize, is_key_error: bool) -> Option<ParseError> {
-    let end = text.get(position..)?.find('\n').map_or(text.len(), |end| position + end);
+    let end = text.get(position..)?.find('\n').map_or(text.len(), |length| position + length);
+    // Walk backwards from the failing line. Each item is (start offset, line without its trailing comment).
     let mut start = end + 1;
     let lines = text.get(..end)?.rsplit('\n').map(|line| {
         start -= line.len() + 1;
@@ -123,10 +124,10 @@ pub(super) fn find_typo_near(text: &str, position: usize, is_key_error: bool) ->
     });
     let mut lines = lines.filter(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#')).take(2);
     let (start, line) = lines.next()?;
-    let consumed = line.get(..character_at(text, position).end - start).unwrap_or(line);
+    let line_up_to_error = line.get(..character_at(text, position).end - start).unwrap_or(line);
     // Check the line where parsing failed. Look-alikes count only up to the error position.
     let typo = detect_non_yaml_line(line)
-        .or_else(|| find_lookalike(consumed, would_be_yaml_syntax))
+        .or_else(|| find_lookalike(line_up_to_error, would_be_yaml_syntax))
         .or_else(|| is_key_error.then(|| detect_unspaced_dash(line))?);
     if let Some(typo) = typo {
         return Some(typo.offset_by(start));
@@ -141,12 +142,8 @@ pub(super) fn find_typo_near(text: &str, position: usize, is_key_error: bool) ->
     // If a JSON file starts with a `//` comment, the parser fails only at the first key, so check line 1 too.
     let first_line_comment = || detect_non_yaml_line(text.lines().next()?).filter(|_| line.trim() == "{");
     first_line_comment().or_else(|| {
-        Some(
-            detect_non_yaml_line(line)
-                .or_else(|| find_lookalike(line, is_typo))
-                .or_else(missing_space)?
-                .offset_by(start),
-        )
+        let typo = detect_non_yaml_line(line).or_else(|| find_lookalike(line, is_typo)).or_else(missing_space)?;
+        Some(typo.offset_by(start))
     })
 }
 
@@ -170,21 +167,23 @@ fn has_key(line: &str) -> bool {
 /// Reports a list item that lacks the space after its dash.
 fn detect_unspaced_dash(line: &str) -> Option<ParseError> {
     let start = line.len() - line.trim_start().len();
-    (missing_space_help(line) == Some(DASH_HELP))
+    let lacks_space_after_dash = missing_space_help(line) == Some(DASH_HELP);
+    lacks_space_after_dash
         .then(|| ParseError::new(start..start + 1, "missing space after this dash", DASH_HELP))
 }
 
 /// Reports a key that lacks its colon, or the space after the colon.
 fn detect_malformed_key(line: &str) -> Option<ParseError> {
     let trimmed = line.trim_end();
-    if has_key(trimmed) || trimmed.trim_start().contains(['-', ' ']) {
+    let is_single_word = !trimmed.trim_start().contains(['-', ' ']);
+    if has_key(trimmed) || !is_single_word {
         return None;
     }
-    let (at, message, help) = match trimmed.find(':') {
+    let (error_offset, message, help) = match trimmed.find(':') {
         Some(offset) => (offset, "missing space after this colon", COLON_HELP),
         None => (trimmed.len().checked_sub(1)?, "missing colon after this key", "add `: ` after the key"),
     };
-    Some(ParseError::new(character_at(trimmed, at), message, help))
+    Some(ParseError::new(character_at(trimmed, error_offset), message, help))
 }
 
 /// Returns true if YAML would read the ASCII character `intended` as syntax when it follows the text `before`.

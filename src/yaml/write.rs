@@ -99,6 +99,7 @@ pub(super) fn push_node(out: &mut String, node: &Node, indent: usize) {
 
 /// Writes a string: as a literal block scalar if it has several lines and that is safe, otherwise on one line.
 fn push_text(out: &mut String, text: &str, indent: usize) {
+    // An unindented block scalar is unsafe: Kubernetes reads it as empty.
     let may_be_literal = indent > 0 && text.contains('\n');
     match may_be_literal.then(|| literal_block_body(text)).flatten() {
         Some(body) => push_literal(out, text, body, indent),
@@ -137,6 +138,7 @@ fn push_flow(out: &mut String, node: &Node) {
         Value::Int(int) => drop(write!(out, "{int}")),
         Value::Uint(uint) => drop(write!(out, "{uint}")),
         Value::Float(float) if float.is_finite() => out.push_str(&number::format_json_float(*float)),
+        // JSON has no infinity or NaN.
         Value::Null | Value::Float(_) => out.push_str("null"),
         Value::String(text) => out.push_str(&quoted(text)),
         Value::Sequence(items) => {
@@ -164,6 +166,7 @@ fn push_flow_mapping(out: &mut String, mapping: &Mapping) {
 /// Writes the key and colon of a flow mapping entry.
 pub(super) fn push_flow_key(out: &mut String, name: &str) {
     let key = quoted(name);
+    // YAML requires the explicit `?` marker before a very long key.
     out.push_str(if key.len() > MAX_IMPLICIT_KEY_LEN { "? " } else { "" });
     out.push_str(&key);
     out.push_str(": ");

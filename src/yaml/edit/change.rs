@@ -16,7 +16,7 @@ pub enum Change {
     Remove(FieldPath),
     /// Replaces the list item at the path with the given items.
     Replace(FieldPath, Vec<Node>),
-    /// Inserts the given items after the list item at the path.
+    /// Insert-after: inserts the given items after the list item at the path.
     Follow(FieldPath, Vec<Node>),
 }
 
@@ -55,6 +55,7 @@ impl Change {
             Self::Set(path, value) => {
                 path.steps().iter().try_fold(node, child_or_insert).map(|old| old.clone_from(value))
             }
+            // The range that `splice` replaces is relative to the item at `path`: `0..0` is before it, `1..1` after it.
             Self::Insert(path, value) => splice(node, path, 0..0, std::slice::from_ref(value)),
             Self::Remove(path) => {
                 remove(node, path);

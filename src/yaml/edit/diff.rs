@@ -10,6 +10,8 @@ pub fn diff(before: &Node, after: &Node) -> Vec<Change> {
     changes
 }
 
+/// Appends to `changes` what turns `before` into `after`, the values at `path`. Recurses into mappings, and into lists
+/// that did not shrink. Any other difference replaces the whole value.
 fn collect_changes(before: &Node, after: &Node, path: &FieldPath, changes: &mut Vec<Change>) {
     match (&before.value, &after.value) {
         _ if before.is_same(after) => {}

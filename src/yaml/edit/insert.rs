@@ -23,6 +23,7 @@ pub(super) fn plan_insertion(
     if matches!(step, Step::Key(_)) && parent.keys().any(|key| key.is_merge) {
         return Err(CannotEdit::Merged);
     }
+    // A new key goes last. If that edit does not reparse correctly, the fallback strategy puts it first.
     let index = match (step, strategy) {
         (Step::Index(index), _) => *index,
         (Step::Key(_), EditStrategy::Preferred) => parent.children.len(),
@@ -31,14 +32,15 @@ pub(super) fn plan_insertion(
     if target.is_in_flow || parent.is_flow {
         return Ok(vec![flow_insertion_edit(parent, step, value, index)]);
     }
-    let first = tree.entry_position(parent, 0)?;
-    let (mut entry, indent) = (String::new(), " ".repeat(first.column));
+    let first_entry = tree.entry_position(parent, 0)?;
+    let (mut entry, indent) = (String::new(), " ".repeat(first_entry.column));
     match step {
-        Step::Key(name) => write::push_entry(&mut entry, name, value, first.column),
-        Step::Index(_) => write::push_items(&mut entry, std::slice::from_ref(value), first.column),
+        Step::Key(name) => write::push_entry(&mut entry, name, value, first_entry.column),
+        Step::Index(_) => write::push_items(&mut entry, std::slice::from_ref(value), first_entry.column),
     }
     let Some(previous_index) = index.checked_sub(1) else {
-        return Ok(vec![tree.build_edit(first.start..first.start, &format!("{entry}\n{indent}"))]);
+        // Insert before the first entry, which moves to a new line.
+        return Ok(vec![tree.build_edit(first_entry.start..first_entry.start, &format!("{entry}\n{indent}"))]);
     };
     let (_, end) = tree.entry_position_and_end(parent, previous_index)?;
     Ok(vec![tree.build_edit(end..end, &format!("\n{indent}{entry}"))])

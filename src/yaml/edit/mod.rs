@@ -40,9 +40,9 @@ pub type Edit = (Range<usize>, String);
 string_enum! {
     /// The reason why a document cannot be edited in place. The caller reserializes the document instead.
     CannotEdit {
-        /// The document cannot be parsed.
+        /// Parse error: the document is not valid YAML.
         Unreadable = "the document cannot be parsed",
-        /// The path passes through a scalar, or a list index is out of range.
+        /// Invalid path: it passes through a scalar, or a list index is out of range.
         NoSuchPlace = "the path does not exist",
         /// The target or one of its ancestors has an anchor or is an alias.
         Aliased = "the field uses a YAML anchor or alias",
@@ -54,7 +54,7 @@ string_enum! {
         Duplicated = "the key is duplicated",
         /// The entry is not written as `key: value` or `- item`. For example, it has an explicit `?` key.
         UnusualLayout = "the field uses unusual YAML syntax",
-        /// Reparsing the edited text would not yield the expected value.
+        /// Failed round trip: reparsing the edited text would not yield the expected value.
         NotReadBack = "an in-place edit would change the meaning",
     }
 }
@@ -78,6 +78,7 @@ pub fn plan(text: &str, change: &Change) -> Result<Vec<Edit>, CannotEdit> {
         return Ok(Vec::new());
     }
     let tree = SyntaxTree::read(text)?;
+    // `NotReadBack` means a failed round trip: the edited text does not parse to `expected`.
     let mut last_error = CannotEdit::NotReadBack;
     for strategy in [EditStrategy::Preferred, EditStrategy::Fallback] {
         match edits_for_change(&tree, change, &before, strategy) {
@@ -97,7 +98,7 @@ pub fn plan(text: &str, change: &Change) -> Result<Vec<Edit>, CannotEdit> {
 ///
 /// Fails at the first change that cannot be made in place. The caller must then reserialize the changed tree.
 pub fn apply_changes(text: &str, changes: &[Change]) -> Result<String, CannotEdit> {
-    let (first, rest) = match changes {
+    let (first_half, second_half) = match changes {
         [] => return Ok(text.to_owned()),
         [change] => return Ok(apply(text, &plan(text, change)?)),
         changes => changes.split_at(changes.len() / 2),
@@ -108,7 +109,8 @@ pub fn apply_changes(text: &str, changes: &[Change]) -> Result<String, CannotEdi
     changes.iter().try_for_each(|change| change.apply(&mut expected))?;
     match plan_batch(text, &before, changes, &expected) {
         Some(edits) => Ok(apply(text, &edits)),
-        None => apply_changes(&apply_changes(text, first)?, rest),
+        // Some changes depend on earlier ones. Apply the two halves in turn.
+        None => apply_changes(&apply_changes(text, first_half)?, second_half),
     }
 }
 
@@ -125,8 +127,9 @@ pub fn plan_all(text: &str, before: &Node, changes: &[Change], expected: &Node) 
     if let Some(edits) = plan_batch(text, before, changes, expected) {
         return Ok(edits);
     }
-    let (first, rest) = changes.split_at(changes.len() / 2);
-    let after = apply_changes(&apply_changes(text, first)?, rest)?;
+    // Some changes depend on earlier ones. Apply the two halves in turn, and return the overall difference as one edit.
+    let (first_half, second_half) = changes.split_at(changes.len() / 2);
+    let after = apply_changes(&apply_changes(text, first_half)?, second_half)?;
     if !parse_document(&after)?.is_same(expected) {
         return Err(CannotEdit::NotReadBack);
     }
@@ -138,7 +141,7 @@ pub fn plan_all(text: &str, before: &Node, changes: &[Change], expected: &Node) 
 /// The path of each `Set` is cut after its first missing key or index. If several `Set` changes then have the same
 /// path, they are merged.
 fn coalesce_changes(before: &Node, changes: &[Change], expected: &Node) -> Vec<Change> {
-    let hoist = |change: &Change| match change {
+    let make_independent = |change: &Change| match change {
         Change::Set(path, value) => append_as_insert(before, path, value).unwrap_or_else(|| {
             let (path, value) = hoist_to_missing_step(before, path, value);
             Change::Set(path, value)
@@ -147,12 +150,14 @@ fn coalesce_changes(before: &Node, changes: &[Change], expected: &Node) -> Vec<C
     };
     let mut merged: Vec<Change> = Vec::new();
     let mut index_by_path: BTreeMap<String, usize> = BTreeMap::new();
-    for change in changes.iter().map(hoist) {
-        let first = index_by_path.get(&change.path().to_string()).and_then(|first| merged.get_mut(*first));
-        if let (Some(Change::Set(_, value)), Change::Set(..), Some(combined)) =
-            (first, &change, expected.at(change.path()))
+    for change in changes.iter().map(make_independent) {
+        let earlier_change = index_by_path.get(&change.path().to_string()).and_then(|index| merged.get_mut(*index));
+        if matches!(change, Change::Set(..))
+            && let Some(Change::Set(_, earlier_value)) = earlier_change
+            && let Some(final_value) = expected.at(change.path())
         {
-            value.clone_from(combined);
+            // Two changes set the same path. Keep only the earlier one, and give it the final value.
+            earlier_value.clone_from(final_value);
         } else {
             index_by_path.insert(change.path().to_string(), merged.len());
             merged.push(change);
@@ -202,22 +207,23 @@ fn plan_batch(text: &str, before: &Node, changes: &[Change], expected: &Node) ->
     (edits.windows(2).all(is_disjoint) && round_trips()).then_some(edits)
 }
 
-/// Returns a single edit that turns `before` into `after`.
+/// Returns a single edit that turns `before` into `after`. It replaces the text between their common prefix and suffix.
 fn single_diff_edit(before: &str, after: &str) -> Edit {
     let same = |(a, b): &(char, char)| a == b;
-    let head: usize = before.chars().zip(after.chars()).take_while(same).map(|(a, _)| a.len_utf8()).sum();
-    let (old, new) = (before.get(head..).unwrap_or_default(), after.get(head..).unwrap_or_default());
-    let tail: usize = old.chars().rev().zip(new.chars().rev()).take_while(same).map(|(a, _)| a.len_utf8()).sum();
-    let new = new.get(..new.len() - tail).unwrap_or_default();
-    (head..before.len() - tail, new.to_owned())
+    let prefix_len: usize = before.chars().zip(after.chars()).take_while(same).map(|(a, _)| a.len_utf8()).sum();
+    let (old, new) = (before.get(prefix_len..).unwrap_or_default(), after.get(prefix_len..).unwrap_or_default());
+    let suffix_len: usize = old.chars().rev().zip(new.chars().rev()).take_while(same).map(|(a, _)| a.len_utf8()).sum();
+    let new = new.get(..new.len() - suffix_len).unwrap_or_default();
+    (prefix_len..before.len() - suffix_len, new.to_owned())
 }
 
 /// Applies edits to a text, skipping any edit that overlaps an earlier one.
 pub fn apply(text: &str, edits: &[Edit]) -> String {
-    let sorted = sorted_indexes(edits.iter().map(|(range, _)| [range.start, range.end, 0]));
+    // Sort by range. `sorted_indexes` takes three sort keys; the third is unused.
+    let order = sorted_indexes(edits.iter().map(|(range, _)| [range.start, range.end, 0]));
     let mut out = String::with_capacity(text.len() + edits.iter().map(|(_, new)| new.len()).sum::<usize>());
     let mut offset = 0;
-    let sorted = sorted.into_iter().filter_map(|index| edits.get(index));
+    let sorted = order.into_iter().filter_map(|index| edits.get(index));
     for (range, new) in sorted.filter(|(range, _)| range.end <= text.len()) {
         let Some(kept) = text.get(offset..range.start) else { continue };
         out.push_str(kept);
@@ -258,6 +264,7 @@ fn edits_for_change(
         }
         Change::Insert(_, value) => insert::plan_insertion(tree, steps, value, strategy),
         Change::Replace(_, items) if !items.is_empty() => insert::plan_splice(tree, steps, items, SpliceMode::Replace),
+        // Replacing an item with no items removes it.
         Change::Remove(_) | Change::Replace(..) => remove::plan_removal(tree, steps),
         Change::Follow(_, items) if items.is_empty() => Ok(Vec::new()),
         Change::Follow(_, items) => insert::plan_splice(tree, steps, items, SpliceMode::InsertAfter),

@@ -34,7 +34,9 @@ impl SyntaxTree<'_> {
         index: usize,
     ) -> Result<(EntryPosition, usize), CannotEdit> {
         let entry = self.entry_position(parent, index)?;
-        Ok((entry, self.line_end_after_value(parent.child(index)?.range.end.max(entry.indicator_end))?))
+        // An omitted value ends at its `:` or `-`.
+        let value_end = parent.child(index)?.range.end.max(entry.indicator_end);
+        Ok((entry, self.line_end_after_value(value_end)?))
     }
 
     /// Returns the position of the key in `range`. Fails unless only spaces and dashes precede it, and a colon follows.
@@ -59,7 +61,7 @@ impl SyntaxTree<'_> {
         let column = self.line_prefix(list.range.start).len();
         let start = match index.checked_sub(1) {
             None => Some(list.range.start),
-            Some(before) => self.find_dash(list.child(before)?.range.end..list.child(index)?.range.start, column),
+            Some(previous) => self.find_dash(list.child(previous)?.range.end..list.child(index)?.range.start, column),
         };
         let start = start.filter(|start| self.text.as_bytes().get(*start) == Some(&b'-'));
         let start = start.ok_or(CannotEdit::UnusualLayout)?;
@@ -68,14 +70,14 @@ impl SyntaxTree<'_> {
 
     /// Returns the offset of the first `-` that starts a line at `column`. Skips the first line of `search_range`.
     fn find_dash(&self, search_range: Range<usize>, column: usize) -> Option<usize> {
-        let mut line = self.next_line_start(search_range.start);
-        while line < search_range.end {
-            let text = self.text.get(line..)?;
+        let mut line_start = self.next_line_start(search_range.start);
+        while line_start < search_range.end {
+            let text = self.text.get(line_start..)?;
             let indent = text.len() - text.trim_start_matches(' ').len();
             if indent == column && text.as_bytes().get(indent) == Some(&b'-') {
-                return Some(line + indent);
+                return Some(line_start + indent);
             }
-            line = self.next_line_start(line);
+            line_start = self.next_line_start(line_start);
         }
         None
     }
@@ -87,9 +89,9 @@ impl SyntaxTree<'_> {
 
     /// Returns the offset at which the line starts, excluding the document's byte order mark.
     pub(super) fn line_start(&self, offset: usize) -> usize {
-        let first = if self.text.starts_with('\u{feff}') { '\u{feff}'.len_utf8() } else { 0 };
+        let bom_length = if self.text.starts_with('\u{feff}') { '\u{feff}'.len_utf8() } else { 0 };
         let newline = self.text.get(..offset).and_then(|before| before.rfind('\n'));
-        newline.map_or(first.min(offset), |newline| newline + 1)
+        newline.map_or(bom_length.min(offset), |newline| newline + 1)
     }
 
     /// Returns the offset at which the line ends, excluding the line ending.

@@ -7,7 +7,8 @@ use crate::yaml::{Mapping, Node, Step};
 /// Returns the edits that remove the key or list item at the path `steps`, and the comments attached to it.
 pub(super) fn plan_removal(tree: &SyntaxTree<'_>, steps: &[Step]) -> Result<Vec<Edit>, CannotEdit> {
     let target = tree.resolve(steps)?;
-    let ((parent, index), (_, parent_steps)) = target.parent.zip(steps.split_last()).ok_or(CannotEdit::NoSuchPlace)?;
+    let (parent, index) = target.parent.ok_or(CannotEdit::NoSuchPlace)?;
+    let (_, parent_steps) = steps.split_last().ok_or(CannotEdit::NoSuchPlace)?;
     if parent.children.len() == 1 {
         // Removing the last entry must leave `{}` or `[]`, because an empty value is null.
         let empty = if parent.is_mapping { Node::generated(Mapping::new()) } else { Node::generated(Vec::new()) };

@@ -34,55 +34,79 @@ fn edit_literal_block(tree: &SyntaxTree<'_>, old_range: Range<usize>, text: &str
     let (header, body) = source.split_once('\n')?;
     let start = old_range.start + '|'.len_utf8() + header.len() + '\n'.len_utf8();
     let lines = split_block_lines(body, start);
-    let (first, _) = lines.first()?;
-    let indent = first.get(..first.len() - first.trim_start_matches(' ').len())?;
+    let first_line = lines.first()?.text;
+    let indent = first_line.get(..first_line.len() - first_line.trim_start_matches(' ').len())?;
     let indented = |line: &str| if line.is_empty() { String::new() } else { indent.to_owned() + line };
     let new_lines: Vec<String> = text.trim_end_matches('\n').split('\n').map(indented).collect();
-    let is_same = |((line, _), new_line): &(&(&str, usize), &String)| {
-        let is_empty = line.trim_start_matches(' ').is_empty() && line.len() <= indent.len();
-        *line == new_line.as_str() || (new_line.is_empty() && is_empty)
+    let is_same = |(old_line, new_line): &(&Line<'_>, &String)| {
+        let is_old_blank = old_line.text.trim_start_matches(' ').is_empty() && old_line.text.len() <= indent.len();
+        old_line.text == new_line.as_str() || (new_line.is_empty() && is_old_blank)
     };
     // `head` and `tail` count the unchanged lines at the start and at the end.
     let head = lines.iter().zip(&new_lines).take_while(is_same).count();
-    let (removed, new) = (lines.get(head..)?, new_lines.get(head..)?);
-    let tail = removed.iter().rev().zip(new.iter().rev()).take_while(is_same).count();
-    let (removed, new) = (removed.get(..removed.len() - tail)?, new.get(..new.len() - tail)?);
-    // Match on the first and last removed lines, the line after them, and the index of the line before them.
-    let edit = match (removed.first().zip(removed.last()), lines.get(head + removed.len()), head.checked_sub(1)) {
-        (Some((from, to)), _, _) if !new.is_empty() => {
-            return Some(replace_lines(tree, from.1, to, &join_lines(tree, removed, new)));
+    let (removed, added) = (lines.get(head..)?, new_lines.get(head..)?);
+    let tail = removed.iter().rev().zip(added.iter().rev()).take_while(is_same).count();
+    let (removed, added) = (removed.get(..removed.len() - tail)?, added.get(..added.len() - tail)?);
+    let previous_line = head.checked_sub(1).and_then(|index| lines.get(index));
+    edit_lines(tree, previous_line, removed, lines.get(head + removed.len()), added)
+}
+
+/// Returns the edit that replaces the `removed` lines with `added`, or `None` if there is nothing to change.
+/// `previous_line` and `next_line` are the unchanged lines around them in the block scalar.
+fn edit_lines(
+    tree: &SyntaxTree<'_>,
+    previous_line: Option<&Line<'_>>,
+    removed: &[Line<'_>],
+    next_line: Option<&Line<'_>>,
+    added: &[String],
+) -> Option<Edit> {
+    let first_and_last_removed = removed.first().zip(removed.last());
+    let (range, replacement) = match (first_and_last_removed, next_line, previous_line) {
+        // Replace lines.
+        (Some((first, last)), _, _) if !added.is_empty() => {
+            return Some(replace_lines(tree, first.start, last, &join_lines(tree, removed, added)));
         }
-        (Some((from, _)), Some(next), _) => (from.1..next.1, String::new()),
-        (Some((from, to)), None, Some(before)) => {
-            let before = lines.get(before)?;
+        // Delete lines before an unchanged line.
+        (Some((first, _)), Some(next), _) => (first.start..next.start, String::new()),
+        // Delete the last lines of the block.
+        (Some((first, last)), None, Some(previous)) => {
             // The last line of a document may have no line ending. In that case, remove the previous line's ending.
-            let has_same_ending = ["", line_ending(tree, before)].contains(&line_ending(tree, to));
+            let has_same_ending = ["", line_ending(tree, previous)].contains(&line_ending(tree, last));
             let range = if has_same_ending {
-                line_end_offset(before)..line_end_offset(to)
+                line_end_offset(previous)..line_end_offset(last)
             } else {
-                from.1..tree.next_line_start(to.1)
+                first.start..tree.next_line_start(last.start)
             };
             (range, String::new())
         }
-        (None, _, Some(before)) if !new.is_empty() => {
-            let offset = line_end_offset(lines.get(before)?);
-            (offset..offset, format!("\n{}", new.join("\n")))
+        // Insert lines after an unchanged line.
+        (None, _, Some(previous)) if !added.is_empty() => {
+            let offset = line_end_offset(previous);
+            (offset..offset, format!("\n{}", added.join("\n")))
         }
-        (None, Some(next), None) if !new.is_empty() => (next.1..next.1, new.join("\n") + "\n"),
+        // Insert lines at the start of the block.
+        (None, Some(next), None) if !added.is_empty() => (next.start..next.start, added.join("\n") + "\n"),
         _ => return None,
     };
-    Some(tree.build_edit(edit.0, &edit.1))
+    Some(tree.build_edit(range, &replacement))
 }
 
-/// A line without its line ending, and its start offset.
-type Line<'a> = (&'a str, usize);
-
-fn line_end_offset((line, start): &Line<'_>) -> usize {
-    start + line.len()
+/// A line of a block scalar.
+struct Line<'a> {
+    /// The text, including its indentation but not its line ending.
+    text: &'a str,
+    /// The byte offset of the line in the document.
+    start: usize,
 }
 
+/// Returns the offset just before the line's LF or CRLF.
+fn line_end_offset(line: &Line<'_>) -> usize {
+    line.start + line.text.len()
+}
+
+/// Returns the line's LF or CRLF, or an empty string for a last line without one.
 fn line_ending<'a>(tree: &SyntaxTree<'a>, line: &Line<'_>) -> &'a str {
-    tree.text.get(line_end_offset(line)..tree.next_line_start(line.1)).unwrap_or_default()
+    tree.text.get(line_end_offset(line)..tree.next_line_start(line.start)).unwrap_or_default()
 }
 
 /// Joins the new lines. If the old lines mix LF and CRLF, each unchanged line keeps its line ending.
@@ -91,36 +115,44 @@ fn join_lines(tree: &SyntaxTree<'_>, old_lines: &[Line<'_>], new_lines: &[String
     let default_ending =
         old_lines.first().map(|line| line_ending(tree, line)).filter(|end| !end.is_empty()).unwrap_or(&document_ending);
     let is_mixed = old_lines.iter().any(|line| line_ending(tree, line) != default_ending);
-    let (mut rest, mut out) = (old_lines.iter(), String::new());
+    let (mut unmatched_old_lines, mut out) = (old_lines.iter(), String::new());
     for line in new_lines {
-        let mut ahead = rest.clone();
-        let existing = ahead.find(|(text, _)| is_mixed && text == line).map(|existing| line_ending(tree, existing));
-        rest = if existing.is_some() { ahead } else { rest };
-        out.extend([line, existing.filter(|end| !end.is_empty()).unwrap_or(default_ending)]);
+        // Search a clone of the iterator, so that old lines are consumed only if one of them matches.
+        let mut search = unmatched_old_lines.clone();
+        let old_ending = search.find(|old| is_mixed && old.text == line.as_str()).map(|old| line_ending(tree, old));
+        if old_ending.is_some() {
+            unmatched_old_lines = search;
+        }
+        out.extend([line, old_ending.filter(|end| !end.is_empty()).unwrap_or(default_ending)]);
     }
     out
 }
 
 /// Replaces the text from the offset `start` to the end of `last_line`. Keeps that line's ending if possible.
 fn replace_lines(tree: &SyntaxTree<'_>, start: usize, last_line: &Line<'_>, text: &str) -> Edit {
-    let end = line_ending(tree, last_line);
-    let without_ending = || text.strip_suffix('\n').map(|text| text.strip_suffix('\r').unwrap_or(text));
-    match if end.is_empty() { without_ending() } else { text.strip_suffix(end) } {
-        Some(kept) => (start..line_end_offset(last_line), kept.to_owned()),
-        None => (start..tree.next_line_start(last_line.1), text.to_owned()),
+    let old_ending = line_ending(tree, last_line);
+    let text_without_ending = if old_ending.is_empty() {
+        text.strip_suffix('\n').map(|text| text.strip_suffix('\r').unwrap_or(text))
+    } else {
+        text.strip_suffix(old_ending)
+    };
+    match text_without_ending {
+        Some(replacement) => (start..line_end_offset(last_line), replacement.to_owned()),
+        // The new text has a different line ending, so the old ending is replaced too.
+        None => (start..tree.next_line_start(last_line.start), text.to_owned()),
     }
 }
 
-/// Splits a block scalar's body into lines, omitting trailing blank lines.
+/// Splits a block scalar's body, which begins at offset `start`, into lines. Omits trailing blank lines.
 fn split_block_lines(body: &str, start: usize) -> Vec<Line<'_>> {
     let mut lines = Vec::new();
     let mut offset = start;
     for line in body.split_inclusive('\n') {
         let text = line.strip_suffix('\n').unwrap_or(line);
-        lines.push((text.strip_suffix('\r').unwrap_or(text), offset));
+        lines.push(Line { text: text.strip_suffix('\r').unwrap_or(text), start: offset });
         offset += line.len();
     }
-    let is_blank = |(line, _): &(&str, usize)| line.trim_start_matches(' ').is_empty();
+    let is_blank = |line: &Line<'_>| line.text.trim_start_matches(' ').is_empty();
     lines.truncate(lines.iter().rposition(|line| !is_blank(line)).map_or(0, |last| last + 1));
     lines
 }
@@ -157,8 +189,8 @@ fn replace_in_flow(tree: &SyntaxTree<'_>, old_range: Range<usize>, value: &Node)
 /// Replaces the whole document value. If the document is empty, appends the value after any comments.
 fn replace_root(tree: &SyntaxTree<'_>, node: &SyntaxNode, value: &Node) -> Result<Vec<Edit>, CannotEdit> {
     if node.range.is_empty() {
-        let (end, line_end) =
-            (tree.text.len(), if tree.text.is_empty() || tree.text.ends_with('\n') { "" } else { "\n" });
+        let end = tree.text.len();
+        let line_end = if tree.text.is_empty() || tree.text.ends_with('\n') { "" } else { "\n" };
         return Ok(vec![tree.build_edit(end..end, &format!("{line_end}{}\n", write::block(value, 0)))]);
     }
     let column = tree.line_prefix(node.range.start).len();
@@ -188,6 +220,7 @@ fn replace_in_block(
     let indicator_line_end = tree.line_end(entry.indicator_end);
     // The old value starts on a later line than the `:` or `-`.
     if old_range.start > indicator_line_end {
+        // Fail if anything other than a comment follows the `:` or `-`.
         tree.line_end_after_value(entry.indicator_end)?;
         let end = tree.line_end_after_value(old_range.end)?;
         return Ok(vec![
@@ -197,7 +230,10 @@ fn replace_in_block(
     }
     let end = tree.line_end_after_value(old_range.end.max(entry.indicator_end))?;
     // If the new value is one line and the old value is not omitted, keep the spacing before it.
-    if let (Some(text), false, "") = (first_line.strip_prefix(' '), old_range.is_empty(), other_lines) {
+    if other_lines.is_empty()
+        && !old_range.is_empty()
+        && let Some(text) = first_line.strip_prefix(' ')
+    {
         return Ok(vec![tree.build_edit(old_range, text)]);
     }
     let old_end = old_range.end.max(entry.indicator_end);

@@ -46,6 +46,7 @@ pub(super) struct ResolvedNode<'a> {
 }
 
 impl<'a> SyntaxTree<'a> {
+    /// Parses a document into a syntax tree. The root of an empty document is an empty range at the end of the text.
     pub(super) fn read(text: &'a str) -> Result<Self, CannotEdit> {
         let root = SyntaxNode { range: text.len()..text.len(), ..SyntaxNode::default() };
         let mut builder = Builder { root, stack: Vec::new() };
@@ -116,6 +117,7 @@ struct Builder {
 }
 
 impl Builder {
+    /// Adds one parser event to the tree. Only a scalar can name a key, so other nodes are attached with an empty text.
     fn handle_event(&mut self, spanned: &SpannedEvent<'_>) {
         // Anchor ID 0 means that the node has no anchor.
         let is_aliased = spanned.anchor != 0 || matches!(spanned.event, Event::Alias(_));
@@ -130,8 +132,8 @@ impl Builder {
             Event::MappingStart => self.stack.push((SyntaxNode { is_mapping: true, ..node }, None)),
             Event::End => {
                 let Some((mut node, _)) = self.stack.pop() else { return };
-                let last = node.children.last().map_or(node.range.start, |last| last.range.end);
-                node.range.end = if node.is_flow { spanned.range.end } else { last };
+                let last_child_end = node.children.last().map_or(node.range.start, |child| child.range.end);
+                node.range.end = if node.is_flow { spanned.range.end } else { last_child_end };
                 self.attach(node, "", true);
             }
         }
@@ -140,6 +142,7 @@ impl Builder {
     /// Attaches a completed node to its parent. `text` is used only if the node is a key.
     fn attach(&mut self, node: SyntaxNode, text: &str, is_plain: bool) {
         match self.stack.last_mut() {
+            // The mapping has no pending key, so this node is its next key.
             Some((parent, key @ None)) if parent.is_mapping => {
                 let name = match node.edit_error {
                     Some(_) => None,
