@@ -48,6 +48,7 @@ const CUSTOM_PORT_AND_DOMAIN_CASE: ExposureCase = ExposureCase {
     ..IN_CLUSTER_CASE
 };
 
+/// A case with default node ports. Broker `i` advertises the address of node `i`, and the port `30011 + 4 * i`.
 const ADVERTISE_ADDRESS_CASE: ExposureCase = ExposureCase {
     values: "external: {type: nodePort}\n",
     brokers: &[
@@ -60,6 +61,7 @@ const ADVERTISE_ADDRESS_CASE: ExposureCase = ExposureCase {
     host_aliases: &[],
 };
 
+/// A case with two broker groups. Ports grow by `portStep` within a group, and by `groupPortStride` between groups.
 const TWO_GROUPS_CASE: ExposureCase = ExposureCase {
     values: "{external: {type: nodePort, advertise: address}, namesrv: {replicas: 1, nodePort: 30300}, \
              broker: {groups: 2, port: 30100, portStep: 5, groupPortStride: 50}}",
@@ -184,24 +186,26 @@ impl Objects {
     }
 }
 
+/// Checks the addresses of every broker and name server in `case`, and that no extra Services or config files exist.
 fn check_exposure(case: &ExposureCase, objects: &Objects) {
     for broker in case.brokers {
         check_broker(case, objects, *broker);
     }
+    let name_server_port = 9876;
     for (pod, node_port) in case.name_servers {
-        check_service(objects.find_object("Service", pod), pod, &[[9876, *node_port]]);
+        check_service(objects.find_object("Service", pod), pod, &[[name_server_port, *node_port]]);
     }
-    let services = case.name_servers.len() + if case.has_node_ports { case.brokers.len() } else { 0 };
-    assert_eq!(objects.node_port_service_count(), services, "{}", case.values);
+    let expected_services = case.name_servers.len() + if case.has_node_ports { case.brokers.len() } else { 0 };
+    assert_eq!(objects.node_port_service_count(), expected_services, "{}", case.values);
     let files = objects.of_kind("ConfigMap").flat_map(|config| entries_at(config, "data"));
     assert_eq!(files.filter(|(file, _)| file.contains("-broker-")).count(), case.brokers.len(), "{}", case.values);
 }
 
 /// Checks that a broker's config file, container ports and Service agree on its advertised host and port.
 fn check_broker(case: &ExposureCase, objects: &Objects, (pod, host, port): (&str, &str, i64)) {
-    let group = pod.rsplit_once('-').unwrap().0;
+    let (group, _ordinal) = pod.rsplit_once('-').unwrap();
     let config = objects.find_object("ConfigMap", &format!("{group}-config-controller-v2"));
-    let file = entries_at(config, "data").into_iter().find(|(name, _)| *name == format!("{pod}.conf")).unwrap().1;
+    let (_, file) = entries_at(config, "data").into_iter().find(|(name, _)| *name == format!("{pod}.conf")).unwrap();
     let setting = |key: &str| file.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
     assert_eq!(setting("brokerIP1"), Some(host), "{pod}: {}", case.values);
     assert_eq!(setting("listenPort"), Some(port.to_string().as_str()), "{pod}: {}", case.values);
@@ -245,6 +249,7 @@ fn host_aliases_list_only_needed_names_grouped_by_address() {
         (aliases.len(), aliases.first().map(names).unwrap_or_default())
     };
     let (group_0, group_1) = ("rocketmq-broker-0.mq.example", "rocketmq-broker-g1-0.mq.example");
+    // There is one entry for each of the three nodes. A broker needs only its own group's names; the toolbox needs all.
     assert_eq!(alias_summary("StatefulSet", "rocketmq-broker"), (3, group_0.to_owned()));
     assert_eq!(alias_summary("StatefulSet", "rocketmq-broker-g1"), (3, group_1.to_owned()));
     assert_eq!(alias_summary("Deployment", "rocketmq-toolbox"), (3, format!("{group_0} {group_1}")));
@@ -258,6 +263,7 @@ fn external_access_rejects_a_node_without_an_address() {
     assert!(report.value.is_none());
     let messages: Vec<&str> = report.diagnostics.iter().map(|diagnostic| diagnostic.message.as_str()).collect();
     assert!(messages.contains(&"node `a` has no address for external clients"), "{messages:?}");
+    // Nodes `a` and `c` are both reported.
     assert_eq!(messages.iter().filter(|message| message.contains("no address")).count(), 2);
 }
 

@@ -46,6 +46,7 @@ fn decode_base64(base64: &str) -> Vec<u8> {
     assert!(base64.len().is_multiple_of(4));
     let digits =
         base64.trim_end_matches('=').bytes().map(|digit| alphabet.iter().position(|symbol| *symbol == digit).unwrap());
+    // Expand each digit into its 6 bits, then regroup the bits into bytes.
     let bits: Vec<bool> = digits.flat_map(|digit| (0..6).rev().map(move |bit| digit >> bit & 1 == 1)).collect();
     bits.chunks_exact(8).map(|byte| byte.iter().fold(0, |sum, bit| sum << 1 | u8::from(*bit))).collect()
 }
@@ -61,6 +62,7 @@ fn assert_mounts_resolve(objects: &[Rendered]) {
             let text = container.to_string();
             let agent_files = ["/run.sh", "/probe.sh", "/rmq-agent.jar"];
             for (before_file, _) in agent_files.iter().filter_map(|file| text.split_once(file)) {
+                // The file's directory starts after the opening quote of the argument, or after `-javaagent:`.
                 let directory = before_file.rsplit(['"', ':']).next().unwrap();
                 let mount =
                     list_items(container, "volumeMounts").find(|mount| mount["mountPath"] == directory).unwrap();
@@ -77,28 +79,29 @@ fn assert_mounts_resolve(objects: &[Rendered]) {
 fn agent_config_map_contains_the_committed_jar_and_scripts() {
     let objects = render_valid("").objects;
     let object = find_agent_config_map(&objects).unwrap();
-    let (map, jar) = (to_json(object), read_agent_file("rmq-agent.jar"));
-    let base64 = map["binaryData"]["rmq-agent.jar"].as_str().unwrap();
+    let (config_map, jar) = (to_json(object), read_agent_file("rmq-agent.jar"));
+    let base64 = config_map["binaryData"]["rmq-agent.jar"].as_str().unwrap();
     assert!(decode_base64(base64) == jar);
     assert!(
         parse_object(&object.text).at(&FieldPath::from(["binaryData", "rmq-agent.jar"])).and_then(Node::as_str)
             == Some(base64)
     );
     for name in ["run.sh", "probe.sh"] {
-        assert_eq!(map["data"][name].as_str().unwrap().as_bytes(), read_agent_file(&format!("scripts/{name}")));
+        assert_eq!(config_map["data"][name].as_str().unwrap().as_bytes(), read_agent_file(&format!("scripts/{name}")));
     }
     let sha256_hex =
         |bytes: &[u8]| Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat();
-    assert_eq!(map["metadata"]["annotations"]["rmq.dev/agent-sha256"], sha256_hex(&jar));
-    assert_eq!(map["immutable"], true);
+    assert_eq!(config_map["metadata"]["annotations"]["rmq.dev/agent-sha256"], sha256_hex(&jar));
+    assert_eq!(config_map["immutable"], true);
     // The name ends with a hash of the content: the hash of the JAR and both scripts, separated by NUL bytes.
     let content =
         [sha256_hex(&jar).into_bytes(), read_agent_file("scripts/run.sh"), read_agent_file("scripts/probe.sh")]
             .join(&0);
     assert_eq!(object.name, format!("rocketmq-agent-{:.10}", sha256_hex(&content)));
+    // The base64 text of the JAR is wrapped, so no line is very long.
     assert!(object.text.lines().all(|line| line.len() < 160));
     // `kubectl apply` copies the object into an annotation, and annotations are limited to 256 KiB.
-    assert!(map.to_string().len() < 200_000);
+    assert!(config_map.to_string().len() < 200_000);
 }
 
 #[test]
@@ -145,6 +148,7 @@ fn only_flag_includes_the_agent_config_map_if_the_component_mounts_it() {
     }
 }
 
+/// These ConfigMaps now have the suffix `-v2`. Values that still use the old names must keep working.
 #[test]
 fn legacy_config_map_names_work_in_patches_selectors_and_volumes() {
     for legacy_name in ["rocketmq-broker-g1-config-controller", "rocketmq-proxy-config"] {
@@ -163,6 +167,7 @@ fn legacy_config_map_names_work_in_patches_selectors_and_volumes() {
         let volumes =
             json!([{"name": "a", "configMap": source["configMap"]}, {"name": "b", "projected": {"sources": [source]}}]);
         let objects = render_valid(&format!("{ALL_COMPONENTS_VALUES}toolbox: {{extraVolumes: {volumes}}}\n")).objects;
+        // Both volumes refer to the new name.
         assert_eq!(
             pod_spec(&objects, "rocketmq-toolbox").to_string().matches(&format!("\"{legacy_name}-v2\"")).count(),
             2
@@ -179,6 +184,7 @@ fn agent_volume_is_renamed_on_collision_with_a_user_volume() {
     let objects = render_valid(&values).objects;
     assert_mounts_resolve(&objects);
     let proxy_config = objects.iter().find(|object| object.name == "rocketmq-proxy-config-v2").unwrap();
+    // The user's volume occupies `/opt/rmq-agent`, so the agent is mounted with the suffix `-2`.
     assert_eq!(to_json(proxy_config)["data"]["proxy.sh"], "exec bash /opt/rmq-agent-2/probe.sh \"$@\"\n");
 }
 
@@ -211,11 +217,13 @@ patches:
     let objects = render_valid(&values).objects;
     assert_mounts_resolve(&objects);
     let arguments = &pod_spec(&objects, "rocketmq-proxy")["containers"][0]["args"];
+    // `rmq` replaces the legacy wrapper `proxy.sh start java` in the patched arguments with the agent option.
     assert_eq!(*arguments, json!(["-javaagent:/opt/rmq-agent/rmq-agent.jar=proxy", "Main"]));
 }
 
 #[test]
 fn topics_job_heap_fits_its_memory_limit() {
+    // The heap is the memory limit minus 48 MiB of JVM overhead, clamped to the range from 16 to 256 MiB.
     // Columns: the `topicsJob` values, the expected heap, and the number of RMQ306 (`heap-above-limit`) findings.
     for (job, heap, warnings) in [
         ("{}", "256m", 0),

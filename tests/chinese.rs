@@ -88,8 +88,8 @@ fn help_is_translated() {
     // The last column of a line is prose. A line without columns may be a command.
     let is_command =
         |text: &str| text.is_empty() || text.starts_with("--") || text.contains("rmq") || text.ends_with('|');
-    let is_translated = |text: &str| !text.is_ascii() && is_chinese(text);
-    let untranslated: Vec<&str> = last_columns.filter(|text| !is_translated(text) && !is_command(text)).collect();
+    let is_in_chinese = |text: &str| !text.is_ascii() && is_chinese(text);
+    let untranslated: Vec<&str> = last_columns.filter(|text| !is_in_chinese(text) && !is_command(text)).collect();
     assert!(untranslated.is_empty(), "add them to cli.txt:\n{}", untranslated.join("\n"));
 }
 
@@ -139,12 +139,15 @@ fn run_on_terminal(command_line: &str, locale: &str) -> String {
         let length = chunk.len();
         stdout.consume(length);
         let line = text.rsplit('\n').next().unwrap_or_default();
-        if line.ends_with(": ") && !line.starts_with(' ') {
-            let answer = if text.matches(line).count() == 1 { "?\n" } else { "\n" };
+        let is_prompt = line.ends_with(": ") && !line.starts_with(' ');
+        if is_prompt {
+            let is_first_time = text.matches(line).count() == 1;
+            let answer = if is_first_time { "?\n" } else { "\n" };
             stdin.write_all(answer.as_bytes()).unwrap();
         }
     }
     terminal.wait().unwrap();
+    // Remove the `?` answers that the terminal echoed.
     text.replace(": ?", ":")
 }
 
@@ -152,16 +155,16 @@ fn run_on_terminal(command_line: &str, locale: &str) -> String {
 #[cfg(target_os = "linux")]
 fn prompts_and_hints_have_translations() {
     let directory = env!("CARGO_TARGET_TMPDIR");
-    let calls = [
+    let commands = [
         &format!("init '{directory}/values.yaml' --force"),
         &format!("init '{directory}/values.yaml' --force --node a=10.0.0.1 --node b=10.0.0.2 --node c=10.0.0.3"),
         "images",
         "lint charts/rocketmq/Chart.yaml",
     ];
-    let written = run_on_terminal(&format!("render --output-dir '{directory}/manifests'"), "C");
-    let text = calls.map(|call| run_on_terminal(call, "C")).concat()
+    let output_dir_message = run_on_terminal(&format!("render --output-dir '{directory}/manifests'"), "C");
+    let text = commands.map(|command| run_on_terminal(command, "C")).concat()
         + POST_CHANGE_NOTES
-        + written.lines().next().unwrap_or_default();
+        + output_dir_message.lines().next().unwrap_or_default();
     let is_command = |text: &str| text.is_empty() || text == "image:" || text.starts_with("# skopeo");
     // The error and the help for an invalid answer share a line.
     let is_translatable = |text: &str| is_translated(text) || text.splitn(2, "; ").all(is_translated);
@@ -203,6 +206,7 @@ fn comments_and_tables_are_in_chinese() {
     let names = "external.type=nodePort,external.advertise=name";
     let nodes = "nodes=[{\"name\":\"a\",\"address\":\"10.0.0.1\"}]";
     let advertise_names = ["--set", names, "--set-json", nodes, "--set", "broker.replicas=1,mode=standalone"];
+    // Each case is (arguments, Chinese texts that the output must contain).
     let calls: [(&[&str], &[&str]); 7] = [
         (
             &["coredns", "hosts"],

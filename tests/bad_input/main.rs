@@ -32,10 +32,12 @@ fn error_output_matches_the_case_file() {
         check_error_output(&case, &output);
         // The first `=> ` line is the command. Replace the lines after it with the actual exit code.
         case.results.truncate(1);
-        case.results.push(match output.stdout.lines().filter(|line| *line == "---").count() {
+        let document_count = output.stdout.lines().filter(|line| *line == "---").count();
+        case.results.push(match document_count {
             0 => format!("exit {}", output.code),
             documents => format!("exit {}, {documents} documents", output.code),
         });
+        // `after` is the output text of a case.
         Case { after: output.stderr.trim_end().to_owned() + "\n", ..case }
     });
     casebook::assert_matches(Path::new(CASES_PATH), &actual.collect::<Vec<_>>());
@@ -43,6 +45,7 @@ fn error_output_matches_the_case_file() {
 
 #[test]
 fn error_output_is_translated_to_chinese() {
+    // The first line of `results` is the command of a case.
     for case in cases().into_iter().filter(|case| case.results[0].starts_with("rmq render ")) {
         let output = run_case(&case, "zh_CN.UTF-8");
         // Check only the message lines: source excerpts quote the user's file.
@@ -79,7 +82,8 @@ fn check_error_output(case: &Case, output: &CommandOutput) {
     let is_all_or_nothing = if output.stdout.is_empty() { output.code == 2 } else { output.code == 0 };
     assert!(is_all_or_nothing && output.stderr.contains("help: "), "{}: {transcript}", case.name);
     assert!(!output.stderr.contains("s3cr3t"), "{}: {transcript}", case.name);
-    let is_about_content = case.results[0].ends_with(" -f values.yaml") && !case.text.is_empty();
+    let command = &case.results[0];
+    let is_about_content = command.ends_with(" -f values.yaml") && !case.text.is_empty();
     let has_location = output.stderr.contains("values.yaml:") || CASES_WITHOUT_LOCATION.contains(&case.name.as_str());
     assert!(has_location || !is_about_content, "{}: {transcript}", case.name);
 }
@@ -94,6 +98,7 @@ fn oversized_config_values() -> String {
 fn random_bytes() -> Vec<u8> {
     let mut state = 42_u32;
     let next = |_| {
+        // A linear congruential generator, with the constants from Numerical Recipes. Its top byte is the most random.
         state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
         state.to_be_bytes()[0]
     };

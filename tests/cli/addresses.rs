@@ -9,6 +9,7 @@ fn run_addresses(args: &[&str]) -> String {
 /// Returns the cells of each row below a title.
 fn table_rows<'a>(table: &'a str, title: &str) -> Vec<Vec<&'a str>> {
     let (_, below) = table.split_once(title).unwrap_or_else(|| panic!("no {title} in {table}"));
+    // Skip the rest of the title line and the header row.
     let lines = below.lines().skip(2).take_while(|line| !line.is_empty());
     lines.map(|line| line.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect()).collect()
 }
@@ -33,6 +34,7 @@ fn address_table_lists_every_port_once() {
 #[test]
 fn connection_tests_cover_only_the_addresses_of_external_clients() {
     let table = run_addresses(&[]);
+    // The expected `nc` targets are the three name servers, the three brokers and RocketMQ Dashboard, in this order.
     let tests: Vec<&str> = table.lines().filter_map(|line| line.strip_prefix("  nc -vz -w 3 ")).collect();
     assert_eq!(
         tests,
@@ -56,8 +58,9 @@ fn csv_and_json_list_the_same_addresses() {
     let addresses = json["addresses"].as_array().unwrap();
     assert_eq!(csv.lines().count(), addresses.len() + 1);
     for (line, address) in csv.lines().skip(1).zip(addresses) {
-        let head = [&address["component"], &address["name"], &address["inside"]].map(|field| field.as_str().unwrap());
-        assert!(line.starts_with(&head.join(",")), "{line}");
+        // `inside` is the in-cluster address, and `test` is the command that tests the connection.
+        let first_columns = [&address["component"], &address["name"], &address["inside"]].map(|field| field.as_str().unwrap());
+        assert!(line.starts_with(&first_columns.join(",")), "{line}");
         assert!(line.ends_with(address["test"].as_str().unwrap()), "{line}");
     }
     assert!(csv.contains(",\"clients, brokers, Dashboard\","), "{csv}");
@@ -68,10 +71,14 @@ fn csv_and_json_list_the_same_addresses() {
 #[test]
 fn firewalld_opens_the_ports_in_use_on_each_node() {
     let ports = |text: &str| -> Vec<String> {
-        let port = |line: &str| Some(line.split_once("--add-port=")?.1.split_once('/')?.0.to_owned());
+        let port = |line: &str| {
+            let (_, port_and_protocol) = line.split_once("--add-port=")?;
+            port_and_protocol.split_once('/').map(|(number, _)| number.to_owned())
+        };
         text.lines().filter_map(port).collect()
     };
     let by_name = run_addresses(&["-o", "firewalld"]);
+    // Each node lists its name server port, then its broker port. The first node also has the Dashboard port, 28080.
     assert_eq!(ports(&by_name), ["29870", "30011", "28080", "29871", "30015", "29872", "30019"]);
     let by_address = rmq(["addresses", "-f", "examples/by-address.yaml", "-o", "firewalld"]).run().success();
     let with_vip = ["30001", "30011", "30009", "30002", "30015", "30013", "30003", "30019", "30017"];
@@ -114,5 +121,6 @@ fn load_balancers_are_not_treated_as_nodes() {
 #[test]
 fn firewalld_opens_the_replication_port_on_the_host_network() {
     let lines = rmq(["addresses", "-f", "examples/host-network.yaml", "-o", "firewalld"]).run().success();
+    // The replication port is opened once on each of the three nodes.
     assert_eq!(lines.matches("--add-port=10912/tcp").count(), 3, "{lines}");
 }

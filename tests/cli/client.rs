@@ -45,8 +45,8 @@ fn all_files_of_a_language_are_printed_with_a_header() {
 
 #[test]
 fn each_client_location_gets_its_name_server_addresses() {
-    let main = |from| client_command(&["--lang", "go", "--from", from, "--file", "main.go"]).run().success();
-    let (inside, other, outside) = (main("same-namespace"), main("other-namespace"), main("outside"));
+    let main_go = |from| client_command(&["--lang", "go", "--from", from, "--file", "main.go"]).run().success();
+    let (inside, other, outside) = (main_go("same-namespace"), main_go("other-namespace"), main_go("outside"));
     assert!(outside.contains("\t\"192.168.1.178:29872\",\n"), "{outside}");
     let fqdn = "\t\"rocketmq-namesrv-2.rocketmq-namesrv-headless.mq.svc.cluster.local:9876\",\n";
     assert!(inside.contains(fqdn) && other.contains(fqdn), "{inside}");

@@ -50,12 +50,14 @@ fn rewrite_maps_names_to_services() {
     let text =
         strip_comments(&coredns_command(&["rewrite", "--set", "nodes[0].address=node1.example.com"]).run().success());
     let line = "rewrite name exact rocketmq-broker-2 rocketmq-broker-2.mq.svc.cluster.local answer auto\n";
+    // There is one rule for each of the three name servers and three brokers.
     assert!(text.ends_with(line) && text.lines().count() == 6, "{text}");
 }
 
 #[test]
 fn values_that_advertise_no_names_are_rejected() {
     for strategy in ["hosts", "zone", "rewrite"] {
+        // With the default values, brokers advertise in-cluster names: RMQ029 (`nothing-to-resolve`).
         let stderr = rmq(["coredns", strategy]).run().failure();
         assert!(stderr.contains("RMQ029"), "{stderr}");
     }

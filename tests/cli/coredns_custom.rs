@@ -19,6 +19,7 @@ broker: {persistence: {type: local}}
 const DISTRIBUTIONS: [&str; 10] =
     ["kubeadm", "k3s", "rke2", "kubespray", "kubekey", "sealos", "ack", "tke", "aks", "eks"];
 
+/// Runs `rmq coredns custom` for a Kubernetes distribution, with the values in `VALUES`.
 fn run_custom(distribution: &str, args: &[&str]) -> CommandOutput {
     run_custom_with_values(VALUES, distribution, args)
 }
@@ -45,6 +46,7 @@ fn output_for_each_distribution_matches_the_case_file() {
     let path = Path::new("tests/data/coredns/custom.txt");
     let mut cases = casebook::read(path).expect("the cases");
     for case in &mut cases {
+        // A case is named after its distribution and any extra arguments, such as `k3s --nodelocaldns`.
         let (distribution, args) = case.name.split_once(' ').unwrap_or((&case.name, ""));
         case.text = output_with_comments(&run_custom(distribution, &args.split_terminator(' ').collect::<Vec<_>>()));
     }
@@ -143,12 +145,14 @@ fn the_strategy_flag_overrides_the_values() {
     assert!(merge(&["--strategy", "hosts"]).contains("10.0.0.1 demo-broker-0.mq.example.com"));
 }
 
-/// Returns the codes of the findings about DNS names.
+/// Returns the codes of the DNS findings, RMQ040 to RMQ044, that appear in `stderr`.
 fn dns_finding_codes(stderr: &str) -> Vec<&str> {
     let codes = ["RMQ040", "RMQ041", "RMQ042", "RMQ043", "RMQ044"];
     codes.into_iter().filter(|code| stderr.contains(code)).collect()
 }
 
+/// The codes are RMQ041 (`NodeLocal DNSCache` bypasses the names), RMQ042 (the domain shadows Services), RMQ043 (a
+/// public or `.local` domain) and RMQ044 (names without a domain).
 #[test]
 fn dns_caveats_are_reported_only_where_they_apply() {
     for (distribution, args, expected) in [
@@ -180,6 +184,7 @@ fn dns_caveats_are_reported_only_where_they_apply() {
     }
 }
 
+/// A Corefile of `NodeLocal DNSCache`, the per-node DNS cache. The `__PILLAR__` placeholder is part of its template.
 const NODE_LOCAL_COREFILE: &str = "\
 cluster.local:53 {
     bind 169.254.20.10 10.96.0.10

@@ -76,6 +76,7 @@ fn diff_prints_only_the_changes() {
     assert_eq!(added, MANAGED_BLOCK);
     let merged = merge_command(&dir, &["Corefile"]).run().success();
     assert_eq!(merge_command(&dir, &["--diff", "-"]).stdin(merged).run().success(), "");
+    // For a Corefile in a quoted string, the diff compares the decoded lines.
     let quoted = r#"{"kind": "ConfigMap", "data": {"Corefile": ".:53 {\n    errors\n}\n"}}"#;
     let diff = merge_command(&dir, &["--diff", "-"]).stdin(quoted).run().success();
     assert!(diff.contains("\n .:53 {\n     errors\n+    hosts {"), "{diff}");
@@ -116,6 +117,7 @@ fn invalid_arguments_are_rejected() {
     assert!(none.contains("missing FILE argument"), "{none}");
     let both = merge_command(&dir, &["--remove", "--strategy", "zone", "Corefile"]).run().failure();
     assert!(both.contains("--strategy"), "{both}");
+    // Without values, the brokers advertise no names that need DNS entries: RMQ029 (`nothing-to-resolve`).
     let nameless = rmq(["coredns", "merge", "Corefile"]).current_dir(dir.path()).run().failure();
     assert!(nameless.contains("RMQ029"), "{nameless}");
 }

@@ -80,6 +80,7 @@ fn post_render_keeps_the_encoding() {
         let run = |args: &[&str], text: &str| {
             rmq(["post-render"].iter().chain(args)).current_dir(dir.path()).stdin(encode(text)).run_bytes()
         };
+        // `run` returns the exit code and the bytes of stdout.
         assert_eq!(run(&[], UNRELATED_CONFIG_MAP), (0, encode(UNRELATED_CONFIG_MAP)));
         assert_eq!(run(&["--harden"], UNRELATED_CONFIG_MAP), (0, encode(UNRELATED_CONFIG_MAP)));
         let stream = |middle: &str| format!("{UNRELATED_CONFIG_MAP}---\n{middle}---\n{UNRELATED_CONFIG_MAP}");
@@ -136,6 +137,7 @@ fn a_diff_is_printed_as_utf8() {
 #[test]
 fn invalid_bytes_are_shown_as_replacement_characters() {
     let args = ["hosts", "-f", "examples/three-nodes.yaml", "-n", "mq", "--apply", "-"];
+    // The line conflicts with the broker's address, so the error quotes it. Its comment has two invalid UTF-8 bytes.
     let stderr = rmq(args).stdin(b"10.0.0.9 rocketmq-broker-1 # \xb1\xbe\n").run().failure();
     assert!(stderr.contains("<stdin>:1:1") && stderr.contains("broker-1 # \u{fffd}\u{fffd}\n"), "{stderr}");
 }
@@ -146,6 +148,7 @@ fn truncated_or_unsupported_encodings_are_rejected_with_a_location() {
     let text = utf16_le_with_bom(&format!("{CLUSTER_DOCUMENT}# 中"));
     let utf32 = |text: &str| text.chars().flat_map(|ch| u32::from(ch).to_le_bytes()).collect::<Vec<u8>>();
     for (bytes, expected) in [
+        // A single extra byte is half of a UTF-16 code unit.
         ([text.clone(), vec![b'\n']].concat(), ":4:4 are not valid UTF-16"),
         ([text.clone(), lone_surrogate].concat(), ":4:4 are not valid UTF-16"),
         (utf32("\u{feff}a: b\n"), "the file appears to be UTF-32"),
@@ -158,21 +161,21 @@ fn truncated_or_unsupported_encodings_are_rejected_with_a_location() {
         }
     }
     // PowerShell appends UTF-16 to a file of any encoding, and encodes a program's UTF-16 output a second time.
-    let appended = |first: &str, then: &str| [first.as_bytes(), &utf16_le(then)].concat();
+    let append_utf16 = |first: &str, then: &str| [first.as_bytes(), &utf16_le(then)].concat();
     let double_encoded: String = "ÿþ".chars().chain(CLUSTER_DOCUMENT.chars().flat_map(|ch| [ch, '\0'])).collect();
     for (args, bytes, expected) in [
         (
             &["render", "-f", "-"][..],
-            appended("broker: {groups: 2}\n", "mode: controller\n"),
+            append_utf16("broker: {groups: 2}\n", "mode: controller\n"),
             ":2:1 are not valid UTF-8",
         ),
         (
             &["post-render"],
-            appended(UNRELATED_CONFIG_MAP, &format!("---\n{CLUSTER_DOCUMENT}")),
+            append_utf16(UNRELATED_CONFIG_MAP, &format!("---\n{CLUSTER_DOCUMENT}")),
             ":5:1 are not valid UTF-8",
         ),
         (&["post-render"], utf16_le_with_bom(&double_encoded), ":1:3 are not valid UTF-8"),
-        (&["hosts", "-f", "examples/three-nodes.yaml", "--apply", "-"], appended("::1 a\n", "::1 b\n"), ":2:1 are"),
+        (&["hosts", "-f", "examples/three-nodes.yaml", "--apply", "-"], append_utf16("::1 a\n", "::1 b\n"), ":2:1 are"),
     ] {
         let stderr = rmq(args).stdin(bytes).run().failure();
         assert!(stderr.contains(expected) && stderr.contains("as written by `>>` in PowerShell"), "{args:?}: {stderr}");

@@ -27,13 +27,13 @@ const COMMANDS: &[&[&str]] = &[
 
 /// Returns variants of the healthy manifests. Each has injected text in a different name or address.
 fn hostile_manifests() -> Vec<String> {
-    let quoted = |name: &str| {
+    let with_injected_name = |name: &str| {
         HEALTHY_MANIFESTS.replace(&format!("{{name: {name},"), &format!("{{name: \"{INJECTION_PAYLOAD}\","))
     };
     let variants = vec![
-        quoted("mq-broker"),
-        quoted("mq-namesrv"),
-        quoted("mq-proxy"),
+        with_injected_name("mq-broker"),
+        with_injected_name("mq-namesrv"),
+        with_injected_name("mq-proxy"),
         HEALTHY_MANIFESTS.replace("namespace: shop", &format!("namespace: \"{INJECTION_PAYLOAD}\"")),
         HEALTHY_MANIFESTS.replace("brokerIP1=192.0.2.11", r"brokerIP1=$(touch a)\n::error::INJECTED\u001b"),
         HEALTHY_MANIFESTS.replace("brokerName=", r"brokerName=\n::error::INJECTED\u001b"),

@@ -3,7 +3,7 @@
 use crate::rmq;
 
 #[test]
-fn a_client_error_leads_to_its_section_however_it_is_pasted() {
+fn a_client_error_gets_the_same_explanation_however_it_is_pasted() {
     let expected = rmq(["explain", "CODE: 14"]).run();
     assert!(expected.code == 0 && expected.stdout.contains("disk"), "{}", expected.stderr);
     let log_line = "org.apache.rocketmq.client.exception.MQBrokerException: CODE: 14  DESC: x BROKER: 10.0.0.1:10911";
@@ -13,7 +13,7 @@ fn a_client_error_leads_to_its_section_however_it_is_pasted() {
 }
 
 #[test]
-fn a_send_that_failed_after_retries_leads_to_the_section_of_its_root_cause() {
+fn a_send_that_failed_after_retries_is_explained_by_its_root_cause() {
     let section = |error: &str| rmq(["explain", error]).run().success();
     let wrapper = "org.apache.rocketmq.client.exception.MQClientException: Send [3] times, still failed, cost [612]ms, \
                    Topic: orders, BrokersSent: [broker-a, broker-b, broker-a]";
@@ -38,7 +38,7 @@ fn a_send_that_failed_after_retries_leads_to_the_section_of_its_root_cause() {
 }
 
 #[test]
-fn an_unknown_client_error_gets_no_section() {
+fn an_unknown_client_error_gets_no_explanation() {
     for arguments in [&["CODE: 140"][..], &["CODE:", "140"], &["the", "broker", "is", "slow"], &[""]] {
         let output = rmq(["explain"].iter().chain(arguments)).run();
         assert_eq!((output.code, output.stdout.as_str()), (2, ""), "{arguments:?}");

@@ -78,12 +78,14 @@ fn usage_shows_the_helm_plugin_name() {
 #[test]
 fn the_post_renderer_binary_needs_no_arguments() {
     let dir = TempDir::new();
+    // Under this file name, the binary runs `post-render` by default.
     let renderer = dir.path().join("rmq-post-renderer");
     std::fs::hard_link(env!("CARGO_BIN_EXE_rmq"), &renderer)
         .or_else(|_| std::fs::copy(env!("CARGO_BIN_EXE_rmq"), &renderer).map(|_| ()))
         .expect("the same program under another name");
     let stream = "kind: A\n";
-    assert_eq!(Invocation::new(&renderer, [""; 0]).stdin(stream).run().success(), stream);
+    let no_args: [&str; 0] = [];
+    assert_eq!(Invocation::new(&renderer, no_args).stdin(stream).run().success(), stream);
     assert_eq!(Invocation::new(&renderer, ["post-render", "-"]).stdin(stream).run().success(), stream);
     assert!(Invocation::new(&renderer, ["--nope"]).run().failure().contains("Usage: rmq post-render"));
 }

@@ -49,6 +49,7 @@ fn remove_flag_works_when_names_are_no_longer_advertised() {
     let applied = hosts_command(&["--apply", "-"]).stdin("x\n").run().success();
     let by_address = ["hosts", "-f", "examples/by-address.yaml", "-n", "mq", "--apply", "-", "--remove"];
     assert_eq!(rmq(by_address).stdin(applied.as_str()).run().success(), "x\n");
+    // The block belongs to namespace `mq`, so removing the block of namespace `other` changes nothing.
     let elsewhere = ["hosts", "-f", "examples/three-nodes.yaml", "-n", "other", "--apply", "-", "--remove"];
     let output = rmq(elsewhere).stdin(applied.as_str()).run();
     assert!(output.stderr.contains("marker `# BEGIN rmq other/rocketmq` not found"), "{}", output.stderr);
@@ -57,12 +58,14 @@ fn remove_flag_works_when_names_are_no_longer_advertised() {
 
 #[test]
 fn a_hosts_file_with_conflicts_is_rejected() {
+    // The first file maps a broker name to another address. The second has an END marker without a BEGIN marker.
     for (text, expected) in
         [("::1 a\n10.0.0.9 x ROCKETMQ-broker-1 # y\n", "<stdin>:2:1"), ("a\n# END rmq mq/rocketmq\n", "<stdin>:2:1")]
     {
         let stderr = hosts_command(&["--apply", "-"]).stdin(text).run().failure();
         assert!(stderr.contains(expected), "{stderr}");
     }
+    // An entry with the correct address is not a conflict, and neither is a comment.
     let same = "192.168.1.177 rocketmq-broker-1\n#10.0.0.9 rocketmq-broker-1\n";
     assert!(hosts_command(&["--apply", "-"]).stdin(same).run().success().starts_with(same));
 }

@@ -31,7 +31,7 @@ fn copy_targets_match_the_images_that_the_values_pull() {
     let copied = rmq(copied).current_dir(dir.path()).run().success();
     let pulled = rmq(["render", "-f", "values.yaml", "-f", "at.yaml"]).current_dir(dir.path()).run().success();
     let targets: Vec<&str> =
-        copied.lines().filter_map(|line| line.rsplit_once(" docker://")).map(|parts| parts.1).collect();
+        copied.lines().filter_map(|line| line.rsplit_once(" docker://")).map(|(_, target)| target).collect();
     assert_eq!(targets, ["r.example/hub/a/rocketmq:5.5.0", "r.example/hub/b/console:1"], "{copied}");
     for target in targets {
         assert!(pulled.contains(&format!("image: {target}\n")), "{target}: {pulled}");

@@ -14,8 +14,8 @@ fn starter_values_are_printed_without_a_prompt() {
 #[test]
 fn init_writes_its_flags_into_the_values() {
     let nodes = ["--node", "a=10.0.0.1", "--node", "b=10.0.0.2", "--node", "c=10.0.0.3"];
-    let rest = ["--registry", "r.example:5000/", "--storage", "local", "--path", "/data"];
-    let values = rmq([&["init"][..], &nodes, &rest].concat()).run().success();
+    let other_flags = ["--registry", "r.example:5000/", "--storage", "local", "--path", "/data"];
+    let values = rmq([&["init"][..], &nodes, &other_flags].concat()).run().success();
     for part in ["10.0.0.1", "10.0.0.2", "10.0.0.3", "r.example:5000", "/data"] {
         assert!(values.contains(part), "{part}\n{values}");
     }
@@ -24,6 +24,7 @@ fn init_writes_its_flags_into_the_values() {
 #[test]
 fn starter_values_render_without_findings() {
     let nodes = ["--node", "a=10.0.0.1", "--node", "b=10.0.0.2", "--node", "c=10.0.0.3"];
+    // Try the default mode and every named mode, each without and with the nodes.
     let modes = Mode::NAMES.iter().flat_map(|mode| [vec!["--mode", *mode], [&["--mode", *mode][..], &nodes].concat()]);
     for args in [vec![], nodes.to_vec()].into_iter().chain(modes) {
         let values = rmq([&["init", "-q"][..], &args].concat()).run().success();

@@ -27,10 +27,11 @@ fn read_files(dir: &TempDir, subdir: &str) -> Files {
 /// Runs `rmq render` for two namespaces, each into its own directory, and returns the files of each directory. Panics
 /// unless both have the same file names and every file differs, so that tests can tell the outputs apart.
 fn render_two_namespaces(dir: &TempDir, extra_args: &[&str]) -> (Files, Files) {
-    let [first, second] = [(FIRST_RENDER_ARGS, "one"), (SECOND_RENDER_ARGS, "other")].map(|(call, name)| {
-        rmq([&call[..], &[name], extra_args].concat()).current_dir(dir.path()).run().success();
-        read_files(dir, name)
+    let [first, second] = [(FIRST_RENDER_ARGS, "one"), (SECOND_RENDER_ARGS, "other")].map(|(args, subdir)| {
+        rmq([&args[..], &[subdir], extra_args].concat()).current_dir(dir.path()).run().success();
+        read_files(dir, subdir)
     });
+    // The lower bound on the number of files guards against a render that writes almost nothing.
     assert!(
         first.len() > 9 && first.keys().eq(second.keys()) && first.iter().all(|(name, text)| second[name] != *text)
     );
@@ -88,7 +89,8 @@ fn a_killed_run_leaves_complete_files_and_the_next_run_cleans_up() {
         let remaining = read_files(&dir, "one").into_iter().filter(|(name, _)| !is_temporary(name)).collect();
         assert_no_partial_files(&remaining, &expected, &format!("round {round}"));
         rmq([&FIRST_RENDER_ARGS[..], &["one"], &large_cluster_args].concat()).current_dir(dir.path()).run().success();
-        assert!(read_files(&dir, "one") == expected.0, "round {round}");
+        let (first_render_files, _) = &expected;
+        assert!(read_files(&dir, "one") == *first_render_files, "round {round}");
     }
 }
 
@@ -101,6 +103,7 @@ fn temporary_files_of_older_versions_are_removed() {
         .with_file("out/.mine", "")
         .with_file("out/a.rmq-part", "");
     rmq([&FIRST_RENDER_ARGS[..], &["out"]].concat()).current_dir(dir.path()).run().success();
+    // Only a regular file named `.*.rmq-part` is temporary. The directory and the other two files must stay.
     let unrelated: Vec<String> = dir.list("out").into_iter().filter(|name| !name.contains("-rocketmq")).collect();
     assert_eq!(unrelated, [".folder.rmq-part", ".mine", "a.rmq-part"]);
 }
@@ -137,6 +140,7 @@ fn only_one_of_two_concurrent_inits_creates_the_file() {
         let dir = TempDir::new();
         let init = || rmq(["init", "-q", "values.yaml"]).current_dir(dir.path()).run();
         let codes = thread::scope(|scope| [scope.spawn(init), scope.spawn(init)].map(|run| run.join().unwrap().code));
+        // One run succeeds. The other exits with 2, because the file already exists.
         assert!(codes == [0, 2] || codes == [2, 0], "{codes:?}");
         assert_eq!(dir.list(""), ["values.yaml"]);
         assert_eq!(dir.read("values.yaml"), rmq(["init", "-q"]).run().success());
@@ -157,8 +161,8 @@ fn an_overwritten_file_keeps_its_permissions_and_a_symlink_its_target() {
         rmq(["init", "-q", "--force", name]).current_dir(dir.path()).run().success();
     }
     let mode = fs::metadata(dir.path().join("values.yaml")).unwrap().permissions().mode();
-    let head = "# rmq render -f link.yaml | ";
-    assert!(mode & 0o777 == 0o600 && dir.read("far.yaml").starts_with(head), "{}", dir.read("far.yaml"));
+    let expected_header = "# rmq render -f link.yaml | ";
+    assert!(mode & 0o777 == 0o600 && dir.read("far.yaml").starts_with(expected_header), "{}", dir.read("far.yaml"));
     assert!(fs::symlink_metadata(dir.path().join("link.yaml")).unwrap().is_symlink());
 }
 
@@ -204,7 +208,9 @@ fn closed_stdin_or_stdout_is_an_error() {
         let (code, stderr) = run_shell(dir.path(), script);
         assert!(code == 2 && stderr.contains(&format!("`{stream}`: it is closed")), "{script}: {code} {stderr}");
     }
+    // Redirecting to `/dev/null`, or closing a stream that the command does not need, is not an error.
     for script in ["rmq render >/dev/null", "rmq render 1<>/dev/null", "rmq render <&-", "rmq render 2>&- | cat"] {
-        assert_eq!(run_shell(dir.path(), script).0, 0, "{script}");
+        let (code, _) = run_shell(dir.path(), script);
+        assert_eq!(code, 0, "{script}");
     }
 }

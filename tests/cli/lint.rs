@@ -16,6 +16,7 @@ fn the_exit_code_reflects_the_findings() {
         .with_file("other.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n")
         .with_file("comments.yaml", "# every default\n")
         .with_file("docs/readme.md", "RocketMQ\n");
+    // Each case is (arguments, exit code, text in stdout). An error, or a finding at the `--deny` level, exits with 1.
     for (args, code, expected) in [
         (&["values.yaml"][..], 0, "warning[RMQ201]"),
         (&["values.yaml", "--deny", "warning"], 1, "warning[RMQ201]"),
@@ -33,6 +34,7 @@ fn the_exit_code_reflects_the_findings() {
         let has_no_rocketmq = args == ["other.yaml"];
         assert_eq!(output.stderr.contains("No RocketMQ"), has_no_rocketmq, "{args:?}: {}", output.stderr);
     }
+    // Usage errors and missing input exit with 2.
     for args in [&["lint"][..], &["lint", "nowhere.yaml"], &["lint", "docs"], &["lint", "--deny", "all", "values.yaml"]]
     {
         let output = rmq(args.to_vec()).current_dir(dir.path()).run();
@@ -209,7 +211,7 @@ fn the_ci_examples_pass_a_healthy_cluster_and_fail_a_broken_one() {
     for pointer in ["/jobs/rocketmq/steps/3/run", "/rocketmq/script/1", "/repos/0/hooks/0/entry"] {
         let (block, _) = blocks.next().unwrap().split_once("```").unwrap();
         let job: serde_json::Value = serde_yaml::from_str(block).unwrap();
-        let command = job.pointer(pointer).unwrap().as_str().unwrap().split_once("rmq ").unwrap().1;
+        let (_, command) = job.pointer(pointer).unwrap().as_str().unwrap().split_once("rmq ").unwrap();
         for (manifests, code) in [(healthy, 0), (&broken, 1)] {
             let dir = TempDir::new().with_file("deploy/mq.yaml", manifests);
             let output = rmq(command.split(' ')).current_dir(dir.path()).run();
@@ -251,17 +253,17 @@ fn client_addresses_are_derived_from_manifests() {
 #[test]
 fn an_external_client_needs_an_exposed_name_server_or_proxy() {
     let from_outside = |text: &str| rmq(["addresses", "-f", "-", "--from", "outside"]).stdin(text).run().stdout;
-    let by_proxy = include_str!("../data/lint/healthy-outside.yaml");
-    let unexposed = by_proxy.replace(", nodePort: 30080", "");
+    let proxy_exposed = include_str!("../data/lint/healthy-outside.yaml");
+    let unexposed = proxy_exposed.replace(", nodePort: 30080", "");
     let exposed = unexposed.replace(
         "  ports: [{name: clients, port: 9876}]",
         "  type: NodePort\n  ports: [{port: 9876, nodePort: 30876}]",
     );
-    let by_name = exposed
+    let with_named_target_port = exposed
         .replace("{port: 9876,", "{port: 80, targetPort: main,")
         .replace(":9876", ":80")
         .replace("{containerPort: 9876}", "{name: main, containerPort: 9876}");
-    let host_port = |number: u16| {
+    let with_broker_host_port = |number: u16| {
         let ports = format!("        ports: [{{containerPort: 30911, hostPort: {number}}}]\n        lifecycle:");
         let inside = exposed.replace("  type: NodePort\n  selector: {app: mq-broker}", "  selector: {app: mq-broker}");
         inside.replace(", nodePort: 30911", "").replacen("        lifecycle:", &ports, 1)
@@ -271,15 +273,16 @@ fn an_external_client_needs_an_exposed_name_server_or_proxy() {
         "      hostNetwork: true\n      dnsPolicy: ClusterFirstWithHostNet\n      containers:",
     );
     for (text, expected) in [
-        (by_proxy, "192.0.2.11:30080 (mq-proxy)"),
+        (proxy_exposed, "192.0.2.11:30080 (mq-proxy)"),
         (&unexposed, "cannot connect\n  the name servers are not exposed on a fixed port"),
         (&exposed, "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
         (&host_network, "NODE:9876 (mq-namesrv)"),
         (&host_network.replace("IP1=192.0.2.11", "IP1=mq-broker.shop.svc"), "reaches the proxies, not the brokers"),
         (&exposed.replace(", nodePort: 30876", ""), "client:\n  NODE:PORT\n\nTCP connections to allow:\n  192.0.2.11"),
-        (&host_port(30911), "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
-        (&host_port(30912), "cannot connect"),
-        (&by_name, "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
+        // The broker advertises port 30911, so any other host port is unreachable.
+        (&with_broker_host_port(30911), "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
+        (&with_broker_host_port(30912), "cannot connect"),
+        (&with_named_target_port, "NODE:30876 (mq-namesrv)\n  192.0.2.11:30911"),
     ] {
         let output = from_outside(text);
         assert!(output.contains(expected) && !output.contains(".svc") && !output.contains("resolve"), "{output}");
@@ -289,6 +292,7 @@ fn an_external_client_needs_an_exposed_name_server_or_proxy() {
 #[test]
 fn unknown_broker_addresses_never_give_a_positive_verdict() {
     let run = |text: &str| rmq(["addresses", "-f", "-", "--from", "outside"]).stdin(text).run();
+    // A custom start script hides the broker's config file, so its advertised address is unknown.
     let by_script = include_str!("../data/lint/healthy-outside.yaml")
         .replace("[sh, mqbroker, -c, /etc/rocketmq/broker.conf]", "[sh, /start.sh]");
     let without_proxy = by_script.replace(", nodePort: 30080", "").replace(
@@ -334,6 +338,7 @@ fn other_encodings_and_line_endings_hide_no_finding() {
         "{}",
         output.stdout
     );
+    // CR-only line endings must not cause a false RMQ302 (`unknown-broker-key`).
     let output = rmq(["lint", "-"]).stdin(healthy.replace('\n', "\r")).run();
     assert!(!output.stdout.contains("RMQ302"), "{}", output.stdout);
 }
@@ -341,6 +346,7 @@ fn other_encodings_and_line_endings_hide_no_finding() {
 #[test]
 fn a_file_is_classified_by_its_content() {
     for (name, text, expected) in [
+        // Each RocketMQ config file has one fault. The last two files have other formats, which RMQ046 reports.
         ("short.conf", "brokerIP1=127.0.0.1\n", "error[RMQ510]"),
         ("role.conf", "brokerRole=SLAVE\nbrokerId=0\nbrokerName=a\n", "error[RMQ314]"),
         (
@@ -385,6 +391,7 @@ fn a_local_config_file_is_used_if_its_config_map_is_missing() {
         let config = format!("namesrvAddr=mq-namesrv:9876\nstorePathRootDir={store}\n");
         let dir = TempDir::new().with_file("mq.yaml", workload).with_file("broker.conf", &config);
         let output = rmq(["lint", "--message-format", "concise", "."]).current_dir(dir.path()).run();
+        // RMQ601 (`storage-ephemeral`) reports a store outside the PVC, which is mounted at `/data`.
         assert_eq!(output.stdout.contains("RMQ601"), is_store_lost, "{store}: {}{}", output.stdout, output.stderr);
     }
 }

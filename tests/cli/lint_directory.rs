@@ -65,6 +65,7 @@ fn every_skipped_path_is_named_with_its_reason() {
             output.transcript()
         );
     }
+    // These values may be for `rmq` or for another chart, so they get RMQ050 (`file-not-checked`).
     let ambiguous = lint_with_extra_file("values.yaml", "broker: {storage: 1, memory: 1, cpu: 1}\n");
     assert!(ambiguous.code == 0 && ambiguous.stdout.contains("warning[RMQ050]"), "{}", ambiguous.transcript());
 }
@@ -82,20 +83,20 @@ fn config_files_are_detected_even_if_mostly_invalid() {
 
 #[test]
 fn chart_values_are_linted_only_for_the_rmq_chart() {
-    let chart = |template: &str| {
+    let lint_chart_with_template = |template: &str| {
         let dir = TempDir::new()
             .with_file("deploy/healthy.yaml", HEALTHY_MANIFESTS)
             .with_file("deploy/c/templates/a.yaml", template);
         let dir = dir.with_file("deploy/c/Chart.yaml", "apiVersion: v2\nname: c\nversion: 1.0.0\n");
         lint(&dir.with_file("deploy/c/values.yaml", "image: {repository: a, tag: 1}\nbroker: {size: 2}\n"))
     };
-    let other = chart("kind: {{ .Values.kind }}\n");
+    let other_chart = lint_chart_with_template("kind: {{ .Values.kind }}\n");
     assert!(
-        other.code == 0 && other.stderr.contains("another chart or tool): deploy/c/values.yaml"),
+        other_chart.code == 0 && other_chart.stderr.contains("another chart or tool): deploy/c/values.yaml"),
         "{}",
-        other.transcript()
+        other_chart.transcript()
     );
-    let rmq_chart = chart(include_str!("../../charts/rocketmq/templates/cluster.yaml"));
+    let rmq_chart = lint_chart_with_template(include_str!("../../charts/rocketmq/templates/cluster.yaml"));
     assert!(rmq_chart.code == 1 && rmq_chart.stdout.contains("unknown key `size`"), "{}", rmq_chart.transcript());
 }
 
@@ -112,9 +113,11 @@ fn symbolic_links_are_followed_once() {
         }
         lint(&dir)
     };
+    // Each case is (symbolic links as (name, target), exit code, expected output).
     for (links, code, expected) in [
         (&[("a.yaml", "../other/broken.yaml")][..], 1, "deploy/a.yaml:"),
         (&[("linked", "../other")], 1, "deploy/linked/broken.yaml:"),
+        // This is the layout of a mounted ConfigMap.
         (&[("..data", "..2026"), ("broker.conf", "..data/broker.conf")], 1, "deploy/broker.conf:2:1: error[RMQ510]"),
         (&[("a.yaml", "healthy.yaml")], 0, "already checked): deploy/a.yaml"),
         (&[("loop", ".")], 0, "inside a linked directory): deploy/loop/loop"),

@@ -25,6 +25,7 @@ const UNMASKED_SETTINGS: &str = "  configUnchecked: {myLogin: MARKunchecked}
   jvm: {options: [-Dlogin=MARKoption]}
 ";
 
+/// Returns `VALUES` with `UNMASKED_SETTINGS` added to its `broker` section, which ends where `patches:` starts.
 fn values_with_settings() -> String {
     VALUES.replace("patches:", &format!("{UNMASKED_SETTINGS}patches:"))
 }
@@ -57,6 +58,7 @@ fn lint_leaks_no_password() {
     for text in serialized_variants(MANIFESTS) {
         for format in MESSAGE_FORMATS {
             let output = run_without_leak(&text, &["lint", "old", "--message-format", format]);
+            // `run_without_leak` checks for passwords. This check ensures that the output has findings that could leak.
             assert!(["RMQ302", "RMQ323", "RMQ330", "RMQ702"].iter().all(|code| output.contains(code)), "{output}");
         }
     }

@@ -41,17 +41,20 @@ fn unicode_line_breaks_do_not_hide_an_image() {
         ["'a\u{2028}    b'", "\"a\u{85}b\"", "|\n      a\u{2028}\n      b\u{2029}\n      c", "a # b\u{85}    # c"]
     {
         let stream = pod_manifest("nginx") + &format!("    args:\n    - {text}\n");
-        assert_eq!(run_with_mirror(&stream).0.success(), stream.replace("nginx", "r.example/nginx"));
+        let (output, _) = run_with_mirror(&stream);
+        assert_eq!(output.success(), stream.replace("nginx", "r.example/nginx"));
     }
 }
 
 #[test]
 fn an_unparsable_document_that_may_contain_images_is_an_error() {
     let broken = pod_manifest("nginx") + "    args: [a\n";
-    let stderr = run_with_mirror(&broken).0.failure();
+    let (output, _) = run_with_mirror(&broken);
+    let stderr = output.failure();
     assert!(stderr.contains("error[RMQ001]") && stderr.contains("may contain image references"), "{stderr}");
-    let other = "kind: ConfigMap\ndata: [a\n";
-    assert_eq!(run_with_mirror(other).0.success(), other);
+    let broken_without_images = "kind: ConfigMap\ndata: [a\n";
+    let (output, _) = run_with_mirror(broken_without_images);
+    assert_eq!(output.success(), broken_without_images);
 }
 
 #[test]

@@ -49,6 +49,7 @@ fn input_that_may_be_an_object_passes_through() {
     }
 }
 
+/// `marked.yaml` has only a UTF-16 byte order mark. `off.yaml` is the output of a chart with every template disabled.
 #[test]
 fn an_empty_file_is_not_silently_treated_as_the_default_cluster() {
     let dir = TempDir::new()
@@ -81,6 +82,7 @@ fn an_empty_file_is_not_silently_treated_as_the_default_cluster() {
 
 #[test]
 fn a_cluster_document_that_parses_as_a_string_is_an_error() {
+    // Without an ASCII space after the colons, YAML reads the whole document as one string.
     for space in ["", "\u{a0}"] {
         let cluster = format!("apiVersion:{space}rmq.dev/v1alpha1\nkind:{space}RocketMQCluster\n");
         let stderr = rmq(["post-render"]).stdin(format!("kind: Pod\n---\n{cluster}")).run().failure();

@@ -39,6 +39,7 @@ fn writing_twice_changes_nothing() {
 #[test]
 fn stale_files_of_an_earlier_run_are_reported() {
     let dir = TempDir::new();
+    // `one` and `two` are cluster names. The second run does not overwrite the files of the first.
     render_to_dir(&dir, &["one"]).success();
     let second = render_to_dir(&dir, &["two"]);
     assert!(second.stderr.starts_with("warning[RMQ021]: `out` contains stale manifests"), "{}", second.stderr);
@@ -48,6 +49,7 @@ fn stale_files_of_an_earlier_run_are_reported() {
         second.stderr
     );
     second.success();
+    // With `--only`, the output is partial, so other files are not reported as stale.
     assert_eq!(render_to_dir(&dir, &["two", "--only", "StatefulSet/two-broker"]).stderr, "");
 }
 

@@ -8,6 +8,7 @@ use crate::rmq;
 
 const HEALTHY_MANIFESTS: &str = include_str!("../data/lint/healthy.yaml");
 const SHELL_PROMPT: &str = "[root@master ~]# kubectl get all -o yaml\n";
+/// The release information that Helm prints before the manifests, as in `helm get all`.
 const HELM_OUTPUT_HEADER: &str = "NAME: mq\nLAST DEPLOYED: Mon Oct 23 10:00:00 2023\nSTATUS: deployed\nUSER-SUPPLIED VALUES:\nnull\n\n\
                     COMPUTED VALUES:\nkind: a\n\nHOOKS:\nMANIFEST:\n---\n";
 
@@ -59,6 +60,7 @@ fn lint_offsets_refer_to_the_original_pasted_text() {
         let dir = TempDir::new().with_file("a.yaml", &text);
         let output = rmq(["lint", ".", "--message-format", "json"]).current_dir(dir.path()).run();
         let findings: Vec<Value> = output.stdout.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+        // One finding is about the pasted text. The other is the loopback address, RMQ510.
         assert!(findings.len() == 2 && output.stdout.contains(cause), "{}", output.transcript());
         let loopback = findings.iter().find(|finding| finding["code"] == "RMQ510").unwrap();
         let offset = |key: &str| usize::try_from(loopback[key].as_u64().unwrap()).unwrap();

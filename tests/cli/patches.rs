@@ -85,6 +85,7 @@ fn post_render_applies_the_patches_of_a_cluster_document() {
 
 #[test]
 fn an_invalid_patch_prints_no_manifests_and_reports_its_location() {
+    // Each case replaces `old` with `new` in `VALUES`, and expects this error code at this location.
     for (old, new, code, location) in [
         ("component: broker}", "component: brokers}", "RMQ025", "values.yaml:3:3"),
         ("path: /metadata/annotations", "path: /metadata/annotations/a/b", "RMQ026", "values.yaml:16:21"),

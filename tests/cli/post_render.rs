@@ -44,6 +44,7 @@ fn a_third_party_stream_keeps_every_byte() {
     assert_eq!(output.run_bytes(), (0, bytes.to_vec()));
     let dir = dir.with_file("config.yaml", "images: {registry: registry.example:5000}\n");
     let call = ["post-render", "in.yaml", "--config", "config.yaml"];
+    // With a mirror registry, `rmq` must read every document, so invalid UTF-8 is an error (RMQ006).
     let stderr = rmq(call).current_dir(dir.path()).run().failure();
     assert!(stderr.contains("RMQ006"), "the input may contain an image: {stderr}");
 }
@@ -52,10 +53,11 @@ fn a_third_party_stream_keeps_every_byte() {
 fn expanding_a_cluster_leaves_other_documents_unchanged() {
     let (before, after) = (helm_stream(&[WEB_DEPLOYMENT]), helm_stream(&[WEB_DEPLOYMENT]));
     let text = rmq(["post-render"]).stdin(before.clone() + &helm_stream(&[CLUSTER_DOCUMENT]) + &after).run().success();
-    let inner = text.strip_prefix(&before).and_then(|text| text.strip_suffix(&after)).expect("both kept");
+    let expanded_cluster = text.strip_prefix(&before).and_then(|text| text.strip_suffix(&after)).expect("both kept");
     let values = TempDir::new().with_file("values.yaml", "broker: {groups: 2}\n");
     let rendered = rmq(["render", "mq", "-n", "prod", "-f", "values.yaml"]).current_dir(values.path()).run().success();
-    let actual: String = inner
+    // Normalize the expected differences: the Helm labels, and the template names in the `# Source:` comments.
+    let actual: String = expanded_cluster
         .lines()
         .filter(|line| !line.contains("helm.sh/chart"))
         .map(|line| line.replace("managed-by: Helm", "managed-by: rmq") + "\n")
@@ -102,6 +104,7 @@ fn crlf_is_kept_and_used_for_new_lines() {
     assert!(cluster.lines().count() > 100 && cluster.split('\n').all(|line| line.is_empty() || line.ends_with('\r')));
 }
 
+/// Only Helm 4 adds the `postrender-filename` annotation, so the annotation tells `rmq` which Helm is running.
 #[test]
 fn in_helm_4_the_smoke_test_becomes_a_hook_unless_the_chart_has_one() {
     let annotated = CLUSTER_DOCUMENT
@@ -109,6 +112,7 @@ fn in_helm_4_the_smoke_test_becomes_a_hook_unless_the_chart_has_one() {
     let hook = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: test\n  annotations:\n    helm.sh/hook: test\n    \
                 postrenderer.helm.sh/postrender-filename: mq/templates/tests/t.yaml\n";
     let count = |text: &str, needle: &str| text.matches(needle).count();
+    // Each pair below counts the smoke test Jobs and the test hooks. A subchart's hook does not replace the smoke test.
     let alone = rmq(["post-render"]).stdin(helm_stream(&[&annotated])).run().success();
     assert_eq!((count(&alone, "kind: Job\n"), count(&alone, "helm.sh/hook: test\n")), (1, 1), "{alone}");
     assert_eq!(count(&alone, "postrender-filename: mq/templates/c.yaml\n"), count(&alone, "\nkind: "));
@@ -124,7 +128,8 @@ fn in_helm_4_the_smoke_test_becomes_a_hook_unless_the_chart_has_one() {
 #[test]
 fn the_hook_has_the_same_delete_policy_as_the_chart() {
     let chart = include_str!("../../charts/rocketmq/templates/tests/smoke-test.yaml");
-    let policy = chart.split("\"helm.sh/hook-delete-policy\" \"").nth(1).unwrap().split('"').next().unwrap();
+    let (_, after_annotation_key) = chart.split_once("\"helm.sh/hook-delete-policy\" \"").unwrap();
+    let (policy, _) = after_annotation_key.split_once('"').unwrap();
     assert!(policy.contains("before-hook-creation"), "{policy}");
     let annotated = CLUSTER_DOCUMENT
         .replace("spec:", "  annotations: {postrenderer.helm.sh/postrender-filename: mq/templates/c.yaml}\nspec:");
@@ -134,6 +139,7 @@ fn the_hook_has_the_same_delete_policy_as_the_chart() {
     assert_eq!(stdout.matches("hook-delete-policy").count(), 1);
 }
 
+/// Only Helm 4 adds the `postrender-filename` annotation, so the annotation tells `rmq` which Helm is running.
 #[test]
 fn source_comments_are_omitted_for_helm_4() {
     let annotated = CLUSTER_DOCUMENT
@@ -166,14 +172,14 @@ fn an_invalid_third_party_document_passes_with_a_warning() {
 #[test]
 fn a_failure_prints_no_manifests_and_is_in_the_report() {
     let broken_cluster = CLUSTER_DOCUMENT.replace("{groups: 2}", "{groups: 2");
-    let wrong = CLUSTER_DOCUMENT.replace("groups", "grops");
-    let other = CLUSTER_DOCUMENT.replace("kind: RocketMQCluster", "kind: RocketMQCluser");
-    let version = CLUSTER_DOCUMENT.replace("v1alpha1", "v2");
+    let misspelt_key = CLUSTER_DOCUMENT.replace("groups", "grops");
+    let misspelt_kind = CLUSTER_DOCUMENT.replace("kind: RocketMQCluster", "kind: RocketMQCluser");
+    let unknown_api_version = CLUSTER_DOCUMENT.replace("v1alpha1", "v2");
     for (text, code) in [
-        (helm_stream(&[WEB_DEPLOYMENT, &wrong]), "RMQ010"),
+        (helm_stream(&[WEB_DEPLOYMENT, &misspelt_key]), "RMQ010"),
         (helm_stream(&[WEB_DEPLOYMENT, &broken_cluster]), "RMQ001"),
-        (helm_stream(&[&other]), "RMQ008"),
-        (helm_stream(&[&version]), "RMQ008"),
+        (helm_stream(&[&misspelt_kind]), "RMQ008"),
+        (helm_stream(&[&unknown_api_version]), "RMQ008"),
         (CLUSTER_DOCUMENT.to_owned() + "---x\n", "RMQ001"),
         (
             format!("apiVersion: v1\nkind: List\nitems:\n- {}", CLUSTER_DOCUMENT.trim_end().replace('\n', "\n  ")),
@@ -270,12 +276,12 @@ fn two_clusters_cannot_share_a_name_or_a_node_port() {
     let from_template = |template: &str, text: &str| format!("---\n# Source: shop/templates/{template}\n{text}");
     let node = |number: u8| format!("{{name: node{number}, address: 10.0.0.{number}}}");
     let nodes = [1, 2, 3].map(node).join(", ");
-    let ports = format!("{CLUSTER_DOCUMENT}  nodes: [{nodes}]\n  external: {{type: nodePort}}\n");
+    let with_node_ports = format!("{CLUSTER_DOCUMENT}  nodes: [{nodes}]\n  external: {{type: nodePort}}\n");
     let renamed = |text: &str| text.replace("name: mq", "name: b");
     for (first, second, message) in [
         (CLUSTER_DOCUMENT.to_owned(), CLUSTER_DOCUMENT.to_owned(), "renders ServiceAccount `mq`"),
-        (ports.clone(), renamed(&ports), "uses node port 3"),
-        (ports.clone(), renamed(&ports).replace("prod", "test"), "`namesrv.nodePort`"),
+        (with_node_ports.clone(), renamed(&with_node_ports), "uses node port 3"),
+        (with_node_ports.clone(), renamed(&with_node_ports).replace("prod", "test"), "`namesrv.nodePort`"),
     ] {
         let stderr = rmq(["post-render"])
             .stdin(from_template("a.yaml", &first) + &from_template("b.yaml", &second))
@@ -285,6 +291,7 @@ fn two_clusters_cannot_share_a_name_or_a_node_port() {
             assert!(stderr.contains(part), "{part}: {stderr}");
         }
     }
+    // Without node ports, a different name or a different namespace avoids the conflict.
     rmq(["post-render"])
         .stdin(from_template("a.yaml", CLUSTER_DOCUMENT) + &from_template("b.yaml", &renamed(CLUSTER_DOCUMENT)))
         .run()
@@ -311,6 +318,7 @@ fn errors_in_a_cluster_document_name_its_template_or_location() {
 
 #[test]
 fn a_document_that_kubernetes_may_reject_is_not_silently_repaired() {
+    // The anchor forces `rmq` to reserialize the document, which would silently drop the line with the tab.
     let stream = "kind: Pod\nspec: &s\n  containers:\n  - name: a\n    image: a\n\t\nx: {<<: *s}\n";
     let dir = TempDir::new().with_file("config.yaml", "images: {registry: registry.example:5000}\n");
     let call = ["post-render", "--config", "config.yaml"];

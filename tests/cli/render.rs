@@ -75,6 +75,7 @@ fn show_values_prints_values_instead_of_manifests() {
 #[test]
 fn a_broken_pipe_is_not_a_failure() {
     for args in [&["render"][..], &["render", "-o", "json"], &["schema"], &["--help"]] {
+        // The command exits with 0 and prints nothing on stderr.
         assert_eq!(rmq(args).run_with_closed_stdout(), (0, String::new()), "{args:?}");
     }
 }

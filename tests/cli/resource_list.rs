@@ -39,6 +39,7 @@ const CLUSTER_ITEM: &str = "\
 /// An object of an unknown kind that `post-render` removes. It makes the installation fail if `rmq` does not run.
 const SENTINEL_ITEM: &str =
     "- apiVersion: rmq.dev/v1alpha1\n  kind: InstallWithRmqPostRenderer\n  metadata: {name: rmq-is-missing}\n";
+/// An unrelated list item with unusual formatting, which `post-render` must leave unchanged.
 const LAST_ITEM: &str = "- {kind: ConfigMap, apiVersion: v1, metadata: {name: last}}   # end\n";
 const FUNCTION_CONFIG: &str = "\
 functionConfig:
@@ -48,8 +49,9 @@ functionConfig:
   spec: {images: {registry: mirror.local}}
 ";
 
+/// Returns a `ResourceList` document: its header up to `items:`, followed by `parts`.
 fn resource_list(parts: &[&str]) -> String {
-    [&[LIST_HEADER], parts].concat().concat()
+    LIST_HEADER.to_owned() + &parts.concat()
 }
 
 /// Runs `post-render`, and returns the output before `results:` and after it.
@@ -81,6 +83,7 @@ fn expanding_a_cluster_leaves_other_items_unchanged() {
     assert!(inner.starts_with("- apiVersion: v1\n  kind: ServiceAccount\n"), "{inner}");
     let (objects, annotated) =
         (inner.matches("\n  kind: ").count(), inner.matches("\n      example.com/team: a\n").count());
+    // The cluster expands to 16 objects, and each inherits the user's annotation.
     assert!(objects == 16 && annotated >= objects, "{inner}");
     // Generated objects must not inherit the kustomize ID and path annotations of the `RocketMQCluster` item.
     assert!(
@@ -146,11 +149,9 @@ fn hardening_treats_list_items_like_documents() {
         let expected = rmq(["post-render", "--harden"]).stdin(stream.as_str()).run().success();
         let hardened = rmq(["post-render", "--harden"]).stdin(input.as_str()).run().success();
         assert_eq!(sorted_objects(&hardened), sorted_objects(&expected), "{name}");
-        let check_mentions =
-            |text: &str| hardened.contains(text).then_some(()).ok_or_else(|| format!("{name}: {text}: {hardened}"));
-        check_mentions("changed by pass security").unwrap();
-        check_mentions("skipped by pass").unwrap();
-        check_mentions("PodDisruptionBudget").unwrap();
+        for text in ["changed by pass security", "skipped by pass", "PodDisruptionBudget"] {
+            assert!(hardened.contains(text), "{name}: {text}: {hardened}");
+        }
         let config = FUNCTION_CONFIG.replace("{images: {registry: mirror.local}}", "{harden: true}");
         let configured = rmq(["post-render"]).stdin(input.clone() + &config).run().success();
         assert_eq!(configured.replace(&config, ""), hardened, "{name}");
@@ -165,13 +166,13 @@ fn hardening_treats_list_items_like_documents() {
 
 #[test]
 fn json_input_gives_json_output() {
-    let yaml: serde_json::Value =
+    let input: serde_json::Value =
         serde_yaml::from_str(&resource_list(&[WEB_ITEM, CLUSTER_ITEM, LAST_ITEM, FUNCTION_CONFIG])).unwrap();
-    let printed = rmq(["post-render"]).stdin(yaml.to_string()).run().success();
-    let read: serde_json::Value = serde_json::from_str(&printed).expect("JSON");
+    let printed = rmq(["post-render"]).stdin(input.to_string()).run().success();
+    let output: serde_json::Value = serde_json::from_str(&printed).expect("JSON");
     // The cluster expands to 16 objects, and the two other items are kept.
-    assert_eq!(read["items"].as_array().map(Vec::len), Some(18), "{printed}");
-    assert_eq!(read["results"][0]["severity"], "info");
+    assert_eq!(output["items"].as_array().map(Vec::len), Some(18), "{printed}");
+    assert_eq!(output["results"][0]["severity"], "info");
 }
 
 #[test]
@@ -213,20 +214,20 @@ fn a_cluster_as_function_config_is_expanded_once() {
 
 #[test]
 fn a_failure_returns_the_items_with_an_error_result() {
-    let wrong = CLUSTER_ITEM.replace("console", "konsole");
+    let invalid_cluster = CLUSTER_ITEM.replace("console", "konsole");
     let inner = CLUSTER_ITEM.replace("# about mq\n", "").replace('\n', "\n  ");
-    let nested = format!("- apiVersion: v1\n  kind: List\n  items:\n  {}\n", inner.trim_end());
-    let (misspelt, other) =
+    let cluster_in_nested_list = format!("- apiVersion: v1\n  kind: List\n  items:\n  {}\n", inner.trim_end());
+    let (misspelt_config, config_of_unknown_kind) =
         (FUNCTION_CONFIG.replace("registry", "registri"), FUNCTION_CONFIG.replace("PostRenderConfig", "Foo"));
-    let data = "functionConfig: {apiVersion: v1, kind: ConfigMap, data: {harden: 'true'}}\n";
+    let config_map_as_config = "functionConfig: {apiVersion: v1, kind: ConfigMap, data: {harden: 'true'}}\n";
     // An empty `field` means that the field path of the result is not checked.
     for (parts, code, field) in [
-        (&[WEB_ITEM, &wrong, LAST_ITEM][..], "RMQ010", "spec.konsole"),
-        (&[&nested], "RMQ008", ""),
-        (&[SENTINEL_ITEM, &wrong, FUNCTION_CONFIG], "RMQ010", "spec.konsole"),
-        (&[WEB_ITEM, &misspelt], "RMQ010", "spec.images.registri"),
-        (&[WEB_ITEM, &other], "RMQ008", "functionConfig"),
-        (&[WEB_ITEM, data], "RMQ008", ""),
+        (&[WEB_ITEM, &invalid_cluster, LAST_ITEM][..], "RMQ010", "spec.konsole"),
+        (&[&cluster_in_nested_list], "RMQ008", ""),
+        (&[SENTINEL_ITEM, &invalid_cluster, FUNCTION_CONFIG], "RMQ010", "spec.konsole"),
+        (&[WEB_ITEM, &misspelt_config], "RMQ010", "spec.images.registri"),
+        (&[WEB_ITEM, &config_of_unknown_kind], "RMQ008", "functionConfig"),
+        (&[WEB_ITEM, config_map_as_config], "RMQ008", ""),
     ] {
         let text = resource_list(parts);
         let output = rmq(["post-render"]).stdin(text.as_str()).run();

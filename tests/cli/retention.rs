@@ -63,6 +63,7 @@ fn retention_warning_starts_above_the_rate_stated_in_the_next_steps() {
 #[test]
 fn a_volume_without_a_size_has_an_unknown_retention() {
     let stderr = rmq(["render", "--set", "traffic.perSecond=1000,broker.persistence.type=hostPath"]).run().stderr;
+    // A `hostPath` volume has no size, so the message states the size that this traffic needs.
     assert!(stderr.contains("the retention is unknown") && stderr.contains("provide 460Gi"), "{stderr}");
 }
 
@@ -85,6 +86,7 @@ fn invalid_values_are_explained() {
 fn new_dledger_values_get_small_commit_log_files() {
     let values = rmq(["init", "--mode", "dledger"]).run().success();
     let output = rmq(["render", "-f", "-"]).stdin(values).run();
+    // With 128 MiB commit log files, RMQ609 (`large-deletion-batch`) does not apply.
     assert!(!output.stderr.contains("RMQ609"), "{}", output.stderr);
     assert!(output.success().contains("mappedFileSizeCommitLog=134217728"));
 }

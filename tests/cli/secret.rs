@@ -247,6 +247,7 @@ fn no_report_leaks_a_secret_of_third_party_manifests() {
 
 #[test]
 fn the_results_of_a_resource_list_leak_no_secret() {
+    // Turn each document into a list item: its first line gets a dash, and the other lines are indented.
     let item = |line: &str| format!("{}{line}\n", if line.starts_with("apiVersion") { "- " } else { "  " });
     let items: String = MANIFESTS.split("---\n").flat_map(str::lines).map(item).collect();
     let list = format!("apiVersion: config.kubernetes.io/v1\nkind: ResourceList\nitems:\n{items}");
@@ -266,6 +267,7 @@ fn a_corefile_diff_masks_secrets() {
     };
     let diff = merge(&["Corefile", "--diff"]).success();
     assert!(diff.contains(" credentials ********\n") && diff.contains("+        10.0.0.1 "), "{diff}");
+    // Each replacement unbalances the braces of the Corefile.
     for (part, broken) in [("root", "root {"), ("    }\n}", "}"), ("    etcd {\n", "")] {
         let dir = TempDir::new().with_file("values.yaml", VALUES).with_file("Corefile", COREFILE.replace(part, broken));
         let output = rmq(["coredns", "merge", "mq", "-f", "values.yaml", "Corefile"]).current_dir(dir.path()).run();

@@ -25,15 +25,20 @@ fn survives_reports_the_worst_cluster() {
 #[test]
 fn a_failed_pod_affects_only_its_own_cluster() {
     let input = render_two_clusters(["one", "two"], "namesrv.replicas=1");
-    assert_eq!(run_survives(&input, "a-broker-0").0, 0);
-    assert_eq!(run_survives(&input, "b-namesrv-0").0, 1);
+    // Cluster `a` survives the loss of a broker. Cluster `b` does not survive the loss of its only name server.
+    let (code_without_broker, _) = run_survives(&input, "a-broker-0");
+    assert_eq!(code_without_broker, 0);
+    let (code_without_name_server, _) = run_survives(&input, "b-namesrv-0");
+    assert_eq!(code_without_name_server, 1);
 }
 
 #[test]
 fn brokers_that_share_name_servers_count_as_one_cluster() {
     let joined = render_two_clusters(["mq", "mq"], "namesrv.replicas=1");
+    // Point the brokers of cluster `b` at a name server of cluster `a`.
     let joined = joined.replace("b-namesrv-0.b-namesrv-headless", "a-namesrv-0.a-namesrv-headless");
-    assert!(!run_survives(&joined, "").1.contains("several independent clusters"));
+    let (_, report) = run_survives(&joined, "");
+    assert!(!report.contains("several independent clusters"));
 }
 
 #[test]

@@ -45,20 +45,29 @@ pub(crate) fn run_survives(input: &str, failed: &str) -> (i32, String) {
 /// first line of stdout.
 fn survives_verdict(input: &str, failed: &str) -> (i32, String) {
     let (code, text) = run_survives(input, failed);
-    (code, text.lines().next().unwrap().split_once(": ").unwrap().1.to_owned())
+    let (_, verdict) = text.lines().next().unwrap().split_once(": ").unwrap();
+    (code, verdict.to_owned())
 }
 
+/// Runs `rmq survives` for the failure of any one node, and returns only the verdict sentence.
+fn node_failure_verdict(input: &str) -> String {
+    let (_, verdict) = survives_verdict(input, "");
+    verdict
+}
+
+/// The verdict of `rmq survives` for a failure that the cluster recovers from automatically.
 pub(crate) const RESUME_VERDICT: &str = "producers resume within 20 s, and no acknowledged message is lost.";
 /// The sentence that follows a verdict if the name servers have only preferred anti-affinity.
 const SPREAD_CONDITION: &str = " This holds only if the name servers run on different nodes.";
 pub(crate) const OUTAGE_VERDICT: &str = "producers cannot send until recovery, and no acknowledged message is lost.";
 const DATA_LOSS_VERDICT: &str = "producers cannot send until recovery, and acknowledged messages can be lost.";
 
+/// `survives_verdict(values, failed Pod)` returns (exit code, verdict). Without a Pod name, any one node fails.
 #[test]
 fn a_verdict_that_depends_on_preferred_anti_affinity_states_the_condition() {
     assert_eq!(survives_verdict("{}", ""), (0, format!("{RESUME_VERDICT}{SPREAD_CONDITION}")));
     assert!(
-        survives_verdict("proxy: {enabled: true}", "").1.ends_with("nodes and the proxies run on different nodes.")
+        node_failure_verdict("proxy: {enabled: true}").ends_with("nodes and the proxies run on different nodes.")
     );
     let required = "namesrv: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: \
                     kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/component: namesrv}}}]}}}";
@@ -93,8 +102,11 @@ fn colocated_or_unschedulable_pods_give_a_failing_verdict() {
         survives_verdict(&patch("broker", "{affinity: null}"), ""),
         (1, format!("{DATA_LOSS_VERDICT}{}", SPREAD_CONDITION.replace("holds only if", "assumes that")))
     );
-    assert!(run_survives(pinned, "").1.contains("The worst case is the failure of node1."));
-    assert_eq!(survives_verdict(&node_affinity("broker", "a, b, c"), "").0, 0);
+    let (_, pinned_report) = run_survives(pinned, "");
+    assert!(pinned_report.contains("The worst case is the failure of node1."));
+    // Three brokers fit on three nodes. With only two nodes, the third broker is unschedulable.
+    let (code_with_three_nodes, _) = survives_verdict(&node_affinity("broker", "a, b, c"), "");
+    assert_eq!(code_with_three_nodes, 0);
     for values in
         [&node_affinity("broker", "a, b"), "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}]"]
     {
@@ -107,8 +119,11 @@ fn colocated_or_unschedulable_pods_give_a_failing_verdict() {
 fn an_unknown_name_in_the_without_flag_gives_a_conditional_verdict() {
     let condition = " This holds only if eu-west-1a is a single node and the name servers run on different nodes.";
     assert_eq!(survives_verdict("{}", "eu-west-1a"), (0, format!("{RESUME_VERDICT}{condition}")));
-    assert_eq!(survives_verdict("{}", "eu-west-1a,eu-west-1a").0, 0);
-    assert!(run_survives("{}", "a{}b").1.starts_with("If a{}b fails: producers resume"));
+    let (code_with_repeated_name, _) = survives_verdict("{}", "eu-west-1a,eu-west-1a");
+    assert_eq!(code_with_repeated_name, 0);
+    // Braces in a name must not be treated as a placeholder of the message template.
+    let (_, report) = run_survives("{}", "a{}b");
+    assert!(report.starts_with("If a{}b fails: producers resume"));
     let json = rmq(["survives", "-o", "json", "--without", "eu-west-1a,rocketmq-namesrv-0"]).run().stdout;
     let json: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!((&json["conditional"], &json["pauseMeasured"]), (&true.into(), &true.into()));
@@ -139,7 +154,7 @@ fn no_verdict_contradicts_a_finding_about_message_loss() {
         assert!(code == 1 && text.contains("messages can be lost") && text.contains(cause), "{values}: {text}");
     }
     let synchronous = "{mode: standalone, broker: {config: {flushDiskType: SYNC_FLUSH}}}";
-    assert!(survives_verdict(synchronous, "").1.contains("some messages are unavailable until recovery"));
+    assert!(node_failure_verdict(synchronous).contains("some messages are unavailable until recovery"));
     let accepted = "{mode: dledger, version: 5.5.0, acceptKnownDataLoss: true}";
     assert_eq!(
         survives_verdict(accepted, "rocketmq-namesrv-0"),
@@ -149,12 +164,12 @@ fn no_verdict_contradicts_a_finding_about_message_loss() {
     let edited = |from, to| include_str!("../data/golden/minimal.yaml").replace(from, to);
     let unclean =
         edited("    scanInactiveMasterInterval=", "    enableElectUncleanMaster=true\n    scanInactiveMasterInterval=");
-    assert!(survives_verdict(&unclean, "").1.contains("message loss cannot be ruled out (RMQ413)"));
+    assert!(node_failure_verdict(&unclean).contains("message loss cannot be ruled out (RMQ413)"));
     for edit in ["allAckInSyncStateSet=false", "allAckInSyncStateSet=true\n    duplicationEnable=true"] {
-        assert!(survives_verdict(&edited("allAckInSyncStateSet=true", edit), "").1.contains("can be lost"), "{edit}");
+        assert!(node_failure_verdict(&edited("allAckInSyncStateSet=true", edit)).contains("can be lost"), "{edit}");
     }
     let untagged = edited("apache/rocketmq:5.5.0", "apache/rocketmq:latest");
-    assert!(survives_verdict(&untagged, "").1.contains("the RocketMQ version has no known defect"));
+    assert!(node_failure_verdict(&untagged).contains("the RocketMQ version has no known defect"));
 }
 
 #[test]

@@ -45,6 +45,13 @@ fn append_list(manifests: &str, items: &[String]) -> String {
     format!("{manifests}---\napiVersion: v1\nkind: List\nitems:\n{}", items.concat())
 }
 
+/// The empty `--without` value, for which `rmq survives` reports the worst failure of any one node.
+const ANY_NODE: &str = "";
+/// The exit code of `rmq survives` if the cluster survives the failure.
+const SURVIVES: i32 = 0;
+/// The exit code of `rmq survives` if the cluster does not survive the failure.
+const FAILS: i32 = 1;
+
 /// Runs `rmq survives` with this value of `--without`. Asserts the exit code and the texts in stdout.
 fn assert_report(input: &str, without: &str, code: i32, expected_texts: &[&str]) {
     let (actual_code, text) = run_survives(input, without);
@@ -58,24 +65,24 @@ fn assert_report(input: &str, without: &str, code: i32, expected_texts: &[&str])
 #[test]
 fn a_node_failure_takes_down_the_pods_on_that_node() {
     let live = |nodes| append_list(MINIMAL_MANIFESTS, &[pod_items(nodes)]);
-    assert_report(&live(["abc", "abc", "abc"]), "", 0, &[&format!("one node fails: {RESUME_VERDICT}\n")]);
+    assert_report(&live(["abc", "abc", "abc"]), ANY_NODE, SURVIVES, &[&format!("one node fails: {RESUME_VERDICT}\n")]);
     assert_report(
         &live(["aaa", "abc", "abc"]),
-        "",
-        1,
+        ANY_NODE,
+        FAILS,
         &[&format!("one node fails: {OUTAGE_VERDICT}"), "failure of node-a."],
     );
     assert_report(
         &live(["aaa", "abc", "abc"]),
         "node-b",
-        0,
+        SURVIVES,
         &[&format!("{RESUME_VERDICT}\n"), "Treated as nodes: node-b."],
     );
-    assert_report(&live(["abc", "abc", "abb"]), "", 1, &["1 of 3 brokers remain", "failure of node-b."]);
+    assert_report(&live(["abc", "abc", "abb"]), ANY_NODE, FAILS, &["1 of 3 brokers remain", "failure of node-b."]);
     // No node has both a broker and the quorum of the controllers.
-    assert_report(&live(["abc", "dde", "abc"]), "", 0, &[RESUME_VERDICT]);
-    assert_report(&live(["abc", "aae", "abc"]), "", 1, &["no quorum"]);
-    assert_report(&live(["abc", "abc", "abc"]), "zone-1", 0, &["only if zone-1 is a single node"]);
+    assert_report(&live(["abc", "dde", "abc"]), ANY_NODE, SURVIVES, &[RESUME_VERDICT]);
+    assert_report(&live(["abc", "aae", "abc"]), ANY_NODE, FAILS, &["no quorum"]);
+    assert_report(&live(["abc", "abc", "abc"]), "zone-1", SURVIVES, &["only if zone-1 is a single node"]);
 }
 
 /// The three strings place the name servers, controllers and brokers: `c` is a Pod on `node-c`, and `C` is unready.
@@ -84,18 +91,18 @@ fn unready_pods_count_as_down() {
     let live = |nodes| append_list(MINIMAL_MANIFESTS, &[pod_items(nodes)]);
     assert_report(
         &live(["abc", "abc", "abC"]),
-        "",
-        1,
+        ANY_NODE,
+        FAILS,
         &[OUTAGE_VERDICT, "Not ready, so treated as down: rocketmq-broker-2."],
     );
-    assert_report(&live(["abc", "abc", "abC"]), "node-c", 0, &["producers continue"]);
-    assert_report(&live(["abc", "Abc", "abc"]), "node-b", 1, &["no quorum"]);
-    assert_report(&live(["Abc", "abc", "abc"]), "", 0, &["was not measured"]);
+    assert_report(&live(["abc", "abc", "abC"]), "node-c", SURVIVES, &["producers continue"]);
+    assert_report(&live(["abc", "Abc", "abc"]), "node-b", FAILS, &["no quorum"]);
+    assert_report(&live(["Abc", "abc", "abc"]), ANY_NODE, SURVIVES, &["was not measured"]);
     let unready_node = node_item('c', "z", "status: {conditions: [{type: Ready, status: Unknown}]}");
     assert_report(
         &append_list(MINIMAL_MANIFESTS, &[pod_items(["abc", "abc", "abc"]), unready_node]),
         "node-a",
-        1,
+        FAILS,
         &[OUTAGE_VERDICT],
     );
 }
@@ -104,20 +111,20 @@ fn unready_pods_count_as_down() {
 fn stateful_set_status_is_used_if_its_pods_are_not_listed() {
     let header = "kind: StatefulSet\nmetadata:\n  name: rocketmq-broker\n";
     let with_status = |status| MINIMAL_MANIFESTS.replace(header, &format!("status: {status}\n{header}"));
-    for without in ["", "rocketmq-broker-0", "rocketmq-broker-2"] {
+    for without in [ANY_NODE, "rocketmq-broker-0", "rocketmq-broker-2"] {
         assert_report(
             &with_status("{replicas: 3, readyReplicas: 2}"),
             without,
-            1,
+            FAILS,
             &[OUTAGE_VERDICT, "status of rocketmq-broker"],
         );
     }
-    assert_report(&with_status("{observedGeneration: 1, replicas: 3}"), "rocketmq-namesrv-0", 1, &["0 of 3 brokers"]);
-    assert_report(&with_status("{replicas: 3, readyReplicas: 3}"), "", 0, &[RESUME_VERDICT]);
+    assert_report(&with_status("{observedGeneration: 1, replicas: 3}"), "rocketmq-namesrv-0", FAILS, &["0 of 3 brokers"]);
+    assert_report(&with_status("{replicas: 3, readyReplicas: 3}"), ANY_NODE, SURVIVES, &[RESUME_VERDICT]);
     // `kubectl create --dry-run` writes a status with zero replicas, which does not mean that Pods are down.
-    assert_report(&with_status("{replicas: 0, availableReplicas: 0}"), "", 0, &[RESUME_VERDICT]);
+    assert_report(&with_status("{replicas: 0, availableReplicas: 0}"), ANY_NODE, SURVIVES, &[RESUME_VERDICT]);
     let missing = append_list(&with_status("{replicas: 2, readyReplicas: 2}"), &[pod_items(["abc", "abc", "ab"])]);
-    assert_report(&missing, "", 1, &["Not ready, so treated as down: rocketmq-broker-2."]);
+    assert_report(&missing, ANY_NODE, FAILS, &["Not ready, so treated as down: rocketmq-broker-2."]);
 }
 
 #[test]
@@ -127,12 +134,16 @@ fn node_objects_provide_zones_and_cordons() {
         node_item('b', "z1", "spec: {}"),
         node_item('c', "z2", "spec: {unschedulable: true}"),
     ];
+    // Each of the three nodes runs one name server, one controller and one broker.
     let live = append_list(MINIMAL_MANIFESTS, &[pod_items(["abc", "abc", "abc"]), nodes.concat()]);
-    assert_report(&live, "z1", 1, &[OUTAGE_VERDICT, "these nodes: node-a and node-b."]);
-    assert_report(&live, "z2", 0, &[&format!("{RESUME_VERDICT}\n")]);
-    assert_report(&live, "rocketmq-broker-2", 0, &["stay Pending until a node is uncordoned: rocketmq-broker-2."]);
-    assert!(!run_survives(&live, "rocketmq-broker-0").1.contains("stay Pending"));
-    assert!(!run_survives(&(live + &node_item('d', "z3", "spec: {}")), "rocketmq-broker-2").1.contains("stay Pending"));
+    assert_report(&live, "z1", FAILS, &[OUTAGE_VERDICT, "these nodes: node-a and node-b."]);
+    assert_report(&live, "z2", SURVIVES, &[&format!("{RESUME_VERDICT}\n")]);
+    assert_report(&live, "rocketmq-broker-2", SURVIVES, &["stay Pending until a node is uncordoned: rocketmq-broker-2."]);
+    // A Pod can be rescheduled if its own node is not cordoned, or if a spare node exists.
+    let (_, report) = run_survives(&live, "rocketmq-broker-0");
+    assert!(!report.contains("stay Pending"));
+    let (_, report) = run_survives(&(live + &node_item('d', "z3", "spec: {}")), "rocketmq-broker-2");
+    assert!(!report.contains("stay Pending"));
 }
 
 #[test]
@@ -147,7 +158,7 @@ fn the_pods_of_a_deployment_are_found_without_their_replica_set() {
             &[pod_items(["abc", "abc", "abc"]), proxy("x", "node-a"), proxy("y", second_proxy_node)],
         )
     };
-    assert_report(&live("node-b"), "", 0, &[&format!("{RESUME_VERDICT}\n")]);
-    assert_report(&live("node-a"), "node-a", 1, &["No proxy remains"]);
-    assert_report(&live("node-b"), "rocketmq-proxy-7d9f-x", 0, &["producers continue", "Treated as Pods"]);
+    assert_report(&live("node-b"), ANY_NODE, SURVIVES, &[&format!("{RESUME_VERDICT}\n")]);
+    assert_report(&live("node-a"), "node-a", FAILS, &["No proxy remains"]);
+    assert_report(&live("node-b"), "rocketmq-proxy-7d9f-x", SURVIVES, &["producers continue", "Treated as Pods"]);
 }

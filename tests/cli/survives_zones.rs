@@ -7,6 +7,10 @@ use crate::rmq;
 const ZONE_LABEL: &str = "topology.kubernetes.io/zone";
 const RESUME_VERDICT: &str = "producers resume within 20 s, and no acknowledged message is lost.";
 const OUTAGE_VERDICT: &str = "producers cannot send until recovery";
+/// The exit code of `rmq survives` if the cluster survives the failure.
+const SURVIVES: i32 = 0;
+/// The exit code of `rmq survives` if the cluster does not survive the failure.
+const FAILS: i32 = 1;
 
 fn render(values: &Value) -> String {
     rmq(["render", "-f", "-"]).stdin(values.to_string()).run().success()
@@ -30,7 +34,7 @@ fn manifests_with_constraint(overrides: &Value) -> String {
 }
 
 /// Returns one Node manifest per character of `zones`: `aab` puts `n0` and `n1` in `zone-a`, and `n2` in `zone-b`.
-fn nodes(zones: &str) -> String {
+fn nodes_in_zones(zones: &str) -> String {
     let node = |(index, zone)| {
         let metadata = json!({"name": format!("n{index}"), "labels": {ZONE_LABEL: format!("zone-{zone}")}});
         format!("---\n{}\n", json!({"apiVersion": "v1", "kind": "Node", "metadata": metadata}))
@@ -48,25 +52,25 @@ fn assert_report(input: &str, flags: &[&str], code: i32, expected: &[&str]) -> S
 
 #[test]
 fn values_with_zones_get_the_zone_verdict_first() {
-    let text = assert_report("zones: 3", &[], 0, &[&format!("If any one node fails: {RESUME_VERDICT}\n")]);
+    let text = assert_report("zones: 3", &[], SURVIVES, &[&format!("If any one node fails: {RESUME_VERDICT}\n")]);
     assert!(text.starts_with(&format!("If any one zone fails: {RESUME_VERDICT}\n")), "{text}");
     assert_report(
         "zones: 2",
         &[],
-        1,
+        FAILS,
         &[OUTAGE_VERDICT, "Two zones cannot both hold a quorum", "1 of 3 brokers remain"],
     );
-    assert_report("{zones: 3, broker: {groups: 3}, proxy: {enabled: true}}", &[], 0, &[RESUME_VERDICT]);
-    assert_report("{zones: 3, mode: dledger, broker: {replicas: 5}}", &[], 0, &["3 of 5 brokers remain"]);
-    assert_report("{zones: 3, mode: replicated}", &[], 1, &["no automatic failover"]);
-    assert_report("{zones: 3, controller: {replicas: 1}}", &[], 1, &["no quorum"]);
+    assert_report("{zones: 3, broker: {groups: 3}, proxy: {enabled: true}}", &[], SURVIVES, &[RESUME_VERDICT]);
+    assert_report("{zones: 3, mode: dledger, broker: {replicas: 5}}", &[], SURVIVES, &["3 of 5 brokers remain"]);
+    assert_report("{zones: 3, mode: replicated}", &[], FAILS, &["no automatic failover"]);
+    assert_report("{zones: 3, controller: {replicas: 1}}", &[], FAILS, &["no quorum"]);
 }
 
 #[test]
 fn pods_without_a_zone_rule_may_share_a_zone() {
-    let text = assert_report("mode: controller", &[], 0, &[]);
+    let text = assert_report("mode: controller", &[], SURVIVES, &[]);
     assert!(!text.contains("zone"), "{text}");
-    assert_report("mode: controller", &["--zone"], 1, &[OUTAGE_VERDICT, "0 of 3 brokers remain", "set `zones: 3`"]);
+    assert_report("mode: controller", &["--zone"], FAILS, &[OUTAGE_VERDICT, "0 of 3 brokers remain", "set `zones: 3`"]);
 }
 
 #[test]
@@ -74,10 +78,10 @@ fn only_a_required_constraint_that_selects_the_pods_spreads_them() {
     assert_report(
         &manifests_with_constraint(&json!({"minDomains": 3})),
         &["--zone"],
-        0,
+        SURVIVES,
         &[&format!("{RESUME_VERDICT}\n")],
     );
-    assert_report(&manifests_with_constraint(&json!({})), &["--zone"], 0, &["only if the Pods can run in 3 zones"]);
+    assert_report(&manifests_with_constraint(&json!({})), &["--zone"], SURVIVES, &["only if the Pods can run in 3 zones"]);
     for overrides in [
         json!({"whenUnsatisfiable": "ScheduleAnyway"}),
         json!({"labelSelector": null}),
@@ -88,7 +92,7 @@ fn only_a_required_constraint_that_selects_the_pods_spreads_them() {
         json!({"topologyKey": "kubernetes.io/hostname"}),
         json!({"maxSkew": 2}),
     ] {
-        assert_report(&manifests_with_constraint(&overrides), &["--zone"], 1, &[OUTAGE_VERDICT]);
+        assert_report(&manifests_with_constraint(&overrides), &["--zone"], FAILS, &[OUTAGE_VERDICT]);
     }
 }
 
@@ -99,29 +103,32 @@ fn anti_affinity_across_zones_spreads_the_pods() {
         let terms = json!([{"topologyKey": ZONE_LABEL, "labelSelector": selector}]);
         json!({"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}})
     }));
-    assert_report(&manifests, &["--zone"], 0, &[&format!("{RESUME_VERDICT}\n")]);
-    assert_report(&(manifests + &nodes("aabb")), &["--zone"], 1, &["too few zones"]);
+    assert_report(&manifests, &["--zone"], SURVIVES, &[&format!("{RESUME_VERDICT}\n")]);
+    // Four nodes in only two zones cannot hold three Pods that each need their own zone.
+    assert_report(&(manifests + &nodes_in_zones("aabb")), &["--zone"], FAILS, &["too few zones"]);
 }
 
 #[test]
 fn a_node_selector_confines_the_pods_to_its_zone() {
     let manifests = render(&json!({"broker": {"nodeSelector": {ZONE_LABEL: "zone-a"}}}));
-    assert_report(&manifests, &["--zone"], 1, &["The worst case is the failure of zone-a.", "0 of 3 brokers remain"]);
-    assert_report(&manifests, &["--without", "zone-a"], 1, &["0 of 3 brokers remain"]);
+    assert_report(&manifests, &["--zone"], FAILS, &["The worst case is the failure of zone-a.", "0 of 3 brokers remain"]);
+    assert_report(&manifests, &["--without", "zone-a"], FAILS, &["0 of 3 brokers remain"]);
 }
 
 #[test]
 fn node_labels_determine_the_zones() {
+    // Each letter passed to `nodes_in_zones` is one node: `aab` puts `n0` and `n1` in `zone-a`, and `n2` in `zone-b`.
     let (spread, unspread) = (render(&json!({"zones": 3})), render(&json!({})));
-    assert_report(&(spread.clone() + &nodes("aabbcc")), &["--zone"], 0, &[RESUME_VERDICT, "zone-a, zone-b and zone-c"]);
-    assert_report(&(spread.clone() + &nodes("aabbcc")), &["--without", "zone-b"], 0, &["2 of 3 brokers remain"]);
-    assert_report(&(spread.clone() + &nodes("aabbcc")), &["--without", "zone-a,zone-b"], 1, &["1 of 3 brokers remain"]);
-    assert_report(&(spread.clone() + &nodes("aabbcc")), &["--without", "zone-a,n5"], 1, &[OUTAGE_VERDICT]);
-    assert_report(&(spread + &nodes("aabb")), &["--zone"], 1, &[OUTAGE_VERDICT, "too few zones"]);
-    assert_report(&(unspread.clone() + &nodes("abc")), &["--zone"], 0, &[RESUME_VERDICT]);
-    assert_report(&(unspread.clone() + &nodes("abbc")), &["--zone"], 1, &["the failure of zone-b."]);
+    let spread_over_three_zones = spread.clone() + &nodes_in_zones("aabbcc");
+    assert_report(&spread_over_three_zones, &["--zone"], SURVIVES, &[RESUME_VERDICT, "zone-a, zone-b and zone-c"]);
+    assert_report(&spread_over_three_zones, &["--without", "zone-b"], SURVIVES, &["2 of 3 brokers remain"]);
+    assert_report(&spread_over_three_zones, &["--without", "zone-a,zone-b"], FAILS, &["1 of 3 brokers remain"]);
+    assert_report(&spread_over_three_zones, &["--without", "zone-a,n5"], FAILS, &[OUTAGE_VERDICT]);
+    assert_report(&(spread + &nodes_in_zones("aabb")), &["--zone"], FAILS, &[OUTAGE_VERDICT, "too few zones"]);
+    assert_report(&(unspread.clone() + &nodes_in_zones("abc")), &["--zone"], SURVIVES, &[RESUME_VERDICT]);
+    assert_report(&(unspread.clone() + &nodes_in_zones("abbc")), &["--zone"], FAILS, &["the failure of zone-b."]);
     // Without `--zone`, the zone failure is shown, but only a node failure determines the exit code.
-    assert_report(&(unspread + &nodes("abbc")), &[], 0, &[&format!("If any one zone fails: {OUTAGE_VERDICT}")]);
+    assert_report(&(unspread + &nodes_in_zones("abbc")), &[], SURVIVES, &[&format!("If any one zone fails: {OUTAGE_VERDICT}")]);
 }
 
 #[test]
@@ -135,8 +142,8 @@ fn live_placement_overrides_the_rules() {
     };
     // `n2` and `n3` are both in `zone-b`, although the values spread the brokers over three zones.
     let pods: String = ["n0", "n2", "n3"].into_iter().enumerate().map(pod).collect();
-    let input = render(&json!({"zones": 3})) + &nodes("aabbcc") + &pods;
-    assert_report(&input, &["--zone"], 1, &["the failure of zone-b.", "1 of 3 brokers remain"]);
+    let input = render(&json!({"zones": 3})) + &nodes_in_zones("aabbcc") + &pods;
+    assert_report(&input, &["--zone"], FAILS, &["the failure of zone-b.", "1 of 3 brokers remain"]);
 }
 
 #[test]
@@ -144,7 +151,7 @@ fn json_marks_a_zone_verdict() {
     let report = |values: &str, code| -> Value {
         serde_json::from_str(&assert_report(values, &["-o", "json"], code, &[])).unwrap()
     };
-    assert_eq!(report("zones: 2", 1)["anyZone"], json!({"worst": null, "hasTwoZones": true}));
-    assert_eq!(report("zones: 3", 0)["survived"], true);
-    assert_eq!(report("mode: controller", 0).get("anyZone"), None);
+    assert_eq!(report("zones: 2", FAILS)["anyZone"], json!({"worst": null, "hasTwoZones": true}));
+    assert_eq!(report("zones: 3", SURVIVES)["survived"], true);
+    assert_eq!(report("mode: controller", SURVIVES).get("anyZone"), None);
 }

@@ -72,7 +72,8 @@ fn help_goes_to_stdout_and_ends_with_examples() {
         let stdout = rmq(args).run().success();
         assert!(stdout.contains("Usage: rmq") && stdout.contains("Examples:\n"), "{args:?}: {stdout}");
     }
-    assert!(rmq([""; 0]).run().failure().contains("Usage: rmq"));
+    let no_args: [&str; 0] = [];
+    assert!(rmq(no_args).run().failure().contains("Usage: rmq"));
 }
 
 /// Flag descriptions follow the style of clap's built-in flags, such as `Print help` for `--help`.

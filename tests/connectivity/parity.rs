@@ -41,7 +41,8 @@ const VALUES_OVERRIDES: &[&str] = &[
     "external: {advertise: name, domain: mq.example.com}",
 ];
 
-/// Each case is (patch, name of the example to patch, expected `verdict_summary`).
+/// Each case is (patch, name of the example to patch, expected verdicts). A patch starts with the value of its `target`
+/// key. The three verdicts are for clients in the same namespace, in other namespaces and outside Kubernetes.
 const PATCH_CASES: &[(&str, &str, &str)] = &[
     ("{kind: Service, name: rocketmq-namesrv-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "no no no"),
     ("{kind: Service, name: rocketmq-broker-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "no no no"),
@@ -78,9 +79,9 @@ pub(crate) fn read_example(name: &str) -> String {
 
 fn read_examples() -> Vec<String> {
     let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/examples")).unwrap();
-    let mut items: Vec<String> = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect();
-    items.sort();
-    items
+    let mut examples: Vec<String> = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect();
+    examples.sort();
+    examples
 }
 
 /// Renders values as multi-document YAML. Returns `None` if rendering fails.
@@ -156,28 +157,30 @@ fn check_parity(values: &str) -> bool {
             endpoint.outside.as_ref().filter(|_| endpoint.role == Role::NameServer).map(|outside| outside.port)
         })
         .collect();
-    let is_at_any_node = |line: &String| {
+    // A node port is open on every node, so the two results may name different nodes for a name server.
+    let is_name_server_node_port = |line: &String| {
         let mut nodes = from_values.access.nodes.iter();
         nodes.any(|node| name_server_ports.iter().any(|port| *line == format!("{}:{port}", *node.address)))
     };
     for (expected, actual) in expected.iter().zip(&actual) {
-        let has_same_port = (is_placeholder(&actual) || is_at_any_node(actual))
+        let has_same_port = (is_placeholder(&actual) || is_name_server_node_port(actual))
             && expected.rsplit(':').next() == actual.rsplit(':').next();
         assert!(expected == actual || has_same_port, "{values}\nvalues:    {expected}\nmanifests: {actual}");
     }
     assert_eq!(expected.len(), actual.len(), "{values}");
     // Generated clients embed external addresses even for a blocked route. Compare them only if the addresses match.
-    let external = |side: &Connectivity| -> Vec<String> {
-        let endpoints = addresses(&side.access).into_iter().filter(|address| address.component != "console");
+    let external_addresses = |connectivity: &Connectivity| -> Vec<String> {
+        let endpoints = addresses(&connectivity.access).into_iter().filter(|address| address.component != "console");
         endpoints.filter_map(|address| Some(address.node?.address)).collect()
     };
-    if has_brokers(&from_values) && expected == actual && external(&from_values) == external(&from_manifests) {
+    let has_same_external_addresses = || external_addresses(&from_values) == external_addresses(&from_manifests);
+    if has_brokers(&from_values) && expected == actual && has_same_external_addresses() {
         for position in CLIENT_LOCATIONS {
-            let java = |side| code::program(side, code::language("java").unwrap(), position).value;
-            assert_eq!(java(&from_values), java(&from_manifests), "{values}");
+            let java_client = |side| code::program(side, code::language("java").unwrap(), position).value;
+            assert_eq!(java_client(&from_values), java_client(&from_manifests), "{values}");
         }
-        let lines = |side: &Connectivity| hosts::lines(&side.access, hosts::Os::Linux, hosts::Form::Lines).ok();
-        assert!(lines(&from_manifests).is_none_or(|text| Some(text) == lines(&from_values)), "{values}");
+        let hosts_lines = |side: &Connectivity| hosts::lines(&side.access, hosts::Os::Linux, hosts::Form::Lines).ok();
+        assert!(hosts_lines(&from_manifests).is_none_or(|text| Some(text) == hosts_lines(&from_values)), "{values}");
     }
     true
 }
@@ -210,8 +213,9 @@ fn patches_change_the_verdict_for_values() {
         assert!(check_parity(&values), "{patch} does not render");
         assert_eq!(verdict_summary(&analyze_connectivity(&values)), *expected, "{patch}");
     }
-    let node_port_patch = PATCH_CASES.iter().find(|(patch, ..)| patch.contains("31000")).unwrap().0;
-    let outside = CLIENT_LOCATIONS[3];
+    // This patch moves the first name server to node port 31000. External clients must get the new port.
+    let (node_port_patch, ..) = *PATCH_CASES.iter().find(|(patch, ..)| patch.contains("31000")).unwrap();
+    let [.., outside] = CLIENT_LOCATIONS;
     let answer =
         analyze_connectivity(&apply_overrides(&read_example("by-address"), &[&values_with_patch(node_port_patch)]))
             .answer(outside);
@@ -228,6 +232,7 @@ fn values_and_manifests_agree_for_load_balancers_without_brokers() {
 
 #[test]
 fn values_that_do_not_render_get_an_uncertain_verdict() {
+    // The patch matches no object, so rendering fails. In-cluster clients `may` connect; external clients cannot.
     let values = values_with_patch("{kind: Service, name: missing}, merge: {spec: {type: NodePort}}");
     assert!(!run_pipeline(&values, pipeline::connectivity).diagnostics.has_errors());
     assert_eq!(verdict_summary(&analyze_connectivity(&values)), "may may no");
@@ -243,8 +248,8 @@ proptest! {
         patched in proptest::option::of(select(PATCH_CASES)),
     ) {
         let patch = patched.map(|(text, ..)| values_with_patch(text));
-        let mut items: Vec<&str> = overrides;
-        items.extend(patch.as_deref());
-        check_parity(&apply_overrides(&example, &items));
+        let mut overlays: Vec<&str> = overrides;
+        overlays.extend(patch.as_deref());
+        check_parity(&apply_overrides(&example, &overlays));
     }
 }

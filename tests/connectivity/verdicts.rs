@@ -11,7 +11,8 @@ fn network_policy(name: &str, spec: &str) -> String {
     format!("---\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {{name: {name}}}\nspec: {spec}\n")
 }
 
-/// Returns the test manifests with node ports for the name server and for both brokers.
+/// Returns the test manifests with node ports for the name server and for both brokers. The YAML comments `# namesrv`,
+/// `# 0` and `# 1` mark the three Services, so that tests can edit one of them.
 fn node_port_manifests() -> String {
     let service = |ordinal: u16| {
         let port = 30911 + 10 * ordinal;
@@ -28,14 +29,15 @@ fn node_port_manifests() -> String {
     apply_replacements(MANIFESTS, &edits) + &service(0) + &service(1)
 }
 
-/// Checks each case: a name, manifests, and the expected `verdict_summary`.
+/// Checks cases of the form (name, manifests, expected verdicts). The three verdicts, such as `yes may no`, are for
+/// clients in the same namespace, in other namespaces and outside Kubernetes.
 #[track_caller]
 fn check_verdicts(cases: impl IntoIterator<Item = (String, String, &'static str)>) {
     let mismatches = cases.into_iter().filter_map(|(name, text, expected)| {
         let actual = verdict_summary(&analyze_connectivity(&text));
         (actual != expected).then(|| format!("{name}: expected `{expected}`, found `{actual}`"))
     });
-    assert_eq!(mismatches.collect::<Vec<_>>(), [""; 0]);
+    assert_eq!(mismatches.collect::<Vec<_>>(), Vec::<String>::new());
 }
 
 /// Each case is `(ingress rules, verdicts for clients in the same namespace, in other namespaces and outside)`.
@@ -74,6 +76,7 @@ fn network_policy_ingress_rules_follow_kubernetes_semantics() {
     }));
 }
 
+/// Each case is `(policies, verdicts for clients in the same namespace, in other namespaces and outside)`.
 #[test]
 fn network_policies_are_additive_and_apply_only_to_selected_pods() {
     let deny = network_policy("deny", "{podSelector: {}}");
@@ -81,6 +84,7 @@ fn network_policies_are_additive_and_apply_only_to_selected_pods() {
         |rules: &str| network_policy("out", &format!("{{podSelector: {{}}, policyTypes: [Egress], egress: {rules}}}"));
     let cases = [
         (deny.clone() + &network_policy("allow", "{podSelector: {}, ingress: [{}]}"), "yes yes no"),
+        // Both policies have the same name, so the later one replaces the earlier one.
         (network_policy("deny", "{podSelector: {}, ingress: [{}]}") + &deny, "no no no"),
         (deny.replace("name: deny", "name: deny, namespace: other"), "yes yes no"),
         (network_policy("p", "{podSelector: {matchLabels: {app: web}}}"), "yes yes no"),

@@ -28,6 +28,7 @@ fn editing_a_block_scalar_preserves_existing_lines() {
     let stream = coredns_config_map(COREFILE_BLOCK_SCALAR);
     let input = extract_corefile(&stream).unwrap();
     assert_eq!(input.corefile, COREFILE);
+    // `with` returns the manifests with the Corefile replaced by its argument.
     let merged = input.with(".:53 {\n    errors\n    # ours\n    reload\n}\n# more\n").unwrap();
     let expected =
         coredns_config_map("|\n    .:53 {\n        errors\n        # ours\n        reload\n    }\n    # more");
@@ -52,6 +53,7 @@ fn every_scalar_style_round_trips() {
     ] {
         let input = extract_corefile(&stream).unwrap();
         let new = input.corefile.clone() + "# ours: \"quoted\"\n";
+        // `with` returns the manifests with the Corefile replaced by its argument.
         let merged = input.with(&new).unwrap();
         assert_eq!(extract_corefile(&merged).unwrap().corefile, new, "{merged}");
         let restored = extract_corefile(&merged).unwrap().with(&input.corefile).unwrap();
@@ -72,6 +74,7 @@ fn server_populated_fields_are_removed() {
     let without_server_fields = coredns_config_map(COREFILE_BLOCK_SCALAR) + annotations;
     let with_server_fields = coredns_config_map(COREFILE_BLOCK_SCALAR) + annotations + server_fields;
     let input = extract_corefile(&with_server_fields).unwrap();
+    // `with` returns the manifests with the Corefile replaced by its argument.
     assert_eq!(input.with(&input.corefile).unwrap(), without_server_fields, "whether the Corefile changes or not");
     let merged = input.with(".:53 {\n}\n").unwrap();
     assert_eq!(merged, extract_corefile(&without_server_fields).unwrap().with(".:53 {\n}\n").unwrap());
@@ -110,6 +113,7 @@ fn a_document_that_cannot_be_edited_in_place_is_rejected() {
     for value in ["&a |\n    a {\n    }", "!!str |\n    a {\n    }", "|\n    a {\n    }\n  Corefile: |\n    b {\n    }"]
     {
         let stream = coredns_config_map(value);
+        // The Corefile has an anchor, a tag or a duplicate key, so replacing it through `with` fails.
         let errors = extract_corefile(&stream).unwrap().with("other").unwrap_err();
         // RMQ032: the input has no editable Corefile.
         assert_eq!(errors.iter().next().unwrap().code.number, 32, "{value}");
@@ -161,6 +165,7 @@ fn a_missing_or_ambiguous_corefile_error_lists_the_objects_found() {
     assert!(first.help.as_ref().unwrap().contains("rmq coredns custom --distribution aks"), "{first:?}");
     let range = first.location.unwrap().span.range();
     assert_eq!(custom.get(range), Some("coredns-custom"));
+    // Of two Corefiles, only the one in the `coredns` ConfigMap is replaced.
     let stream = format!("{other}---\n{}", coredns_config_map(COREFILE_BLOCK_SCALAR));
     assert!(
         extract_corefile(&stream).unwrap().with("x").unwrap().starts_with(&other),

@@ -22,6 +22,7 @@ fn every_case_is_merged_reversibly() {
         assert!(successful_merges > 0 || !case.name.starts_with("stock-"), "{}", case.name);
         total_merges += successful_merges;
     }
+    // The lower bound guards against a change that makes the merge reject most Corefiles.
     assert!(total_merges > 140, "{total_merges}");
 }
 
@@ -36,13 +37,13 @@ fn any_mutated_corefile() -> impl ProptestStrategy<Value = String> {
                 if lines.is_empty() {
                     break;
                 }
-                let at = index.index(lines.len());
+                let row = index.index(lines.len());
                 match kind {
-                    0 => drop(lines.remove(at)),
-                    1 => lines.insert(at, lines[at].clone()),
-                    2 => lines.insert(at, "# BEGIN rmq mq/third\n".to_owned()),
-                    3 => lines.insert(at, "    hosts {\n        10.0.0.9 x\n        fallthrough\n    }\n".to_owned()),
-                    _ => lines[at] = lines[at].trim().to_owned() + "\n",
+                    0 => drop(lines.remove(row)),
+                    1 => lines.insert(row, lines[row].clone()),
+                    2 => lines.insert(row, "# BEGIN rmq mq/third\n".to_owned()),
+                    3 => lines.insert(row, "    hosts {\n        10.0.0.9 x\n        fallthrough\n    }\n".to_owned()),
+                    _ => lines[row] = lines[row].trim().to_owned() + "\n",
                 }
             }
             let text = lines.concat();
@@ -172,6 +173,7 @@ fn an_ambiguous_server_block_is_rejected() {
     ] {
         assert_eq!(merge_error(text, strategy), Some((code, location.to_owned())), "{text}");
     }
+    // An explicit port selects one of the two `.` server blocks.
     let report = merge::merge(
         &cluster_access("one", ""),
         two_ports,
@@ -233,9 +235,9 @@ fn a_missing_final_newline_is_preserved() {
         [".:53 {\n    kubernetes cluster.local\n}", ".:53 {\r\n    kubernetes cluster.local\r\n}", ".:53\nerrors"]
     {
         for strategy in STRATEGIES {
-            let first = cluster_access("one", "mq.example");
-            let Some(merged) = merge_block(&first, text, strategy) else { continue };
-            assert!(!merged.ends_with('\n') && remove_block(&first, &merged) == text, "{strategy:?} {merged:?}");
+            let cluster = cluster_access("one", "mq.example");
+            let Some(merged) = merge_block(&cluster, text, strategy) else { continue };
+            assert!(!merged.ends_with('\n') && remove_block(&cluster, &merged) == text, "{strategy:?} {merged:?}");
         }
     }
     assert!(merge_block(&cluster_access("one", ""), ".:53 {\n    errors\n}", Strategy::Zone).is_some());
@@ -243,14 +245,15 @@ fn a_missing_final_newline_is_preserved() {
 }
 
 #[test]
-fn locations_after_the_managed_block_are_correct() {
-    let first = cluster_access("one", "mq.example");
+fn a_conflict_after_the_managed_block_is_reported_at_its_own_line() {
+    let cluster = cluster_access("one", "mq.example");
     let merged =
-        merge_block(&first, &server_block("    hosts {\n        fallthrough\n    }\n"), Strategy::Hosts).unwrap();
+        merge_block(&cluster, &server_block("    hosts {\n        fallthrough\n    }\n"), Strategy::Hosts).unwrap();
     let text = merged
         .replace("        # END rmq mq/one\n", "        # END rmq mq/one\n        10.9.9.9 one-broker-0.mq.example\n");
+    // Code 35 is `name-taken`: the added line maps a broker name to another address.
     assert_eq!(merge_error(&text, Strategy::Hosts), Some((35, "one-broker-0.mq.example".to_owned())));
-    let report = run_merge(&first, &text, MergeAction::Put(Strategy::Hosts));
+    let report = run_merge(&cluster, &text, MergeAction::Put(Strategy::Hosts));
     let location = first_error(&report).and_then(|error| error.location).unwrap().span.range();
     assert!(location.start > text.find("# END").unwrap());
 }

@@ -22,7 +22,7 @@ pub fn annotated_findings(text: &str) -> Vec<String> {
     text.lines().filter_map(|line| line.strip_prefix("#! ")).map(str::to_owned).collect()
 }
 
-/// Returns the faults of `kinds.txt` in a directory.
+/// Reads `dir/kinds.txt`, in which each `== ` section describes one fault to inject into healthy manifests.
 pub fn read(dir: &Path) -> Result<Vec<Fault>> {
     fs::read_to_string(dir.join("kinds.txt"))?.split("\n== ").skip(1).map(|case| parse_fault(dir, case)).collect()
 }
@@ -39,8 +39,8 @@ fn parse_fault(dir: &Path, case: &str) -> Result<Fault> {
     while let Some(line) = lines.next() {
         match line.split_at_checked(2) {
             Some(("- ", old)) => {
-                let new = std::iter::from_fn(|| lines.next_if(|line| line.starts_with('+')));
-                let new: Vec<&str> = new.map(|line| line.get(2..).unwrap_or_default()).collect();
+                let plus_lines = std::iter::from_fn(|| lines.next_if(|line| line.starts_with('+')));
+                let new: Vec<&str> = plus_lines.map(|line| line.get(2..).unwrap_or_default()).collect();
                 replace_once(&mut text, old, &new.join("\n")).ok_or_else(|| invalid(line))?;
             }
             Some(("! ", finding)) => expected_findings.push(finding.to_owned()),

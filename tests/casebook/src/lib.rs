@@ -25,7 +25,7 @@ const NO_FINAL_NEWLINE: &str = "\n\\ No newline at end of file";
 /// The shortest run of one character that is written with a repeat count.
 const MIN_RUN_LENGTH: usize = 100;
 
-/// One case of a file.
+/// One test case in a case file: `== NAME`, the input text, `=> ` result lines, and the output text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Case {
     /// The name after `== `.
@@ -39,11 +39,12 @@ pub struct Case {
 }
 
 impl Case {
+    /// Parses the text after `== `: the name, the input text, the `=> ` result lines, and the output text (`after`).
     fn parse(encoded: &str) -> Self {
         let mut parts = encoded.strip_suffix('\n').unwrap_or(encoded).split("\n=> ");
         let (name, text) = split_section(parts.next().unwrap_or_default());
-        let (results, texts): (_, Vec<String>) = parts.map(split_section).unzip();
-        Self { name, text, results, after: texts.concat() }
+        let (results, output_texts): (_, Vec<String>) = parts.map(split_section).unzip();
+        Self { name, text, results, after: output_texts.concat() }
     }
 
     fn serialize(&self) -> String {
@@ -99,16 +100,19 @@ fn escape(line: &str) -> String {
     let is_syntax = ["== ", "=> ", "\\ "].iter().any(|prefix| line.starts_with(prefix));
     let (mut escaped, mut rest) = (String::new(), line);
     while let Some(ch) = rest.chars().next() {
-        let after = rest.trim_start_matches(ch);
-        let (run, code) = (rest.strip_suffix(after).unwrap_or(rest), u32::from(ch));
-        let is_ambiguous = ch == ' ' && after.is_empty() || ch == '\\' && after.starts_with("u{");
-        let needs_escape = is_invisible(ch) || is_ambiguous || is_syntax && rest.len() == line.len();
+        let after_run = rest.trim_start_matches(ch);
+        let run = rest.strip_suffix(after_run).unwrap_or(rest);
+        let code = u32::from(ch);
+        let is_trailing_space = ch == ' ' && after_run.is_empty();
+        let looks_like_escape = ch == '\\' && after_run.starts_with("u{");
+        let starts_syntax = is_syntax && rest.len() == line.len();
+        let needs_escape = is_invisible(ch) || is_trailing_space || looks_like_escape || starts_syntax;
         let _ = match run.chars().count() {
             1 if needs_escape => write!(escaped, "\\u{{{code:x}}}"),
             count if needs_escape || count >= MIN_RUN_LENGTH => write!(escaped, "\\u{{{code:x}*{count}}}"),
             _ => write!(escaped, "{run}"),
         };
-        rest = after;
+        rest = after_run;
     }
     escaped + end
 }
@@ -118,6 +122,7 @@ fn is_invisible(ch: char) -> bool {
     !"\"'\\".contains(ch) && ch.escape_debug().len() > 1
 }
 
+/// Expands every `\u{…}` escape. A malformed escape is kept as literal text.
 fn unescape(encoded: &str) -> String {
     let mut parts = encoded.split("\\u{");
     let mut unescaped = parts.next().unwrap_or_default().to_owned();
