@@ -12,8 +12,10 @@ use crate::yaml::{FieldPath, Node, Value};
 #[derive(Debug)]
 pub(super) struct Autoscaler {
     identity: Identity,
-    /// The kind and name of the workload that is scaled.
-    target: (String, String),
+    /// The kind of the workload that is scaled.
+    target_kind: String,
+    /// The name of the workload that is scaled.
+    target_name: String,
     /// The autoscaler's `minReplicas`, if specified.
     min_replicas: Option<Fact<u32>>,
     /// The location of the autoscaler's `metadata.name`.
@@ -30,7 +32,7 @@ impl Autoscaler {
             Some(fact(u32::try_from(count).ok()?, &FieldPath::from(["spec", "minReplicas"]), field))
         });
         let location = node.at(&FieldPath::from(["metadata", "name"])).and_then(|name| name.location);
-        Some(Self { identity, target: (text("kind")?, text("name")?), min_replicas, location })
+        Some(Self { identity, target_kind: text("kind")?, target_name: text("name")?, min_replicas, location })
     }
 }
 
@@ -38,12 +40,12 @@ impl Autoscaler {
 pub(super) fn apply_to_workloads<'a>(autoscalers: &[Autoscaler], workloads: impl Iterator<Item = &'a mut Workload>) {
     let mut targets = ByNamespace::default();
     for (index, autoscaler) in autoscalers.iter().enumerate() {
-        targets.add(autoscaler.identity.namespace.as_deref(), &autoscaler.target.1, index);
+        targets.add(autoscaler.identity.namespace.as_deref(), &autoscaler.target_name, index);
     }
     for workload in workloads {
         let indexes = targets.get(workload.identity.namespace.as_deref(), [workload.identity.name.clone()]);
         let mut candidates = indexes.filter_map(|index| autoscalers.get(index));
-        let Some(autoscaler) = candidates.find(|autoscaler| autoscaler.target.0 == workload.identity.kind) else {
+        let Some(autoscaler) = candidates.find(|autoscaler| autoscaler.target_kind == workload.identity.kind) else {
             continue;
         };
         workload.scaler = autoscaler.location;

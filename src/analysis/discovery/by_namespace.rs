@@ -78,6 +78,7 @@ impl ByNamespace {
             self.0.insert(key.into(), KeyIndexes { all: IndexList::One(index), namespaces });
             return;
         };
+        // On the first index from a different namespace, start to store the indexes by namespace.
         if let NamespaceScope::Same(common) = namespaces
             && common.as_deref() != namespace
         {
@@ -130,6 +131,7 @@ impl Iterator for MergedIndexes<'_> {
 
     fn next(&mut self) -> Option<usize> {
         let next = self.0.iter().filter_map(|list| list.first()).min().copied()?;
+        // Remove the smallest index from every list that starts with it, which also drops duplicates.
         for list in &mut self.0 {
             *list = list.strip_prefix(&[next]).unwrap_or(list);
         }
@@ -148,11 +150,13 @@ mod tests {
             [(Some("a"), "x"), (None, "x"), (Some("b"), "x"), (Some("a"), "y")].into_iter().enumerate()
         {
             table.add(namespace, key, index);
+            // Adding an index again has no effect.
             table.add(namespace, key, index);
         }
         let get = |namespace, keys: &[&str]| -> Vec<usize> {
             table.get(namespace, keys.iter().map(|key| (*key).to_owned())).collect()
         };
+        // The results are positions in the list above. Entry 1 has no namespace.
         assert_eq!(get(Some("a"), &["x", "y"]), [0, 1, 3]);
         assert_eq!(get(Some("b"), &["x", "y"]), [1, 2]);
         assert_eq!(get(Some("c"), &["x", "z"]), [1]);

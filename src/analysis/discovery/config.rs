@@ -237,7 +237,8 @@ impl ConfigText {
         if let ParsedContent::Json(Err(error)) = self.content() { Some(*error) } else { None }
     }
 
-    /// Returns true for a JSON file named `rmq-proxy.json`, RocketMQ's default name for the proxy config.
+    /// Returns true for a JSON file named `rmq-proxy.json`, RocketMQ's default name for the proxy config. Returns false
+    /// for an unrendered template.
     pub(crate) fn is_proxy_json(&self) -> bool {
         let is_template = self.json_error().is_some() && self.text.contains("{{");
         self.key.ends_with("rmq-proxy.json") && matches!(self.content(), ParsedContent::Json(_)) && !is_template
@@ -256,15 +257,12 @@ impl ConfigText {
 
     /// Returns the line number (from 1), the key and the value of each entry.
     pub fn lines(&self) -> Vec<(usize, String, String)> {
+        let to_line = |setting: &Setting| (setting.line, setting.key.clone(), setting.value.clone());
         let node = match self.content() {
-            ParsedContent::Properties(settings) => {
-                return settings
-                    .iter()
-                    .map(|setting| (setting.line, setting.key.clone(), setting.value.clone()))
-                    .collect();
-            }
+            ParsedContent::Properties(settings) => return settings.iter().map(to_line).collect(),
             ParsedContent::Json(node) => node,
         };
+        // The JSON parser records no lines, so use the first line on which each key appears in quotes.
         let mut first_lines = BTreeMap::new();
         for (index, line) in self.text.value.lines().enumerate() {
             for quoted in line.split('"').skip(1) {
@@ -300,13 +298,14 @@ impl ConfigText {
                 keys.iter().filter(|key| identifying.contains(key)).map(|key| (*key).to_owned()).collect();
             (*role, matches)
         };
-        let best_match = IDENTIFYING_KEYS
+        // The role with the most matching keys wins. On a tie, the role that `Role` declares first wins.
+        let (role, matching_keys) = IDENTIFYING_KEYS
             .iter()
             .map(matches_for)
             .max_by_key(|(role, matches)| (matches.len(), std::cmp::Reverse(*role)))?;
         // RocketMQ's default proxy config has only this key.
-        if best_match.1.len() >= MIN_IDENTIFYING_KEYS || best_match.1 == ["rocketMQClusterName"] {
-            return Some(best_match);
+        if matching_keys.len() >= MIN_IDENTIFYING_KEYS || matching_keys == ["rocketMQClusterName"] {
+            return Some((role, matching_keys));
         }
         (self.is_proxy_json() && !keys.is_empty()).then(|| (Role::Proxy, keys.into_iter().map(str::to_owned).collect()))
     }
@@ -349,12 +348,13 @@ mod tests {
     /// Returns the role that a config text is for, and the number of keys that identify the role.
     fn identify_config_role(text: &str) -> Option<(Role, usize)> {
         let fact = Fact { value: text.to_owned(), field: String::new(), location: None, section: None };
-        let role_and_keys = ConfigText::new("a", fact).identifying_keys()?;
-        Some((role_and_keys.0, role_and_keys.1.len()))
+        let (role, keys) = ConfigText::new("a", fact).identifying_keys()?;
+        Some((role, keys.len()))
     }
 
     #[test]
     fn config_files_are_identified_by_keys_not_by_name() {
+        // Each case expects a role and its number of identifying keys. A file needs two distinct ones.
         for (text, want) in [
             ("brokerClusterName=a\nbrokerName = b\n", Some((Role::Broker, 2))),
             ("# broker.conf\nlistenPort=10911\nbrokerName=a\n", None),
@@ -385,14 +385,13 @@ mod tests {
 
     #[test]
     fn prefilter_accepts_any_two_identifying_keys() {
+        // The prefilter skips documents before they are parsed. It must not skip a text that counts as a config file.
         for (role, keys) in IDENTIFYING_KEYS {
             for (index, first) in keys.iter().enumerate() {
                 for second in keys.iter().skip(index + 1) {
                     let text = format!("{first}=\n{second}=\n");
-                    assert!(
-                        !is_unrelated(text.as_bytes()) || may_contain_config_file(text.as_bytes()),
-                        "{role:?}: {text}"
-                    );
+                    let is_accepted = !is_unrelated(text.as_bytes()) || may_contain_config_file(text.as_bytes());
+                    assert!(is_accepted, "{role:?}: {text}");
                 }
             }
         }

@@ -72,7 +72,9 @@ pub(crate) fn config_entries(
     sources: &Sources,
     component: &DiscoveredComponent,
 ) -> Known<ConfigEntries> {
-    let (files, is_template) = (component.config_files_or_templates(), matches!(component.config, Config::Unknown(_)));
+    let files = component.config_files_or_templates();
+    // If the config is unknown, `files` can only be templates.
+    let is_template = matches!(component.config, Config::Unknown(_));
     if let (Config::Unknown(reason), []) = (&component.config, files) {
         return Err(reason.clone());
     }
@@ -90,6 +92,7 @@ pub(crate) fn file_entries(sources: &Sources, file: &ConfigText) -> Vec<ConfigEn
     let lines = text.location.map(|text_location| line_locations(sources, text_location)).unwrap_or_default();
     let entry = |(line, key, value): (usize, String, String)| {
         let location = lines.get(line - 1).copied().or(text.location);
+        // A `Fact` without a value, which gives the key and the value the same field and location.
         let located = Fact { location, section: None, ..text.with(()) };
         ConfigEntry { key: located.with(key), value: located.with(value) }
     };
@@ -107,6 +110,7 @@ pub(crate) struct ConfigLocator {
 impl ConfigLocator {
     pub(crate) fn new(sources: &Sources, file: &ConfigText) -> Self {
         let mut line_end = 0;
+        // The offset of each line's first character after its indentation.
         let content_starts = file.text.split_inclusive('\n').map(|line| {
             line_end += line.len();
             line_end - line.trim_start().len()
@@ -126,8 +130,10 @@ impl ConfigLocator {
     /// Returns the location of a span of the text, up to the end of its first line.
     pub(crate) fn span(&self, span: Span) -> Option<Location> {
         let Range { start, end } = span.range();
+        // Find the first line that ends at or after the start of the span.
         let index = self.lines.partition_point(|(line_start, line)| line_start + line.span.range().len() < start);
         let Some((line_start, line)) = self.lines.get(index).or(self.lines.last()) else { return self.text_location };
+        // Converts an offset in the config text to an offset in the input, at most the end of that line.
         let translate =
             |offset: usize| (line.span.range().start + offset).saturating_sub(*line_start).min(line.span.range().end);
         Some(Location { span: Span::new(translate(start), translate(end)), ..*line })
@@ -141,10 +147,11 @@ fn line_locations(sources: &Sources, text_location: Location) -> Vec<Location> {
     let text = source.text.get(text_location.span.range()).unwrap_or_default();
     // Treat a whole file like the body of a literal block scalar, whose header is `|`.
     let (header, lines) = if is_file { ("|", text) } else { text.split_once('\n').unwrap_or_default() };
-    let mut next = text_location.span.range().end - lines.len();
+    let mut line_start = text_location.span.range().end - lines.len();
     let locate = |line: &str| {
-        let start = next + line.len() - line.trim_start().len();
-        next += line.len();
+        let indentation = line.len() - line.trim_start().len();
+        let start = line_start + indentation;
+        line_start += line.len();
         Location { source: text_location.source, span: Span::new(start, start + line.trim().len()) }
     };
     if header.starts_with('|') { lines.split_inclusive('\n').map(locate).collect() } else { Vec::new() }

@@ -192,8 +192,8 @@ impl Container {
         self.image.as_ref().is_some_and(|image| image.is_official() || image.name == "rocketmq")
     }
 
-    /// Returns true if the home directory is `/home/rocketmq` or `/root`. This holds for official images, their
-    /// mirrors, and the broker image of the RocketMQ operator.
+    /// Returns true if the home directory is `/home/rocketmq` or `/root`. This holds for images with the directory
+    /// layout of the official ones (`has_usual_layout`), and for the broker image of the RocketMQ operator.
     pub(super) fn has_standard_home(&self) -> bool {
         const OPERATOR_IMAGE: &str = "apacherocketmq/rocketmq-broker";
         self.has_usual_layout || self.image.as_ref().is_some_and(|image| image.reference.starts_with(OPERATOR_IMAGE))
@@ -232,8 +232,8 @@ impl Container {
 
     /// Returns a program's working directory. Starts in the container's directory, and applies each preceding `cd`.
     pub fn working_directory(&self, program: &Program) -> Option<String> {
-        let line = self.start.line.as_ref().map_or("", |line| &line.text);
-        let commands = shell::read(line).commands;
+        let script = self.start.line.as_ref().map_or("", |line| &line.text);
+        let commands = shell::read(script).commands;
         let before = commands.iter().take_while(|command| command.range.end <= program.range.start);
         before.fold(self.starts_in.clone(), |directory, command| volume::directory_after(directory, &command.words))
     }
@@ -246,8 +246,8 @@ impl Container {
                 _ => ConfigArg::None,
             };
         };
-        let expanded_path =
-            self.start.line.as_ref().map_or(Some(argument.to_owned()), |_| variables.in_shell(argument));
+        let runs_in_shell = self.start.line.is_some();
+        let expanded_path = if runs_in_shell { variables.in_shell(argument) } else { Some(argument.to_owned()) };
         let Some(path) = expanded_path else {
             return ConfigArg::Unknown("the file path is computed by a shell");
         };
@@ -289,6 +289,7 @@ impl Container {
     }
 }
 
+/// Returns the name, if any, and the `containerPort` of each entry in the `ports` of the container at `path`.
 fn declared_ports(node: view::Container<'_>, path: &FieldPath) -> Vec<(Option<String>, Fact<u16>)> {
     let declared = node.ports();
     let port = |(index, port): (usize, &Node)| {

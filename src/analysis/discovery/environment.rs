@@ -67,6 +67,7 @@ impl Environment {
         Self {
             words: words.collect(),
             variables: node.env().iter().enumerate().filter_map(variable).collect(),
+            // The other `envFrom` sources add variables that are not known.
             has_more: env_from_maps.len() < sources.len(),
             env_from_maps,
         }
@@ -74,9 +75,8 @@ impl Environment {
 
     /// Returns the names of the `ConfigMaps` that the container reads environment variables from.
     pub(super) fn config_maps(&self) -> impl Iterator<Item = &String> {
-        self.env_from_maps
-            .iter()
-            .chain(self.variables.iter().filter_map(|variable| Some(&variable.key_ref.as_ref()?.0)))
+        let key_refs = self.variables.iter().filter_map(|variable| variable.key_ref.as_ref());
+        self.env_from_maps.iter().chain(key_refs.map(|(config_map, _key)| config_map))
     }
 
     /// Resolves the values that come from `ConfigMaps`.
@@ -88,6 +88,7 @@ impl Environment {
         }
         let env_from_maps: Vec<_> =
             self.env_from_maps.iter().filter_map(|name| files.config_map(workload, name)).collect();
+        // If a `ConfigMap` is not in the input, the container has more variables than are known.
         self.has_more |= env_from_maps.len() < self.env_from_maps.len();
         let from_maps = env_from_maps.iter().flat_map(|map| &map.entries).map(|text| Variable {
             name: text.key.clone(),
@@ -95,6 +96,7 @@ impl Environment {
             location: text.text.location,
             key_ref: None,
         });
+        // Insert at the front, because `env` overrides `envFrom` and later definitions win.
         self.variables.splice(..0, from_maps);
     }
 
@@ -146,6 +148,7 @@ impl Environment {
         let is_referenced = |name: &str| self.words.iter().any(|word| refers_to(word, name));
         let selected =
             self.variables.iter().filter(move |variable| reaches_jvm(&variable.name) || is_referenced(&variable.name));
+        // RocketMQ's start scripts pass `JAVA_OPT_EXT` after the other variables.
         let (last, others): (Vec<&Variable>, Vec<&Variable>) =
             selected.partition(|variable| variable.name == "JAVA_OPT_EXT");
         others.into_iter().chain(last).filter_map(|variable| variable.value.as_ref()).chain(&self.words)

@@ -67,17 +67,19 @@ impl<'a> ConfigFileIndex<'a> {
             }
         }
         let mut cache = self.cache.borrow_mut();
-        if cache.0 != mounted {
-            let files = self.exposed_config_files(&mounted);
-            *cache = (mounted, files);
+        let (cached_mounts, cached_files) = &mut *cache;
+        if *cached_mounts != mounted {
+            *cached_files = self.exposed_config_files(&mounted);
+            *cached_mounts = mounted;
         }
-        cache.1.iter().filter_map(|(map, file)| self.candidates.get(*map)?.get(*file)).collect()
+        cached_files.iter().filter_map(|(map, file)| self.candidates.get(*map)?.get(*file)).collect()
     }
 
     /// Returns the config files that these mounts expose, as sorted pairs of outer and inner index into `candidates`.
     fn exposed_config_files(&self, mounts: &[MountedKeys]) -> Vec<(usize, usize)> {
         let mut files = BTreeSet::new();
         for (namespace, name, keys) in mounts {
+            // If a `ConfigMap` is duplicated, the last one wins.
             if let Some(map) = self.maps_by_name.get(namespace.as_deref(), [name.clone()]).max_index() {
                 let is_visible = |entry: usize| {
                     let key = self.maps.get(map).and_then(|map| map.entries.get(entry)).map(|text| &text.key);
@@ -120,11 +122,11 @@ impl<'a> ConfigFileIndex<'a> {
             return Config::Unknown("the file name depends on the Pod name, which is not stable".into());
         }
         let pods = if is_per_pod { workload.pods() } else { 1 };
-        let file = |ordinal: u32| {
+        let file_of_pod = |ordinal: u32| {
             let for_pod = |key: &str| key.replace(POD_NAME_PLACEHOLDER, &workload.pod_name(ordinal));
             keys.iter().find_map(|(map, key)| self.find_file(workload, map, &for_pod(key)))
         };
-        let missing = || {
+        let explain_missing_file = || {
             let exists = |(name, _): &&(String, String)| self.maps_by_name.count(name) > 0;
             let names: Vec<&str> = keys.iter().map(|(map, _)| map.as_str()).collect();
             Config::Unknown(match keys.iter().find(exists) {
@@ -134,6 +136,6 @@ impl<'a> ConfigFileIndex<'a> {
                 None => msg!("ConfigMap {} is not in the input", names.join(", ")),
             })
         };
-        (0..pods).map(file).collect::<Option<Vec<FileId>>>().map_or_else(missing, Config::Files)
+        (0..pods).map(file_of_pod).collect::<Option<Vec<FileId>>>().map_or_else(explain_missing_file, Config::Files)
     }
 }

@@ -10,6 +10,7 @@ use super::{Config, DiscoveredComponent, ELECTION_KEYS, FileId, Inventory, Role,
 /// The namespace and name of a broker group. The name is `None` if it is unknown.
 type GroupKey = (Option<String>, Option<String>);
 
+/// Why the Pods of a workload do not form one broker group, as a clause for use in a diagnostic.
 const SHARED_BROKER_ID_REASON: &str =
     "its Pods share one config file and `brokerId`, so they are not replicas of each other";
 
@@ -68,7 +69,11 @@ impl Inventory {
         }
         let is_set_by_script = container.start.line.as_ref().is_some_and(|line| line.text.contains("brokerName"));
         let mut names = broker.templates().iter().filter_map(|file| self.setting(*file, "brokerName"));
-        let name = names.next().filter(|_| !is_set_by_script && names.next().is_none())?;
+        let name = names.next()?;
+        let has_several_names = names.next().is_some();
+        if is_set_by_script || has_several_names {
+            return None;
+        }
         Some(name).filter(is_literal)
     }
 
@@ -81,6 +86,7 @@ impl Inventory {
                 .or_else(|| broker.templates().iter().find_map(|file| self.setting(*file, key)))
         };
         let has_slave_id = || setting("brokerId").is_some_and(|id| id.trim().parse::<u64>().is_ok_and(|id| id > 0));
+        // `brokerRole` decides if it is set. Otherwise any `brokerId` other than 0, the master's ID, means a slave.
         setting("brokerRole").map_or_else(has_slave_id, |role| role.trim() == "SLAVE")
     }
 
@@ -136,9 +142,9 @@ impl Inventory {
         let Config::Files(files) = &broker.config else { return false };
         let Some(start) = broker.container.as_ref().map(|container| &container.start) else { return false };
         // A start script can give each Pod its own identity, by choosing a config file or by editing one.
-        let line = start.line.as_ref().map_or("", |line| &line.text);
+        let script = start.line.as_ref().map_or("", |line| &line.text);
         let starts_identically =
-            start.programs.len() == 1 && !["brokerId", "brokerName"].iter().any(|key| line.contains(key));
+            start.programs.len() == 1 && !["brokerId", "brokerName"].iter().any(|key| script.contains(key));
         // A broker that shares a Pod with a name server may register only with that name server.
         let has_own_name_server = self.components_of(workload).any(|component| component.role == Role::NameServer);
         let has_name = self.common_setting(broker, "brokerName").is_some_and(|name| !name.trim().is_empty());
@@ -187,9 +193,8 @@ impl Inventory {
     /// If the config file is unknown, reads `dLegerPeers` from the config template.
     fn is_complete_raft_group(&self, broker: &DiscoveredComponent, workload: &Workload) -> bool {
         let files = broker.config_files_or_templates();
-        let peers = |file: &FileId| self.setting(*file, "dLegerPeers").map(|peers| peers.split(';').count());
-        let mut counts = files.iter().map(peers);
-        let count = usize::try_from(workload.count()).ok();
-        !files.is_empty() && workload.count() > 1 && counts.all(|peers| peers == count)
+        let peer_count = |file: &FileId| self.setting(*file, "dLegerPeers").map(|peers| peers.split(';').count());
+        let pod_count = usize::try_from(workload.count()).ok();
+        !files.is_empty() && workload.count() > 1 && files.iter().all(|file| peer_count(file) == pod_count)
     }
 }

@@ -11,6 +11,7 @@ use crate::yaml::{Node, Value};
 
 /// The home directory of the official image's user.
 pub(super) const IMAGE_HOME: &str = "/home/rocketmq";
+/// The home directory of a container that runs as root (UID 0).
 pub(super) const ROOT_HOME: &str = "/root";
 /// The UID of the official image's user.
 const IMAGE_UID: i64 = 3000;

@@ -33,7 +33,7 @@ pub struct Expression {
 impl Selector {
     /// Reads a selector with `matchLabels` and `matchExpressions`. Returns `None` for null, which selects nothing.
     pub fn from_node(node: &Node) -> Option<Self> {
-        node.as_mapping()?;
+        node.as_mapping()?; // Only a mapping is a selector.
         let expressions = node.items("matchExpressions");
         let expressions = expressions.iter().filter_map(Expression::from_node).collect();
         Some(Self { labels: labels(node.get("matchLabels")), expressions })

@@ -32,6 +32,7 @@ impl LargeGroups {
         let (large_group, common_labels) = self.0.entry(key).or_insert_with(start);
         large_group.workloads += 1;
         large_group.pods = large_group.pods.saturating_add(workload.count());
+        // Keep only the labels that every workload of the group has.
         common_labels.retain(|name, value| workload.labels.get(name) == Some(value));
     }
 

@@ -46,6 +46,7 @@ pub(super) fn may_match_mount(mount_path: &str, path: &str) -> bool {
     let path_suffix = path.trim_start_matches(['.', '/']);
     let directory = path_suffix.rsplit_once('/').map(|(directory, _)| directory);
     let mount_ends_with = |suffix: &str| mount_path.strip_suffix(suffix).is_some_and(|rest| rest.ends_with('/'));
+    // The mount can be the file itself or its directory. A bare file name can be in any mount.
     mount_ends_with(path_suffix) || directory.is_none_or(mount_ends_with)
 }
 
@@ -54,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_installed_broker_conf_is_the_default() {
+    fn recognizes_the_default_broker_conf_and_the_install_directory() {
         for (path, want) in [
             ("/home/rocketmq/rocketmq-5.3.0/conf/broker.conf", true),
             ("/home/rocketmq/rocketmq-5.3.0/conf/2m-2s-sync/broker-a.properties", false),
@@ -76,6 +77,7 @@ mod tests {
             ("/opt/rocketmq/conf", "../conf/broker.conf", true),
             ("/config", "../conf/broker.conf", false),
             ("/config/broker.conf", "../conf/broker.conf", false),
+            // A bare file name can be in any directory.
             ("/anywhere", "broker.conf", true),
         ] {
             assert_eq!(may_match_mount(mount_path, path), want, "{mount_path} {path}");

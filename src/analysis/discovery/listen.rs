@@ -81,6 +81,7 @@ fn broker_ports(version: Option<Version>, setting: &dyn Fn(&str) -> Option<Strin
     let main = parse_port(setting("listenPort"), ports::BROKER)?;
     let mut listeners = vec![(Listener::Main, main)];
     listeners.extend(ports::vip(main).map(|port| (Listener::Vip, port)));
+    // DLedger replicates over its Raft port, instead of the replication (HA) port.
     if is_true(setting("enableDLegerCommitLog")) {
         listeners.push((Listener::Raft, raft_port(&setting("dLegerPeers")?, &setting("dLegerSelfId")?)?));
     } else {
@@ -98,7 +99,8 @@ fn broker_ports(version: Option<Version>, setting: &dyn Fn(&str) -> Option<Strin
 /// Returns the port of the peer `self_id`. `peers` has the form `n0-host:port;n1-host:port`.
 fn raft_port(peers: &str, self_id: &str) -> Option<u16> {
     let peer = peers.split(';').find(|peer| peer.split('-').next() == Some(self_id.trim()))?;
-    peer.trim().rsplit_once(':')?.1.parse().ok()
+    let (_, port) = peer.trim().rsplit_once(':')?;
+    port.parse().ok()
 }
 
 fn proxy_ports(setting: &dyn Fn(&str) -> Option<String>) -> Option<ListenPorts> {

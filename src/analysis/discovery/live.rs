@@ -25,6 +25,8 @@ pub(super) struct LivePod {
 }
 
 impl LiveObjects {
+    /// Records a Pod or a Node, and ignores other kinds. A terminating Pod counts as not ready. A Node counts as ready
+    /// unless its `Ready` condition says otherwise.
     pub(super) fn add(&mut self, Object { identity, node: object, .. }: &Object<'_>) {
         let at = |path: [&str; 2]| object.at(&FieldPath::from(path));
         if identity.is_kind("", "Pod") {

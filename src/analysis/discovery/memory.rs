@@ -20,8 +20,10 @@ impl Memory {
     /// Sets the heap and direct memory sizes from JVM options. Later options win.
     pub(super) fn set_heap<'a>(&mut self, options: impl Iterator<Item = &'a Fact<String>>) {
         let options: Vec<&Fact<String>> = options.collect();
-        let last = |name: &str| options.iter().rev().find_map(|text| Some(text.with(java_size(text, name)?)));
-        self.jvm = last("-Xmx").map(|heap| Jvm { heap, direct: last("-XX:MaxDirectMemorySize="), options: Vec::new() });
+        // `with` gives the parsed size the source location of its option.
+        let last_size = |name: &str| options.iter().rev().find_map(|text| Some(text.with(java_size(text, name)?)));
+        let direct = last_size("-XX:MaxDirectMemorySize=");
+        self.jvm = last_size("-Xmx").map(|heap| Jvm { heap, direct, options: Vec::new() });
     }
 }
 

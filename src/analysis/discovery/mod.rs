@@ -229,6 +229,7 @@ impl DiscoveredComponent {
             return None;
         }
         let container = self.container.as_ref()?;
+        // `told` holds the config keys and values that come from environment variables.
         let env_settings = &container.told;
         env_settings.iter().find(|(name, _)| *name == key).map(|(_, value)| value.as_str())
     }

@@ -80,22 +80,22 @@ impl Service {
         let spec = node.get("spec");
         let text = |key: &str| spec.and_then(|spec| spec.get(key)).and_then(Node::as_str);
         let ports = spec.and_then(|spec| spec.get("ports")).and_then(Node::as_sequence).unwrap_or_default();
-        let flag = spec.and_then(|spec| spec.get("publishNotReadyAddresses"));
+        let publishes_unready = spec.and_then(|spec| spec.get("publishNotReadyAddresses"));
         let port = |(index, node): (usize, &Node)| ServicePort::new(index, node);
         let kind = text("type").unwrap_or("ClusterIP").to_owned();
         let kind =
             fact(kind, &FieldPath::from(["spec", "type"]), spec.and_then(|spec| spec.get("type")).unwrap_or(node));
-        let external = spec.and_then(|spec| spec.items("externalIPs").first());
+        let external_ip = spec.and_then(|spec| spec.items("externalIPs").first());
         Self {
             place: object_path,
             identity,
             selector: labels::labels(spec.and_then(|spec| spec.get("selector"))),
             selector_at: spec.and_then(|spec| spec.get("selector")?.location),
             kind,
-            external: external
+            external: external_ip
                 .and_then(|node| Some(fact(node.scalar_to_string()?, &FieldPath::from(["spec", "externalIPs"]), node))),
             is_headless: text("clusterIP") == Some("None"),
-            publishes_unready: flag.is_some_and(|flag| flag.value == Value::Bool(true)),
+            publishes_unready: publishes_unready.is_some_and(|flag| flag.value == Value::Bool(true)),
             ports: ports.iter().enumerate().filter_map(port).collect(),
         }
     }
@@ -162,6 +162,7 @@ fn mentions_auth(text: &str) -> bool {
 /// Collects the backend Services below a YAML node of a route. Each kind of route names these fields differently.
 /// Sets `has_auth` if the name of a middleware, filter or authorization entry suggests authentication.
 fn collect_backends(node: &Node, path: &FieldPath, services: &mut Vec<Fact<String>>, has_auth: &mut bool) {
+    const NAME_FIELDS: [&str; 3] = ["name", "host", "serviceName"];
     const BACKEND_FIELDS: [&str; 8] =
         ["service", "services", "backendRefs", "to", "alternateBackends", "destination", "backend", "defaultBackend"];
     for entry in node.as_mapping().into_iter().flat_map(Mapping::iter) {
@@ -173,15 +174,13 @@ fn collect_backends(node: &Node, path: &FieldPath, services: &mut Vec<Fact<Strin
             if matches!(entry.key.as_str(), "middlewares" | "filters" | "authorization") {
                 *has_auth |= item.get("name").and_then(Node::as_str).is_some_and(mentions_auth);
             }
-            let field = ["name", "host", "serviceName"].into_iter().find(|field| item.get(field).is_some());
-            if let Some(name) =
-                field.and_then(|field| item.get(field)).filter(|_| BACKEND_FIELDS.contains(&entry.key.as_str()))
+            let name_entry = NAME_FIELDS.into_iter().find_map(|field| item.get(field).map(|name| (field, name)));
+            // A backend can be a DNS name, whose first label is the Service.
+            if BACKEND_FIELDS.contains(&entry.key.as_str())
+                && let Some((field, name)) = name_entry
+                && let Some(service) = name.as_str().and_then(|host| host.split('.').next())
             {
-                let service = name.as_str().and_then(|name| name.split('.').next());
-                services
-                    .extend(service.map(|service| {
-                        fact(service.to_owned(), &item_path.clone().key(field.unwrap_or("name")), name)
-                    }));
+                services.push(fact(service.to_owned(), &item_path.clone().key(field), name));
             }
             collect_backends(item, &item_path, services, has_auth);
         }

@@ -44,6 +44,7 @@ pub struct OperatorManaged {
 }
 
 impl OperatorManaged {
+    /// Reads a custom resource of the RocketMQ operator. Returns `None` for any other object.
     pub(super) fn from_object(object: &Object<'_>) -> Option<Self> {
         let (_, role, image_field) =
             RESOURCE_KINDS.into_iter().find(|(kind, ..)| object.identity.is_kind(OPERATOR_API_GROUP, kind))?;

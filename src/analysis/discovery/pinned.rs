@@ -22,8 +22,8 @@ impl LocalVolumeNodes {
     pub(super) fn add(&mut self, object: &Node) -> Option<()> {
         let spec = object.get("spec")?;
         let pvc = |field| spec.get("claimRef")?.get(field)?.as_str();
-        let node =
-            only_node(listed_values(spec.at(&FieldPath::from(["nodeAffinity", "required"]))?, &NODE_NAME_KEYS)?)?;
+        let node_selector = spec.at(&FieldPath::from(["nodeAffinity", "required"]))?;
+        let node = only_node(listed_values(node_selector, &NODE_NAME_KEYS)?)?;
         self.0.entry(format!("{}/{}", pvc("namespace").unwrap_or(""), pvc("name")?)).or_insert(node);
         Some(())
     }
@@ -57,6 +57,7 @@ pub(super) fn allowed_label_values(spec: PodSpec<'_>, keys: &[&str]) -> Option<V
     listed_values(spec.at(&path)?, keys)
 }
 
+/// Returns the node if the list has exactly one.
 fn only_node(mut nodes: Vec<String>) -> Option<String> {
     nodes.pop().filter(|_| nodes.is_empty())
 }
@@ -69,6 +70,7 @@ fn listed_values(selector: &Node, keys: &[&str]) -> Option<Vec<String>> {
     };
     let mut allowed = BTreeSet::new();
     for term in selector.items("nodeSelectorTerms") {
+        // All rules of a term must hold, so use the one with the fewest values. The terms are alternatives.
         let rules = term.items("matchExpressions").iter().chain(term.items("matchFields"));
         let values = rules.filter(lists_values).map(|rule| rule.items("values")).min_by_key(|values| values.len())?;
         allowed.extend(values.iter().filter_map(Node::as_str));
@@ -84,6 +86,7 @@ impl Inventory {
         }
         let pvc = |volume: &Volume| match &volume.source {
             VolumeSource::Claim(name) => {
+                // A volume without a PVC name comes from `volumeClaimTemplates`, whose PVCs are named `VOLUME-POD`.
                 Some(name.clone().unwrap_or_else(|| format!("{}-{}", volume.name, workload.pod_name(ordinal))))
             }
             _ => None,

@@ -56,6 +56,7 @@ impl Inventory {
             Some(line) => shell::read(&line.text).commands.pop().map(|command| command.words).unwrap_or_default(),
             None => arguments.iter().map(|word| word.value.clone()).collect(),
         };
+        // The main script is the first word of the last command that is not a shell, an option or `exec`.
         let program = last_command.iter().find(|word| !is_shell(word) && !word.starts_with('-') && *word != "exec");
         Scripts {
             texts: words.chain(arguments.iter().cloned()).chain(mounted).collect(),
@@ -123,9 +124,9 @@ fn echoed_lines(line: &str) -> Vec<String> {
 /// Parses `line` as `key=value`. The entry gets the location of that line in `script`.
 fn parse_config_entry(sources: &Sources, script: &Fact<String>, line: &str) -> Option<ConfigEntry> {
     let (key, value) = line.split_once('=').map(|(key, value)| (key.trim(), value.trim()))?;
-    if !key.starts_with(|first: char| first.is_ascii_lowercase())
-        || !key.bytes().all(|byte| byte.is_ascii_alphanumeric())
-    {
+    let is_config_key = key.starts_with(|first: char| first.is_ascii_lowercase())
+        && key.bytes().all(|byte| byte.is_ascii_alphanumeric());
+    if !is_config_key {
         return None;
     }
     let location = script.location.map(|text_location| {
@@ -134,6 +135,7 @@ fn parse_config_entry(sources: &Sources, script: &Fact<String>, line: &str) -> O
         let start = offset.map(|start| text_location.span.range().start + start);
         start.map_or(text_location, |start| Location { span: Span::new(start, start + line.len()), ..text_location })
     });
+    // A `Fact` without a value, which gives the key and the value the same field and location.
     let located = Fact { location, ..script.with(()) };
     Some(ConfigEntry { key: located.with(key.to_owned()), value: located.with(value.to_owned()) })
 }

@@ -63,6 +63,7 @@ const NON_WRITING_COMMANDS: [&str; 12] =
 pub(super) fn may_write_config(text: &str, program_range: &Range<usize>) -> bool {
     let script = read(text);
     let mut others = script.commands.iter().filter(|command| command.range.start != program_range.start);
+    // A script with control flow (not `is_plain`) is not analysed, so it may write anything.
     !script.is_plain
         || others.any(|command| {
             let is_server = |word: &String| word.ends_with("mqnamesrv") || word.ends_with("mqbroker");
@@ -73,6 +74,7 @@ pub(super) fn may_write_config(text: &str, program_range: &Range<usize>) -> bool
         })
 }
 
+/// The state while splitting a shell script into commands. `offset` is the byte position in `text`.
 struct Parser<'a> {
     text: &'a str,
     offset: usize,
@@ -96,6 +98,7 @@ impl Parser<'_> {
         matches
     }
 
+    /// Consumes the whitespace, comment, operator or word that starts with `character`, the next character of the text.
     fn parse_token(&mut self, character: char) {
         match character {
             ' ' | '\t' | '\r' => self.offset += 1,
@@ -111,6 +114,7 @@ impl Parser<'_> {
             }
             '&' if self.skip_prefix("&&") => self.end_command(Terminator::Condition),
             '|' if self.skip_prefix("||") => self.end_command(Terminator::Condition),
+            // `&>` is a redirection, which is read as a word.
             '&' if !self.rest().starts_with("&>") => {
                 self.offset += 1;
                 self.end_command(Terminator::Background);
@@ -119,6 +123,7 @@ impl Parser<'_> {
                 self.offset += 1;
                 self.end_command(Terminator::Pipe);
             }
+            // A subshell or a function, so the script does not consist of simple commands only.
             '(' | ')' => {
                 self.offset += 1;
                 self.script.is_plain = false;
@@ -134,6 +139,7 @@ impl Parser<'_> {
         }
     }
 
+    /// Reads one shell word without its quotes and escapes, and appends it to the current command.
     fn read_word(&mut self) {
         let start = self.offset;
         let mut word = String::new();
@@ -166,6 +172,8 @@ impl Parser<'_> {
         }
     }
 
+    /// Appends a word that began at byte `start` to the current command. A here-document or a control keyword clears
+    /// `is_plain`, which means that the script has only simple commands.
     fn push_word(&mut self, word: String, start: usize) {
         let end = self.offset;
         self.script.is_plain &= !word.contains("<<");
@@ -174,7 +182,7 @@ impl Parser<'_> {
             self.script.is_plain = false;
         }
         command.words.push(word);
-        command.places.push(start..end);
+        command.places.push(start..end); // The byte range of the word.
         command.range.end = end;
     }
 
@@ -185,6 +193,7 @@ impl Parser<'_> {
         }
     }
 
+    /// Skips the opening `'`, appends the quoted text to `word`, and skips the closing `'` if there is one.
     fn read_single_quoted(&mut self, word: &mut String) {
         self.offset += 1;
         let rest = self.text.get(self.offset..).unwrap_or_default();
@@ -193,6 +202,7 @@ impl Parser<'_> {
         self.offset = (self.offset + length + 1).min(self.text.len());
     }
 
+    /// Skips the opening `"`, appends the unescaped text to `word`, and skips the closing `"` if there is one.
     fn read_double_quoted(&mut self, word: &mut String) {
         self.offset += 1;
         while let Some(character) = self.peek() {
@@ -201,7 +211,7 @@ impl Parser<'_> {
                     self.offset += 1;
                     return;
                 }
-                '\\' if self.rest().starts_with(['\\']) && self.at_escape_sequence() => {
+                '\\' if self.at_escape_sequence() => {
                     self.offset += 1;
                     self.consume_char(word);
                 }
@@ -255,6 +265,8 @@ mod tests {
 
     #[test]
     fn simple_commands_are_split() {
+        // In the expected text, `_` joins words and `/` joins commands. A final `?` marks a script that has more than
+        // simple commands.
         for (text, want) in [
             ("", ""),
             ("cd ../bin && sh mqbroker -c /a.conf", "cd_../bin &&/sh_mqbroker_-c_/a.conf"),

@@ -109,6 +109,7 @@ impl StartCommand {
         }
     }
 
+    /// Finds the programs in a `sh -c` script. In each, `behind` is the offset at which its arguments begin.
     fn from_script(script_line: ShellLine, has_command: bool) -> Self {
         let script = shell::read(&script_line.text);
         let last = script.commands.len().saturating_sub(1);
@@ -118,7 +119,7 @@ impl StartCommand {
             let is_last = index == last && command.end == Terminator::Line;
             // The command ends with the program's arguments, so the token just before them is the program name.
             let name_index = command.words.len().checked_sub(program.arguments.len() + 1)?;
-            let name_end = command.places.get(name_index)?.end;
+            let name_end = command.places.get(name_index)?.end; // `places` holds the byte range of each word.
             Some(Program { is_last, range: command.range.clone(), behind: name_end, ..program.split_arguments() })
         };
         let programs = script.commands.iter().enumerate().filter_map(to_program).collect();
@@ -137,18 +138,12 @@ impl StartCommand {
             _ => return,
         };
         let words: Vec<String> = [script.to_owned()].into_iter().chain(rest.iter().cloned()).collect();
-        self.programs = parse_program(&words)
-            .map(|program| Program { is_last: true, ..program.split_arguments() })
-            .into_iter()
-            .collect();
+        self.programs = parse_sole_command(&words).into_iter().collect();
     }
 
     /// Reads a command line that is not a `sh -c` script.
     fn from_arguments(words: Vec<String>, has_command: bool) -> Self {
-        let programs = parse_program(&words)
-            .map(|program| Program { is_last: true, ..program.split_arguments() })
-            .into_iter()
-            .collect();
+        let programs = parse_sole_command(&words).into_iter().collect();
         let is_idle = is_idle_command(&words);
         let entrypoint_words = if has_command { Vec::new() } else { words };
         Self { programs, line: None, has_command, entrypoint_words, is_idle }
@@ -171,8 +166,7 @@ impl Program {
             if names.contains(&word.as_str()) {
                 return words.next().map(String::as_str);
             }
-            let value = word.split_once('=').filter(|(name, _)| names.contains(name));
-            if let Some((_, value)) = value {
+            if let Some((_, value)) = word.split_once('=').filter(|(name, _)| names.contains(name)) {
                 return Some(value);
             }
         }
@@ -233,17 +227,14 @@ pub fn is_shell(word: &str) -> bool {
 
 /// Returns the script of `sh -c SCRIPT`. The options may be combined or separate: `-ec`, `-e -c`.
 fn shell_script(words: &[(FieldPath, String)]) -> Option<ShellLine> {
-    let (first, rest) = words.split_first()?;
-    if !is_shell(&first.1) {
+    let ((_, program), rest) = words.split_first()?;
+    if !is_shell(program) {
         return None;
     }
     let option_count = rest.iter().take_while(|(_, word)| word.starts_with('-') && !word.starts_with("--")).count();
     let has_c_option = rest.get(..option_count)?.iter().any(|(_, word)| word.contains('c'));
-    if !has_c_option {
-        return None;
-    }
     let (field, text) = rest.get(option_count)?;
-    Some(ShellLine { field: field.clone(), text: text.clone(), ..ShellLine::default() })
+    has_c_option.then(|| ShellLine { field: field.clone(), text: text.clone(), ..ShellLine::default() })
 }
 
 fn is_idle_command(words: &[String]) -> bool {
@@ -278,7 +269,7 @@ fn parse_program(words: &[String]) -> Option<Program> {
         arguments: arguments.to_vec(),
         call: if is_wrapped { LaunchMethod::Wrapped } else { call },
         is_exec,
-        is_last: false,
+        is_last: false, // The caller fills in this field and the next two: the position in the script.
         range: 0..0,
         behind: 0,
         has_assignments: prefix.iter().any(|word| is_assignment(word)),
@@ -287,13 +278,19 @@ fn parse_program(words: &[String]) -> Option<Program> {
         return Some(build(role, basename(first), &[], after, LaunchMethod::Script));
     }
     let is_java = basename(first) == "java" || first.starts_with("$JAVA") || first.starts_with("${JAVA");
+    // RocketMQ's `runserver.sh` and `runbroker.sh` take a main class, as `java` does.
     let is_runner = matches!(basename(first), "runserver.sh" | "runbroker.sh");
     let call = if is_java { LaunchMethod::Java } else { LaunchMethod::Script };
     let mut java_arguments = after.iter().enumerate().filter(|_| is_java || is_runner);
     let (index, role, word) =
         java_arguments.find_map(|(index, word)| Some((index, role_of_main_class_or_jar(word)?, word)))?;
-    let (java, arguments) = rest.split_at_checked(index + 1)?;
-    Some(build(role, word, java, arguments.get(1..)?, call))
+    let (java_and_options, from_main_class) = rest.split_at_checked(index + 1)?;
+    Some(build(role, word, java_and_options, from_main_class.get(1..)?, call))
+}
+
+/// Returns the RocketMQ program of a container that runs only this command, without a shell script.
+fn parse_sole_command(words: &[String]) -> Option<Program> {
+    parse_program(words).map(|program| Program { is_last: true, ..program.split_arguments() })
 }
 
 /// Returns the role of a main class or a jar.
@@ -311,6 +308,7 @@ mod tests {
         StartCommand::from_container(&serde_json::from_str(json).unwrap(), str::to_owned)
     }
 
+    /// Formats each program as `ROLE LAUNCH_METHOD`, followed by ` exec` and ` last` if those flags are set.
     fn program_summaries(start: &StartCommand) -> Vec<String> {
         let flags = |program: &Program| {
             let marks = [(program.is_exec, " exec"), (program.is_last, " last")];
@@ -322,6 +320,7 @@ mod tests {
 
     #[test]
     fn programs_are_detected_for_each_launch_method() {
+        // Each program is `ROLE LAUNCH_METHOD`, plus `exec` if it uses `exec`, and `last` if it is the final command.
         for (json, want) in [
             (r#"{"command": ["sh", "mqnamesrv"]}"#, &["NameServer Script last"][..]),
             (r#"{"command": ["./mqbroker", "-c", "/a"]}"#, &["Broker Script last"]),
@@ -388,6 +387,7 @@ mod tests {
     #[test]
     fn entrypoint_arguments_are_kept() {
         let parsed = parse_start_command(r#"{"args": ["broker", "-c", "x"]}"#);
-        assert_eq!((parsed.has_command, parsed.entrypoint_words.len()), (false, 3));
+        assert!(!parsed.has_command);
+        assert_eq!(parsed.entrypoint_words, ["broker", "-c", "x"]);
     }
 }

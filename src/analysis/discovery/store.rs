@@ -49,6 +49,7 @@ impl Inventory {
         let container = component.container.as_ref()?;
         let store = StoreResolver::new(container, workload, is_controller);
         let (files, is_config_known) = match &component.config {
+            // A proxy's config file does not configure its embedded broker.
             _ if component.role == Role::Proxy => (&[][..], false),
             Config::Files(files) => (files.as_slice(), true),
             Config::None => (&[][..], true),
@@ -123,7 +124,7 @@ impl Inventory {
         let (Some(container), Some(workload)) = (&component.container, self.workload(component)) else {
             return Vec::new();
         };
-        let store = StoreResolver::new(container, workload, false);
+        let store = StoreResolver::for_broker(container, workload);
         let file = pod_config_file(component, ordinal).or(component.templates().first().copied());
         let directories =
             |home| StoreResolver { home: Some(home), ..store }.directories(|key| self.setting(file?, key));
@@ -140,7 +141,7 @@ impl Inventory {
     /// the broker writes to instead.
     pub fn misplaced_volume<'a>(&self, component: &'a DiscoveredComponent) -> Option<(&'a Mount, String)> {
         let (container, workload) = (component.container.as_ref()?, self.workload(component)?);
-        let store = StoreResolver::new(container, workload, false);
+        let store = StoreResolver::for_broker(container, workload);
         let file = component.files().first();
         let directory = store.directories(|key| self.setting(*file?, key)).into_iter().next()?;
         let is_config_known = !matches!(component.config, Config::Unknown(_)) && container.has_standard_home();
@@ -162,7 +163,7 @@ impl Inventory {
     /// broker's messages.
     pub fn likely_store<'a>(&self, component: &'a DiscoveredComponent) -> Option<&'a Mount> {
         let (container, workload) = (component.container.as_ref()?, self.workload(component)?);
-        let store = StoreResolver::new(container, workload, false);
+        let store = StoreResolver::for_broker(container, workload);
         let mut mounts = container.mounts.iter().filter(|mount| store.could_be_store(mount));
         let first = mounts.next()?;
         mounts.all(|other| other.volume == first.volume).then_some(first)
@@ -201,6 +202,7 @@ fn storage_type<'a>(workload: &'a Workload, mount: &Mount) -> Result<(Persistenc
     let volume = workload.volume(mount);
     let kind = match volume.map(|volume| &volume.source) {
         Some(VolumeSource::Claim(_) | VolumeSource::Remote) => PersistenceType::Claim,
+        // The Pods are restricted to chosen nodes, so a replacement Pod finds its host directory again.
         Some(VolumeSource::HostPath(_)) if workload.nodes == NodeConstraint::Chosen => PersistenceType::Local,
         Some(VolumeSource::HostPath(_)) => PersistenceType::HostPath,
         Some(VolumeSource::EmptyDir) => PersistenceType::EmptyDir,
@@ -212,6 +214,10 @@ fn storage_type<'a>(workload: &'a Workload, mount: &Mount) -> Result<(Persistenc
 impl<'a> StoreResolver<'a> {
     fn new(container: &'a Container, workload: &'a Workload, is_controller: bool) -> Self {
         Self { container, workload, is_controller, home: container.home.as_deref() }
+    }
+
+    fn for_broker(container: &'a Container, workload: &'a Workload) -> Self {
+        Self::new(container, workload, false)
     }
 
     /// Translates a container directory to its backing storage and the path in that storage. Returns `None` if the
@@ -255,6 +261,7 @@ impl<'a> StoreResolver<'a> {
             let name = format!("dledger-{}", path("dLegerSelfId").unwrap_or_default());
             path("storePathDLedgerCommitLog").or_else(|| below(&root, &name))
         } else {
+            // Older versions ignore `storePathRootDir` for the commit log.
             let base = if version.is_none_or(Version::keeps_messages_below_root) { &root } else { &home };
             path("storePathCommitLog").or_else(|| below(base, "commitlog"))
         };
@@ -295,7 +302,8 @@ impl<'a> StoreResolver<'a> {
                     .into(),
             );
         };
-        if candidates.any(|mount| self.mount_loss_reason(mount, "").is_none()) {
+        let has_persistent_mount = candidates.any(|mount| self.mount_loss_reason(mount, "").is_none());
+        if has_persistent_mount {
             let key = if self.is_controller { "controllerStorePath" } else { "storePathRootDir" };
             return Some(msg!("the store may not be on a volume; first set `{}` to a directory on the volume", key));
         }
@@ -307,8 +315,9 @@ impl<'a> StoreResolver<'a> {
     fn common_ephemeral_type<'w>(&self, workload: &'w Workload) -> Option<(PersistenceType, Option<&'w Volume>)> {
         let mounts = self.container.mounts.iter().filter(|mount| self.could_be_store(mount));
         let mut kinds = mounts.filter_map(|mount| storage_type(workload, mount).ok());
-        let Some(first) = kinds.next() else { return Some((PersistenceType::EmptyDir, None)) };
-        (is_ephemeral(first.0) && kinds.all(|(kind, _)| kind == first.0)).then_some(first)
+        // Without any such volume, the store is in the container's file system, which behaves like an `emptyDir`.
+        let Some((first_kind, volume)) = kinds.next() else { return Some((PersistenceType::EmptyDir, None)) };
+        (is_ephemeral(first_kind) && kinds.all(|(kind, _)| kind == first_kind)).then_some((first_kind, volume))
     }
 
     /// Returns why the files of a mount do not survive a restart. The message names `directory` as the store directory.

@@ -15,6 +15,7 @@ fn discover(manifests: &str) -> Inventory {
     finder.finish(&mut |number| documents.get(number)?.read().ok())
 }
 
+/// Formats a component as `ROLE WORKLOAD: EVIDENCE_KINDS`.
 fn describe_component(inventory: &Inventory, component: &DiscoveredComponent) -> String {
     let workload = inventory.workload(component).unwrap();
     let kinds: Vec<&str> = component.evidence.iter().map(|evidence| evidence.sign.as_str()).collect();
@@ -46,6 +47,7 @@ data:
 #[test]
 fn roles_come_from_evidence_not_from_names_alone() {
     let mounted = "volumeMounts: [{name: config, mountPath: /etc/mq}]";
+    // Each expected line is `ROLE WORKLOAD: EVIDENCE_KINDS`, or `unsure WORKLOAD` if the role is undetermined.
     for (container, want) in [
         ("{name: a, image: 'x/y:1', command: [sh, mqbroker]}".to_owned(), &["broker Deployment mq/a: command"][..]),
         (
@@ -130,6 +132,7 @@ fn jobs_are_skipped_and_custom_resources_are_found() {
 #[test]
 fn config_file_is_resolved_from_the_command() {
     let mount = "volumeMounts: [{name: config, mountPath: /etc/mq}]";
+    // `Ok` holds the `listenPort` from the resolved file: 30911 in `BROKER_CONF`. `Err` says why there is no file.
     for (container, want) in [
         (format!("{{command: [sh, mqbroker, -c, /etc/mq/a.conf], {mount}}}"), Ok("30911")),
         (format!("{{command: [sh, -c, 'cd /x && exec ./mqbroker -c $F'], env: [{{name: F, value: /etc/mq/a.conf}}], \

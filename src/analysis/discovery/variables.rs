@@ -20,6 +20,7 @@ impl Variables {
             let text = entry.get("value").and_then(Node::as_str).map(|text| variables.expanded(text));
             match text.or_else(|| is_pod_name(entry).then(|| POD_NAME_PLACEHOLDER.to_string())) {
                 Some(value) => variables.0.insert(name.to_owned(), value),
+                // The value is unknown, and it overrides any earlier definition.
                 None => variables.0.remove(name),
             };
         }
@@ -77,6 +78,7 @@ impl Variables {
             out.push_str(self.get(name)?);
             rest = remainder;
         }
+        // A backtick starts a command substitution, whose result is unknown.
         (!rest.contains('`')).then(|| out + rest)
     }
 }
@@ -113,6 +115,7 @@ mod tests {
         )
         .unwrap();
         let variables = Variables::from_container(&container);
+        // Each case has a text, its expansion by the kubelet, and its expansion by a shell (`None` if unknown).
         // U+E000 is `POD_NAME_PLACEHOLDER`.
         for (text, kubelet, shell) in [
             ("$(FILE)", "/etc/mq/a.conf", None),

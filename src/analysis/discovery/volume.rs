@@ -151,12 +151,14 @@ pub(super) fn requested_size(spec: &Node) -> Option<Fact<u64>> {
     parse_size_at(spec, &["resources", "requests", "storage"])
 }
 
+/// Parses the Kubernetes quantity at `path` below `node` as a size in bytes.
 fn parse_size_at(node: &Node, path: &[&str]) -> Option<Fact<u64>> {
     let size = path.iter().try_fold(node, |node, key| node.get(key))?;
     let bytes = Quantity::parse(size.as_str()?)?.units();
     Some(Fact { value: bytes, field: path.join("."), location: size.location, section: None })
 }
 
+/// Classifies an entry of a Pod's `volumes`. A source that is not listed here, such as `nfs`, counts as `Remote`.
 fn parse_volume_source(volume: &Node) -> VolumeSource {
     let text = |node: &Node, key: &str| node.get(key).and_then(Node::as_str).map(str::to_owned);
     if let Some(map) = volume.get("configMap") {
@@ -178,8 +180,8 @@ fn parse_volume_source(volume: &Node) -> VolumeSource {
         return VolumeSource::Other;
     }
     // A volume that names no source is an emptyDir.
-    let is_bare = volume.as_mapping().is_some_and(|fields| fields.iter().count() == 1);
-    if is_bare || has_any(&["emptyDir", "ephemeral", "csi", "gitRepo"]) {
+    let has_only_name = volume.as_mapping().is_some_and(|fields| fields.iter().count() == 1);
+    if has_only_name || has_any(&["emptyDir", "ephemeral", "csi", "gitRepo"]) {
         VolumeSource::EmptyDir
     } else {
         VolumeSource::Remote
@@ -192,9 +194,9 @@ fn remote_storage_id(volume: &Node) -> String {
     const FIELDS: [&str; 10] =
         ["server", "endpoints", "shareName", "iqn", "lun", "image", "volumeID", "pdName", "diskURI", "path"];
     let sources = volume.as_mapping().into_iter().flat_map(Mapping::iter);
-    let words =
+    let values =
         sources.flat_map(|source| FIELDS.iter().filter_map(|field| source.value.get(field)?.scalar_to_string()));
-    words.map(|word| word + "/").collect()
+    values.map(|value| value + "/").collect()
 }
 
 /// Returns the mounts of a container. `expand` substitutes the variable references in a `subPathExpr`.
@@ -327,6 +329,7 @@ mod tests {
         )
         .unwrap();
         let (volumes, mounts) = (volumes(&pod, PodSpec::new(&pod)), mounts(&container, str::to_owned));
+        // Each expected source is `CONFIG_MAP KEY` (`nothing` if no key is at that path), `volume NAME` or `image`.
         for (path, want) in [
             ("/etc/all/x.conf", "a x.conf"),
             ("/opt/conf/broker.conf", "a one.conf"),

@@ -107,12 +107,14 @@ impl Workload {
         }
         let paths = [Deployment.pod_spec_keys(), Pod.pod_spec_keys(), &CONSOLE_POD_SPEC_PATH];
         let (mut path, _) = PodSpec::find_at(object.node, &paths)?;
+        // The template is the parent of the Pod spec.
         path.pop();
         let template = object.node.at(&path)?;
         Some((path, template))
     }
 
-    /// Reads a workload from its manifest and its Pod template.
+    /// Reads a workload from its manifest and its Pod template. `managed` is set for a custom resource of the RocketMQ
+    /// operator. The caller fills in `template`, `variables`, the autoscaler (`scaler`) and the data `loss` reason.
     pub(super) fn new(
         object: &Object<'_>,
         object_path: ObjectPath,
@@ -192,13 +194,15 @@ impl Workload {
     /// Returns true if this workload's Pods never share a node with the Pods of `other`, because of required
     /// anti-affinity or because this workload is a `DaemonSet`.
     pub fn has_anti_affinity(&self, other: &Self) -> bool {
+        let required_selectors = &self.apart;
         self.kind() == Some(WorkloadKind::DaemonSet)
-            || self.apart.iter().any(|selector| selector.matches(&other.labels))
+            || required_selectors.iter().any(|selector| selector.matches(&other.labels))
     }
 
     /// Like [`Self::has_anti_affinity`], but also returns true for preferred anti-affinity.
     pub fn has_any_anti_affinity(&self, other: &Self) -> bool {
-        self.has_anti_affinity(other) || self.avoided.iter().any(|selector| selector.matches(&other.labels))
+        let preferred_selectors = &self.avoided;
+        self.has_anti_affinity(other) || preferred_selectors.iter().any(|selector| selector.matches(&other.labels))
     }
 
     /// Returns the replica count, which defaults to 1.
@@ -273,12 +277,12 @@ const UNIVERSAL_NODE_LABELS: [&str; 2] = ["kubernetes.io/os", "kubernetes.io/arc
 
 /// Returns `Chosen` if `nodeName`, `nodeSelector` or required node affinity restricts the Pods to certain nodes.
 fn node_constraint(pod_template: &Node) -> NodeConstraint {
-    let at =
+    let spec_field =
         |path: &[&str]| pod_template.at(&path.iter().fold(FieldPath::from(["spec"]), |path, name| path.key(*name)));
-    let mut labels = at(&["nodeSelector"]).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
-    let rules: [&[&str]; 2] =
+    let mut labels = spec_field(&["nodeSelector"]).and_then(Node::as_mapping).into_iter().flat_map(Mapping::iter);
+    let restricting_paths: [&[&str]; 2] =
         [&["nodeName"], &["affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"]];
     let is_restricted = labels.any(|label| !UNIVERSAL_NODE_LABELS.contains(&label.key.as_str()))
-        || rules.iter().any(|rule| at(rule).is_some_and(|rule| rule.value != Value::Null));
+        || restricting_paths.iter().any(|path| spec_field(path).is_some_and(|field| field.value != Value::Null));
     if is_restricted { NodeConstraint::Chosen } else { NodeConstraint::Any }
 }

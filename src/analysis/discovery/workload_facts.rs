@@ -96,6 +96,7 @@ impl Inventory {
         self.workload_facts.get(&workload.place)?.rendered_version
     }
 
+    /// Returns the number of ready Pods from the workload's live `status`; `None` if the input has no such status.
     pub(super) fn ready_replicas(&self, workload: &Workload) -> Option<u32> {
         self.workload_facts.get(&workload.place)?.ready_replicas
     }

@@ -115,6 +115,7 @@ impl ZoneRuleResolver {
             if is_per_workload { workload.identity.key() } else { format!("{:?}", workload.identity.namespace) };
         let id = self.spreads.len();
         *self.spreads.entry(format!("{scope} {selector:?} {max_skew} {min_domains}")).or_insert_with(|| {
+            // The spread counts every Pod that the selector matches, and at least the workload's own Pods.
             let selected_pods = if is_per_workload { 0 } else { inventory.count_pods_matching(workload, &selector) };
             ZoneSpread { id, pods: selected_pods.max(workload.count()), max_skew: *max_skew, min_domains: *min_domains }
         })

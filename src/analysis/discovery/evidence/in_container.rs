@@ -110,6 +110,7 @@ fn entrypoint_roles<'a>(container: &Container, node: view::Container<'a>) -> Vec
         "controller" => Some(Role::Controller),
         _ => None,
     };
+    // If the command starts a program directly, its arguments do not reach the entrypoint.
     let first = container.start.entrypoint_words.first().filter(|_| container.start.programs.is_empty());
     let argument =
         first.and_then(|word| Some((role(word)?, msg!("its argument is `{}`", word), node.node().get("args")?)));

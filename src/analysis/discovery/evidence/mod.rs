@@ -102,21 +102,23 @@ pub fn weigh(evidence: &[Evidence]) -> Verdict {
 
 /// Returns true if ports are the only evidence for a role, and there are both name server and broker ports.
 fn is_all_in_one(evidence: &[Evidence]) -> bool {
-    let mut relevant = evidence.iter().filter(|item| item.role.is_some());
-    let has = |role| evidence.iter().any(|item| item.role == Some(role));
-    relevant.all(|item| item.sign == EvidenceKind::Port) && has(Role::NameServer) && has(Role::Broker)
+    let mut kinds_with_role = evidence.iter().filter(|item| item.role.is_some()).map(|item| item.sign);
+    let suggests = |role| evidence.iter().any(|item| item.role == Some(role));
+    kinds_with_role.all(|kind| kind == EvidenceKind::Port) && suggests(Role::NameServer) && suggests(Role::Broker)
 }
 
-/// Returns the role with the most evidence; `None` on a tie.
+/// Returns the role whose evidence has the highest total weight; `None` on a tie. (`sign` is the kind of evidence.)
 fn best_supported_role(evidence: &[Evidence]) -> Option<Role> {
     // Ignore config evidence that suggests more than one role: charts often mount one ConfigMap with the config files
     // of all roles.
     let is_shared = evidence.iter().filter(|item| item.sign == EvidenceKind::Config).count() > 1;
     let relevant = || evidence.iter().filter(|item| !is_shared || item.sign != EvidenceKind::Config);
-    let sum = |role| relevant().filter(|item| item.role == Some(role)).map(|item| item.weight as u32).sum::<u32>();
-    let highest = Role::ALL.iter().copied().map(sum).max()?;
-    let mut best = Role::ALL.iter().copied().filter(|role| sum(*role) == highest);
-    best.next().filter(|_| best.next().is_none())
+    let score = |role| relevant().filter(|item| item.role == Some(role)).map(|item| item.weight as u32).sum::<u32>();
+    let highest = Role::ALL.iter().copied().map(score).max()?;
+    let mut best_roles = Role::ALL.iter().copied().filter(|role| score(*role) == highest);
+    let best_role = best_roles.next()?;
+    let is_tied = best_roles.next().is_some();
+    (!is_tied).then_some(best_role)
 }
 
 #[cfg(test)]
@@ -128,10 +130,12 @@ mod tests {
     }
 
     #[test]
-    fn weak_evidence_is_never_enough() {
+    fn verdict_needs_strong_evidence_or_supported_medium_evidence() {
         use Weight::{Middling, Strong, Weak};
         let (broker, proxy) = (Some(Role::Broker), Some(Role::Proxy));
         let roles = |roles: &[Role]| Verdict::Roles(roles.to_vec());
+        // Each piece of evidence has a weight (`Middling` is medium) and the role that it suggests, if any.
+        // `Stranger` means unrelated to RocketMQ, and `Unsure` means RocketMQ with an undetermined role.
         for (pieces, want) in [
             (&[][..], Verdict::Stranger),
             (&[(Weak, broker), (Weak, broker), (Weak, broker), (Weak, None)], Verdict::Stranger),

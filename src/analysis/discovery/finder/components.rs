@@ -19,6 +19,7 @@ pub(super) fn identify_components(
     unclassified: &mut Vec<Unclassified>,
 ) -> (Workload, Vec<DiscoveredComponent>) {
     let CandidateWorkload { mut workload, containers, operator_evidence } = candidate;
+    // `operated` is set for a custom resource of the RocketMQ operator, which has no containers of its own.
     if let Some(mut managed) = workload.operated.take() {
         managed.environment.resolve_config_maps(&workload, files);
         managed.memory.set_heap(managed.environment.heap_options(managed.role, managed.image.as_deref()));
@@ -74,6 +75,8 @@ pub(super) fn identify_components(
     (workload, components)
 }
 
+/// Creates the component for one role of a container, with that role's evidence, program and config file. The caller
+/// fills in `mounted`.
 fn new_component(
     role: Role,
     workload_index: usize,
@@ -82,8 +85,9 @@ fn new_component(
     workload: &Workload,
     files: &ConfigFileIndex<'_>,
 ) -> DiscoveredComponent {
-    let program = container.start.programs.iter().position(|program| program.role == role);
-    let config_arg = container.config_args.get(program.unwrap_or_default());
+    let program_index = container.start.programs.iter().position(|program| program.role == role);
+    // A container without a known program has a single entry.
+    let config_arg = container.config_args.get(program_index.unwrap_or(0));
     let relevant = evidence.iter().filter(|evidence| evidence.role.is_none_or(|other| other == role));
     DiscoveredComponent {
         role,
@@ -93,15 +97,15 @@ fn new_component(
         config: config_arg.map_or(Config::None, |config_arg| files.resolve(config_arg, workload)),
         mounted: Vec::new(),
         can_read_mounted: matches!(config_arg, Some(ConfigArg::Unknown(_) | ConfigArg::ConfigMapKeys(_))),
-        program,
+        program: program_index,
     }
 }
 
 /// Returns evidence for the first mounted config file of each role.
 fn config_evidence(mounted: &[&CandidateFile], maps: &[ConfigMap]) -> Vec<Evidence> {
     let mut roles = BTreeSet::new();
-    let first = mounted.iter().filter(|(role, ..)| roles.insert(*role));
-    first
+    let first_of_each_role = mounted.iter().filter(|(role, ..)| roles.insert(*role));
+    first_of_each_role
         .filter_map(|(role, file, keys)| {
             let map = maps.get(file.map)?;
             let entry = map.entries.get(file.entry)?;

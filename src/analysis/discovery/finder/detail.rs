@@ -5,6 +5,7 @@ use crate::analysis::discovery::{Container, Workload};
 use crate::diagnostic::Message;
 use crate::yaml::FieldPath;
 
+/// How much of each workload discovery keeps in memory. `Full` keeps everything.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum DetailLevel {
     #[default]
@@ -31,6 +32,7 @@ impl DetailLevel {
         }
         if self == Self::Comparison {
             workload.selector = None;
+            // `field` is the path of a value in its manifest, which only diagnostics need.
             workload.replicas.iter_mut().for_each(|replicas| replicas.field.clear());
             workload.service_name.iter_mut().for_each(|name| name.field.clear());
             for container in containers {

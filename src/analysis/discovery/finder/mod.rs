@@ -1,4 +1,4 @@
-//! Collects data from one object at a time, and combines them into the inventory.
+//! Collects data from one object at a time, and combines it into the inventory.
 
 use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
@@ -47,7 +47,7 @@ pub struct Finder {
     /// The objects with a beta `apiVersion`, each with that version.
     betas: Vec<(Fact<String>, Identity)>,
     /// The names of the storage classes that provision block volumes.
-    disks: BTreeSet<String>,
+    block_storage_classes: BTreeSet<String>,
     /// The node ports, each with the first Service that uses it.
     node_ports: BTreeMap<u16, Identity>,
     workload_facts: BTreeMap<ObjectPath, WorkloadFacts>,
@@ -87,9 +87,11 @@ impl Finder {
         }
     }
 
+    /// Records an object according to its kind. An object of any other kind is examined as a possible workload.
     fn add_object(&mut self, object_path: ObjectPath, origin: &Origin, object: &Object<'_>) {
         let identity = &object.identity;
         self.live.add(object);
+        // Remember each object with a beta `apiVersion`.
         let version =
             object.node.get("apiVersion").filter(|version| version.as_str().is_some_and(|text| text.contains("beta")));
         self.betas.extend(version.and_then(|version| {
@@ -105,7 +107,9 @@ impl Finder {
         } else if identity.is_kind("storage.k8s.io", "StorageClass") {
             let provisioner = object.node.get("provisioner").and_then(Node::as_str).unwrap_or_default();
             let is_block_storage = store::BLOCK_PROVISIONERS.iter().any(|word| provisioner.contains(word));
-            self.disks.extend(is_block_storage.then(|| identity.name.clone()));
+            if is_block_storage {
+                self.block_storage_classes.insert(identity.name.clone());
+            }
         } else if identity.is_kind("policy", "PodDisruptionBudget") {
             self.budgets.push(DisruptionBudget::new(identity.clone(), object.node));
         } else if identity.is_kind("", "PersistentVolume") {
@@ -127,6 +131,8 @@ impl Finder {
         self.services.push(self.detail.shrink(service));
     }
 
+    /// Records an object as a candidate workload if one of its containers may run RocketMQ, or if it is a custom
+    /// resource of the RocketMQ operator. Ignores any other object.
     fn add_workload(&mut self, object_path: ObjectPath, origin: &Origin, object: &Object<'_>) {
         let pod = Workload::pod_template(object);
         let managed = if pod.is_none() { OperatorManaged::from_object(object) } else { None };
@@ -196,7 +202,7 @@ impl Finder {
             ingresses: self.ingresses,
             budgets: self.budgets,
             betas: self.betas,
-            disks: self.disks,
+            disks: self.block_storage_classes,
             node_ports: self.node_ports,
             node_volumes: self.node_volumes,
             workload_facts: self.workload_facts,
@@ -228,21 +234,16 @@ impl Finder {
         for workload in &mut inventory.workloads {
             set_pvc_sizes(workload, &self.pvc_sizes);
         }
-        let (used, workloads_by_map) =
-            (index_by_config_map(inventory.workloads.iter()), index_by_mounted_map(inventory.workloads.iter()));
-        let is_used: Vec<bool> = config_maps.iter().map(|map| is_referenced(&used, &map.identity)).collect();
+        // Keep only the `ConfigMaps` that the remaining workloads read, and list those that none of them mounts.
+        let by_read_map = index_by_config_map(inventory.workloads.iter());
+        let by_mounted_map = index_by_mounted_map(inventory.workloads.iter());
+        let is_used: Vec<bool> = config_maps.iter().map(|map| is_referenced(&by_read_map, &map.identity)).collect();
         inventory.config_maps = config_maps;
         inventory.retain_config_maps(&is_used);
-        let is_unmounted = |(_, identity): &&(ObjectPath, Identity)| !is_referenced(&workloads_by_map, identity);
+        let is_unmounted = |(_, identity): &&(ObjectPath, Identity)| !is_referenced(&by_mounted_map, identity);
         inventory.unmounted =
             self.maps.iter().filter(is_unmounted).map(|(object_path, _)| object_path.clone()).collect();
-        let loss = |workload| {
-            inventory.components_of(workload).find_map(|component| inventory.restart_loss_reason(component, workload))
-        };
-        let losses: Vec<Option<Message>> = inventory.workloads.iter().map(loss).collect();
-        for (workload, loss) in inventory.workloads.iter_mut().zip(losses) {
-            workload.loss = loss;
-        }
+        inventory.record_restart_loss_reasons();
         inventory
     }
 }
@@ -258,6 +259,7 @@ fn resource_evidence(object: &Object<'_>, role: Role) -> Evidence {
 fn index_by_config_map<'a>(workloads: impl Iterator<Item = &'a Workload> + Clone) -> ByNamespace {
     let mut used = index_by_mounted_map(workloads.clone());
     for (index, workload) in workloads.enumerate() {
+        // `variables` lists the names of the `ConfigMaps` that provide environment variables.
         for name in &workload.variables {
             used.add(workload.identity.namespace.as_deref(), name, index);
         }
@@ -280,6 +282,7 @@ fn read_config_maps(
     let used: Vec<&(ObjectPath, Identity)> =
         maps.iter().filter(|(_, identity)| is_referenced(workloads_by_map, identity)).collect();
     let mut config_maps = Vec::with_capacity(used.len());
+    // Load each document once, even if it is a `List` of several `ConfigMaps`.
     for in_document in used.chunk_by(|(left, _), (right, _)| left.document == right.document) {
         let Some(document) = in_document.first().and_then(|(object_path, _)| read_document(object_path.document))
         else {
@@ -303,7 +306,19 @@ fn set_pvc_sizes(workload: &mut Workload, pvc_sizes: &PvcSizes) {
 }
 
 impl Inventory {
-    /// Drops the `ConfigMaps` that no component uses, and renumbers the references to the rest.
+    /// Stores in each workload's `loss` the reason why a restart can lose its data, if there is one.
+    fn record_restart_loss_reasons(&mut self) {
+        let loss_reason = |workload: &Workload| {
+            self.components_of(workload).find_map(|component| self.restart_loss_reason(component, workload))
+        };
+        let reasons: Vec<Option<Message>> = self.workloads.iter().map(loss_reason).collect();
+        for (workload, reason) in self.workloads.iter_mut().zip(reasons) {
+            workload.loss = reason;
+        }
+    }
+
+    /// Drops the `ConfigMaps` that no component uses, and renumbers the references to the rest. `is_used` has one entry
+    /// for each element of `config_maps`.
     fn retain_config_maps(&mut self, is_used: &[bool]) {
         let mut kept_count: usize = 0;
         let new_index = |is_kept: &bool| {

@@ -8,18 +8,22 @@ const SERVER_ROLES: [Role; 4] = [Role::NameServer, Role::Controller, Role::Broke
 
 /// Returns the roles to rule out for each container of a Pod. A sidecar cannot have the role of its server.
 pub(super) fn excluded_roles(containers: &[Container]) -> Vec<Vec<Role>> {
-    let (mut command_roles, mut strong_roles) = (Vec::new(), Vec::new());
-    for evidence in
-        containers.iter().flat_map(|container| &container.evidence).filter(|evidence| evidence.weight == Weight::Strong)
-    {
-        command_roles.extend(
-            evidence.role.filter(|role| evidence.sign == EvidenceKind::Command && !command_roles.contains(role)),
-        );
-        strong_roles.extend(evidence.role.filter(|role| !strong_roles.contains(role)));
+    // The roles that have strong evidence in any container, and those among them that a command starts.
+    let (mut strong_roles, mut command_roles): (Vec<Role>, Vec<Role>) = (Vec::new(), Vec::new());
+    let all_evidence = containers.iter().flat_map(|container| &container.evidence);
+    for evidence in all_evidence.filter(|evidence| evidence.weight == Weight::Strong) {
+        let Some(role) = evidence.role else { continue };
+        if evidence.sign == EvidenceKind::Command && !command_roles.contains(&role) {
+            command_roles.push(role);
+        }
+        if !strong_roles.contains(&role) {
+            strong_roles.push(role);
+        }
     }
     let excluded = |container: &Container| {
         let has_rocketmq_image = container.evidence.iter().any(|evidence| evidence.sign == EvidenceKind::Image);
         match (has_rocketmq_image, container.start.has_command) {
+            // A container whose command starts a RocketMQ program is not a sidecar.
             _ if !container.start.programs.is_empty() => Vec::new(),
             _ if is_exporter(container) && containers.len() > 1 => SERVER_ROLES.into(),
             // Without a command, the entrypoint of a RocketMQ image can start a server.

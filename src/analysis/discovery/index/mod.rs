@@ -100,6 +100,7 @@ impl InventoryIndex {
         for (position, component) in inventory.parts.iter().enumerate() {
             index.add_component(inventory, position, component, &mut seen_group_members);
         }
+        // Take `large_groups` out of the index, so that the closure can borrow the other tables.
         let mut large_groups = std::mem::take(&mut index.large_groups);
         large_groups.prune_and_find_selectors(|namespace, selector| {
             let candidates = index.workloads.get(namespace.as_deref(), [index.rarest_label_key(&selector.labels)]);
@@ -110,6 +111,7 @@ impl InventoryIndex {
                 .count()
         });
         index.large_groups = large_groups;
+        // Workloads with the same namespace and selector match the same Pods, so count those Pods only once.
         let mut cache = BTreeMap::new();
         let selected_pods = |workload: &'a Workload| {
             let Workload { selector: Some(selector), identity, .. } = workload else {
@@ -180,7 +182,8 @@ impl InventoryIndex {
         }
     }
 
-    /// Counts the Pods that the selector of a workload matches.
+    /// Counts the Pods that `selector` matches in the namespace of `workload`. Also records the first matching workload
+    /// (`first`), and the first one whose own selector is different (`other`).
     fn count_selected_pods(
         &self,
         inventory: &Inventory,

@@ -28,13 +28,13 @@ impl Inventory {
     /// Returns true if the inventory holds an object from this document: a RocketMQ workload, one of its `ConfigMaps`,
     /// or a Service. Services count only if the input has a RocketMQ workload.
     pub fn has_document(&self, document: usize) -> bool {
-        fn has<T>(items: &[T], document: usize, path_of: impl Fn(&T) -> &ObjectPath) -> bool {
+        fn has_item_in<T>(items: &[T], document: usize, path_of: impl Fn(&T) -> &ObjectPath) -> bool {
             let position = items.partition_point(|item| path_of(item).document < document);
             items.get(position).is_some_and(|item| path_of(item).document == document)
         }
-        has(&self.workloads, document, |workload| &workload.place)
-            || has(&self.config_maps, document, |map| &map.place)
-            || !self.workloads.is_empty() && has(&self.services, document, |service| &service.place)
+        has_item_in(&self.workloads, document, |workload| &workload.place)
+            || has_item_in(&self.config_maps, document, |map| &map.place)
+            || (!self.workloads.is_empty() && has_item_in(&self.services, document, |service| &service.place))
     }
 
     /// Returns the number of RocketMQ Pods that `selector` matches in the namespace of `workload`.
@@ -49,6 +49,7 @@ impl Inventory {
     ) -> impl Iterator<Item = &'a DiscoveredComponent> + use<'a> {
         let position =
             find_by_object_path(&self.workloads, object_path, |workload| &workload.place).map(|(position, _)| position);
+        // The components (`parts`) are sorted by workload index, so those of one workload are adjacent.
         let start = self.parts.partition_point(|component| Some(component.workload) < position);
         let components = self.parts.get(start..).unwrap_or_default().iter();
         components.take_while(move |component| Some(component.workload) == position)
@@ -69,7 +70,8 @@ impl Inventory {
         self.index().selected_workloads(self, workload, selector).map(|(_, workload)| workload)
     }
 
-    /// Returns the workloads and Pods that the `spec.selector` of a workload matches.
+    /// Returns what the `spec.selector` of a workload matches: the number of Pods, the first workload, and the first
+    /// workload whose own selector is different (`other`).
     pub fn selected_pods(&self, workload: &Workload) -> SelectedPods<'_> {
         let entry = find_by_object_path(&self.workloads, &workload.place, |workload| &workload.place);
         let selection = entry.and_then(|(position, _)| self.index().selector_matches.get(position));
@@ -115,7 +117,8 @@ impl Inventory {
 
     /// Returns the first component that mounts this config file. The component's role must match the file's role.
     pub fn first_mounting_component(&self, id: FileId) -> Option<&DiscoveredComponent> {
-        self.parts.get(self.index().components_by_mounted_file.get(None, [file_key(id)]).next()?)
+        let mut component_indexes = self.index().components_by_mounted_file.get(None, [file_key(id)]);
+        self.parts.get(component_indexes.next()?)
     }
 
     /// Returns the Service at this position in the input.

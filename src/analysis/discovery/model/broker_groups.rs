@@ -9,7 +9,7 @@ use crate::cluster::model::{Known, PodGroup};
 
 /// The broker groups, indexed by the component that runs each group's master.
 pub(super) struct BrokerGroups {
-    /// Keyed by the index of the component.
+    /// Keyed by the component's index in `Inventory::parts`. An error holds the reason why the groups are unknown.
     groups: BTreeMap<usize, Known<Vec<Group>>>,
 }
 
@@ -29,6 +29,7 @@ impl Group {
     }
 }
 
+/// One broker Pod, identified by its workload and ordinal.
 #[derive(Clone, Copy)]
 struct BrokerPod<'a> {
     /// The index of the Pod's component in `Inventory::parts`.
@@ -43,9 +44,11 @@ struct BrokerPod<'a> {
 
 /// A broker component whose `brokerName` is unknown.
 struct UnnamedBroker<'a> {
+    /// The index of `component` in `Inventory::parts`.
     index: usize,
     component: &'a DiscoveredComponent,
     workload: &'a Workload,
+    /// Why the name is unknown.
     reason: Message,
 }
 
@@ -80,7 +83,7 @@ impl BrokerGroups {
         Self { groups }
     }
 
-    /// Returns the groups whose master this component runs.
+    /// Returns the groups whose master runs in the component with this index, or the reason why they are unknown.
     pub(super) fn groups(&self, component: usize) -> Known<&[Group]> {
         self.groups.get(&component).map_or(Ok(&[]), |groups| groups.as_deref().map_err(Clone::clone))
     }
@@ -96,6 +99,8 @@ struct GroupBuilder<'a> {
 }
 
 impl<'a> GroupBuilder<'a> {
+    /// Adds each Pod of a broker component to the group for its `brokerName`. If the name is unknown, stores the
+    /// component in `unnamed`. `index` is the component's index in `Inventory::parts`.
     fn add_component(&mut self, index: usize, component: &'a DiscoveredComponent, workload: &'a Workload) {
         let pod = |ordinal, has_distinct_id| {
             let is_replica = self.inventory.is_replica(component, ordinal);
@@ -104,6 +109,7 @@ impl<'a> GroupBuilder<'a> {
         let namespace = workload.identity.namespace.as_deref();
         match self.inventory.membership(component, workload) {
             Membership::Together(name) => {
+                // The Pods share one `brokerId`, so only the first counts as having a distinct ID.
                 let pods: Vec<BrokerPod<'a>> = (0..workload.pods()).map(|ordinal| pod(ordinal, ordinal == 0)).collect();
                 self.add_pods(format!("{namespace:?} {name}"), pods);
             }
@@ -120,6 +126,7 @@ impl<'a> GroupBuilder<'a> {
         }
     }
 
+    /// Appends Pods to the group with this name. Creates the group if it is new.
     fn add_pods(&mut self, name: String, pods: impl IntoIterator<Item = BrokerPod<'a>>) {
         let index = *self.index_by_name.entry(name).or_insert(self.groups.len());
         if index == self.groups.len() {
@@ -175,13 +182,13 @@ fn build_group(inventory: &Inventory, pods: &[BrokerPod<'_>], node_usage: &Broke
     let avoids_all_members =
         |pod: &BrokerPod<'_>| pods.iter().all(|other| pod.workload.has_anti_affinity(other.workload));
     let first = pods.first();
-    let is_single_pod =
-        pods.iter().all(|pod| first.is_some_and(|first| first.component == pod.component && pods.len() == 1));
+    let is_single_pod = pods.len() <= 1;
     let name = first.map(|first| {
         let uses_workload_name =
             first.workload.pods() == 1 || pods.iter().filter(|pod| pod.component == first.component).count() > 1;
         if uses_workload_name { first.workload.identity.name.clone() } else { first.workload.pod_name(first.ordinal) }
     });
+    // `is_apart` means that the Pods run on separate nodes. `circle` is the group's anti-affinity key.
     let mut pod_group = PodGroup {
         name: name.unwrap_or_default(),
         pods: pods.iter().map(|pod| pod.workload.pod_name(pod.ordinal)).collect(),
@@ -216,10 +223,11 @@ impl<'a> BrokerPodsPerNode<'a> {
     /// Returns the anti-affinity key of a broker group. Two Pods never share a node if their groups have the same key.
     /// Returns `None` if nothing keeps `pods` on separate nodes. `nodes` holds their nodes if all are pinned.
     fn anti_affinity_key(&self, pods: &[BrokerPod<'_>], nodes: Option<&[String]>) -> Option<String> {
+        // Each Pod is pinned to a node that has no other broker Pod.
         if nodes.is_some_and(|nodes| nodes.iter().all(|node| self.nodes.get(node.as_str()) == Some(&1))) {
             return Some("node".to_owned());
         }
-        // Pods never share a node if each one matches a selector and has required anti-affinity to it.
+        // Pods never share a node if each one matches a selector and has required anti-affinity to it (`apart`).
         let workload = pods.first()?.workload;
         let is_shared = |selector: &&Selector| {
             let is_exclusive =

@@ -30,13 +30,11 @@ impl ModelBuilder<'_> {
         let settings = effective_settings(component, &config);
         let groups = self.broker_groups.groups(index);
         let own_groups = groups.as_deref().unwrap_or_default();
-        let largest = |size: fn(&broker_groups::Group) -> u32| own_groups.iter().map(size).max().unwrap_or_default();
-        let sum = |members: &[&Workload]| members.iter().map(|member| member.count()).sum();
-        let count = |members: &[&Workload]| large_group.map_or_else(|| sum(members), |large_group| large_group.pods);
-        let total = members.as_deref().map_or(0, count);
-        let mode = settings
-            .as_ref()
-            .map(|settings| replication_mode(settings, total.max(largest(|group| group.distinct_ids))));
+        let largest_group_by = |size: fn(&broker_groups::Group) -> u32| own_groups.iter().map(size).max().unwrap_or(0);
+        let sum_pods = |members: &[&Workload]| members.iter().map(|member| member.count()).sum();
+        let pod_count = |members: &[&Workload]| large_group.map_or_else(|| sum_pods(members), |group| group.pods);
+        let replica_count = members.as_deref().map_or(0, pod_count).max(largest_group_by(|group| group.distinct_ids));
+        let mode = settings.as_ref().map(|settings| replication_mode(settings, replica_count));
         let mode = match (mode, &groups) {
             // If the broker groups are unknown, these brokers may have replicas, so the mode is unknown too.
             (Ok(Mode::Standalone), Err(reason)) | (Err(reason), _) => Err(reason.clone()),
@@ -49,7 +47,7 @@ impl ModelBuilder<'_> {
                 let is_v5 = version.as_ref().map(|version| version.is_v5()).map_err(Clone::clone);
                 // The write quorum depends on the group size, so it is unknown if the groups are unknown.
                 groups.as_ref().map_err(Clone::clone)?;
-                write_quorum(&settings?, mode, largest(broker_groups::Group::size), is_v5)
+                write_quorum(&settings?, mode, largest_group_by(broker_groups::Group::size), is_v5)
             }),
             teams: own_groups.iter().map(|group| group.pod_group.clone()).collect(),
             unknown_teams: groups.err(),
@@ -57,14 +55,14 @@ impl ModelBuilder<'_> {
             version,
             advertised: config.clone().and_then(|config| advertised_address(&config)),
             config: config.map(|config| config.0),
-            replicas: members.clone().map(|members| replica_count_fact(workload, count(&members))),
+            replicas: members.clone().map(|members| replica_count_fact(workload, pod_count(&members))),
             anti_affinity: members.map(|members| {
                 let group_selector = large_group.map(|large_group| large_group.selector.as_ref());
                 let is_covered = |selector| workload.apart.iter().any(|rule| rule.covers(selector));
                 let avoids =
                     |member: &&Workload| workload.has_anti_affinity(member) || cannot_share_node(workload, member);
                 let is_apart =
-                    group_selector.map_or_else(|| members.iter().all(avoids), |found| found.is_some_and(is_covered));
+                    group_selector.map_or_else(|| members.iter().all(avoids), |exact| exact.is_some_and(is_covered));
                 let value = if is_apart { AntiAffinity::Required } else { AntiAffinity::None };
                 workload_fact(workload, value, "spec.template.spec.affinity", workload.affinity)
             }),
@@ -78,6 +76,7 @@ impl ModelBuilder<'_> {
         })
     }
 
+    /// Returns how external clients reach the workload's first Pod. `Inside` means that it is not exposed.
     fn exposure(&self, workload: &Workload) -> Exposure {
         match self.inventory.external_service(workload, 0) {
             _ if workload.is_on_host_network => Exposure::HostNetwork,
@@ -98,13 +97,18 @@ impl ModelBuilder<'_> {
     /// Returns the size in bytes of the broker's store PVC. If the store volume is unknown, uses the most likely one.
     fn claim_size(&self, component: &DiscoveredComponent) -> Option<Fact<u64>> {
         let likely = || self.inventory.workload(component)?.volume(self.inventory.likely_store(component)?);
-        self.inventory.store_volume(component).map_or_else(|_| likely(), |(_, volume)| volume)?.claim_size.clone()
+        let volume = match self.inventory.store_volume(component) {
+            Ok((_, volume)) => volume,
+            Err(_) => likely(),
+        };
+        volume?.claim_size.clone()
     }
 }
 
 /// Returns true if the Pods cannot share a node: they are pinned to different nodes, or need the same host ports.
 fn cannot_share_node(workload: &Workload, other: &Workload) -> bool {
     if std::ptr::eq(workload, other) {
+        // Within one workload: there is no second Pod, or two Pods on one node would need the same host ports.
         return workload.count() == 1 || workload.is_on_host_network;
     }
     workload.node.is_some() && other.node.is_some() && workload.node != other.node
@@ -154,6 +158,7 @@ fn write_quorum(config: &ConfigEntries, mode: Mode, group_size: u32, is_v5: Know
     })
 }
 
+/// Classifies a broker's `brokerIP1` as an IP address, an in-cluster Service name or another host name.
 fn advertised_address(config: &ConfigEntries) -> Known<Fact<Advertised>> {
     let host = config.values_of("brokerIP1").next().cloned();
     let host = host.ok_or("no config file sets `brokerIP1`, so the broker advertises its Pod IP")?;

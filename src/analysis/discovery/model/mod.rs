@@ -38,7 +38,9 @@ fn workload_fact<T>(workload: &Workload, value: T, field: &str, location: Option
 }
 
 impl ModelBuilder<'_> {
-    /// Returns the model of the components with these indexes.
+    /// Returns the model of the components with these indexes in `Inventory::parts`.
+    ///
+    /// In [`Model`], `road` is the kind of input, `registries` are the name server Pods, and a `team` is a Pod group.
     fn build_model(&self, indexes: &[usize]) -> Model {
         let inventory = self.inventory;
         let indexed_components = || indexes.iter().filter_map(|index| Some((*index, inventory.parts.get(*index)?)));
@@ -73,6 +75,7 @@ impl ModelBuilder<'_> {
             let Some(workload) = self.inventory.workload(component) else { continue };
             // Without `replicas`, an autoscaler or the number of nodes sets the Pod count, so treat it as unlimited.
             let count = workload.replicas.as_ref().map_or(u32::MAX, |replicas| replicas.value);
+            // The position of this namespace in `counts`. A new namespace gets the next free position.
             let index = *positions.entry(format!("{:?}", workload.identity.namespace)).or_insert(counts.len());
             match counts.get_mut(index) {
                 Some(all) => all.value = all.value.saturating_add(count),
@@ -94,12 +97,15 @@ impl ModelBuilder<'_> {
             return None;
         }
         let workload = self.inventory.workload(component)?;
-        let (replicas, store) =
-            (replica_count_fact(workload, workload.count()), self.store_persistence(component, workload));
-        Some(Controllers { replicas, store, team: pod_group(self.inventory, workload) })
+        let replicas = replica_count_fact(workload, workload.count());
+        let store = self.store_persistence(component, workload);
+        let pods = pod_group(self.inventory, workload);
+        Some(Controllers { replicas, store, team: pods })
     }
 
+    /// Returns the kind of volume that holds a component's store, or the reason why it is unknown.
     fn store_persistence(&self, component: &DiscoveredComponent, workload: &Workload) -> Known<Fact<PersistenceType>> {
+        // A custom resource of the RocketMQ operator specifies the kind directly.
         if let Some(managed) = &workload.operated {
             return Ok(managed.store.clone());
         }
@@ -120,8 +126,10 @@ impl ModelBuilder<'_> {
                 .filter(|_| matches!(&component.config, Config::Files(files) if is_user_file(files)));
             let group = workload.and_then(|workload| build_broker_group(workload, &self.config(component).ok()?));
             let Some(mut group) = group else { continue };
+            // `repeated` is the number of Pods that register with the same `brokerName` and `brokerId`.
             let repeated = workload.filter(|workload| self.inventory.has_duplicate_identity(component, workload));
             group.repeated = repeated.map(|workload| replica_count_fact(workload, workload.count()));
+            // A group is identified by its name servers (`registry`), its name and its DLedger peers.
             let key = format!("{} {} {:?}", group.registry, group.name.value, group.peers.as_deref());
             // Merge only into a DLedger group that has none of these member IDs yet.
             let existing = positions.get(&key).and_then(|index| groups.get_mut(*index)).filter(|existing| {
@@ -142,6 +150,8 @@ impl ModelBuilder<'_> {
         config_entries(self.inventory, self.sources, component)
     }
 
+    /// Returns the role and memory settings of a component's container. For a custom resource of the RocketMQ operator,
+    /// reads them from that resource.
     fn build_container(&self, component: &DiscoveredComponent) -> Option<Container> {
         let workload = self.inventory.workload(component)?;
         let memory = component
@@ -176,11 +186,14 @@ impl ModelBuilder<'_> {
 /// Returns the replication mode of a group with `replicas` replicas.
 fn replication_mode(config: &ConfigEntries, replicas: u32) -> Mode {
     let is_replica = config.values_of("brokerRole").any(|role| role.trim() == "SLAVE");
-    match () {
-        () if config.is_on("enableDLegerCommitLog") => Mode::Dledger,
-        () if config.is_on("enableControllerMode") => Mode::Controller,
-        () if is_replica || replicas > 1 => Mode::Replicated,
-        () => Mode::Standalone,
+    if config.is_on("enableDLegerCommitLog") {
+        Mode::Dledger
+    } else if config.is_on("enableControllerMode") {
+        Mode::Controller
+    } else if is_replica || replicas > 1 {
+        Mode::Replicated
+    } else {
+        Mode::Standalone
     }
 }
 
@@ -194,7 +207,8 @@ fn stateless_pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
     group
 }
 
-/// Returns the Pods of a workload. `nodes` is filled only if every Pod is pinned to a node.
+/// Returns the Pods of a workload. `nodes` is filled only if every Pod is pinned to a node. `is_apart` is true if
+/// anti-affinity requires separate nodes. The anti-affinity key (`circle`) is left unset.
 fn pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
     let nodes = (0..workload.pods()).map_while(|ordinal| inventory.node_of(workload, ordinal).map(str::to_owned));
     let mut group = PodGroup {
@@ -215,7 +229,8 @@ fn pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
 /// The group's `registry` identifies the name servers that it registers with.
 fn build_broker_group(workload: &Workload, config: &ConfigEntries) -> Option<Group> {
     let mut names = config.values_of("brokerName");
-    let name = names.next().filter(|_| names.next().is_none())?.clone();
+    let (Some(name), None) = (names.next().cloned(), names.next()) else { return None };
+    // The replica count is irrelevant: it only distinguishes `Replicated` from `Standalone`.
     let mode = replication_mode(config, 0);
     let is_raft = mode == Mode::Dledger;
     let mut ids: Vec<String> =
@@ -227,12 +242,12 @@ fn build_broker_group(workload: &Workload, config: &ConfigEntries) -> Option<Gro
         // `brokerId` defaults to 0, the master.
         Mode::Replicated | Mode::Standalone => ids.extend(ids.is_empty().then(|| "0".to_owned())),
     }
-    let address = || Err("a Pod may be reachable at several addresses".into());
+    let unknown_address = || Err("a Pod may be reachable at several addresses".into());
     Some(Group {
         label: format!("`{}`", workload.identity),
         registry: name_server_key(workload, config),
         name,
-        members: ids.into_iter().map(|id| Member { id, address: address() }).collect(),
+        members: ids.into_iter().map(|id| Member { id, address: unknown_address() }).collect(),
         peers: config.values_of("dLegerPeers").next().filter(|_| is_raft).cloned(),
         repeated: None,
     })

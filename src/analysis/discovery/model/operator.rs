@@ -6,6 +6,7 @@ use crate::diagnostic::Message;
 use crate::values::{Exposure, Mode, PersistenceType};
 
 /// Returns the brokers of a `Broker` resource. The operator adds no anti-affinity by default.
+/// In the result, `teams` lists the Pods of each broker group, and `acknowledged` is the write quorum.
 pub(super) fn build_brokers(workload: &Workload, managed: &OperatorManaged) -> Brokers {
     let unknown_reason = || Message::from("the RocketMQ operator generates it");
     let pod_group = |group| {

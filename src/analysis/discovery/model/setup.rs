@@ -60,8 +60,9 @@ fn cluster_models(inventory: &Inventory, sources: &Sources, clusters: &[Vec<usiz
     }
     let builder = ModelBuilder { inventory, sources, broker_groups: BrokerGroups::new(inventory) };
     let component_range = |workload: &usize| {
-        let first = |workload: usize| inventory.parts.partition_point(|component| component.workload < workload);
-        first(*workload)..first(workload + 1)
+        // The components (`parts`) are sorted by workload index, so those of one workload form a range.
+        let start_of = |workload: usize| inventory.parts.partition_point(|component| component.workload < workload);
+        start_of(*workload)..start_of(workload + 1)
     };
     clusters
         .iter()
@@ -174,6 +175,7 @@ impl<'a> StatusReader<'a> {
 
 /// Replaces the `NAME-ORDINAL` Pod names of all brokers, controllers, proxies and name servers with their live names.
 fn apply_live_pod_names(model: &mut Model, live_names: &BTreeMap<String, String>) {
+    // Each `team` is a group of Pods.
     let brokers = model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
     let controllers = model.controllers.iter_mut().map(|controllers| &mut controllers.team);
     let proxies = model.proxies.iter_mut().map(|proxies| &mut proxies.team);
