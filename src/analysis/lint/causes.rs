@@ -18,10 +18,11 @@ pub fn root_causes(findings: &Diagnostics) -> Diagnostics {
         // Deduplicate by config key too, because several keys can share a location: one line of JSON, or a whole file
         // in a quoted scalar.
         let key = if code == password_in_config::CODE { None } else { first_quoted_name(finding) };
-        !is_consequence(code, location)
-            && (!DEDUPLICATED_CODES.contains(&code)
-                || location.is_none()
-                || reported.insert((code.number, location, key)))
+        if is_consequence(code, location) {
+            return false;
+        }
+        let may_be_duplicate = DEDUPLICATED_CODES.contains(&code) && location.is_some();
+        !may_be_duplicate || reported.insert((code.number, location, key))
     });
     causes.cloned().collect()
 }
@@ -44,8 +45,11 @@ pub(crate) fn root_cause_filter<I: Iterator<Item = (Code, Option<Location>)>>(
 ) -> impl FnMut(Code, Option<Location>) -> bool + use<I> {
     let (is_consequence, mut reported) = (consequence_predicate(findings), BTreeSet::new());
     move |code, location| {
-        !is_consequence(code, location)
-            && (!DEDUPLICATED_CODES.contains(&code) || location.is_none() || reported.insert((code.number, location)))
+        if is_consequence(code, location) {
+            return false;
+        }
+        let may_be_duplicate = DEDUPLICATED_CODES.contains(&code) && location.is_some();
+        !may_be_duplicate || reported.insert((code.number, location))
     }
 }
 
@@ -59,6 +63,7 @@ fn consequence_predicate<I: Iterator<Item = (Code, Option<Location>)>>(
         locations.iter().map(|(number, location)| (*number, location.map(|location| location.source))).collect_set();
     move |Code { number, .. }, location| {
         let file = location.map(|location| location.source);
+        // Each entry pairs the code number of a cause with the findings that this cause hides.
         SUPPRESSIONS.iter().any(|&(cause, suppression)| match suppression {
             Suppression::InFile(code) => code.number == number && files.contains(&(cause, file)),
             Suppression::AtLocation(code) => code.number == number && locations.contains(&(cause, location)),

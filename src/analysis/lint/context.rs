@@ -47,6 +47,7 @@ pub(super) struct UnmountedConfigMap {
 }
 
 impl<'a> LintContext<'a> {
+    /// Builds the context. `files` holds the standalone config files, each with the role that it configures.
     pub(super) fn new(
         inventory: &'a Inventory,
         sources: &'a Sources,
@@ -103,7 +104,8 @@ impl<'a> LintContext<'a> {
             context.servers_by_role.entry(server.role).or_default().push(index);
             context.servers_by_namespace.entry((server.namespace(), server.role)).or_default().push(index);
             for service in inventory.services_of(server.workload) {
-                context.servers_by_service.entry(&service.place).or_insert_with(|| (service, Vec::new())).1.push(index);
+                let (_, backends) = context.servers_by_service.entry(&service.place).or_insert((service, Vec::new()));
+                backends.push(index);
             }
         }
         Self { servers, ..context }

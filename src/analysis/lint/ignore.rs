@@ -37,10 +37,10 @@ pub fn apply_ignores(sources: &Sources, files: &[SourceId], findings: &Diagnosti
     for ignore in files.iter().flat_map(|file| parse_ignores(*file, sources.text(*file))) {
         let (source, mut is_used) = (ignore.location.source, false);
         for code in ignore.codes.iter().filter(|_| ignore.has_reason) {
-            for (_, flag) in
-                is_suppressed.range_mut(key(*code, source, ignore.span.start)..key(*code, source, ignore.span.end))
-            {
-                (*flag, is_used) = (true, true);
+            let covered_keys = key(*code, source, ignore.span.start)..key(*code, source, ignore.span.end);
+            for (_, flag) in is_suppressed.range_mut(covered_keys) {
+                *flag = true;
+                is_used = true;
             }
         }
         warnings
@@ -69,6 +69,8 @@ pub(crate) fn unknown_code_warning(token: &str) -> Diagnostic {
     Diagnostic::warning(code::IGNORE_WITHOUT_EFFECT, message).help(help)
 }
 
+/// Returns the ignore directives of a file, in order. A comment covers its own line or the next line that is not a
+/// comment. An annotation covers its whole YAML document.
 fn parse_ignores(file: SourceId, text: &str) -> Vec<IgnoreDirective<'_>> {
     let mut directives = Vec::new();
     if !text.contains(IGNORE_COMMENT_MARKER) && !text.contains(IGNORE_ANNOTATION) {
@@ -89,9 +91,9 @@ fn parse_ignores(file: SourceId, text: &str) -> Vec<IgnoreDirective<'_>> {
             continue;
         };
         let document = || documents.get(documents.partition_point(|span| span.end <= line_span.start)).copied();
-        let span = if is_comment { next_content_line } else { document() }.unwrap_or(line_span);
+        let covered_span = if is_comment { next_content_line } else { document() };
         let location = Location { source: file, span: Span::new(start + before.len(), start + line.trim_end().len()) };
-        directives.push(parse_directive(rest, span, location));
+        directives.push(parse_directive(rest, covered_span.unwrap_or(line_span), location));
     }
     directives.reverse();
     directives
@@ -104,7 +106,7 @@ fn parse_directive(text: &str, span: Span, location: Location) -> IgnoreDirectiv
         IgnoreDirective { codes: Vec::new(), unknown_codes: Vec::new(), has_reason: false, span, location };
     let tokens = text.split([' ', '\t', ',', '，', ':', '：', '"', '\'', '\n', '\r']).filter(|token| !token.is_empty());
     for (index, token) in tokens.enumerate() {
-        let rmq_prefixed = token.split_at_checked(3).filter(|(prefix, _)| prefix.eq_ignore_ascii_case("rmq"));
+        let rmq_prefixed = token.split_at_checked("rmq".len()).filter(|(start, _)| start.eq_ignore_ascii_case("rmq"));
         match find_code(token).filter(|_| index == 0 || token.starts_with(char::is_alphabetic)) {
             Some(code) => ignore.codes.push(code),
             None if rmq_prefixed.is_some_and(|(_, digits)| digits.parse::<u32>().is_ok()) => {

@@ -39,6 +39,7 @@ impl SkippedFile {
             return Some(Self::Template);
         }
         let is_setting = |line: &str| line.contains('=') && !line.trim_start().starts_with('#');
+        // YAML parses a `key=value` file as one string.
         if node?.as_str().is_some() && text.lines().any(is_setting) {
             return Some(Self::Settings);
         }
@@ -135,6 +136,7 @@ pub(super) fn is_values_key(name: &str) -> bool {
 /// `NOT_UTF8` for any other file that is not valid UTF-8.
 pub fn decode_file(file_name: &str, bytes: Vec<u8>) -> Result<String, Diagnostics> {
     match String::from_utf8_lossy(&bytes) {
+        // `from_utf8_lossy` returns `Owned` only if it replaced invalid bytes. A NUL byte marks a binary file.
         Cow::Owned(text) if !text.contains('\0') && is_config(file_name, &text) => Ok(text),
         _ => documents::utf8(file_name, bytes),
     }
@@ -193,16 +195,18 @@ fn guess_config_role(file: &ConfigText) -> Option<Role> {
     const BROKER_KEYS: [&str; 6] =
         ["brokerName", "brokerClusterName", "brokerIP1", "brokerRole", "flushDiskType", "namesrvAddr"];
     let name = file.key.rsplit(['/', '\\']).next().unwrap_or_default();
-    let has = |known: &[&str]| {
+    let has_any_key = |known: &[&str]| {
         file.keys().iter().any(|key| known.iter().any(|known_key| known_key.eq_ignore_ascii_case(key)))
     };
     if file.text.trim_start().starts_with('{') {
-        let is_proxy = file.is_proxy_json() || has(&PROXY_KEYS) || (name.contains("proxy") && has(&["namesrvAddr"]));
+        let is_proxy = file.is_proxy_json()
+            || has_any_key(&PROXY_KEYS)
+            || (name.contains("proxy") && has_any_key(&["namesrvAddr"]));
         return is_proxy.then_some(Role::Proxy);
     }
     // Apache Pulsar has a `broker.conf` too, so the name is not enough.
     let is_named = name.starts_with("broker") && [".conf", ".properties"].iter().any(|end| name.ends_with(end));
-    (is_named && has(&BROKER_KEYS)).then_some(Role::Broker)
+    (is_named && has_any_key(&BROKER_KEYS)).then_some(Role::Broker)
 }
 
 /// Returns true for a `ConfigMap` without `kind` that holds a config file of RocketMQ.

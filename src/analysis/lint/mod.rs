@@ -83,13 +83,13 @@ pub fn check_manifests(
     let unmounted = context.unmounted.iter().map(|map| map.files.len()).sum();
     let unchecked_brokers =
         context.servers_with_role(Role::Broker).filter(|server| server.config.completeness == Completeness::Unknown);
-    let unseen = unchecked_brokers.filter_map(|server| match &server.component.config {
+    let unchecked_reasons = unchecked_brokers.filter_map(|server| match &server.component.config {
         Config::Unknown(reason) => Some(msg!("{}: {}", server.workload.identity, reason)),
         _ => None,
     });
     let mut findings = Diagnostics::new();
     manifests::run(&context, &mut |finding| findings.push(finding));
-    LintResult { findings, unmounted, unseen: unseen.collect() }
+    LintResult { findings, unmounted, unseen: unchecked_reasons.collect() }
 }
 
 /// Runs the manifest checks and passes each finding to `report`, so the caller need not store them. Unlike

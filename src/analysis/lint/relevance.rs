@@ -67,6 +67,7 @@ pub(crate) fn classify_relevance(file_name: &str, text: &str) -> Relevance {
     }
 }
 
+/// Returns true if a YAML document in `text` is a `ConfigMap` with a RocketMQ config file, but has no `kind`.
 fn has_config_map_without_kind(text: &str) -> bool {
     let documents = documents::split(Sources::new().add("", ""), text).unwrap_or_default();
     documents.iter().any(|document| document.read().is_ok_and(|node| is_config_map_without_kind(&node)))
@@ -88,11 +89,11 @@ pub(crate) fn has_rmq_specific_key(fields: &Mapping) -> bool {
     /// Keys that other RocketMQ charts have too.
     const COMMON_CHART_KEYS: [&str; 7] = ["broker", "controller", "global", "image", "metrics", "namesrv", "proxy"];
     let mode = fields.get("mode").and_then(|entry| Mode::parse(entry.value.as_str()?));
+    let has_any_key = |keys: &[&str]| keys.iter().any(|key| fields.get(key).is_some());
+    let has_uncommon_key = fields.iter().any(|entry| !COMMON_CHART_KEYS.contains(&entry.key.as_str()));
     mode.is_some_and(|mode| mode != Mode::Standalone)
-        || ["acceptKnownDataLoss", "topicsJob"].iter().any(|key| fields.get(key).is_some())
-        || has_only_values_keys(fields)
-            && ["broker", "namesrv"].iter().any(|key| fields.get(key).is_some())
-            && fields.iter().any(|entry| !COMMON_CHART_KEYS.contains(&entry.key.as_str()))
+        || has_any_key(&["acceptKnownDataLoss", "topicsJob"])
+        || (has_only_values_keys(fields) && has_any_key(&["broker", "namesrv"]) && has_uncommon_key)
 }
 
 fn has_only_values_keys(fields: &Mapping) -> bool {

@@ -32,6 +32,7 @@ pub(super) enum Suppression {
     AtLocation(Code),
 }
 
+/// Declares one module for each rule name, and lists the `RULE` of each module in `ALL`.
 macro_rules! rules {
     ($($name:ident)+) => {
         $(pub(crate) mod $name;)+

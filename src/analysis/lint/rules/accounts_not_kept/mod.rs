@@ -14,8 +14,10 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// The first RocketMQ version with ACL 2.0.
 const ACL_2_SINCE: Version = Version::new(5, 3, 0);
 
+/// Matches ACL 2.0 authentication without a provider that stores the users.
 const NO_AUTHENTICATION_PROVIDER: HarmfulSetting = HarmfulSetting {
     pattern: "authenticationEnabled=true",
     is_harmful: |file| version_may_be_at_least(file, ACL_2_SINCE) && file.lacks_key("authenticationMetadataProvider"),
@@ -26,6 +28,7 @@ const NO_AUTHENTICATION_PROVIDER: HarmfulSetting = HarmfulSetting {
          `authenticationMetadataProvider=org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider`",
 };
 
+/// Matches ACL 2.0 authorization without a provider that stores the permissions.
 const NO_AUTHORIZATION_PROVIDER: HarmfulSetting = HarmfulSetting {
     pattern: "authorizationEnabled=true",
     is_harmful: |file| version_may_be_at_least(file, ACL_2_SINCE) && file.lacks_key("authorizationMetadataProvider"),

@@ -21,6 +21,7 @@ pub(super) const RULE: Rule = Rule {
 /// The first version whose brokers sign their requests to each other.
 const MIN_ACL_VERSION: Version = Version::new(5, 3, 0);
 
+/// Reports `acl` in the values if the RocketMQ version is too old for brokers to authenticate to each other.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     if cluster.version.value < MIN_ACL_VERSION
         && let Some(acl) = cluster.acl.as_ref()

@@ -68,8 +68,12 @@ pub fn check_acl_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
         }
         let grants = ["topicPerms", "groupPerms"].iter().flat_map(|key| account.items(key));
         let grants = grants.filter_map(|item| Some((item, item.as_str()?)));
-        let parsed = grants.filter_map(|(item, grant)| Some((item, grant, grant.split_once('=')?.1.trim())));
-        for (item, grant, permission) in parsed.filter(|(.., permission)| !PERMISSIONS.contains(permission)) {
+        for (item, grant) in grants {
+            // A grant has the form `RESOURCE=PERMISSION`.
+            let Some(permission) = grant.split_once('=').map(|(_, permission)| permission.trim()) else { continue };
+            if PERMISSIONS.contains(&permission) {
+                continue;
+            }
             let message = msg!("`{}` denies access: `{}` is not a valid RocketMQ permission", grant, permission);
             let finding = Diagnostic::warning(CODE, message).at(locate(item));
             diagnostics.push(finding.help("use `PUB`, `SUB`, `PUB|SUB` or `DENY`"));
@@ -78,6 +82,7 @@ pub fn check_acl_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
     diagnostics
 }
 
+/// Reports an ACL user whose name or password is so short that RocketMQ rejects the file.
 fn check_credential_length(user: &str, password: &str) -> Option<Diagnostic> {
     (user.len() <= MAX_REJECTED_CREDENTIAL_LENGTH || password.len() <= MAX_REJECTED_CREDENTIAL_LENGTH).then(|| {
         let message = msg!(
@@ -92,8 +97,8 @@ fn check_credential_length(user: &str, password: &str) -> Option<Diagnostic> {
 /// Reports a YAML error at its line. Does not show the line, because the line can hold a password. For the same reason,
 /// it repeats the parser's message only if that message quotes nothing from the file.
 fn syntax_error(locator: &ConfigLocator, error: &Diagnostic) -> Diagnostic {
-    let message = match error.said.first().filter(|cause| cause.args().is_empty() && !cause.contains(['`', '\'', '"']))
-    {
+    let parser_message = error.said.first();
+    let message = match parser_message.filter(|cause| cause.args().is_empty() && !cause.contains(['`', '\'', '"'])) {
         Some(cause) => msg!("the broker exits at startup because its ACL file is not valid YAML: {}", cause),
         None => "the broker exits at startup because its ACL file is not valid YAML".into(),
     };

@@ -32,7 +32,10 @@ const ACL_ENABLE_REMOVED: HarmfulSetting = HarmfulSetting {
 /// Detects a mounted ACL file without `aclEnable`. An explicit `aclEnable=false` is deliberate, and is not reported.
 fn check_acl_disabled(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let is_acl_unset = server.config.lacks_key("aclEnable") && server.config.lacks_key("authenticationEnabled");
-    let mount = server.container.mounts.iter().find(|mount| is_acl_unset && mount.path.contains("plain_acl"))?;
+    if !is_acl_unset {
+        return None;
+    }
+    let mount = server.container.mounts.iter().find(|mount| mount.path.contains("plain_acl"))?;
     let message = msg!(
         "`aclEnable` is not set, so `{}` is ignored: this broker accepts unauthenticated clients",
         mounted_acl_file(context, server)?.key

@@ -19,10 +19,12 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    model.brokers.iter().for_each(|brokers| check_brokers(model.road, brokers, diagnostics));
+    let source: ModelSource = model.road;
+    model.brokers.iter().for_each(|brokers| check_brokers(source, brokers, diagnostics));
 }
 
 /// Reports brokers whose kind of advertised address does not work with the way they are exposed.
+/// `select_message` uses its first text if the input is values, and its second text for manifests.
 fn check_brokers(source: ModelSource, brokers: &Brokers, diagnostics: &mut Diagnostics) {
     let Ok(advertise) = &brokers.advertised else { return };
     let (is_exposed, name) = (brokers.exposure.is_exposed(), advertise.as_str());

@@ -53,14 +53,15 @@ fn check_shared_address<'a>(context: &LintContext<'a>, server: &Server<'a>) -> O
     };
     let (advertised, brokers) = (address(server)?, context.servers_in_namespace(server.namespace(), Role::Broker));
     let mut earlier_brokers = brokers.iter().take_while(|other| !std::ptr::eq(**other, server));
+    // The address is certain only if the whole config is known, as a file or from the script that writes it.
     let is_address_certain =
         matches!(server.config.completeness, Completeness::Complete | Completeness::Scripted(Some(_)));
     let is_shared =
         server.workload.count() > 1 || earlier_brokers.any(|other| address(other).as_ref() == Some(&advertised));
     let message = msg!("several brokers advertise `{}`: clients connect to the wrong broker", advertised);
     let help = "use a unique `brokerIP1` or `listenPort` for each broker";
-    (is_address_certain && is_shared)
-        .then(|| Some(server.config.get("brokerIP1")?.value.error(CODE, message).help(help)))?
+    let entry = server.config.get("brokerIP1")?;
+    (is_address_certain && is_shared).then(|| entry.value.error(CODE, message).help(help))
 }
 
 /// Reports a broker that uses the host network or a `hostPort` but does not set `brokerIP1`. External clients need the

@@ -13,6 +13,8 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports a broker whose old and new Pods overlap during a rolling update. The more specific `broker-name-changes`
+/// finding takes precedence.
 fn check_deployment(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     if let Some(finding) = broker_name_changes::check_broker_name(context, server) {
         return Some(finding);

@@ -6,6 +6,7 @@ use crate::k8s::view::WorkloadKind;
 
 pub(crate) const CODE: Code = Code { number: 334, name: "broker-name-changes" };
 
+/// This rule lists no checks, because the `broker-in-deployment` rule calls `check_broker_name`.
 pub(super) const RULE: Rule = Rule {
     code: CODE,
     model_check: None,
@@ -25,7 +26,10 @@ pub(super) fn check_broker_name(context: &LintContext<'_>, server: &Server<'_>) 
     let message =
         "`brokerName` is unset and defaults to the Pod name: it changes at each restart, orphaning the old queues";
     let help = "set `brokerName` in a config file, and pass that file with `-c`";
-    (uses_pod_name
-        && matches!(context.inventory.store_volume(server.component), Ok((_, Some(volume))) if volume.source.is_persistent()))
-    .then(|| Diagnostic::warning(CODE, message).at(server.command_location()).help(help))
+    let has_persistent_store = || {
+        let store = context.inventory.store_volume(server.component);
+        matches!(store, Ok((_, Some(volume))) if volume.source.is_persistent())
+    };
+    (uses_pod_name && has_persistent_store())
+        .then(|| Diagnostic::warning(CODE, message).at(server.command_location()).help(help))
 }

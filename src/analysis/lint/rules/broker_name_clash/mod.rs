@@ -49,6 +49,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             group.members.iter().find_map(|member| group_by_registration.get(&registration_key(&member.id)).copied());
         group_by_registration.extend(group.members.iter().map(|member| (registration_key(&member.id), group)));
         let Some(other) = other else { continue };
+        // Report at a name that has a source location.
         let (primary, secondary) = if group.name.location.is_some() { (group, other) } else { (other, group) };
         let message = msg!("{} and {} have the same broker name `{}`", other.label, group.label, group.name.value);
         diagnostics.push(
@@ -71,6 +72,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 /// Reports Pods that read the same config file, and therefore have the same broker name and ID. This occurs only in
 /// manifests, never with values.
 fn check_shared_config(group: &Group) -> Option<Diagnostic> {
+    // `repeated` is the number of Pods with the same identity, if there are several.
     let pods = group.repeated.as_ref()?;
     let message =
         msg!("{} runs {} brokers with the same name `{}` and the same ID", group.label, **pods, group.name.value);
@@ -114,8 +116,10 @@ fn check_image_or_script_configs<'a>(context: &LintContext<'a>, server: &Server<
         }
         let id = config.value_or("brokerId", "0")?;
         let has_name_server_sidecar = context.pod_has_role(server, Role::NameServer);
-        (!has_name_server_sidecar)
-            .then(|| Some((config.value("brokerName")?.to_owned(), id.to_owned(), name_server_list(server)?.list)))?
+        if has_name_server_sidecar {
+            return None;
+        }
+        Some((config.value("brokerName")?.to_owned(), id.to_owned(), name_server_list(server)?.list))
     };
     let key = identity(server)?;
     let brokers = context.servers_in_namespace(server.namespace(), Role::Broker);
@@ -124,8 +128,9 @@ fn check_image_or_script_configs<'a>(context: &LintContext<'a>, server: &Server<
     if count.is_none() && !earlier.any(|other| identity(other).as_ref() == Some(&key)) {
         return None;
     }
+    let (name, id, _) = key;
     let message =
-        msg!("several brokers have the name `{}` and the ID {}: they overwrite each other's routes", key.0, key.1);
+        msg!("several brokers have the name `{}` and the ID {}: they overwrite each other's routes", name, id);
     let location = server.config.get("brokerName")?.value.location.or(count.and_then(|count| count.location));
     let help = "use one config file per broker with a unique `brokerName`, or omit the key in a StatefulSet to use \
          the Pod name";

@@ -18,6 +18,7 @@ pub(crate) const CODE: Code = Code { number: 303, name: "broker-value-type" };
 pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
+/// Checks the value of each known config key, for the brokers whose config and list of valid keys are both known.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let known =
         model.brokers.iter().filter_map(|brokers| Some((brokers.keys.as_ref().ok()?, brokers.config.as_ref().ok()?)));
@@ -64,6 +65,7 @@ pub(crate) fn describe_expected_value(problem: ValueProblem) -> Message {
             msg!("expected one of {}", quoted.join(", "))
         }
         ValueProblem::NotHours => "expected hours from 0 to 23, separated by `;`".into(),
+        // A retention time of zero or less.
         ValueProblem::KeepsNothing => "expected a positive integer".into(),
     }
 }

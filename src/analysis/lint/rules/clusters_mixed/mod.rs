@@ -13,8 +13,10 @@ pub(crate) const CODE: Code = Code { number: 316, name: "clusters-mixed" };
 pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_cluster_names)], suppresses: &[] };
 
+/// Reports brokers that use the same name servers but a different `brokerClusterName`. Skips a broker that has a name
+/// server in its own Pod.
 fn check_cluster_names(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    let mut clusters = BTreeMap::new();
+    let mut first_cluster_by_list = BTreeMap::new();
     for server in
         context.servers_with_role(Role::Broker).filter(|server| !context.pod_has_role(server, Role::NameServer))
     {
@@ -29,7 +31,7 @@ fn check_cluster_names(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>
             name_servers.list.trim()
         );
         let name = cluster.value.trim();
-        let first = *clusters.entry(list_key).or_insert(name);
+        let first = *first_cluster_by_list.entry(list_key).or_insert(name);
         if first != name && !has_placeholder(name) && !has_placeholder(first) {
             let message = msg!(
                 "clusters `{}` and `{}` share name servers: clients of either get routes to the brokers of both",

@@ -40,10 +40,10 @@ fn check_hidden_conf_directory(context: &LintContext<'_>, server: &Server<'_>, m
         .collect::<Option<_>>()?;
     let is_empty_volume = volume.source == VolumeSource::EmptyDir && !server.has_init_containers();
     let mut files = maps.iter().flat_map(|map| &map.entries).map(|file| file.key.as_str());
-    if (maps.is_empty() && !is_empty_volume)
-        || files.any(|name| name == required_file)
-        || server.container.mounts.iter().any(|other| other.path.ends_with(required_file))
-    {
+    let is_content_unknown = maps.is_empty() && !is_empty_volume;
+    let is_file_provided = files.any(|name| name == required_file)
+        || server.container.mounts.iter().any(|other| other.path.ends_with(required_file));
+    if is_content_unknown || is_file_provided {
         return None;
     }
     let message = msg!(

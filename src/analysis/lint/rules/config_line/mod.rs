@@ -42,11 +42,8 @@ const QUOTES: [char; 14] = ['"', '\'', '“', '”', '„', '‘', '’', '‚',
 fn check_trailing_space(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
     let is_name_or_path = ["brokerName", "brokerClusterName", "brokerIP1"].contains(&entry.key.as_str())
         || entry.key.starts_with("storePath");
-    (config.version.is_none()
-        && is_name_or_path
-        && entry.value.ends_with([' ', '\t'])
-        && !entry.value.trim().is_empty())
-    .then(|| {
+    let has_trailing_space = entry.value.ends_with([' ', '\t']) && !entry.value.trim().is_empty();
+    (config.version.is_none() && is_name_or_path && has_trailing_space).then(|| {
         let message = msg!("before RocketMQ 5.2.0, trailing whitespace is part of the value of `{}`", entry.key.value);
         entry.value.info(CODE, message).help("remove the whitespace")
     })

@@ -93,6 +93,7 @@ fn check_config_argument(context: &LintContext<'_>, server: &Server<'_>) -> Opti
 /// Returns the mount path of a `broker.conf` whose content is not in the input. The file is recognized by name only.
 fn broker_conf_mount_path(server: &Server<'_>) -> Option<String> {
     let is_file = |mount: &&Mount| match server.volume(mount).map(|volume| &volume.source) {
+        // From a `ConfigMap` or a Secret (`Other`), only `subPath` mounts a single file.
         Some(VolumeSource::ConfigMaps(_) | VolumeSource::Other) => mount.sub_path.is_some(),
         source => matches!(source, Some(VolumeSource::HostPath(_))),
     };
@@ -112,6 +113,7 @@ fn missing_config_path(context: &LintContext<'_>, server: &Server<'_>) -> Option
             let may_be_in_image = path.starts_with(&format!("{home}/")) && !path.starts_with(&format!("{home}/bin/"));
             !server.component.can_read_mounted && !may_be_in_image
         }
+        // The file is missing if all `ConfigMaps` of the volume are in the input, and none of them provides it.
         FileSource::ConfigMaps(maps, file) => {
             !maps.is_empty()
                 && maps.iter().all(|source| {
@@ -137,6 +139,7 @@ fn path_in_container(context: &LintContext<'_>, server: &Server<'_>, file: FileI
     let (map, text) = (context.inventory.config_maps.get(file.map)?, context.inventory.file(file)?);
     server.container.mounts.iter().find_map(|mount| {
         let source = server.volume(mount)?.config_maps().iter().find(|source| source.name == map.identity.name)?;
+        // The file's path in the volume: that of its `items` entry, or else its key.
         let item = source.items.iter().find(|(key, _)| *key == text.key).map_or(text.key.as_str(), |(_, file)| file);
         match &mount.sub_path {
             Some(sub_path) => (sub_path == item).then(|| mount.path.clone()),

@@ -18,6 +18,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports a RocketMQ Dashboard that is exposed externally (`is_outside`) and requires no login (`is_guarded`).
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for console in model.consoles.iter().filter(|console| *console.is_outside && !console.is_guarded) {
         diagnostics.push(

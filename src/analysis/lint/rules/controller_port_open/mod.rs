@@ -23,6 +23,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Warns that NetworkPolicies cannot restrict the controller port if the brokers use the host network.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     if !cluster.has_network_policies || !cluster.external.is_on_host_network() || cluster.controllers.is_none() {
         return;

@@ -21,6 +21,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports too few replicas per broker group: one in a replicated mode, or two if both must acknowledge each message.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let (replicas, mode) = (&cluster.brokers.replicas, *cluster.mode);
     if !matches!(mode, Mode::Controller | Mode::Replicated) {

@@ -14,7 +14,7 @@ pub(super) const RULE: Rule =
 
 /// Reports a port of an externally exposed Service that targets a replication, Raft or controller port.
 fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port: &ServicePort) -> Option<Diagnostic> {
-    service.external_exposure()?;
+    service.external_exposure()?; // Skip a Service that is not exposed.
     let message = context.backends(service).find_map(|server| {
         let target = server.target_port(port)?;
         let is_replication_port =
@@ -22,6 +22,7 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
                 Some(listeners) => listeners.iter().any(|(listener, port)| {
                     *port == target && matches!(listener, Listener::Replication | Listener::Raft)
                 }),
+                // The config is unknown, so assume the default ports.
                 None => {
                     [ports::REPLICATION, ports::DLEDGER].contains(&target)
                         && server.config.completeness != Completeness::PerPod
@@ -41,6 +42,7 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
     })?;
     Some(
         Diagnostic::warning(CODE, message)
+            // An empty field name selects the whole port entry.
             .at(context.port_location(service, port, ""))
             .help("remove this port from the Service"),
     )

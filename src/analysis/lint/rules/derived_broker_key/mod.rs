@@ -21,6 +21,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports each broker config key in the values that `rmq` derives itself, or that belongs to another mode.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     for entry in cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked) {
         let Some((message, help)) = derived_key_problem(&entry.key, *cluster.mode) else { continue };

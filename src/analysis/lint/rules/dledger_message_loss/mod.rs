@@ -15,6 +15,8 @@ pub(crate) const CODE: Code = Code { number: 301, name: "dledger-message-loss" }
 pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
+/// Reports DLedger brokers on a RocketMQ version that loses messages. The wording depends on the kind of input
+/// (`model.road`): values or manifests.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let subject = if model.road == ModelSource::Values { "`mode: dledger`" } else { "a DLedger group" };
     for brokers in model.brokers.iter().filter(|brokers| brokers.has_mode(Mode::Dledger)) {

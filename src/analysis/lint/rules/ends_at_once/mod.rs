@@ -63,19 +63,21 @@ fn check_sub_path_in_file_volume(_: &LintContext<'_>, server: &Server<'_>, mount
 /// Reports `-Xms` above `-Xmx`. If the user lowers only `-Xmx`, the start script's `-Xms` still applies. That value is
 /// at least 1 GiB on any node with 2 GiB or more.
 fn check_initial_heap(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    const MIB: u64 = 1024 * 1024;
     let variable = server.environment.get("JAVA_OPT_EXT")?;
     let max_heap = java_size(variable.text(), "-Xmx")?;
     let has_larger_default = server.is_broker() && server.version().is_some_and(Version::has_fixed_heap);
     let uses_script_default = server.uses_official_start_scripts() && server.environment.get("HEAP_OPTS").is_none();
     let explicit = java_size(variable.text(), "-Xms");
     let initial_heap = explicit.or(uses_script_default.then_some(if has_larger_default { 2 * GIB } else { GIB }))?;
+    let (initial_mib, max_mib) = (initial_heap / MIB, max_heap / MIB);
     let message = if explicit.is_some() {
-        msg!("the JVM fails to start: `-Xms` ({} MiB) exceeds `-Xmx` ({} MiB)", initial_heap >> 20, max_heap >> 20)
+        msg!("the JVM fails to start: `-Xms` ({} MiB) exceeds `-Xmx` ({} MiB)", initial_mib, max_mib)
     } else {
         msg!(
             "the JVM fails to start: the start script sets `-Xms` to at least {} MiB, but `-Xmx` is {} MiB",
-            initial_heap >> 20,
-            max_heap >> 20
+            initial_mib,
+            max_mib
         )
     };
     (initial_heap > max_heap)
@@ -99,6 +101,7 @@ fn check_program_path(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
         "`{}` does not exist in the image: the container exits at startup",
         find_wrong_program_path(server, &home, &program.word, server.shell_script(), args)?
     );
+    // In `home`, a `?` stands for an unknown version.
     let help = msg!("use `sh {}`: the working directory is `{}/bin`", program.word, home.replace('?', "VERSION"));
     Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
 }
@@ -108,8 +111,8 @@ fn check_missing_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     let (environment, image) = (server.environment, server.image()?);
     // With `has_more`, an `envFrom` source that is not in the input may set `NODE_ROLE`.
     let has_role = environment.get("NODE_ROLE").is_some() || environment.has_more;
-    let needs_command = image.reference.contains("rocketmqinc/rocketmq") && image.name == "rocketmq"
-        || (image.is_official() && !has_role);
+    let is_legacy_image = image.reference.contains("rocketmqinc/rocketmq") && image.name == "rocketmq";
+    let needs_command = is_legacy_image || (image.is_official() && !has_role);
     let is_bare_shell = matches!(environment.words.as_slice(), [only] if is_shell(only));
     let help = "set the command, such as `[sh, mqnamesrv]` or `[sh, mqbroker, -c, FILE]`";
     (server.container.start.is_idle || is_bare_shell || (needs_command && environment.words.is_empty())).then(|| {
@@ -121,8 +124,12 @@ fn check_missing_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     })
 }
 
+/// Reports a script whose last command runs in the background, so the shell and the container exit.
 fn check_backgrounded_server(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    shell::read(server.shell_script()?).commands.last().filter(|command| command.end == Terminator::Background)?;
+    let script = shell::read(server.shell_script()?);
+    if script.commands.last()?.end != Terminator::Background {
+        return None;
+    }
     let message = msg!("{} runs in the background, so the container exits at startup", server.role.noun_phrase());
     Some(error_finding(message, server.command_location(), "remove the trailing `&`"))
 }
@@ -155,6 +162,7 @@ fn check_unsplit_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
 }
 
 /// Returns the options that only some roles accept, as the `-h` output of the server with this role lists them.
+/// Each option has a short name, a long name, and whether it takes a value.
 fn role_options(role: Role) -> &'static [CliOption] {
     const CONFIG: CliOption = ("-c", "--configFile", true);
     const PRINT_CONFIG: CliOption = PRINT_AND_EXIT_OPTIONS[1];
@@ -176,7 +184,7 @@ fn check_cli_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnos
     let arg = first_exiting_option(program)?;
     let is_printing = PRINT_AND_EXIT_OPTIONS.iter().any(|option| matches_option(option, arg))
         && role_options(program.role).iter().any(|option| matches_option(option, arg));
-    let is_help = matches_option(&COMMON_OPTIONS[0], arg);
+    let is_help = matches!(arg, "-h" | "--help");
     let message = if is_printing || is_help {
         msg!("option `{}` makes `{}` only print information: the container exits at startup", arg, program.word)
     } else {
@@ -187,6 +195,7 @@ fn check_cli_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnos
     Some(error_finding(message, server.argument_location(arg), "remove it"))
 }
 
+/// Returns true if `arg` is the short or the long name of the option.
 fn matches_option((short, long, _): &CliOption, arg: &str) -> bool {
     arg == *short || arg == *long
 }

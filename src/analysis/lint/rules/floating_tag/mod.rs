@@ -24,6 +24,7 @@ fn check_server_image(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     check_tag(server.container.image.as_ref()?)
 }
 
+/// Reports an image whose tag is `latest` or missing, unless a digest (`@sha256:…`) pins it.
 fn check_tag(image: &Fact<Image>) -> Option<Diagnostic> {
     let help = if image.is_official() {
         "pin a version, such as `apache/rocketmq:5.5.0`"

@@ -21,6 +21,8 @@ pub(super) const RULE: Rule = Rule {
 /// use the same ports, on different nodes.
 const HOST_PORTS_PER_GROUP: u32 = 4;
 
+/// Reports exposed broker groups whose port ranges overlap. `stride` is the distance between the ports of two groups,
+/// and `step` is the distance between those of two replicas.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let brokers = &cluster.brokers;
     let (stride, step) = (&brokers.group_port_stride, u32::from((*brokers.port_step).max(MIN_PORT_STEP)));

@@ -23,6 +23,10 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+const MIB: u64 = 1024 * 1024;
+
+/// Reports a memory limit below the JVM's needs: an error below its minimum usage, and a warning below its expected
+/// usage. `model.road.select_message` uses its first text if the input is values, and its second for manifests.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     diagnostics.extend(model.containers.iter().filter_map(check_topics_job).collect());
     for Container { name, memory, .. } in &model.containers {
@@ -67,7 +71,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 /// Reports a memory limit that is too low for the Job that creates topics. `rmq` derives the Job's heap size from the
 /// limit, but never goes below a minimum.
 fn check_topics_job(Container { name, memory, .. }: &Container) -> Option<Diagnostic> {
-    let required = (JVM_OVERHEAD_MIB + MIN_HEAP_MIB) << 20;
+    let required = (JVM_OVERHEAD_MIB + MIN_HEAP_MIB) * MIB;
     let limit =
         memory_limit(&memory.resources).filter(|limit| name == Role::Topics.section() && limit.value < required)?;
     let message = msg!("the topics Job runs a JVM that needs {}, so it can be OOMKilled", format_mebibytes(required));
@@ -82,17 +86,18 @@ fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) ->
         let enabling_entry =
             file.enabled_entry("transientStorePoolEnable").filter(|_| allocates_transient_pool(file))?;
         let number = |key, default| file.value_or(key, default)?.parse::<u64>().ok();
+        // RocketMQ defaults to five buffers of 1 GiB each.
         let pool_bytes =
             number("transientStorePoolSize", "5")?.saturating_mul(number("mappedFileSizeCommitLog", "1073741824")?);
         if direct_bytes >= pool_bytes {
             return None;
         }
-        let mebibytes = pool_bytes.div_ceil(1 << 20);
+        let mebibytes = pool_bytes.div_ceil(MIB);
         let message = msg!(
             "the broker exits at startup: `transientStorePoolEnable` needs {} MiB of direct memory, but the JVM \
              allows {} MiB",
             mebibytes,
-            direct_bytes >> 20
+            direct_bytes / MIB
         );
         let help = msg!(
             "remove `transientStorePoolEnable`, or raise `-XX:MaxDirectMemorySize` above {} MiB, and the memory limit \

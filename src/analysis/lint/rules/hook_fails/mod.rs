@@ -26,27 +26,29 @@ pub(super) fn check_probe(
 ) -> Option<Diagnostic> {
     let (exec, home) = (probe.get("exec")?, rocketmq_home(server)?);
     let args = exec.items("command");
-    let call = find_wrong_program_path(
+    let missing_path = find_wrong_program_path(
         server,
         &home,
         "mqadmin",
         shell_script(args.iter().filter_map(Node::as_str)),
         args.iter(),
     )?;
-    let message = msg!("{}: `{}` does not exist in this image", probe_failure_effect(probe_name), call);
+    let message = msg!("{}: `{}` does not exist in this image", probe_failure_effect(probe_name), missing_path);
     Some(Diagnostic::error(CODE, message).at(exec.location).help("use a `tcpSocket` probe instead"))
 }
 
+/// Reports a `preStop` hook that calls `mqshutdown` at a path that the image does not have.
 fn check_pre_stop_hook(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (exec, home) = (server.container_spec.pre_stop()?.get("exec")?, rocketmq_home(server)?);
-    let call = find_wrong_program_path(
+    let missing_path = find_wrong_program_path(
         server,
         &home,
         "mqshutdown",
         shell_script(pre_stop_command(&server.container_spec)),
         exec.items("command").iter(),
     )?;
-    let message = msg!("`{}` does not exist in this image: the `preStop` hook fails, and the server is killed", call);
+    let message =
+        msg!("`{}` does not exist in this image: the `preStop` hook fails, and the server is killed", missing_path);
     Some(
         Diagnostic::warning(CODE, message)
             .at(exec.location)

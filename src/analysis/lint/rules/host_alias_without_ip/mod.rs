@@ -21,6 +21,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports each node whose address is not an IPv4 address, if the brokers need that address in `hostAliases`.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let external = &cluster.external;
     let renders_host_aliases =

@@ -75,13 +75,14 @@ fn check_dashboard_variable(server: &Server<'_>, variable: &Variable) -> Option<
 
 /// Returns true if a variable is named after a config key, such as `DELETE_WHEN` or `deleteWhen`.
 fn is_config_key(variable_name: &str) -> bool {
+    const MIN_DISTINCTIVE_LENGTH: usize = 8;
     let key = variable_name.replace('_', "");
     // A short name or a single upper-case word may match a key by coincidence.
-    let is_generic = variable_name.len() < 8 || variable_name.bytes().all(|byte| byte.is_ascii_uppercase());
-    !is_generic
-        && Table::all()
-            .last()
-            .into_iter()
-            .flat_map(Table::broker_keys)
-            .any(|known| known.name.eq_ignore_ascii_case(&key))
+    let is_generic =
+        variable_name.len() < MIN_DISTINCTIVE_LENGTH || variable_name.bytes().all(|byte| byte.is_ascii_uppercase());
+    if is_generic {
+        return false;
+    }
+    let newest_table = Table::all().last();
+    newest_table.into_iter().flat_map(Table::broker_keys).any(|known| known.name.eq_ignore_ascii_case(&key))
 }

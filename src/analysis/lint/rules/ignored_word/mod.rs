@@ -23,6 +23,7 @@ fn check_shell_arguments(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     let script = server
         .shell_script()
         .filter(|script| !["$@", "$*", "$0", "$1", "${1", "${@"].iter().any(|parameter| script.contains(parameter)))?;
+    // Skip the shell, and then its options.
     let mut args =
         server.environment.words.iter().skip_while(|arg| !arg.starts_with('-')).skip_while(|arg| arg.starts_with('-'));
     if server.container.start.is_idle || script.is_empty() {
@@ -42,6 +43,7 @@ fn check_shell_arguments(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
 fn check_positional_settings(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (program, mut previous) = (server.program()?, "");
     let arg = program.arguments.iter().find(|arg| {
+        // An argument after an option without `=` is that option's value.
         let is_value = previous.starts_with('-') && !previous.contains('=');
         previous = arg;
         !is_value && !arg.starts_with('-') && arg.contains('=')

@@ -23,13 +23,15 @@ const MAX_SCHEDULABLE_CPUS: u64 = 10_000;
 /// A smaller memory request or limit probably lacks a suffix such as `Mi`.
 const MIN_PLAUSIBLE_MEMORY_BYTES: u64 = 1 << 20;
 
+/// Reports each CPU or memory amount that probably lacks its unit suffix.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for container in &model.containers {
         let resources = &container.memory.resources;
-        let requests = resources.requests.iter().map(|request| (request, true));
+        let requests = resources.requests.iter().map(|(name, amount)| (name, amount, true));
         // Without a request, the limit is also the request.
-        let limits = resources.limits.iter().map(|limit| (limit, !resources.requests.contains_key(limit.0)));
-        for ((name, amount), is_request) in requests.chain(limits) {
+        let limits =
+            resources.limits.iter().map(|(name, amount)| (name, amount, !resources.requests.contains_key(name)));
+        for (name, amount, is_request) in requests.chain(limits) {
             let Some((meaning, help)) = describe_implausible_amount(name, amount) else { continue };
             let message = msg!("`{}: {}` means {}", name, amount.value, meaning);
             // A cluster works without the dashboard, but not without these roles.

@@ -28,6 +28,7 @@ const KEYS_IGNORED_BY_DLEDGER: &[(&str, &str)] = &[
     ("warmMapedFileEnable", "only the commit log in non-DLedger modes uses this key"),
 ];
 
+/// Matches `flushDiskType=SYNC_FLUSH` in a config file that enables DLedger, which ignores the key.
 const FLUSH_TYPE_WITH_DLEDGER: HarmfulSetting = HarmfulSetting {
     pattern: "flushDiskType=SYNC_FLUSH",
     is_harmful: |file| file.is_on("enableDLegerCommitLog"),
@@ -37,6 +38,7 @@ const FLUSH_TYPE_WITH_DLEDGER: HarmfulSetting = HarmfulSetting {
     help: "remove the key to avoid confusion",
 };
 
+/// Matches `flushIntervalCommitLog`, with any value, in a config file that uses `SYNC_FLUSH`.
 const INTERVAL_WITH_SYNC_FLUSH: HarmfulSetting = HarmfulSetting {
     pattern: "flushIntervalCommitLog",
     is_harmful: |file| file.value("flushDiskType") == Some("SYNC_FLUSH"),

@@ -49,6 +49,7 @@ fn check_broker_service<'a>(context: &LintContext<'a>, service: &'a Service) -> 
 fn check_name_server_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
     let exposure = service.external_exposure()?;
     let name_server = context.backends(service).find(|server| server.role == Role::NameServer)?;
+    // Skip a Service that does not expose the name server's own port.
     service.ports.iter().find(|port| name_server.target_port(port) == Some(ports::NAME_SERVER))?;
     let is_exposed_server = |server: &Server<'_>| {
         let mut exposed =
@@ -63,8 +64,8 @@ fn check_name_server_service<'a>(context: &LintContext<'a>, service: &'a Service
     }
     let addresses: Vec<(Message, Severity)> =
         brokers.iter().map(|broker| describe_internal_address(context, broker)).collect::<Option<_>>()?;
-    let message =
-        msg!("external clients can reach the name server but no broker: a broker advertises {}", addresses.first()?.0);
+    let (address, _) = addresses.first()?;
+    let message = msg!("external clients can reach the name server but no broker: a broker advertises {}", *address);
     let help = "expose each broker too, and set `brokerIP1` to its external address; if all clients are in-cluster, \
          stop exposing this Service";
     Some(exposure.warning(CODE, message).help(help))

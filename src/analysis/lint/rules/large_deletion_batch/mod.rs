@@ -3,6 +3,7 @@
 //! Sources: see `cluster::retention`. RocketMQ 4.9.7 and DLedger fix the batch size in `DELETE_FILES_BATCH_MAX`.
 
 use super::{ModelCheck, Rule};
+use crate::analysis::lint::shared::memory::GIB;
 use crate::cluster::Cluster;
 use crate::cluster::retention::{BATCH_KEY, Retention};
 use crate::diagnostic::{Code, Diagnostics, msg};
@@ -22,6 +23,7 @@ pub(super) const RULE: Rule = Rule {
 /// The largest share of the stored messages, in percent, that one deletion may remove without a finding.
 const MAX_BATCH_PERCENT: u64 = 25;
 
+/// Reports brokers that delete more than `MAX_BATCH_PERCENT` of their messages at once when the volume fills up.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let retention = Retention::new(cluster);
     let percent = retention.batch_percent();
@@ -38,11 +40,12 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         entry.value.warning(CODE, message).help("remove the key: `rmq` derives it from the volume size")
     } else {
         // Point at the volume size if the values set it, and otherwise at the setting that selects 4.9 or DLedger.
+        // `with(())` keeps only the source location of a setting.
         let size = cluster.brokers.claim_size.as_ref().map(|size| size.with(()));
         let cause = size.into_iter().chain([cluster.version.with(())]).find(|setting| setting.location.is_some());
         let cause = cause.unwrap_or_else(|| cluster.mode.with(()));
         // Recommend a volume that is ten times the size of one batch.
-        let recommended_gib = retention.batch_bytes().saturating_mul(10).div_ceil(1 << 30);
+        let recommended_gib = retention.batch_bytes().saturating_mul(10).div_ceil(GIB);
         cause.warning(CODE, message).note("RocketMQ 4.9 and DLedger always delete ten commit log files at once").help(
             msg!("use a volume of {}Gi, or for a new cluster only, lower `mappedFileSizeCommitLog`", recommended_gib),
         )

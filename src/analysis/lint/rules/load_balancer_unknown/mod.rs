@@ -18,6 +18,8 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[Suppression::InFile(inside_address::CODE)],
 };
 
+/// Reports brokers that are exposed through load balancers but still advertise their in-cluster Service names.
+/// `model.road.select_message` uses its first text if the input is values, and its second for manifests.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let load_balanced = model.brokers.iter().filter(|brokers| brokers.exposure == Exposure::LoadBalancer);
     let advertised_addresses = load_balanced.filter_map(|brokers| brokers.advertised.as_ref().ok());

@@ -13,8 +13,10 @@ pub(crate) const CODE: Code = Code { number: 603, name: "log-volume-too-small" }
 pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
-const MIN_LOG_VOLUME_BYTES: u64 = 64 << 20;
+const MIN_LOG_VOLUME_BYTES: u64 = 64 * 1024 * 1024;
 
+/// Reports each log volume whose size limit is too small. `model.road.select_message` uses its first text if the input
+/// is values, and its second for manifests.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for size in model.log_volumes.iter().filter(|size| ***size < MIN_LOG_VOLUME_BYTES) {
         diagnostics.push(

@@ -25,15 +25,17 @@ fn check_broker_ip(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnos
             msg!("`brokerIP2` is the loopback address `{}`: replicas cannot replicate from this broker", address);
         return Some(entry.value.error(CODE, message).help("remove `brokerIP2`, so that it defaults to the Pod IP"));
     }
+    if entry.key.value != "brokerIP1" {
+        return None;
+    }
     let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
     let has_port = !host.contains(':') && !is_placeholder(host) && port.parse::<u16>().is_ok();
-    let message = match () {
-        () if entry.key.value != "brokerIP1" => return None,
-        () if is_loopback(address) || (has_port && is_loopback(host)) => {
-            msg!("the broker advertises `{}`: every client connects to its own host", address)
-        }
-        () if has_port => msg!("`{}` includes a port: RocketMQ appends another, so clients cannot connect", address),
-        () => return broker_address::check_placeholder(config, entry),
+    let message = if is_loopback(address) || (has_port && is_loopback(host)) {
+        msg!("the broker advertises `{}`: every client connects to its own host", address)
+    } else if has_port {
+        msg!("`{}` includes a port: RocketMQ appends another, so clients cannot connect", address)
+    } else {
+        return broker_address::check_placeholder(config, entry);
     };
     Some(entry.value.error(CODE, message).help(broker_address::BROKER_IP_HELP))
 }

@@ -30,9 +30,8 @@ fn check_bind_address(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
         address.contains('.') && !address.contains(".svc") && !may_be_pod_name
     };
     let message = "the metrics exporter binds to `brokerIP1`, which the Pod does not have: the broker exits at startup";
-    (is_external
-        && version_may_be_at_least(file, Version::new(5, 1, 0))
-        && file.lacks_key("metricsPromExporterHost")
-        && !server.workload.is_on_host_network)
+    let may_have_exporter = version_may_be_at_least(file, Version::new(5, 1, 0));
+    let binds_to_broker_ip = file.lacks_key("metricsPromExporterHost");
+    (is_external && may_have_exporter && binds_to_broker_ip && !server.workload.is_on_host_network)
         .then(|| exporter_type.value.error(CODE, message).help("add `metricsPromExporterHost=0.0.0.0`"))
 }

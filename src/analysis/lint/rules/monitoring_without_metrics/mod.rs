@@ -16,9 +16,11 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports alerts, a Grafana dashboard or a `PodMonitor` that are enabled although their metrics are not available.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let monitoring = &cluster.monitoring;
     let (pod_monitor, alerts, dashboard) = (&monitoring.pod_monitor, &monitoring.alerts, &monitoring.dashboard);
+    // `with` gives each flag the source location of its section in the values.
     let consumers =
         [(alerts.with(alerts.enabled), "alerts"), (dashboard.with(dashboard.enabled), "the Grafana dashboard")];
     for (is_enabled, subject) in consumers.into_iter().filter(|(is_enabled, _)| is_enabled.value) {

@@ -77,12 +77,10 @@ fn check_address_list<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Opt
             address_problem(context, server, host, port.parse().unwrap_or(ports::NAME_SERVER))
         })
     };
-    Some(problem_to_finding(
-        syntax_problem(server.role, &list)
-            .or_else(address_problems)
-            .or_else(|| incomplete_list_problem(context, server, &list))?,
-        location,
-    ))
+    let problem = syntax_problem(server.role, &list)
+        .or_else(address_problems)
+        .or_else(|| incomplete_list_problem(context, server, &list))?;
+    Some(problem_to_finding(problem, location))
 }
 
 /// Checks the syntax of `namesrvAddr` in config files that no Pod reads.
@@ -154,13 +152,17 @@ fn syntax_problem(role: Role, address_list: &str) -> Option<AddressProblem> {
 
 /// Detects a broker that lists some Pods of a name server StatefulSet, but not all.
 fn incomplete_list_problem(context: &LintContext<'_>, server: &Server<'_>, list: &str) -> Option<AddressProblem> {
-    let name = |address| DnsName::parse(context, server.namespace(), str::rsplit_once(address, ':')?.0);
-    let names: Vec<DnsName<'_>> = split_addresses(list).map(name).collect::<Option<_>>()?;
+    let parse_host = |address| {
+        let (host, _port) = str::rsplit_once(address, ':')?;
+        DnsName::parse(context, server.namespace(), host)
+    };
+    let names: Vec<DnsName<'_>> = split_addresses(list).map(parse_host).collect::<Option<_>>()?;
     if !server.is_broker() {
         return None;
     }
     let first = names.first()?;
-    let stateful_set = context.stateful_set(first.namespace, first.pod?.rsplit_once('-')?.0)?;
+    let (stateful_set_name, _ordinal) = first.pod?.rsplit_once('-')?;
+    let stateful_set = context.stateful_set(first.namespace, stateful_set_name)?;
     let ordinal = |name: &DnsName<'_>| stateful_set.ordinal(name.pod?).filter(|_| name.namespace == first.namespace);
     let listed: BTreeSet<u32> = names.iter().map(ordinal).collect::<Option<_>>()?;
     partial_registration_problem(u32::try_from(listed.len()).ok()?, stateful_set.count())
@@ -247,6 +249,7 @@ fn service_problem(
     if !needs_all_name_servers {
         return None;
     }
+    // One Service name reaches only one of the `count` name servers.
     partial_registration_problem(1, count)
 }
 
