@@ -22,10 +22,22 @@ fn diagram_from_values(text: &str) -> Diagram {
     Diagram::from_cluster(&report.value.unwrap_or_else(|| panic!("{:?}", report.diagnostics)), &report.diagnostics)
 }
 
-/// Returns the diagram as SVG in every combination of width and language. The first is the wide, English one.
+/// The index of the wide, English image in the result of `svg_variants`.
+const WIDE_ENGLISH: usize = 0;
+/// The index of the wide, Chinese image in the result of `svg_variants`.
+const WIDE_CHINESE: usize = 1;
+/// The index of the narrow, English image in the result of `svg_variants`.
+const NARROW_ENGLISH: usize = 2;
+
+/// Returns the diagram as a standalone SVG file (`is_alone`) in every combination of width and language.
 fn svg_variants(diagram: &Diagram) -> Vec<String> {
     let variants = Width::ALL.iter().flat_map(|width| Language::ALL.iter().map(move |language| (*width, *language)));
     variants.map(|(width, language)| svg(diagram, SvgOptions { width, language, is_alone: true })).collect()
+}
+
+/// Returns the diagram as SVG in the wide layout, with English labels.
+fn wide_svg(diagram: &Diagram) -> String {
+    svg_variants(diagram).swap_remove(WIDE_ENGLISH)
 }
 
 /// Returns the attributes and the content of each `<text>` element.
@@ -69,7 +81,7 @@ fn the_description_states_which_clients_can_connect() {
         (&by_address, "Outside Kubernetes: works;", "In other namespaces: works"),
         ("proxy: {enabled: true, service: NodePort, address: 10.0.0.9}", "Outside Kubernetes: works;", "works"),
     ] {
-        let image = &svg_variants(&diagram_from_values(values))[0];
+        let image = &wide_svg(&diagram_from_values(values));
         let (_, description) = image.split_once("<desc ").unwrap();
         let (description, _) = description.split_once("</desc>").unwrap();
         assert!(description.contains(outside) && description.contains(inside), "{values}: {description}");
@@ -85,7 +97,7 @@ fn the_replica_label_states_how_many_brokers_may_fail() {
         ("mode: replicated", "3 replicas, no failover"),
         ("mode: standalone", "1 replica, no fault tolerance"),
     ] {
-        let image = &svg_variants(&diagram_from_values(values))[0];
+        let image = &wide_svg(&diagram_from_values(values));
         assert!(text_elements(image).iter().any(|(_, text)| *text == expected), "{values}: {:?}", text_elements(image));
     }
 }
@@ -108,7 +120,7 @@ fn manifests_svg(manifests: &str) -> String {
     let mut sources = Sources::default();
     let file = sources.add("manifests.yaml", manifests);
     let survey = pipeline::survey(&sources, &[file]).value.unwrap();
-    svg_variants(&Diagram::from_manifests(&survey.model, survey.access.as_ref(), &survey.faults)).swap_remove(0)
+    wide_svg(&Diagram::from_manifests(&survey.model, survey.access.as_ref(), &survey.faults))
 }
 
 /// Returns the distinct values of an attribute, sorted.
@@ -125,7 +137,7 @@ fn rendered_manifests_and_their_values_show_the_same_pods() {
     for example in ["minimal", "by-address", "laptop", "two-groups", "proxies", "console"] {
         let read = |path: String| std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap();
         let from_manifests = manifests_svg(&read(format!("tests/data/golden/{example}.yaml")));
-        let from_values = svg_variants(&diagram_from_values(&read(format!("examples/{example}.yaml")))).swap_remove(0);
+        let from_values = wide_svg(&diagram_from_values(&read(format!("examples/{example}.yaml"))));
         // Ignore the toolbox Pod, which is not a RocketMQ component.
         let pods = |image| {
             attribute_values(image, "data-pod").into_iter().filter(|pod| !pod.contains("toolbox")).map(str::to_owned)
@@ -149,8 +161,8 @@ fn a_finding_is_shown_on_the_affected_pods() {
 fn a_finding_in_a_config_file_is_shown_only_on_the_pods_that_read_it() {
     let image = manifests_svg(include_str!("data/lint/grown.yaml"));
     // One ConfigMap holds the files of three controllers, the proxies and the dashboard.
-    let marks = |code: &str| image.matches(&format!("{code}: ")).count();
-    assert_eq!((marks("RMQ414"), marks("RMQ335")), (3, 1), "{image}");
+    let marked_boxes = |code: &str| image.matches(&format!("{code}: ")).count();
+    assert_eq!((marked_boxes("RMQ414"), marked_boxes("RMQ335")), (3, 1), "{image}");
 }
 
 #[test]
@@ -162,9 +174,11 @@ fn a_pod_with_a_sidecar_is_one_box_with_one_finding_count_badge() {
     );
     assert_eq!(image.matches("data-pod=").count(), 1, "{image}");
     let [_, badge] = image.split("data-findings=\"").collect::<Vec<_>>()[..] else { panic!("{image}") };
-    let count = badge.split_once('"').unwrap().0.split(' ').count();
-    assert!(count > 1, "{image}");
-    assert_eq!(text_elements(badge)[0].1, count.to_string());
+    let (finding_list, _) = badge.split_once('"').unwrap();
+    let finding_count = finding_list.split(' ').count();
+    assert!(finding_count > 1, "{image}");
+    let (_, badge_label) = text_elements(badge)[0];
+    assert_eq!(badge_label, finding_count.to_string());
 }
 
 #[test]
@@ -177,7 +191,8 @@ fn no_client_is_shown_as_working_if_the_manifests_have_errors() {
     let wrong_name_server =
         include_str!("data/lint/healthy-outside.yaml").replace("namesrvAddr=", "namesrvAddr=10.0.0.1:9876,");
     assert!(manifests_svg(&wrong_name_server).contains("unreachable: RMQ203"));
-    assert!(!manifests_svg(include_str!("data/lint/grown.yaml")).contains("class=\"good\" data-from"));
+    let with_errors = include_str!("data/lint/grown.yaml");
+    assert!(!manifests_svg(with_errors).contains("class=\"good\" data-from"));
 }
 
 #[test]
@@ -185,7 +200,7 @@ fn a_failed_node_is_shown_with_all_its_pods_down() {
     let diagram = diagram_from_values("");
     let (failed, model) = (["node 2".to_owned()], model_from_values(""));
     let outcome = survive(&model, &Failure::Named(failed.to_vec())).unwrap();
-    let image = svg_variants(&diagram.with_outcome(&failed, &model, Some(&outcome))).swap_remove(0);
+    let image = wide_svg(&diagram.with_outcome(&failed, &model, Some(&outcome)));
     // The CSS class `gone` marks what has failed: these Pods and the header of their node.
     let pods = ["rocketmq-broker-1", "rocketmq-controller-1", "rocketmq-namesrv-1"];
     assert!(pods.iter().all(|pod| image.contains(&format!("class=\"gone\" data-pod=\"{pod}\""))), "{image}");
@@ -205,10 +220,8 @@ fn failover_time_is_shown_only_for_measured_configurations() {
         let cluster = pipeline::cluster(&sources, &[input], &RequestedRelease::default()).value.unwrap();
         let failed = ["node 2".to_owned()];
         let assessment = Setup::from(&cluster).with_nodes(&failed).assess(&Failure::Named(failed.to_vec())).unwrap();
-        assert!(
-            svg_variants(&diagram_from_values(values).with_assessment(&failed, Some(&assessment)))[0].contains(pause),
-            "{values}"
-        );
+        let image = wide_svg(&diagram_from_values(values).with_assessment(&failed, Some(&assessment)));
+        assert!(image.contains(pause), "{values}");
     }
 }
 
@@ -221,7 +234,7 @@ fn model_from_values(text: &str) -> Model {
 
 #[test]
 fn brokers_without_anti_affinity_are_drawn_on_one_node() {
-    let image = &svg_variants(&diagram_from_values("broker: {antiAffinity: none}"))[0];
+    let image = &wide_svg(&diagram_from_values("broker: {antiAffinity: none}"));
     assert_eq!(attribute_values(image, "data-node"), ["node 1"]);
     assert!(attribute_values(image, "data-pod").contains(&"rocketmq-broker-2"));
 }
@@ -229,13 +242,14 @@ fn brokers_without_anti_affinity_are_drawn_on_one_node() {
 #[test]
 fn clients_are_not_shown_as_working_without_evidence() {
     let values = "patches: [{target: {kind: StatefulSet, component: namesrv}, strategic: {spec: {replicas: 0}}}]";
-    assert!(svg_variants(&diagram_from_values("{}"))[0].contains(": works"));
+    assert!(wide_svg(&diagram_from_values("{}")).contains(": works"));
+    // The patch removes all name servers. Clients "may work" until the connectivity analysis shows that they cannot.
     let unchecked = diagram_from_values(values);
-    assert!(svg_variants(&unchecked)[0].contains(": may work") && !svg_variants(&unchecked)[0].contains(": works"));
+    assert!(wide_svg(&unchecked).contains(": may work") && !wide_svg(&unchecked).contains(": works"));
     let mut sources = Sources::default();
     let input = Input::File(sources.add("values.yaml", values));
     let connectivity = pipeline::connectivity(&sources, &[input], &RequestedRelease::default()).value.unwrap();
-    let image = &svg_variants(&unchecked.with_connectivity(&connectivity))[0];
+    let image = &wide_svg(&unchecked.with_connectivity(&connectivity));
     assert!(!image.contains("may work") && !image.contains(": works"), "{image}");
 }
 
@@ -272,7 +286,10 @@ fn zones_are_drawn_only_if_the_values_set_them() {
         }
     }
     let images = svg_variants(&diagram_from_values("zones: 9"));
-    assert!(images[0].contains(">6 more zones<") && images[1].contains(">可用区 3<") && images[2].contains(">zone 9<"));
+    // The wide layout draws three zones and summarizes the other six. The narrow layout draws all nine.
+    assert!(images[WIDE_ENGLISH].contains(">6 more zones<"));
+    assert!(images[WIDE_CHINESE].contains(">可用区 3<"));
+    assert!(images[NARROW_ENGLISH].contains(">zone 9<"));
 }
 
 #[test]
@@ -284,16 +301,18 @@ fn the_zones_of_listed_nodes_are_marked_as_examples() {
 
 #[test]
 fn with_two_zones_only_the_failure_of_the_larger_one_stops_sending() {
-    for (zone, brokers, sending) in [("zone 1", 2, Sending::Stops), ("zone 2", 1, Sending::GoesOn)] {
+    // Zone 1 has two of the three brokers, and zone 2 has one. `GoesOn` means that producers can still send.
+    for (zone, failed_brokers, sending) in [("zone 1", 2, Sending::Stops), ("zone 2", 1, Sending::GoesOn)] {
         let (images, outcome) = fail_zone("zones: 2", zone);
-        assert_eq!((outcome.sending, outcome.groups[0].left), (sending, 3 - brokers), "{zone}");
-        assert!(images.iter().all(|image| failed_pod_count(image, "broker") == brokers), "{zone}");
-        assert_eq!(images[0].contains("cannot send until recovery"), sending == Sending::Stops, "{zone}");
+        let surviving_brokers = outcome.groups[0].left;
+        assert_eq!((outcome.sending, surviving_brokers), (sending, 3 - failed_brokers), "{zone}");
+        assert!(images.iter().all(|image| failed_pod_count(image, "broker") == failed_brokers), "{zone}");
+        assert_eq!(images[WIDE_ENGLISH].contains("cannot send until recovery"), sending == Sending::Stops, "{zone}");
     }
 }
 
 #[test]
-fn the_drawn_brokers_obey_the_spread_and_the_outcome_is_never_better_than_the_drawing() {
+fn brokers_are_drawn_evenly_across_zones_and_a_zone_failure_loses_at_least_those_drawn_in_it() {
     let pinned = format!("{THREE_NODES}\nbroker: {{persistence: {{type: local}}}}");
     for (values, replicas) in [
         ("", 3_u32),
@@ -309,11 +328,12 @@ fn the_drawn_brokers_obey_the_spread_and_the_outcome_is_never_better_than_the_dr
             for zone in 1..=zones {
                 let (images, outcome) = fail_zone(&format!("zones: {zones}\n{values}"), &format!("zone {zone}"));
                 // The narrow layout has one box per Pod.
-                let drawn = failed_pod_count(&images[2], "broker");
+                let drawn = failed_pod_count(&images[NARROW_ENGLISH], "broker");
                 let context = format!("{values}: zone {zone} of {zones}");
                 assert!((replicas / zones..=replicas.div_ceil(zones)).contains(&drawn), "{context}: {drawn}");
-                assert!(outcome.groups[0].left <= replicas - drawn, "{context}: {outcome:?}");
-                assert_eq!(failed_pod_count(&images[0], "broker") > 0, drawn > 0, "{context}");
+                let surviving_brokers = outcome.groups[0].left;
+                assert!(surviving_brokers <= replicas - drawn, "{context}: {outcome:?}");
+                assert_eq!(failed_pod_count(&images[WIDE_ENGLISH], "broker") > 0, drawn > 0, "{context}");
                 total += drawn;
             }
             assert_eq!(total, replicas, "{values} in {zones} zones");
@@ -323,17 +343,19 @@ fn the_drawn_brokers_obey_the_spread_and_the_outcome_is_never_better_than_the_dr
 
 #[test]
 fn a_box_with_brokers_of_two_nodes_fails_only_with_both() {
-    for (nodes, expected) in [(&["node 1"][..], 0), (&["node 4"], 0), (&["node 1", "node 4"], 1)] {
+    // In the wide layout, node 1 and node 4 are in the same zone, and their brokers share one box.
+    for (nodes, failed_boxes) in [(&["node 1"][..], 0), (&["node 4"], 0), (&["node 1", "node 4"], 1)] {
         let failed: Vec<String> = nodes.iter().map(|node| (*node).to_owned()).collect();
         let diagram = diagram_from_values("{zones: 3, broker: {replicas: 5}}").with_assessment(&failed, None);
-        assert_eq!(failed_pod_count(&svg_variants(&diagram)[0], "broker"), expected, "{nodes:?}");
+        assert_eq!(failed_pod_count(&wide_svg(&diagram), "broker"), failed_boxes, "{nodes:?}");
     }
 }
 
 #[test]
 fn standalone_brokers_fail_with_the_zone_that_they_are_drawn_in() {
     let (images, outcome) = fail_zone("{zones: 3, mode: standalone, broker: {groups: 6}}", "zone 2");
-    let failed: usize = outcome.groups.iter().filter(|group| group.left == 0).map(|group| group.count).sum();
-    assert_eq!(failed_pod_count(&images[2], "broker"), 2);
-    assert!(failed >= 2, "{outcome:?}");
+    // Each zone has two of the six groups. `left` is the number of surviving brokers in a group.
+    let failed_groups: usize = outcome.groups.iter().filter(|group| group.left == 0).map(|group| group.count).sum();
+    assert_eq!(failed_pod_count(&images[NARROW_ENGLISH], "broker"), 2);
+    assert!(failed_groups >= 2, "{outcome:?}");
 }

@@ -48,42 +48,42 @@ struct PageStructure {
 
 fn parse_page(text: &str) -> PageStructure {
     let mut page = PageStructure::default();
-    let (mut is_code, mut is_table) = (false, false);
+    let (mut in_code_block, mut in_table) = (false, false);
     for line in text.lines() {
-        let is_row = !is_code && line.starts_with('|');
-        if is_row && !is_table {
+        let is_row = !in_code_block && line.starts_with('|');
+        if is_row && !in_table {
             page.tables.push(0);
         }
         if is_row {
             *page.tables.last_mut().unwrap() += 1;
         }
-        is_table = is_row;
+        in_table = is_row;
         match line.strip_prefix("```") {
             Some(language) => {
-                if !is_code {
+                if !in_code_block {
                     page.blocks.push((language.to_owned(), Vec::new()));
                 }
-                is_code = !is_code;
+                in_code_block = !in_code_block;
             }
-            None if is_code => page.blocks.last_mut().unwrap().1.push(line.to_owned()),
+            None if in_code_block => page.blocks.last_mut().unwrap().1.push(line.to_owned()),
             None if line.starts_with('#') => page.headings.push(line.chars().take_while(|c| *c == '#').count()),
             None => {}
         }
     }
-    assert!(!is_code, "a code block is not closed");
+    assert!(!in_code_block, "a code block is not closed");
     page
 }
 
-/// Strips the comments from a code block, given as `(info string, lines)`, because they are translated.
-fn without_comments(block: &(String, Vec<String>)) -> (String, Vec<String>) {
+/// Strips the `#` comments from a code block, because they are translated.
+fn without_comments((language, lines): &(String, Vec<String>)) -> (String, Vec<String>) {
     let code = |line: &String| line.split_once('#').map_or(line.as_str(), |(code, _)| code).trim_end().to_owned();
-    (block.0.clone(), block.1.iter().map(code).collect())
+    (language.clone(), lines.iter().map(code).collect())
 }
 
 /// Strips the message text from a block of lint output, because it is translated. Keeps the locations and codes.
-fn without_messages(block: &(String, Vec<String>)) -> (String, Vec<String>) {
-    let start = |line: &String| line.split("] ").next().unwrap_or_default().to_owned();
-    (block.0.clone(), block.1.iter().map(start).collect())
+fn without_messages((language, lines): &(String, Vec<String>)) -> (String, Vec<String>) {
+    let location_and_code = |line: &String| line.split("] ").next().unwrap_or_default().to_owned();
+    (language.clone(), lines.iter().map(location_and_code).collect())
 }
 
 #[test]
@@ -93,8 +93,8 @@ fn both_languages_have_the_same_headings_and_code() {
         let name = english.display();
         assert_eq!(en_page.headings, zh_page.headings, "{name}: levels of headings");
         assert_eq!(en_page.blocks.len(), zh_page.blocks.len(), "{name}: code blocks");
-        for (en_block, zh_block) in en_page.blocks.iter().zip(&zh_page.blocks) {
-            let is_rule_output = en_block.0 == "text" && english.parent().unwrap().ends_with("rules");
+        for (en_block @ (language, _), zh_block) in en_page.blocks.iter().zip(&zh_page.blocks) {
+            let is_rule_output = language == "text" && english.parent().unwrap().ends_with("rules");
             let normalize = if is_rule_output { without_messages } else { without_comments };
             assert_eq!(normalize(en_block), normalize(zh_block), "{name}");
         }
@@ -139,9 +139,9 @@ fn the_readme_shows_the_getting_started_commands() {
 #[test]
 fn github_ci_runs_the_quick_start_of_the_readme() {
     let page = parse_page(&read(&project_root().join("README.md")));
-    let first =
+    let quick_start =
         page.blocks.iter().map(|(_, lines)| lines).find(|lines| lines.iter().any(|line| line.contains("smoke-test")));
-    let lines: String = first.expect("the quick start").iter().flat_map(|line| ["        ", line, "\n"]).collect();
+    let lines: String = quick_start.expect("the quick start").iter().flat_map(|row| ["        ", row, "\n"]).collect();
     let workflow = read(&project_root().join(".github/workflows/ci.yml"));
     assert!(workflow.contains(&format!("      run: |\n{lines}")), "ci.yml does not run\n{lines}");
 }
@@ -233,7 +233,6 @@ fn linked_files(text: &str) -> Vec<String> {
 }
 
 /// Returns the targets of links inside the project.
-///
 /// Skips `../../releases` and `../../issues`, which exist only on GitHub.
 fn local_link_targets(text: &str) -> impl Iterator<Item = &str> {
     let targets = text.split("](").skip(1).filter_map(|rest| rest.split_once(')')).map(|(target, _)| target);
@@ -356,6 +355,7 @@ fn the_first_readme_example_matches_the_real_output() {
         let (args, pattern) = command.split_once(" | grep ").unwrap_or((command, ""));
         let output = run_with_file("values.yaml", &values.join("\n"), &args.split(' ').collect::<Vec<_>>());
         let output = output.lines().filter(|line| line.contains(pattern)).collect::<Vec<_>>().join("\n");
+        // The README abbreviates output with `…`. Its excerpts must appear in order, and the last must end the output.
         let mut rest = output.as_str();
         for excerpt in documented.split('…').map(str::trim) {
             rest = rest.split_once(excerpt).unwrap_or_else(|| panic!("{command} prints no {excerpt}:\n{output}")).1;
@@ -381,15 +381,15 @@ fn the_argo_cd_plugin_renders_the_gitops_guide_example() {
 #[test]
 fn the_post_render_page_names_every_field_of_the_configuration() {
     fn field_paths(fields: rmq::values::schema::Fields, parent: &str) -> Vec<String> {
-        fields.iter().copied().flatten().fold(Vec::new(), |mut all, field| {
-            match field.kind {
-                rmq::values::schema::Kind::Section(children) => {
-                    all.extend(field_paths(children, &format!("{parent}{}.", field.name)));
-                }
-                _ => all.push(format!("{parent}{}", field.name)),
+        let mut paths = Vec::new();
+        for field in fields.iter().copied().flatten() {
+            if let rmq::values::schema::Kind::Section(children) = field.kind {
+                paths.extend(field_paths(children, &format!("{parent}{}.", field.name)));
+            } else {
+                paths.push(format!("{parent}{}", field.name));
             }
-            all
-        })
+        }
+        paths
     }
     for page in ["docs/post-render.md", "docs/zh/post-render.md"] {
         let text = read(&project_root().join(page));

@@ -9,23 +9,24 @@ use support::corefile::{cluster_access, run_merge};
 
 use crate::merging::server_block;
 
-/// Returns the syntax findings, each with its line number.
+/// Merges the brokers' DNS zone into a Corefile, and returns the syntax findings, each with its line number.
 fn syntax_findings(corefile: &str) -> Vec<(usize, Diagnostic)> {
     let report = run_merge(&cluster_access("one", "mq.example"), corefile, MergeAction::Put(Strategy::Zone));
     assert!(report.value.is_some(), "{corefile}{:?}", report.diagnostics);
     let findings = report.diagnostics.iter().filter(|finding| finding.code == code::COREFILE_SYNTAX).cloned();
-    let line = |finding: &Diagnostic| {
+    let line_number = |finding: &Diagnostic| {
         corefile.get(..finding.location.unwrap().span.range().start).unwrap().matches('\n').count() + 1
     };
-    findings.map(|finding| (line(&finding), finding)).collect()
+    findings.map(|finding| (line_number(&finding), finding)).collect()
 }
 
 #[test]
 fn a_finding_is_on_the_line_where_coredns_fails() {
+    // Maps each Corefile to the line at which the real CoreDNS fails, or to `None` if CoreDNS accepts it.
     let cases: BTreeMap<String, Option<usize>> = serde_json::from_str(include_str!("words.json")).unwrap();
     assert!(cases.len() >= 25 && cases.values().any(Option::is_none));
-    for (corefile, line) in &cases {
-        assert_eq!(syntax_findings(corefile).first().map(|(line, _)| *line), *line, "{corefile}");
+    for (corefile, expected_line) in &cases {
+        assert_eq!(syntax_findings(corefile).first().map(|(line, _)| *line), *expected_line, "{corefile}");
     }
 }
 
@@ -50,6 +51,7 @@ fn findings_suggest_a_fix() {
 
 #[test]
 fn remove_does_not_check_the_syntax() {
+    // `rewirte` is a deliberate typo, which a merge that adds lines would report.
     let report = run_merge(&cluster_access("one", ""), &server_block("    rewirte name a b\n"), MergeAction::Remove);
     assert!(report.value.is_some() && report.diagnostics.iter().all(|finding| finding.code != code::COREFILE_SYNTAX));
 }

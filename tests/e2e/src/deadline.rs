@@ -21,8 +21,9 @@ impl Deadline {
     /// Returns true if the timeout has expired. Each call samples the load, so call it often.
     pub fn has_expired(&mut self) -> bool {
         let now = Instant::now();
-        let elapsed = now.duration_since(self.last_sample).mul_f64(cpu_share(&read_loadavg(), cpu_count()));
-        (self.remaining, self.last_sample) = (self.remaining.saturating_sub(elapsed), now);
+        let scaled_elapsed = now.duration_since(self.last_sample).mul_f64(cpu_share(&read_loadavg(), cpu_count()));
+        self.remaining = self.remaining.saturating_sub(scaled_elapsed);
+        self.last_sample = now;
         self.remaining.is_zero()
     }
 }
@@ -48,6 +49,7 @@ mod tests {
 
     #[test]
     fn elapsed_time_scales_with_cpu_share() {
+        // The fourth field starts with the number of runnable processes, which share two CPUs here.
         for (loadavg, expected) in [
             ("0.20 0.18 0.12 1/80 11206\n", 1.0),
             ("9.20 5.18 3.12 2/80 11206\n", 1.0),

@@ -52,9 +52,8 @@ impl GoProducer {
             mounts: vec![build_directory(&testbed.tools)],
             variables: vec![("HOME".to_owned(), "/tmp".to_owned())],
         };
-        let command_line =
-            [&[build_directory(&testbed.tools).join(program).display().to_string(), topic.to_owned()], endpoints]
-                .concat();
+        let executable = build_directory(&testbed.tools).join(program).display().to_string();
+        let command_line = [&[executable, topic.to_owned()], endpoints].concat();
         let mut command =
             client_container::program_command(&testbed.tools, &testbed.scratch, &name, &config, &command_line)?;
         let journal = testbed.scratch.path(&format!("{name}.tsv"));

@@ -105,6 +105,7 @@ impl Helm {
         args.iter().copied().chain(self.post_renderer.iter().map(String::as_str)).collect()
     }
 
+    /// Returns the file to which the post-renderer writes its findings (`RMQ_REPORT`).
     fn report_path(&self) -> PathBuf {
         self.home.join("report.txt")
     }

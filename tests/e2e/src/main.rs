@@ -37,6 +37,8 @@ use scenario::harness::Harness;
 use testbed::Testbed;
 use tools::Tool;
 
+/// Runs the tests. This program also re-executes itself with internal subcommands: as the sandbox of the run, as a
+/// container runtime, and as PID 1 of a real node.
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip(1).collect();
     let result = match args.split_first() {
@@ -68,7 +70,8 @@ fn list_or_enter_sandbox(args: &[String]) -> Result<ExitCode> {
             return sandbox::enter(args);
         }
         Some(ListMode::Scenarios) => {
-            for scenario in if options.scenarios.is_empty() { scenario::ALL } else { &scenarios } {
+            let listed = if options.scenarios.is_empty() { scenario::ALL } else { &scenarios };
+            for scenario in listed {
                 println!("{:20} {:?}\t{}", scenario.name, scenario.tier, scenario.description);
             }
         }

@@ -19,6 +19,7 @@ pub fn render(tools: &Tools, name: &str, namespace: &str, args: &[&str]) -> Resu
     let mut list: Value = serde_json::from_slice(&printed).context("rmq printed no JSON")?;
     match list["items"].take() {
         Value::Array(items) => Ok(items),
+        // A single object is not wrapped in a `List`.
         _ => Ok(vec![list]),
     }
 }

@@ -116,7 +116,7 @@ impl Client {
         self.request_json(&Method::PATCH, &target, Some(("application/merge-patch+json", patch)))
     }
 
-    /// Deletes an object. A missing object is not an error.
+    /// Deletes an object with these `DeleteOptions`. A missing object is not an error.
     pub fn delete(&self, object: &Value, options: &Value) -> Result<()> {
         match self.request_json(&Method::DELETE, &kind::object_path(object)?, Some(("application/json", options))) {
             Err(error) if has_status(&error, 404) => Ok(()),

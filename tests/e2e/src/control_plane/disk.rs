@@ -34,7 +34,8 @@ impl Disk {
         Ok(disk)
     }
 
-    /// Simulates a power failure: discards the unflushed writes under `dir`. No process may be writing to `dir`.
+    /// Simulates a power failure: replaces `dir` with its content in the disk image, which lacks unflushed writes.
+    /// `dir` must be a top-level directory of the disk, and no process may be writing to it.
     pub fn lose_power(&self, dir: &Path) -> Result<()> {
         let flushed_image = self.image.with_extension("found");
         self.copy_image(&flushed_image)?;

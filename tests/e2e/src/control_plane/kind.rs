@@ -34,10 +34,11 @@ const KINDS: [(&str, &str, bool); 23] = [
 ///
 /// Without a namespace, the path covers all namespaces.
 pub fn collection_path(api_version: &str, kind: &str, namespace: Option<&str>) -> Result<String> {
-    let entry = KINDS.iter().find(|entry| entry.0 == kind);
+    let entry = KINDS.iter().find(|(known_kind, _, _)| *known_kind == kind);
     let (_, plural, namespaced) =
         entry.with_context(|| format!("e2e does not know the kind {kind}: add it to KINDS"))?;
-    let root = if api_version.contains('/') { "/apis" } else { "/api" };
+    let has_api_group = api_version.contains('/');
+    let root = if has_api_group { "/apis" } else { "/api" };
     Ok(match namespace.filter(|_| *namespaced) {
         Some(namespace) => format!("{root}/{api_version}/namespaces/{namespace}/{plural}"),
         None => format!("{root}/{api_version}/{plural}"),

@@ -190,8 +190,9 @@ fn write_credentials(dir: &Path, port: u16) -> Result<()> {
     std::fs::write(dir.join("kubeconfig"), kubeconfig.to_string()).context("cannot write the kubeconfig")
 }
 
-fn etcd_command(bin_dir: &Path, dir: &Path, port: u16) -> Command {
-    let (clients, peers) = (etcd_address(port), format!("http://127.0.0.1:{}", port + 2));
+/// Returns the command that starts etcd. Its client and peer ports are the two ports after the API server's.
+fn etcd_command(bin_dir: &Path, dir: &Path, api_server_port: u16) -> Command {
+    let (clients, peers) = (etcd_address(api_server_port), format!("http://127.0.0.1:{}", api_server_port + 2));
     let mut command = Command::new(bin_dir.join("etcd"));
     command.arg("--data-dir").arg(dir.join("etcd"));
     command.arg(format!("--listen-client-urls={clients}")).arg(format!("--advertise-client-urls={clients}"));
@@ -250,6 +251,7 @@ fn start_controller_manager(
     if node_mode == NodeMode::Simulated {
         // Mark a node unreachable after 12 s instead of the default 50 s, so that the tests run faster.
         command.args(["--node-monitor-period=1s", "--node-monitor-grace-period=12s"]);
+        // With this gate off, the StatefulSet controller rolls out as it did before Kubernetes 1.37.
         command.arg(format!("--feature-gates=MaxUnavailableStatefulSet={}", behaviour == RolloutBehaviour::Current));
     }
     Daemon::start("kube-controller-manager", &mut command, &dir.join("controllers.log"))

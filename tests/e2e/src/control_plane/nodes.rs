@@ -21,7 +21,9 @@ pub struct Node {
 
 /// The thread that sends the heartbeats of all nodes. Dropping this stops it.
 #[derive(Debug)]
-pub struct Heartbeats(Arc<AtomicBool>);
+pub struct Heartbeats {
+    shutdown: Arc<AtomicBool>,
+}
 
 impl From<(&str, &str)> for Node {
     fn from((name, address): (&str, &str)) -> Self {
@@ -82,9 +84,9 @@ impl Heartbeats {
     /// A heartbeat has no effect until the node's Node object exists.
     pub fn start(client: &Client, nodes: Vec<Node>, is_down: impl Fn(&str) -> bool + Send + 'static) -> Self {
         let shutdown = Arc::new(AtomicBool::default());
-        let (client, flag) = (client.clone(), Arc::clone(&shutdown));
+        let (client, should_stop) = (client.clone(), Arc::clone(&shutdown));
         thread::spawn(move || {
-            while !flag.load(Ordering::Relaxed) {
+            while !should_stop.load(Ordering::Relaxed) {
                 for node in nodes.iter().filter(|node| !is_down(&node.name)) {
                     // Ignore errors: the next iteration retries, and a node without heartbeats becomes unreachable.
                     let _ = node.send_heartbeat(&client);
@@ -92,12 +94,12 @@ impl Heartbeats {
                 thread::sleep(Duration::from_secs(2));
             }
         });
-        Self(shutdown)
+        Self { shutdown }
     }
 }
 
 impl Drop for Heartbeats {
     fn drop(&mut self) {
-        self.0.store(true, Ordering::Relaxed);
+        self.shutdown.store(true, Ordering::Relaxed);
     }
 }

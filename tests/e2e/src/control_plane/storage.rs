@@ -23,7 +23,9 @@ pub const SHARED_CLASS: &str = "shared";
 
 /// The thread that provisions volumes. Dropping this stops it.
 #[derive(Debug)]
-pub struct Provisioner(Arc<AtomicBool>);
+pub struct Provisioner {
+    shutdown: Arc<AtomicBool>,
+}
 
 impl Provisioner {
     /// Creates the `StorageClasses`, and starts provisioning each PVC once the scheduler has selected its node.
@@ -38,21 +40,21 @@ impl Provisioner {
             }))?;
         }
         let shutdown = Arc::new(AtomicBool::default());
-        let (client, scratch, flag) = (client.clone(), scratch.clone(), Arc::clone(&shutdown));
+        let (client, scratch, should_stop) = (client.clone(), scratch.clone(), Arc::clone(&shutdown));
         thread::spawn(move || {
-            while !flag.load(Ordering::Relaxed) {
+            while !should_stop.load(Ordering::Relaxed) {
                 // Ignore errors: a PVC that could not be provisioned is retried in the next iteration.
                 let _ = provision_all(&client, &scratch);
                 thread::sleep(Duration::from_millis(300));
             }
         });
-        Ok(Self(shutdown))
+        Ok(Self { shutdown })
     }
 }
 
 impl Drop for Provisioner {
     fn drop(&mut self) {
-        self.0.store(true, Ordering::Relaxed);
+        self.shutdown.store(true, Ordering::Relaxed);
     }
 }
 

@@ -42,11 +42,13 @@ pub fn program_command(
     config: &ClientConfig,
     command_line: &[String],
 ) -> Result<Command> {
+    // Any RocketMQ image serves as the root file system: it provides the JDK and the system directories.
     let Image::RocketMq(image) = Image::find("rocketmq:4.9.7", tools)? else { bail!("the client's image cannot run") };
     let network_files = scratch.dir(&format!("clients/{name}-network"))?;
     std::fs::write(network_files.join("hosts"), format!("127.0.0.1\tlocalhost\n{}", config.hosts))?;
     std::fs::write(network_files.join("resolv.conf"), config.resolv_conf.as_deref().unwrap_or_default())?;
     let mount = |path: &PathBuf| Mount { source: path.clone(), target: path.clone(), read_only: false };
+    // Omit the image's JVM options, which are meant for servers.
     let variables = image.environment().into_iter().filter(|(name, _)| name != "JDK_JAVA_OPTIONS");
     let variables = variables.chain(config.variables.clone());
     let container_config = ContainerConfig {

@@ -15,7 +15,7 @@ use crate::process::{capture_stdout, exit_code};
 use crate::sandbox::self_command_line;
 
 /// The exit code after SIGKILL.
-const SIGKILL_EXIT_CODE: i32 = 137;
+pub const SIGKILL_EXIT_CODE: i32 = 137;
 
 /// A running container. Dropping it kills the process.
 #[derive(Debug)]
@@ -61,14 +61,17 @@ impl Container {
     /// Returns the exit code if the container has exited. After a fatal signal, it is 128 plus the signal number.
     pub fn exit_code_if_exited(&mut self) -> Result<Option<i32>> {
         // `unshare` re-raises the signal that killed its child. After SIGKILL, it exits with 1 instead.
-        let code = self.child.try_wait()?.map(exit_code);
-        Ok(code.map(|code| if code == 1 && self.is_killed.load(Ordering::Relaxed) { SIGKILL_EXIT_CODE } else { code }))
+        let Some(code) = self.child.try_wait()?.map(exit_code) else { return Ok(None) };
+        let exited_on_sigkill = code == 1 && self.is_killed.load(Ordering::Relaxed);
+        Ok(Some(if exited_on_sigkill { SIGKILL_EXIT_CODE } else { code }))
     }
 
     /// Sends a signal to the container's main process.
     pub fn signal(&self, signal: Signal) {
         if let Some(pid) = self.exec_handle.main_pid() {
-            self.is_killed.fetch_or(signal == Signal::SIGKILL, Ordering::Relaxed);
+            if signal == Signal::SIGKILL {
+                self.is_killed.store(true, Ordering::Relaxed);
+            }
             // Ignore errors: the process may have exited already.
             let _ = kill(pid, signal);
         }
@@ -123,10 +126,12 @@ pub fn first_child_pid(parent: u32) -> Option<Pid> {
     children.split_whitespace().next()?.parse().ok().map(Pid::from_raw)
 }
 
-/// Returns a command that starts a container. Appended arguments go to the container's command.
+/// Returns a command that starts a container: it enters the network namespace, unshares the other namespaces, and runs
+/// this program's container runtime. Appended arguments go to the container's command.
 pub fn start_command(netns_path: &Path, config: &ContainerConfig) -> Result<Command> {
-    std::fs::create_dir_all(&config.folder)?;
-    let config_file = config.folder.with_extension("json");
+    let root_dir = &config.folder;
+    std::fs::create_dir_all(root_dir)?;
+    let config_file = root_dir.with_extension("json");
     std::fs::write(&config_file, serde_json::to_string(config)?)?;
     let mut command = Command::new("nsenter");
     command.arg(format!("--net={}", netns_path.display())).args(["unshare", "--mount", "--uts", "--ipc", "--pid"]);

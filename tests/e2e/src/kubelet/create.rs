@@ -20,7 +20,7 @@ use crate::tools::Tools;
 /// The UID of the RocketMQ images, used if the manifest sets no `runAsUser`.
 const IMAGE_UID: u32 = 3000;
 
-/// Returns the runtime configuration of a container. `name` is the directory name of its root file system.
+/// Returns the runtime configuration of a container. `root_dir_name` is the directory name of its root file system.
 /// `volumes` maps each volume name to its host directory.
 pub fn container_config(
     container: &spec::Container,
@@ -29,7 +29,7 @@ pub fn container_config(
     volumes: &BTreeMap<String, PathBuf>,
     key_source: &dyn KeySource,
     tools: &Tools,
-    name: &str,
+    root_dir_name: &str,
 ) -> Result<ContainerConfig> {
     let Image::RocketMq(image) = Image::find(&container.image, tools)? else {
         bail!("no artifact can be had for {}", container.image);
@@ -41,7 +41,7 @@ pub fn container_config(
     let mounts = container.volume_mounts.iter().map(|mount| resolve_mount(mount, volumes, &variables_by_name));
     let mounts = mounts.chain([mount_termination_log(container, sandbox)]).collect::<Result<_>>()?;
     Ok(ContainerConfig {
-        folder: sandbox.dir().join(name),
+        folder: sandbox.dir().join(root_dir_name),
         hostname: sandbox.hostname().to_owned(),
         mounts,
         network_files: sandbox.dir().to_owned(),
@@ -59,6 +59,7 @@ pub fn termination_log_path(container: &spec::Container, sandbox: &PodSandbox) -
     sandbox.dir().join(format!("{}.termination-log", container.name))
 }
 
+/// Creates an empty, world-writable termination log, and returns its mount at the container's `terminationMessagePath`.
 fn mount_termination_log(container: &spec::Container, sandbox: &PodSandbox) -> Result<Mount> {
     let source = termination_log_path(container, sandbox);
     fs::write(&source, "")?;
@@ -74,6 +75,7 @@ fn resolve_mount(
     variables: &BTreeMap<String, String>,
 ) -> Result<Mount> {
     let volume = volumes.get(&mount.name).with_context(|| format!("no volume {}", mount.name))?;
+    // At most one of `subPath` and `subPathExpr` is set. The other is empty.
     let sub_path = mount.sub_path.clone() + &environment::expand_variables(&mount.sub_path_expr, variables);
     let source = volume.join(&sub_path);
     if !source.exists() {

@@ -50,7 +50,8 @@ pub fn command_line(container: &Container, variables: &[(String, String)]) -> Re
 
 /// Returns a key's value from the `data` of a ConfigMap or Secret. A missing key is `None` if optional, else an error.
 fn resolve_key_ref(data: Option<DataByKey>, key: &KeyRef) -> Result<Option<String>> {
-    match data.and_then(|data| data.get(&key.key).cloned()).map(String::from_utf8).transpose()? {
+    let bytes = data.and_then(|data| data.get(&key.key).cloned());
+    match bytes.map(String::from_utf8).transpose()? {
         None if key.optional => Ok(None),
         value => value.map(Some).with_context(|| format!("couldn't find key {} in {}", key.key, key.name)),
     }
@@ -86,14 +87,13 @@ pub fn expand_variables(text: &str, defined_variables: &BTreeMap<String, String>
     while let Some((before, after)) = rest.split_once('$') {
         out.push_str(before);
         let reference = after.strip_prefix('(').and_then(|rest_of_reference| rest_of_reference.split_once(')'));
-        rest = if let Some(after) = after.strip_prefix('$') {
+        let defined_reference = reference.and_then(|(name, tail)| Some((defined_variables.get(name)?, tail)));
+        rest = if let Some(after_escape) = after.strip_prefix('$') {
             out.push('$');
-            after
-        } else if let Some((value, after)) =
-            reference.and_then(|(name, after)| Some((defined_variables.get(name)?, after)))
-        {
+            after_escape
+        } else if let Some((value, after_reference)) = defined_reference {
             out.push_str(value);
-            after
+            after_reference
         } else {
             out.push('$');
             after

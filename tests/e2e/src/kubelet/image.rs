@@ -35,6 +35,7 @@ impl Image {
     /// jars the tests do not have.
     pub fn find(reference: &str, tools: &Tools) -> Result<Self> {
         let name = reference.split('@').next().unwrap_or_default();
+        // A colon before a slash belongs to the registry's port, not to a tag.
         let (repository, tag) = match name.rsplit_once(':') {
             Some((repository, tag)) if !tag.contains('/') => (repository, tag),
             _ => (name, ""),
@@ -98,6 +99,7 @@ mod tests {
         }
         let console = Image::find("apacherocketmq/rocketmq-dashboard:1.0.0", &tools).unwrap();
         assert_eq!(console, Image::NotRunnable);
+        // There are no jars for 4.9.6, and the last reference has no tag.
         assert!(Image::find("apache/rocketmq:4.9.6", &tools).is_err());
         assert!(Image::find("registry.internal:5000/rocketmq", &tools).is_err());
     }

@@ -34,7 +34,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use serde_json::{Value, json};
 
-use crate::control_plane::client::{Client, WatchEvent};
+use crate::control_plane::client::{Client, WatchEvent, has_status};
 use crate::network::Network;
 use crate::node::NodeMode;
 use crate::sandbox::ScratchDir;
@@ -220,6 +220,7 @@ impl SharedState {
         self.state().node_addresses.get(node).cloned().with_context(|| format!("no node {node}"))
     }
 
+    /// Records an error of the simulated kubelet itself, which fails the test run.
     fn record_failure(&self, failure: String) {
         self.state().failures.push(failure);
     }
@@ -239,10 +240,8 @@ impl SharedState {
     fn report_status(&self, handle: &PodHandle, status: &Value) -> Result<()> {
         let patch = json!({"metadata": {"uid": handle.uid}, "status": status});
         match self.client.patch(&handle.object_reference(), "/status", &patch) {
-            // The Pod was deleted, or replaced by one with the same name.
-            Err(error) if [404, 409].iter().any(|status| crate::control_plane::client::has_status(&error, *status)) => {
-                Ok(())
-            }
+            // The Pod was deleted (404), or replaced by one with the same name (409).
+            Err(error) if has_status(&error, 404) || has_status(&error, 409) => Ok(()),
             result => result.map(drop),
         }
     }
@@ -267,8 +266,11 @@ impl SharedState {
         let Ok(pods) = self.client.list("v1", "Pod", None) else { return };
         let exists = |uid: &String| pods.iter().any(|pod| pod["metadata"]["uid"] == **uid);
         self.state().pods.retain(|uid, handle| {
-            handle.is_removed.fetch_or(!exists(uid), Ordering::Relaxed);
-            exists(uid)
+            let still_exists = exists(uid);
+            if !still_exists {
+                handle.is_removed.store(true, Ordering::Relaxed);
+            }
+            still_exists
         });
     }
 
@@ -293,7 +295,7 @@ impl SharedState {
 
     /// Runs the Pod, or only observes it on a real node. An error is recorded as a failure of the test run.
     fn run_pod(self: Arc<Self>, handle: &Arc<PodHandle>, object: &Value) {
-        let result = match self.unavailable_image(object) {
+        let result = match self.find_unrunnable_image(object) {
             _ if self.tools.node_mode() == NodeMode::Real => observer::relay_signals_and_logs(&self, handle),
             Ok(None) => PodWorker::new(Arc::clone(&self), Arc::clone(handle), object).and_then(PodWorker::run),
             Ok(Some(image)) => self.keep_pending(handle, object, &image),
@@ -305,7 +307,7 @@ impl SharedState {
     }
 
     /// Returns the Pod's first container image that the tests cannot run.
-    fn unavailable_image(&self, object: &Value) -> Result<Option<String>> {
+    fn find_unrunnable_image(&self, object: &Value) -> Result<Option<String>> {
         for container in object["spec"]["containers"].as_array().into_iter().flatten() {
             let image = container["image"].as_str().unwrap_or_default();
             if Image::find(image, &self.tools)? == Image::NotRunnable {
@@ -315,7 +317,8 @@ impl SharedState {
         Ok(None)
     }
 
-    /// Keeps a Pod with an unavailable image in `ErrImagePull`, as on a node that cannot reach the registry.
+    /// Keeps a Pod with an unrunnable image in `ErrImagePull`, as on a node that cannot reach the registry.
+    /// Blocks until the Pod's deletion is requested, and then removes the Pod object, as a kubelet does.
     fn keep_pending(&self, handle: &PodHandle, object: &Value, image: &str) -> Result<()> {
         self.state().unrunnable_images.insert(image.to_owned());
         let name = &object["spec"]["containers"][0]["name"];

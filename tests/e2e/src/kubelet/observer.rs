@@ -38,9 +38,13 @@ pub(super) fn update_from_status(shared: &SharedState, handle: &PodHandle, pod: 
         volumes: if before.volumes.is_empty() { volume_directories(shared, handle, pod) } else { before.volumes },
         exec_handle: None,
     };
-    let id = |container: &Value| Some(container["containerID"].as_str()?.rsplit('/').next()?.to_owned());
-    handle.set_snapshot(snapshot, containers.iter().filter_map(id).collect());
-    for container in containers.iter().filter(|_| handle.is_deleted() && !shared.has_terminated(&handle.uid)) {
+    // `containerID` has the form `containerd://ID`.
+    let container_id = |container: &Value| Some(container["containerID"].as_str()?.rsplit('/').next()?.to_owned());
+    handle.set_snapshot(snapshot, containers.iter().filter_map(container_id).collect());
+    for container in containers {
+        if !handle.is_deleted() || shared.has_terminated(&handle.uid) {
+            continue;
+        }
         let code = container["state"]["terminated"]["exitCode"].as_i64().and_then(|code| i32::try_from(code).ok());
         if let (Some(name), Some(code)) = (container["name"].as_str(), code) {
             shared.record_termination(Termination::new(handle, name, code));
@@ -57,6 +61,7 @@ fn volume_directories(shared: &SharedState, handle: &PodHandle, pod: &Value) -> 
             let bound = shared.client.get("v1", "PersistentVolume", None, pvc["spec"]["volumeName"].as_str()?).ok()?;
             bound["spec"]["local"]["path"].as_str()?.to_owned()
         } else {
+            // Skip all other volume types.
             volume.get("emptyDir")?;
             format!("/var/lib/kubelet/pods/{}/volumes/kubernetes.io~empty-dir/{name}", handle.uid)
         };
@@ -74,9 +79,8 @@ pub(super) fn relay_signals_and_logs(shared: &SharedState, handle: &PodHandle) -
             "a real kubelet cannot hold a container down: leave out `--real`"
         );
         ensure!(!shared.is_unreachable(&handle.node), "a real node cannot be disconnected: leave out `--real`");
-        for signal in
-            handle.take_kill_request().then_some(Signal::SIGKILL).into_iter().chain(handle.take_pending_signal())
-        {
+        let kill_signal = handle.take_kill_request().then_some(Signal::SIGKILL);
+        for signal in kill_signal.into_iter().chain(handle.take_pending_signal()) {
             let processes = container_pids(&handle.container_ids());
             ensure!(!processes.is_empty(), "no process to send {signal} to");
             for process in processes {
@@ -111,10 +115,11 @@ fn copy_logs(shared: &SharedState, handle: &PodHandle, copied_offsets: &mut BTre
             let (offset, mut bytes) = (copied_offsets.entry(path).or_default(), Vec::new());
             file.seek(SeekFrom::Start(*offset))?;
             file.read_to_end(&mut bytes)?;
-            let Some(end) = bytes.iter().rposition(|byte| *byte == b'\n') else { continue };
-            *offset += end as u64 + 1;
+            // Copy only complete lines.
+            let Some(last_newline) = bytes.iter().rposition(|byte| *byte == b'\n') else { continue };
+            *offset += last_newline as u64 + 1;
             let target = log_path(&shared.logs, namespace, name, &container.file_name().to_string_lossy());
-            let text = strip_cri_prefixes(&String::from_utf8_lossy(&bytes[..end]));
+            let text = strip_cri_prefixes(&String::from_utf8_lossy(&bytes[..last_newline]));
             File::options().append(true).create(true).open(target)?.write_all(text.as_bytes())?;
         }
     }
@@ -131,6 +136,7 @@ fn strip_cri_prefixes(log: &str) -> String {
 mod tests {
     #[test]
     fn cri_prefixes_are_stripped_and_partial_lines_joined() {
+        // Each line is `TIME STREAM TAG TEXT`. The tag is `P` for a partial line and `F` for the end of a line.
         assert_eq!(super::strip_cri_prefixes("t stdout P SEND_\nt stdout F OK 1\nt stderr F "), "SEND_OK 1\n\n");
     }
 }

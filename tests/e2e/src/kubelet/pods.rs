@@ -137,11 +137,13 @@ impl PodHandle {
 
     /// Requests SIGSTOP or SIGCONT for all containers.
     pub fn set_frozen(&self, is_frozen: bool) {
-        self.pending_signal.store(if is_frozen { Signal::SIGSTOP } else { Signal::SIGCONT } as i32, Ordering::Relaxed);
+        let signal = if is_frozen { Signal::SIGSTOP } else { Signal::SIGCONT };
+        self.pending_signal.store(signal as i32, Ordering::Relaxed);
     }
 
     /// Returns and clears the signal that [`Self::set_frozen`] requested.
     pub(super) fn take_pending_signal(&self) -> Option<Signal> {
+        // 0 is not a signal number, so it converts to `None`.
         Signal::try_from(self.pending_signal.swap(0, Ordering::Relaxed)).ok()
     }
 
@@ -209,6 +211,8 @@ impl PodHandle {
 }
 
 impl Termination {
+    /// Describes a terminated container. Checks the Pod's `store` volume for the `abort` file that RocketMQ leaves
+    /// after an unclean shutdown.
     pub(super) fn new(handle: &PodHandle, container: &str, exit_code: i32) -> Self {
         let volumes = handle.snapshot().volumes;
         Self {

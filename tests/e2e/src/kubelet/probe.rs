@@ -36,7 +36,9 @@ pub struct ProbeResults {
 
 /// The thread that probes one container. Dropping this stops it.
 #[derive(Debug)]
-pub struct Prober(Arc<ProbeResults>);
+pub struct Prober {
+    results: Arc<ProbeResults>,
+}
 
 /// The container to probe.
 #[derive(Debug)]
@@ -62,18 +64,18 @@ impl Prober {
         };
         let shared = Arc::clone(&results);
         thread::spawn(move || probes.run_until_shutdown(&target, &shared));
-        Ok(Self(results))
+        Ok(Self { results })
     }
 
     /// Returns the current results.
     pub fn results(&self) -> &ProbeResults {
-        &self.0
+        &self.results
     }
 }
 
 impl Drop for Prober {
     fn drop(&mut self) {
-        self.0.shutdown.store(true, Ordering::Relaxed);
+        self.results.shutdown.store(true, Ordering::Relaxed);
     }
 }
 
@@ -125,7 +127,8 @@ impl ProbeRunner {
         let healthy = self.is_healthy(target);
         // Exec probes keep the manifest's period, because their commands may have side effects.
         let period = Duration::from_secs(self.probe.period_seconds.into());
-        self.next_run_at = Instant::now() + if self.port.is_some() { period / PROBE_SPEEDUP_FACTOR } else { period };
+        let is_tcp_probe = self.port.is_some();
+        self.next_run_at = Instant::now() + if is_tcp_probe { period / PROBE_SPEEDUP_FACTOR } else { period };
         (self.successes, self.failures) = if healthy { (self.successes + 1, 0) } else { (0, self.failures + 1) };
         if healthy {
             (self.successes >= self.probe.success_threshold).then_some(true)
@@ -201,8 +204,8 @@ impl Probes {
 
 /// Sets `started` if the startup probe has passed, and `failed` otherwise.
 fn record_startup_result(started: &AtomicBool, failed: &AtomicBool, passed: bool) {
-    let reached = if passed { started } else { failed };
-    reached.store(true, Ordering::Relaxed);
+    let flag = if passed { started } else { failed };
+    flag.store(true, Ordering::Relaxed);
 }
 
 fn shortened_delay(seconds: u32) -> Duration {

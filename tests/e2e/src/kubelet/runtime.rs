@@ -110,9 +110,9 @@ fn build_root_filesystem(config: &ContainerConfig) -> Result<()> {
     for name in ["bin", "lib", "lib64", "sbin"] {
         share_system_directory(root, name)?;
     }
-    bind_mount(Path::new("/usr"), &root.join("usr"), true)?;
+    bind_read_only(Path::new("/usr"), &root.join("usr"))?;
     if !config.image.java_home.starts_with("/usr") {
-        bind_mount(&config.image.java_home, &host_path(root, &config.image.java_home), true)?;
+        bind_read_only(&config.image.java_home, &host_path(root, &config.image.java_home))?;
     }
     build_etc(root, &config.network_files)?;
     build_dev(&root.join("dev"))?;
@@ -122,7 +122,8 @@ fn build_root_filesystem(config: &ContainerConfig) -> Result<()> {
     fs::set_permissions(&tmp, fs::Permissions::from_mode(0o1777))?;
     install_image_content(root, &config.image)?;
     for volume in &config.mounts {
-        bind_mount(&volume.source, &host_path(root, &volume.target), volume.read_only)?;
+        let bind = if volume.read_only { bind_read_only } else { bind_writable };
+        bind(&volume.source, &host_path(root, &volume.target))?;
     }
     Ok(())
 }
@@ -138,7 +139,7 @@ fn share_system_directory(root: &Path, name: &str) -> Result<()> {
     if let Ok(target) = fs::read_link(&host_directory) {
         return symlink(target, root.join(name)).context("cannot link");
     }
-    if host_directory.is_dir() { bind_mount(&host_directory, &root.join(name), true) } else { Ok(()) }
+    if host_directory.is_dir() { bind_read_only(&host_directory, &root.join(name)) } else { Ok(()) }
 }
 
 /// Creates the container's /etc. `network_files` is the host directory that contains `hosts` and `resolv.conf`.
@@ -148,7 +149,7 @@ fn build_etc(root: &Path, network_files: &Path) -> Result<()> {
     fs::write(etc.join("group"), "root:x:0:\nrocketmq:x:3000:\n")?;
     fs::write(etc.join("nsswitch.conf"), "passwd: files\ngroup: files\nhosts: files dns\n")?;
     for name in ["hosts", "resolv.conf"] {
-        bind_mount(&network_files.join(name), &etc.join(name), true)?;
+        bind_read_only(&network_files.join(name), &etc.join(name))?;
     }
     // Debian's JDK has symlinks into /etc, and programs such as `awk` resolve through /etc/alternatives.
     let entries = fs::read_dir("/etc").context("cannot list /etc")?;
@@ -156,7 +157,7 @@ fn build_etc(root: &Path, network_files: &Path) -> Result<()> {
         let name = entry?.file_name();
         let text = name.to_string_lossy();
         if text == "alternatives" || text.starts_with("java-") {
-            bind_mount(&Path::new("/etc").join(&name), &etc.join(&name), true)?;
+            bind_read_only(&Path::new("/etc").join(&name), &etc.join(&name))?;
         }
     }
     Ok(())
@@ -177,7 +178,7 @@ fn build_dev(dev: &Path) -> Result<()> {
 /// Adds the image's content: the RocketMQ jars, the start scripts and the logging configuration.
 fn install_image_content(root: &Path, image: &ImageContent) -> Result<()> {
     let home = host_path(root, &image.home);
-    bind_mount(&image.jars, &home.join("lib"), true)?;
+    bind_read_only(&image.jars, &home.join("lib"))?;
     image_files::write(&home)?;
     let user_home = root.join("home/rocketmq");
     chown(&user_home, Some(IMAGE_UID), Some(IMAGE_UID)).context("cannot give /home/rocketmq to its user")
@@ -185,9 +186,10 @@ fn install_image_content(root: &Path, image: &ImageContent) -> Result<()> {
 
 /// Makes the container's file system the root with `pivot_root`, and unmounts the host's root.
 fn pivot_to_root(config: &ContainerConfig) -> Result<()> {
-    let old = create_directory(&config.folder.join(".machine"))?;
-    chdir(&config.folder)?;
-    pivot_root(".", &old).context("cannot change the root")?;
+    let new_root = &config.folder;
+    let old_root = create_directory(&new_root.join(".machine"))?;
+    chdir(new_root)?;
+    pivot_root(".", &old_root).context("cannot change the root")?;
     chdir("/")?;
     umount2("/.machine", MntFlags::MNT_DETACH).context("cannot drop the machine's root")?;
     fs::remove_dir("/.machine")?;
@@ -203,17 +205,15 @@ fn create_directory(path: &Path) -> Result<PathBuf> {
     Ok(path.to_owned())
 }
 
-/// Bind-mounts a file or directory, and creates the mount point.
-fn bind_mount(source: &Path, target: &Path, read_only: bool) -> Result<()> {
+/// Bind-mounts a file or directory read-only, and creates the mount point.
+fn bind_read_only(source: &Path, target: &Path) -> Result<()> {
     bind_writable(source, target)?;
-    if read_only {
-        let flags = MsFlags::MS_REMOUNT | MsFlags::MS_BIND | MsFlags::MS_RDONLY;
-        mount(None::<&str>, target, None::<&str>, flags, None::<&str>)
-            .with_context(|| format!("cannot make {} read-only", target.display()))?;
-    }
-    Ok(())
+    let flags = MsFlags::MS_REMOUNT | MsFlags::MS_BIND | MsFlags::MS_RDONLY;
+    mount(None::<&str>, target, None::<&str>, flags, None::<&str>)
+        .with_context(|| format!("cannot make {} read-only", target.display()))
 }
 
+/// Bind-mounts a file or directory, and creates the mount point.
 fn bind_writable(source: &Path, target: &Path) -> Result<()> {
     if source.is_dir() {
         create_directory(target)?;

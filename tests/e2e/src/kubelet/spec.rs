@@ -37,6 +37,7 @@ pub struct PodStatus {
     pub conditions: Vec<serde_json::Value>,
 }
 
+/// The `spec` of a Pod. Fields whose names start with `_` are accepted and ignored; any unlisted field is an error.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct PodSpec {
@@ -118,6 +119,7 @@ pub struct HostAlias {
     pub hostnames: Vec<String>,
 }
 
+/// A container of a Pod. Fields whose names start with `_` are accepted and ignored.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Container {
@@ -159,6 +161,7 @@ pub struct EnvVar {
     pub value_from: Option<EnvSource>,
 }
 
+/// The `valueFrom` of an environment variable.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub enum EnvSource {

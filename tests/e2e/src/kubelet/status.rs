@@ -31,7 +31,7 @@ pub struct ContainerState {
 impl ContainerState {
     /// Returns the state of a container that has never started.
     pub fn new(spec: spec::Container) -> Self {
-        let (started_at, message) = Default::default();
+        let (started_at, message) = (String::new(), String::new());
         Self { spec, running: None, started_at, terminated: None, message, kill_at: None, restarts: 0, waiting: None }
     }
 
@@ -42,7 +42,7 @@ impl ContainerState {
 
     /// Returns true if the container has exited and the restart policy does not restart it.
     pub fn is_done(&self, policy: RestartPolicy) -> bool {
-        let Some((code, _)) = self.terminated.as_ref().filter(|_| self.running.is_none()) else { return false };
+        let (None, Some((code, _))) = (&self.running, &self.terminated) else { return false };
         match policy {
             RestartPolicy::Always => false,
             RestartPolicy::OnFailure => *code == 0,
@@ -50,14 +50,19 @@ impl ContainerState {
         }
     }
 
+    /// Returns true if the container's last termination had exit code 0.
+    pub fn has_succeeded(&self) -> bool {
+        self.terminated.as_ref().is_some_and(|(code, _)| *code == 0)
+    }
+
     /// Returns the container's status. With `is_finished`, an exited container is reported as terminated, not waiting.
     fn status_json(&self, is_finished: bool) -> Value {
         let started = self.running.as_ref().is_some_and(|(_, prober)| prober.results().started.load(Ordering::Relaxed));
-        let terminated_state = self.terminated.as_ref().map(|(code, at)| {
+        let terminated_state = self.terminated.as_ref().map(|(code, finished_at)| {
             let reason = if *code == 0 { "Completed" } else { "Error" };
             json!({"terminated": {
                 "exitCode": code, "reason": reason, "message": self.message,
-                "startedAt": self.started_at, "finishedAt": at,
+                "startedAt": self.started_at, "finishedAt": finished_at,
             }})
         });
         let (state, last_state) = match (&self.running, terminated_state) {
@@ -69,7 +74,7 @@ impl ContainerState {
             "name": self.spec.name,
             "image": self.spec.image,
             "imageID": format!("judge://{}", self.spec.image),
-            "ready": self.is_ready() || (is_finished && self.terminated.as_ref().is_some_and(|(code, _)| *code == 0)),
+            "ready": self.is_ready() || (is_finished && self.has_succeeded()),
             "started": started,
             "restartCount": self.restarts,
             "state": state,
@@ -126,9 +131,8 @@ impl StatusInputs<'_> {
         let is_finished =
             |state: &ContainerState| state.is_done(self.policy) || (self.is_terminating && state.terminated.is_some());
         if self.containers.iter().all(is_finished) {
-            let clean =
-                self.containers.iter().all(|state| state.terminated.as_ref().is_some_and(|(code, _)| *code == 0));
-            return if clean { Phase::Succeeded } else { Phase::Failed };
+            let all_succeeded = self.containers.iter().all(ContainerState::has_succeeded);
+            return if all_succeeded { Phase::Succeeded } else { Phase::Failed };
         }
         let was_started = |state: &ContainerState| state.running.is_some() || state.terminated.is_some();
         if self.containers.iter().all(was_started) { Phase::Running } else { Phase::Pending }
@@ -162,11 +166,11 @@ impl StatusInputs<'_> {
     fn condition(&self, name: &str, is_true: bool) -> Value {
         let status = if is_true { "True" } else { "False" };
         let conditions = self.previous["conditions"].as_array();
-        let same = conditions
+        let unchanged = conditions
             .into_iter()
             .flatten()
             .find(|condition| condition["type"] == name && condition["status"] == status);
-        let since = same.and_then(|condition| condition["lastTransitionTime"].as_str()).unwrap_or(self.now);
+        let since = unchanged.and_then(|condition| condition["lastTransitionTime"].as_str()).unwrap_or(self.now);
         json!({"type": name, "status": status, "lastTransitionTime": since})
     }
 }

@@ -89,13 +89,14 @@ impl VolumeBuilder {
     }
 
     /// Returns the host directory of one volume. The inner `Err` is the reason why the Pod must wait.
+    /// That directory is `dir`, except for a PVC or `hostPath` volume, which has its own directory.
     fn prepare_volume(&self, volume: &Volume, dir: &Path, fs_group: Option<u32>) -> Result<Result<PathBuf, String>> {
         let written = match &volume.source {
             VolumeSource::EmptyDir(source) => create_empty_dir(dir, source, fs_group).map(Ok),
             VolumeSource::Projected(source) => self.write_projected(source, dir),
             VolumeSource::ConfigMap(source) => self.write_config_map(source, dir),
             VolumeSource::Secret(source) => {
-                self.write_secret(&source.secret_name, (&source.items, source.default_mode), dir)
+                self.write_secret(&source.secret_name, &source.items, source.default_mode, dir)
             }
             VolumeSource::PersistentVolumeClaim(source) => return self.pvc_directory(&source.claim_name, fs_group),
             VolumeSource::HostPath(source) => {
@@ -120,7 +121,7 @@ impl VolumeBuilder {
     }
 
     /// Writes a Secret's keys as files. The inner `Err` is the reason why the Pod must wait.
-    fn write_secret(&self, name: &str, (items, mode): (&[KeyToPath], u32), dir: &Path) -> Result<Result<(), String>> {
+    fn write_secret(&self, name: &str, items: &[KeyToPath], mode: u32, dir: &Path) -> Result<Result<(), String>> {
         let Some(data) = self.secret(name)? else { return Ok(Err(format!("secret \"{name}\" not found"))) };
         write_keys_as_files(dir, &data, items, mode)
     }
@@ -129,7 +130,7 @@ impl VolumeBuilder {
     fn write_projected(&self, source: &ProjectedVolume, dir: &Path) -> Result<Result<(), String>> {
         create_directory(dir)?;
         for secret in source.sources.iter().filter_map(|source| source.secret.as_ref()) {
-            if let Err(reason) = self.write_secret(&secret.name, (&secret.items, source.default_mode), dir)? {
+            if let Err(reason) = self.write_secret(&secret.name, &secret.items, source.default_mode, dir)? {
                 return Ok(Err(reason));
             }
         }

@@ -10,7 +10,7 @@ use anyhow::{Context, Result, ensure};
 use nix::sys::signal::Signal;
 use serde_json::{Value, json};
 
-use super::container::{Container, log_path};
+use super::container::{Container, SIGKILL_EXIT_CODE, log_path};
 use super::pod_sandbox::PodSandbox;
 use super::pods::{PodHandle, Termination};
 use super::probe::Prober;
@@ -25,6 +25,13 @@ const INITIAL_BACK_OFF: Duration = Duration::from_secs(1);
 const MAX_BACK_OFF: Duration = Duration::from_secs(30);
 /// The back-off is reset after a container has run for this long.
 const BACK_OFF_RESET: Duration = Duration::from_mins(1);
+
+/// Whether a container is listed in a Pod's `initContainers` or in its `containers`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ContainerKind {
+    Init,
+    Regular,
+}
 
 /// The simulated kubelet's state for one Pod. It starts, restarts and stops the containers, and reports the status.
 pub(super) struct PodWorker {
@@ -119,13 +126,14 @@ impl PodWorker {
     fn lose_power(&mut self) {
         for state in self.init.iter_mut().chain(&mut self.containers) {
             if let Some((container, _)) = state.running.take() {
+                // Dropping a container kills its process.
                 drop(container);
-                // 137 is the exit code of a process that SIGKILL has killed.
-                state.terminated = Some((137, now_rfc3339()));
+                state.terminated = Some((SIGKILL_EXIT_CODE, now_rfc3339()));
                 state.restarts += 1;
             }
         }
         self.sandbox = None;
+        // Forget the reported status, so that it is sent again once the node has power.
         self.reported_status = Value::Null;
         self.update_handle();
     }
@@ -150,7 +158,9 @@ impl PodWorker {
             }
             let Some(code) = container.exit_code_if_exited()? else { continue };
             self.shared.record_termination(Termination::new(&self.handle, &state.spec.name, code));
-            self.back_off = if container.age() > BACK_OFF_RESET { INITIAL_BACK_OFF } else { self.back_off };
+            if container.age() > BACK_OFF_RESET {
+                self.back_off = INITIAL_BACK_OFF;
+            }
             self.next_start_at = Instant::now() + self.back_off;
             self.back_off = (self.back_off * 2).min(MAX_BACK_OFF);
             state.running = None;
@@ -168,27 +178,25 @@ impl PodWorker {
         }
         let policy = self.pod.spec.restart_policy;
         let init_policy = if policy == RestartPolicy::Always { RestartPolicy::OnFailure } else { policy };
-        for index in 0..self.init.len() {
-            if self.init[index].is_done(init_policy)
-                && self.init[index].terminated.as_ref().is_some_and(|(code, _)| *code == 0)
-            {
-                continue;
-            }
-            return if self.init[index].running.is_some() { Ok(()) } else { self.start_container(index, true) };
+        let is_complete = |state: &ContainerState| state.is_done(init_policy) && state.has_succeeded();
+        if let Some(index) = self.init.iter().position(|state| !is_complete(state)) {
+            let is_running = self.init[index].running.is_some();
+            return if is_running { Ok(()) } else { self.start_container(ContainerKind::Init, index) };
         }
         for index in 0..self.containers.len() {
             if self.containers[index].running.is_none() && !self.containers[index].is_done(policy) {
-                self.start_container(index, false)?;
+                self.start_container(ContainerKind::Regular, index)?;
             }
         }
         Ok(())
     }
 
-    /// Starts the container at `index`: among the init containers if `is_init`, else among the regular containers.
-    fn start_container(&mut self, index: usize, is_init: bool) -> Result<()> {
+    /// Starts the init or regular container at `index`. If its volumes or its configuration are not available yet,
+    /// marks the container as waiting and schedules a retry.
+    fn start_container(&mut self, kind: ContainerKind, index: usize) -> Result<()> {
         let dirs = self.volumes.prepare(&self.pod, &self.dir.join("volumes"))?;
         let sandbox = self.sandbox.as_ref().context("a container without its Pod")?;
-        let states = if is_init { &mut self.init } else { &mut self.containers };
+        let states = if kind == ContainerKind::Init { &mut self.init } else { &mut self.containers };
         let state = &mut states[index];
         let dirs = match dirs {
             Ok(dirs) => dirs,
@@ -212,10 +220,13 @@ impl PodWorker {
         let log = log_path(&self.shared.logs, &self.handle.namespace, &self.handle.name, &state.spec.name);
         let container = Container::start(&sandbox.netns_path(), &config, &log)?;
         let prober = Prober::start(&state.spec, create::probe_target(&container, sandbox))?;
-        state.restarts += u32::from(state.terminated.is_some());
+        if state.terminated.is_some() {
+            state.restarts += 1;
+        }
         state.started_at = now_rfc3339();
         state.waiting = None;
         state.kill_at = None;
+        // Scenarios run commands in the Pod's main container, never in the `coordinator` sidecar.
         if state.spec.name != super::COORDINATOR_CONTAINER {
             self.handle.record_running_container(dirs, container.exec_handle());
         }

@@ -47,10 +47,12 @@ impl From<Conditions> for EndpointState {
     /// Applies kube-proxy's defaults: a missing condition is true, except for `terminating`.
     fn from(conditions: Conditions) -> Self {
         let Conditions { ready, serving, terminating } = conditions;
-        match (ready.unwrap_or(true), serving.unwrap_or(true), terminating.unwrap_or(false)) {
-            (true, ..) => Self::Ready,
-            (false, true, true) => Self::Terminating,
-            _ => Self::Unusable,
+        if ready.unwrap_or(true) {
+            Self::Ready
+        } else if serving.unwrap_or(true) && terminating.unwrap_or(false) {
+            Self::Terminating
+        } else {
+            Self::Unusable
         }
     }
 }
@@ -99,9 +101,9 @@ fn ports_with_endpoints(service: Service, slices: &[EndpointSlice]) -> impl Iter
         service;
     ports.into_iter().map(move |port| {
         let endpoints = slices.iter().flat_map(|slice| slice.endpoints(&port.name));
-        let endpoints = endpoints.map(|(endpoint, address, port)| Endpoint {
-            address,
-            port,
+        let endpoints = endpoints.map(|(endpoint, pod_address, target_port)| Endpoint {
+            address: pod_address,
+            port: target_port,
             node: endpoint.node_name.clone(),
             state: endpoint.conditions.into(),
         });
@@ -176,11 +178,11 @@ mod tests {
     }
 
     /// The `conditions` JSON of a ready endpoint.
-    const READY: &str = CONDITION_CASES[0].0;
+    const READY: &str = r#"{"ready": true, "serving": true, "terminating": false}"#;
     /// The `conditions` JSON of an endpoint that is terminating but still serving.
-    const TERMINATING: &str = CONDITION_CASES[2].0;
+    const TERMINATING: &str = r#"{"ready": false, "serving": true, "terminating": true}"#;
     /// The `conditions` JSON of a terminating endpoint that no longer serves.
-    const UNUSABLE: &str = CONDITION_CASES[3].0;
+    const UNUSABLE: &str = r#"{"ready": false, "serving": false, "terminating": true}"#;
 
     #[test]
     fn endpoints_of_all_slices_are_merged_by_port_name() {
@@ -230,6 +232,7 @@ mod tests {
 
     #[test]
     fn headless_and_dns_services_are_skipped() {
+        // `None` marks a headless Service, and 10.96.0.10 is the address of the cluster DNS.
         for address in ["None", "10.96.0.10"] {
             let ports = json!([{"port": 53, "protocol": "UDP"}]);
             let spec = json!({"type": "ClusterIP", "clusterIP": address, "ports": ports});

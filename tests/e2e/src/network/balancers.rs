@@ -16,14 +16,16 @@ use super::{Network, objects};
 use crate::control_plane::client::Client;
 
 /// The last octet of the first load balancer address. The nodes and the external client have lower addresses.
-const FIRST_OCTET: u8 = 200;
+const POOL_START_OCTET: u8 = 200;
 
 /// The number of addresses that are available for load balancers.
 const POOL_SIZE: u8 = 50;
 
 /// A handle to the thread that assigns load balancer addresses. Dropping it sets the flag that stops the thread.
 #[derive(Debug)]
-pub struct LoadBalancerController(Arc<AtomicBool>);
+pub struct LoadBalancerController {
+    shutdown: Arc<AtomicBool>,
+}
 
 impl LoadBalancerController {
     /// Starts assigning an address to every `LoadBalancer` Service that has none.
@@ -38,13 +40,13 @@ impl LoadBalancerController {
                 thread::sleep(Duration::from_millis(500));
             }
         });
-        Self(shutdown)
+        Self { shutdown }
     }
 }
 
 impl Drop for LoadBalancerController {
     fn drop(&mut self) {
-        self.0.store(true, Ordering::Relaxed);
+        self.shutdown.store(true, Ordering::Relaxed);
     }
 }
 
@@ -79,10 +81,11 @@ fn assign_pending_addresses(
 /// Returns all load balancer addresses, in the order in which to try them for the Service `name`.
 /// The order depends only on `name`, so that examples can hard-code a Service's address.
 fn candidate_addresses(name: &str) -> impl Iterator<Item = Ipv4Addr> {
-    let name_hash = name.bytes().fold(0_u32, |sum, byte| (sum * 37 + u32::from(byte)) % u32::from(POOL_SIZE));
-    (FIRST_OCTET..FIRST_OCTET + POOL_SIZE)
+    // Start at an index that is a simple hash of the name, and wrap around.
+    let start_index = name.bytes().fold(0_u32, |sum, byte| (sum * 37 + u32::from(byte)) % u32::from(POOL_SIZE));
+    (POOL_START_OCTET..POOL_START_OCTET + POOL_SIZE)
         .cycle()
-        .skip(name_hash as usize)
+        .skip(start_index as usize)
         .take(POOL_SIZE.into())
         .map(|last_octet| Ipv4Addr::new(192, 168, 1, last_octet))
 }

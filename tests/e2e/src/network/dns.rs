@@ -115,10 +115,9 @@ fn write_corefile(path: &Path, corefile: &str) -> Result<()> {
 fn render_corefile(kubeconfig: &Path, additions: &CorefileAdditions) -> String {
     let CorefileAdditions { hosts, server_lines, extra_blocks } = additions;
     let lines: Vec<String> = hosts.iter().map(|(name, address)| format!("        {address} {name}\n")).collect();
-    let hosts = match lines.concat() {
-        none if none.is_empty() => none,
-        lines => format!("    hosts {{\n{lines}        fallthrough\n    }}\n"),
-    };
+    let lines = lines.concat();
+    let hosts =
+        if lines.is_empty() { String::new() } else { format!("    hosts {{\n{lines}        fallthrough\n    }}\n") };
     format!(
         "\
 .:53 {{

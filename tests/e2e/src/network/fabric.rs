@@ -70,6 +70,7 @@ impl ClusterRouter {
 
     /// Creates a real node's network namespace, connects it to the router, and routes `pod_range` to the node.
     pub fn attach_real_node(name: &str, address: Ipv4Addr, pod_range: &str) -> Result<Host> {
+        // A real node is wired to the router like a Pod. The nftables set `machines` lists the real nodes' interfaces.
         let host = Host::new_pod(name, address, name.to_owned())?;
         run_ip(None, &[format!("route add {pod_range} via {address} dev {name} src {GATEWAY_IP}")])?;
         run_nft(&format!(
@@ -97,6 +98,7 @@ impl ClusterRouter {
     /// Simulated nodes share the router's network namespace, so their `hostNetwork` Pods run in another namespace.
     /// `host` is the address of that namespace.
     pub fn forward_node_to(node: Ipv4Addr, host: Ipv4Addr) -> Result<()> {
+        // The nftables map `behind` drives DNAT from the node to `host`, and `before` drives the reverse SNAT.
         run_nft(&format!(
             "add element ip fabric behind {{ {node} : {host} }}\nadd element ip fabric before {{ {host} : {node} }}"
         ))

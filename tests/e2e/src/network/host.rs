@@ -105,6 +105,7 @@ impl Host {
     ///
     /// Setting the link down would instead make connection attempts fail immediately.
     pub fn disconnect(&self) -> Result<()> {
+        // The router drops all packets on the interfaces in its nftables set `cut`.
         run_nft(&format!("add element ip fabric cut {{ \"{}\" }}", self.veth_name))
     }
 
@@ -130,6 +131,7 @@ impl Host {
     /// Starts or ends a partition from `peers`. `verb` is the `nft` command: `add` or `delete`.
     fn update_partition(&self, verb: &str, peers: &[Arc<Self>]) -> Result<()> {
         let address = self.address;
+        // The router drops packets whose `source . destination` is in its nftables set `apart`. List both directions.
         let pairs = peers.iter().map(|other| format!("{address} . {0}, {0} . {address}", other.address));
         run_nft(&format!("{verb} element ip fabric apart {{ {} }}", pairs.collect::<Vec<_>>().join(", ")))
     }

@@ -9,6 +9,9 @@ use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::Value;
 
+/// Kubernetes' default session affinity timeout: three hours.
+const DEFAULT_AFFINITY_SECONDS: u32 = 10_800;
+
 /// Returns the `namespace/name` of a Kubernetes object.
 pub fn namespaced_name(object: &Value) -> String {
     let text = |pointer: &str| object.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
@@ -88,6 +91,7 @@ impl Service {
         parse_and_validate().with_context(|| format!("the network of e2e: Service {key}"))
     }
 
+    /// Validates a Service's `spec`. `key` is its `namespace/name`. Returns `None` for a headless or the DNS Service.
     fn from_spec(key: &str, spec: ServiceSpec, load_balancer_ips: Vec<Ipv4Addr>) -> Result<Option<Self>> {
         ensure_supported("spec.type", Some(&spec.r#type), &["ClusterIP", "NodePort", "LoadBalancer"])?;
         ensure_supported("spec.internalTrafficPolicy", spec.internal_traffic_policy.as_ref(), &["Cluster"])?;
@@ -107,8 +111,7 @@ impl Service {
             ensure_supported("spec.ports[].protocol", Some(&port.protocol), &["TCP"])?;
         }
         let timeout = spec.session_affinity_config.as_ref().map(|config| &config["clientIP"]["timeoutSeconds"]);
-        // Kubernetes defaults the session affinity timeout to three hours.
-        let timeout = timeout.and_then(Value::as_u64).map_or(Ok(10_800), u32::try_from)?;
+        let timeout = timeout.and_then(Value::as_u64).map_or(Ok(DEFAULT_AFFINITY_SECONDS), u32::try_from)?;
         Ok(Some(Self {
             key: key.to_owned(),
             address,

@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::{GATEWAY_IP, POD_CIDR, objects};
 
 /// Returns the nftables rule that allows kubelet probes. Probes and masqueraded traffic both come from the gateway
-/// address, so the rule excludes masqueraded traffic by its packet mark.
+/// address, so the rule excludes masqueraded traffic by its packet mark, `0x4000`.
 fn allow_probes_rule() -> String {
     format!("ip saddr {GATEWAY_IP} meta mark and 0x4000 == 0 accept")
 }
@@ -69,6 +69,7 @@ fn policy_nft_rules(policy: &Value, pods: &[Value]) -> Result<Vec<String>> {
 
 /// Returns a policy peer's source addresses in nftables syntax, or `None` if the peer selects no Pod.
 fn peer_addresses(policy: &Value, peer: &Value, pods: &[Value]) -> Result<Option<String>> {
+    // Only two forms are supported: an empty `namespaceSelector`, which selects all Pods, and a lone `podSelector`.
     if peer["namespaceSelector"] == serde_json::json!({}) {
         return Ok(Some(POD_CIDR.to_owned()));
     }

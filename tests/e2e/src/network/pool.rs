@@ -11,17 +11,20 @@ const FIRST_ADDRESS: u16 = 0x0100;
 /// The Pod IP allocator, which holds the last two octets of the next address.
 /// It never reuses an address, so that a packet for a deleted Pod cannot reach another Pod.
 #[derive(Debug)]
-pub struct PodIpPool(AtomicU16);
+pub struct PodIpPool {
+    next: AtomicU16,
+}
 
 impl PodIpPool {
     pub const fn new() -> Self {
-        Self(AtomicU16::new(FIRST_ADDRESS))
+        Self { next: AtomicU16::new(FIRST_ADDRESS) }
     }
 
     /// Allocates the next address.
     pub fn allocate(&self) -> Result<Ipv4Addr> {
         loop {
-            let next = self.0.fetch_add(1, Ordering::Relaxed);
+            let next = self.next.fetch_add(1, Ordering::Relaxed);
+            // The counter wraps around to 0 when the pool is exhausted.
             ensure!(next >= FIRST_ADDRESS, "all addresses of Pods are taken: a run has 64,000");
             let [third, fourth] = next.to_be_bytes();
             // Skip addresses that end in .0 or .255. They are valid in this /16, but look like mistakes.

@@ -14,7 +14,8 @@ const MASQUERADE_MARK: &str = "meta mark set meta mark or 0x4000";
 
 /// The nftables base chains, each as (name, hook, rule).
 ///
-/// These chains reject Service traffic that matched no DNAT rule, before the router's rules (fabric.rs) can drop it.
+/// The `refuse-*` chains reject Service traffic that matched no DNAT rule, before the router's rules (fabric.rs) can
+/// drop it.
 const BASE_CHAINS: [(&str, &str, &str); 7] = [
     ("prerouting", "nat hook prerouting priority dstnat", "jump services"),
     ("output", "nat hook output priority -100", "jump services"),
@@ -22,7 +23,7 @@ const BASE_CHAINS: [(&str, &str, &str); 7] = [
     ("refuse-input", "filter hook input priority filter - 1", "ct state new jump refused"),
     ("refuse-forward", "filter hook forward priority filter - 1", "ct state new jump refused"),
     ("refuse-output", "filter hook output priority filter - 1", "ct state new jump refused"),
-    // NetworkPolicies are enforced after all NAT.
+    // The chain `judge` enforces NetworkPolicies, after all NAT.
     ("judge", "filter hook postrouting priority 310", "ct state new jump policies"),
 ];
 
@@ -127,6 +128,7 @@ impl Ruleset {
                 self.push_rule(name, format!("ip saddr @{} goto {chain}", affinity_set_name(chain, seconds)));
             }
         }
+        // Pick an endpoint at random: the verdict map (`vmap`) maps each possible number to one endpoint's chain.
         let mut choices = String::new();
         for (index, chain) in chains.iter().enumerate() {
             let comma = if index == 0 { "" } else { ", " };
@@ -164,6 +166,7 @@ impl Ruleset {
     /// transaction deletes any `services` table that an earlier `ServiceProxy` left.
     pub fn to_nft_transaction(&self, previous: Option<&Self>) -> String {
         let clear = if previous.is_some() { "flush" } else { "delete" };
+        // The first `add` ensures that there is a table to clear, and the second recreates a deleted table.
         let mut text = format!("add table ip services\n{clear} table ip services\nadd table ip services\n");
         let mut line = |args: std::fmt::Arguments| {
             let _ = writeln!(text, "{args}");
@@ -275,6 +278,7 @@ mod tests {
 
     #[test]
     fn local_policy_drops_traffic_on_nodes_without_endpoints() {
+        // The only endpoint is on node n1 (192.168.1.1). Node n2 (192.168.1.2) has none.
         let rules = sample_ruleset(&json!({"externalTrafficPolicy": "Local"}), &["10.244.1.1"]);
         assert_eq!(
             chain_rules(&rules, "services").last(),
@@ -293,6 +297,7 @@ mod tests {
             "sessionAffinityConfig": {"clientIP": {"timeoutSeconds": 60}}});
         let (before, after) =
             (sample_ruleset(&fields, &["10.244.1.1", "10.244.1.2"]), sample_ruleset(&fields, &["10.244.1.1"]));
+        // The affinity set of the endpoint that remains after the update.
         let kept = "clients/60/endpoint/mq/a/80/10.244.1.1/8080";
         assert_eq!(
             chain_rules(&after, "service/mq/a/80")[0],

@@ -40,9 +40,11 @@ pub struct Cgroup {
 /// Returns the parent cgroup for a test run in each hierarchy under `cgroup_root`.
 /// `proc_self_cgroup` is the content of /proc/self/cgroup.
 fn parent_cgroups(proc_self_cgroup: &str, cgroup_root: &Path) -> Result<Vec<Cgroup>> {
+    // Each line is `ID:CONTROLLERS:PATH`. The v2 hierarchy has no controllers in this list.
     let entries = proc_self_cgroup.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
     let join_relative = |hierarchy: &Path, path: &str| hierarchy.join(path.trim_start_matches('/'));
-    if cgroup_root.join("cgroup.controllers").is_file() {
+    let is_v2 = cgroup_root.join("cgroup.controllers").is_file();
+    if is_v2 {
         let (_, path) = entries.clone().find(|(controllers, _)| controllers.is_empty()).context("no v2 cgroup")?;
         let delegates = |group: &&Path| {
             let enabled = fs::read_to_string(group.join("cgroup.subtree_control")).unwrap_or_default();
@@ -84,8 +86,10 @@ impl Cgroup {
         if !path.is_dir() {
             fs::create_dir(&path).with_context(|| format!("cannot create the cgroup {}", path.display()))?;
             // A new v1 cpuset has no CPUs and accepts no process, so copy the parent's CPUs and memory nodes.
-            for file in ["cpuset.cpus", "cpuset.mems"].iter().filter(|_| self.controllers.contains("cpuset")) {
-                fs::write(path.join(file), fs::read(self.path.join(file))?)?;
+            if self.controllers.contains("cpuset") {
+                for file in ["cpuset.cpus", "cpuset.mems"] {
+                    fs::write(path.join(file), fs::read(self.path.join(file))?)?;
+                }
             }
         }
         Ok(Self { controllers: self.controllers.clone(), path })
@@ -93,7 +97,8 @@ impl Cgroup {
 
     /// With cgroup v2, enables every available controller for this cgroup's children.
     fn delegate_controllers(self) -> Result<Self> {
-        if self.controllers.is_empty() {
+        let is_v2 = self.controllers.is_empty();
+        if is_v2 {
             let available = fs::read_to_string(self.path.join("cgroup.controllers"))?;
             let enabled: Vec<String> =
                 available.split_whitespace().map(|controller| format!("+{controller}")).collect();
@@ -104,6 +109,7 @@ impl Cgroup {
 
     /// Moves this process into the cgroup.
     fn join(&self) -> Result<()> {
+        // PID 0 stands for the writing process.
         fs::write(self.path.join("cgroup.procs"), "0").with_context(|| format!("cannot join {}", self.path.display()))
     }
 }
@@ -119,7 +125,8 @@ pub fn enter(cgroups: &[Cgroup]) -> Result<()> {
     };
     mount_fs("sysfs", Path::new("/sys"), MsFlags::MS_RDONLY, "")?;
     let cgroup_root = Path::new(CGROUP_ROOT);
-    if cgroups.iter().all(|group| group.controllers.is_empty()) {
+    let is_v2 = cgroups.iter().all(|group| group.controllers.is_empty());
+    if is_v2 {
         mount_fs("cgroup2", cgroup_root, MsFlags::empty(), "")?;
         let root = Cgroup { controllers: String::new(), path: cgroup_root.to_owned() };
         // With v2, a cgroup that has processes cannot delegate controllers, so move this process into a child.
@@ -133,6 +140,7 @@ pub fn enter(cgroups: &[Cgroup]) -> Result<()> {
         // A named hierarchy, such as `name=systemd`, has no controller and is mounted with `none`.
         let options = if name == controllers { name.to_owned() } else { format!("none,{controllers}") };
         mount_fs("cgroup", &cgroup_root.join(name), MsFlags::empty(), &options)?;
+        // A combined hierarchy, such as `cpu,cpuacct`, also gets a symlink for each of its controllers.
         for alias in name.split(',').filter(|alias| *alias != name) {
             std::os::unix::fs::symlink(name, cgroup_root.join(alias))?;
         }
@@ -147,6 +155,7 @@ impl CpuCgroup {
     /// Returns the CPU cgroup of a process. Fails unless the process runs on a real node of a test run.
     pub fn from_process(process: Pid) -> Result<Self> {
         let cgroups = fs::read_to_string(format!("/proc/{process}/cgroup"))?;
+        // Each line is `ID:CONTROLLERS:PATH`. Prefer the v1 `cpu` hierarchy to the v2 one, which lists no controllers.
         let mut entries = cgroups.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
         let v1 = entries.clone().find(|(controllers, _)| controllers.split(',').any(|controller| controller == "cpu"));
         let (hierarchy, path) =
@@ -157,6 +166,7 @@ impl CpuCgroup {
 
     /// Limits the container to this many millicores, enforced once a second; `None` removes the limit.
     pub fn set_limit(&self, millicores: Option<u32>) -> Result<()> {
+        // The period is 1,000,000 microseconds, so one millicore is a quota of 1,000. `cpu.max` exists only in v2.
         let quota =
             |unlimited: &str| millicores.map_or_else(|| unlimited.to_owned(), |limit| (limit * 1000).to_string());
         let written = if self.0.join("cpu.max").exists() {
@@ -177,7 +187,8 @@ impl CpuCgroup {
 
 /// Removes the cgroups of this test run and of interrupted runs. A cgroup that still has a process cannot be removed.
 pub fn clean_up() {
-    let is_finished = |run: &str| run == std::process::id().to_string() || !Path::new("/proc").join(run).exists();
+    // A run's cgroup is named after the PID of its outermost process.
+    let is_finished = |pid: &str| pid == std::process::id().to_string() || !Path::new("/proc").join(pid).exists();
     for parent in current_parent_cgroups().unwrap_or_default() {
         for entry in fs::read_dir(parent.path).into_iter().flatten().flatten() {
             if entry.file_name().to_string_lossy().strip_prefix(RUN_CGROUP_PREFIX).is_some_and(is_finished) {
@@ -215,6 +226,7 @@ mod tests {
 
     #[test]
     fn v1_uses_the_current_cgroup_in_each_mounted_hierarchy() {
+        // The `rdma` hierarchy is not mounted in the mock, and the last line is the v2 hierarchy. Both are skipped.
         let proc_self_cgroup = "4:name=systemd:/\n3:rdma:/\n2:cpu,cpuacct:/a\n0::/\n";
         let files = [("systemd/tasks", ""), ("cpu,cpuacct/a/tasks", "")];
         assert_eq!(
@@ -225,6 +237,7 @@ mod tests {
 
     #[test]
     fn v2_uses_the_nearest_cgroup_that_delegates_every_controller() {
+        // The process is in `a/b/c`. Its parent `a/b` does not delegate `cpuset`.
         let mut files = vec![("cgroup.controllers", ""), ("a/b/cgroup.subtree_control", "cpu memory pids\n")];
         assert!(
             parents_in_mock_root("none", "0::/a/b/c\n", &files)
@@ -233,6 +246,7 @@ mod tests {
                 .contains("delegates cpu, cpuset")
         );
         files.push(("a/cgroup.subtree_control", "cpuset cpu io memory pids\n"));
+        // The result is `controllers:path`, and a v2 cgroup lists no controllers.
         assert_eq!(parents_in_mock_root("v2", "0::/a/b/c\n", &files).unwrap(), [":a"]);
     }
 }

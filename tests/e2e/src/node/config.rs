@@ -53,7 +53,8 @@ conf_dir = "{}"
 
 /// Writes the configuration of the kubelet, and returns the command that starts it.
 pub(super) fn configure_kubelet(spec: &NodeSpec) -> Result<Command> {
-    let signals =
+    let (_, hard_open_files_limit) = getrlimit(Resource::RLIMIT_NOFILE)?;
+    let eviction_signals =
         ["memory.available", "nodefs.available", "nodefs.inodesFree", "imagefs.available", "imagefs.inodesFree"];
     let config = json!({
         "apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration",
@@ -65,12 +66,12 @@ pub(super) fn configure_kubelet(spec: &NodeSpec) -> Result<Command> {
         "cgroupDriver": "cgroupfs", "failCgroupV1": false, "failSwapOn": false,
         // The kubelet must not change the host's sysctls, or raise the resource limits that it inherits.
         "protectKernelDefaults": true, "oomScoreAdj": 0, "makeIPTablesUtilChains": false,
-        "maxOpenFiles": getrlimit(Resource::RLIMIT_NOFILE)?.1,
+        "maxOpenFiles": hard_open_files_limit,
         "volumePluginDir": "/var/lib/kubelet/flex",
         // No image GC or node-pressure eviction: images cannot be pulled again, and the free disk space is the host's.
         // `emptyDir` size limits still apply.
         "imageGCHighThresholdPercent": 100,
-        "evictionHard": signals.into_iter().map(|signal| (signal.to_owned(), json!("0%")))
+        "evictionHard": eviction_signals.into_iter().map(|signal| (signal.to_owned(), json!("0%")))
             .collect::<serde_json::Map<_, _>>(),
     });
     let file = spec.root.join("kubelet.json");

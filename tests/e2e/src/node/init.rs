@@ -55,6 +55,7 @@ pub fn run(file: &Path) -> Result<()> {
     let prepare = |command: &mut Command| {
         command.env_clear().env("PATH", &path).stdin(Stdio::null());
     };
+    // Starts a program, and returns its PID and its log file.
     let start = |mut command: Command| -> Result<(u32, PathBuf)> {
         let log = spec.logs.join(format!("{}-{}.log", spec.name, command.get_program().display()));
         let file = File::create(&log)?;
@@ -74,6 +75,7 @@ pub fn run(file: &Path) -> Result<()> {
     wait_for("answer of containerd", Duration::from_secs(30), || Ok(ctr(&["version"]).ok()))?;
     ctr(&["images", "import", &spec.tools.images.to_string_lossy()])?;
     let programs = [containerd, start(config::configure_kubelet(&spec)?)?, start(config::kube_proxy_command(&spec))?];
+    // As PID 1, reap every orphaned process. Fail if one of the node's own programs exits.
     loop {
         let status = wait()?;
         let pid = status.pid().and_then(|pid| u32::try_from(pid.as_raw()).ok());
