@@ -67,7 +67,8 @@ impl Options {
         let mut options = Self::default();
         let mut arguments = arguments.iter();
         while let Some(argument) = arguments.next() {
-            let mut path = || arguments.next().map(PathBuf::from).with_context(|| format!("{argument} takes a path"));
+            let mut next_path =
+                || arguments.next().map(PathBuf::from).with_context(|| format!("{argument} takes a path"));
             match argument.as_str() {
                 "--all" => options.all = true,
                 "--real" => options.nodes = NodeMode::Real,
@@ -75,16 +76,16 @@ impl Options {
                 "--orphan" => options.inputs.on_rejection = OnRejection::Orphan,
                 "--list" => options.list = Some(ListMode::Scenarios),
                 "--tools" => options.list = Some(ListMode::Tools),
-                "--logs" => options.logs = Some(path()?),
-                "--json" => options.json = Some(path()?),
-                "--manifests" => options.inputs.manifests.push(path()?),
-                "--commands" => options.inputs.commands = Some(path()?),
+                "--logs" => options.logs = Some(next_path()?),
+                "--json" => options.json = Some(next_path()?),
+                "--manifests" => options.inputs.manifests.push(next_path()?),
+                "--commands" => options.inputs.commands = Some(next_path()?),
                 flag if flag.starts_with('-') => {
                     bail!("no flag {flag}; usage: e2e [SCENARIO…] {USAGE_FLAGS}")
                 }
                 name => {
                     if name == "change" {
-                        options.inputs.change = Some([path()?, path()?]);
+                        options.inputs.change = Some([next_path()?, next_path()?]);
                     }
                     options.scenarios.push(name.to_owned());
                 }

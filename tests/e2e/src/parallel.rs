@@ -15,11 +15,12 @@ pub fn try_map<T: Send, R: Send>(
     run: impl Fn(T) -> Result<R> + Sync,
 ) -> Result<Vec<R>> {
     let queue = Mutex::new(items.into_iter().enumerate());
-    let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
+    let next_item = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
+    // Each worker takes items until the queue is empty, and returns each result with its input index.
     let work = || {
         let task =
             |item| catch_unwind(AssertUnwindSafe(|| run(item))).unwrap_or_else(|_| Err(anyhow!("a thread panicked")));
-        std::iter::from_fn(next).map(|(index, item)| (index, task(item))).collect::<Vec<_>>()
+        std::iter::from_fn(next_item).map(|(index, item)| (index, task(item))).collect::<Vec<_>>()
     };
     let mut results: Vec<(usize, Result<R>)> = thread::scope(|scope| {
         let threads: Vec<_> = (0..MAX_PARALLEL).map(|_| scope.spawn(work)).collect();

@@ -11,6 +11,9 @@ use anyhow::{Context, Result, bail};
 
 use crate::deadline::Deadline;
 
+/// The exit code of a command that has succeeded.
+pub const EXIT_SUCCESS: i32 = 0;
+
 /// A background process that logs to a file. Dropping it kills the process.
 #[derive(Debug)]
 pub struct Daemon {
@@ -101,10 +104,10 @@ mod tests {
 
     #[test]
     fn wait_for_returns_a_value_or_times_out() {
-        let mut remaining = 2;
+        let mut polls_left = 2;
         let value = wait_for("third try", Duration::from_secs(5), || {
-            remaining -= 1;
-            Ok((remaining == 0).then_some("here"))
+            polls_left -= 1;
+            Ok((polls_left == 0).then_some("here"))
         });
         assert_eq!(value.unwrap(), "here");
         let never = wait_for::<()>("answer", Duration::ZERO, || Ok(None));

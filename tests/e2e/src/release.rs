@@ -55,15 +55,16 @@ impl Release {
     }
 
     /// Renders a test-sized cluster and creates its namespace and volume directories. Does not apply the manifests.
+    /// `arguments` go to `rmq render`, and `edit` can modify the rendered objects.
     pub fn prepare(
         testbed: &Arc<Testbed>,
         namespace: &str,
         arguments: &[&str],
         edit: impl FnOnce(&mut Vec<Value>) -> Result<()>,
     ) -> Result<Self> {
-        let small = manifest::small_values_path(&testbed.tools).display().to_string();
+        let small_values = manifest::small_values_path(&testbed.tools).display().to_string();
         let mut arguments: Vec<String> = arguments.iter().map(|argument| (*argument).to_owned()).collect();
-        arguments.extend(["-f".to_owned(), small]);
+        arguments.extend(["-f".to_owned(), small_values]);
         let mut release = Self {
             testbed: Arc::clone(testbed),
             namespace: namespace.to_owned(),
@@ -133,8 +134,8 @@ impl Release {
     /// Creates the directories of local `PersistentVolumes`. `rmq render` tells users to do this by hand.
     pub fn create_volume_directories(&self) -> Result<()> {
         for volume in self.objects.iter().filter(|object| object["kind"] == "PersistentVolume") {
-            let node = &volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0];
-            let (node, path) = (node["values"][0].as_str(), volume["spec"]["local"]["path"].as_str());
+            let affinity = &volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0];
+            let (node, path) = (affinity["values"][0].as_str(), volume["spec"]["local"]["path"].as_str());
             let (node, path) = node.zip(path).context("a volume that is not local")?;
             std::fs::create_dir_all(node_disk_path(&self.testbed.scratch, node, path))?;
         }
@@ -178,13 +179,15 @@ impl Release {
     /// Returns the Pod of the broker that advertises this address.
     pub fn pod_advertising(&self, advertised: &str) -> Result<Arc<PodHandle>> {
         let advertisement = self.advertised_addresses().into_iter().find(|(_, address)| address == advertised);
-        self.pod(&advertisement.with_context(|| format!("no broker is advertised at {advertised}"))?.0)
+        let (pod_name, _) = advertisement.with_context(|| format!("no broker is advertised at {advertised}"))?;
+        self.pod(&pod_name)
     }
 
     /// Returns the address that a broker advertises.
     pub fn advertised_address(&self, pod: &PodHandle) -> Result<String> {
         let advertisement = self.advertised_addresses().into_iter().find(|(name, _)| *name == pod.name);
-        Ok(advertisement.with_context(|| format!("{} has no file that advertises it", pod.name))?.1)
+        let (_, address) = advertisement.with_context(|| format!("{} has no file that advertises it", pod.name))?;
+        Ok(address)
     }
 
     /// Returns (Pod name, advertised `host:port`) for each broker, according to its config file.
@@ -192,7 +195,8 @@ impl Release {
         let configs = self.objects.iter().filter(|object| object["kind"] == "ConfigMap");
         let parse_file = |(file, text): (&String, &Value)| {
             let value = |key: &str| text.as_str()?.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
-            Some((file.strip_suffix(".conf")?.to_owned(), format!("{}:{}", value("brokerIP1")?, value("listenPort")?)))
+            let pod_name = file.strip_suffix(".conf")?.to_owned();
+            Some((pod_name, format!("{}:{}", value("brokerIP1")?, value("listenPort")?)))
         };
         configs.filter_map(|object| object["data"].as_object()).flatten().filter_map(parse_file).collect()
     }

@@ -24,11 +24,12 @@ const EXECUTABLE_COPY: &str = "/run/e2e/program";
 ///
 /// SIGHUP or Ctrl-C kills this process. Parent-death signals then kill the whole run.
 pub fn enter(args: &[String]) -> Result<ExitCode> {
-    let this = std::env::current_exe().context("cannot find this program's own file")?;
+    let executable = std::env::current_exe().context("cannot find this program's own file")?;
     let mut command = Command::new("setpriv");
     command.args(["--pdeathsig", "KILL", "unshare", "--mount", "--uts", "--ipc", "--net", "--pid", "--fork"]);
     command.args(["--kill-child=KILL", "--propagation", "private", "--mount-proc"]);
-    command.arg(this).arg(SANDBOX_SUBCOMMAND).args(args).env(cgroup::RUN_PID_ENV_VAR, std::process::id().to_string());
+    command.arg(executable).arg(SANDBOX_SUBCOMMAND).args(args);
+    command.env(cgroup::RUN_PID_ENV_VAR, std::process::id().to_string());
     let status = command.status().context("cannot run setpriv and unshare of util-linux")?;
     cgroup::clean_up();
     // As in a shell, a process that a signal has killed exits with 128 plus the signal number.

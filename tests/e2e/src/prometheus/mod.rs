@@ -51,6 +51,7 @@ impl Prometheus {
         let rules = shorten_durations(rules)?;
         std::fs::write(dir.join("rules.json"), rules.to_string())?;
         let (client, scratch) = (testbed.client().clone(), testbed.scratch.clone());
+        // This server stands in for Kubernetes Pod discovery (`/pods/NAMESPACE`) and for the kubelet's volume metrics.
         let server = Server::start(move |path| match path.strip_prefix("/pods/") {
             Some(namespace) => Ok(("application/json", discovery::scrape_targets(&client, namespace)?.to_string())),
             None => Ok(("text/plain; version=0.0.4", volume_stats::metrics(&client, &scratch)?)),
@@ -128,7 +129,8 @@ fn shorten_durations(mut rules: Value) -> Result<Value> {
         for rule in group["rules"].as_array_mut().context("a group without rules")? {
             let duration = rule["for"].as_str().context("a rule without patience")?;
             let (number, unit) = duration.split_at(duration.len() - 1);
-            let seconds = number.parse::<u32>()? * if unit == "m" { 60 } else { 1 };
+            let seconds_per_unit = if unit == "m" { 60 } else { 1 };
+            let seconds = number.parse::<u32>()? * seconds_per_unit;
             rule["for"] = json!(format!("{}s", seconds / ALERT_SPEEDUP_FACTOR));
         }
     }

@@ -60,6 +60,7 @@ pub struct Measurements {
 
 impl Measurements {
     /// Records the counts from comparing the acknowledged messages with the messages that were read back.
+    /// A position is a queue offset. Messages that retention deleted, and unacknowledged messages, become notes.
     pub fn record_reconciliation(&mut self, reconciliation: &Reconciliation) {
         self.acknowledged = Some(reconciliation.acknowledged);
         self.read = Some(reconciliation.read);

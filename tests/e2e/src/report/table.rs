@@ -5,9 +5,11 @@ use std::fmt::{Display, Write};
 use super::measured::{Measurements, Seconds};
 use super::{Outcome, Report, ScenarioResult};
 
+const COLUMN_COUNT: usize = 11;
+
 /// The column titles. `leader` is the time until a master is registered, `twice` counts the queue offsets that were
 /// acknowledged for several messages, and `gap` is the longest pause in acknowledgements.
-const HEADER: [&str; 11] =
+const HEADER: [&str; COLUMN_COUNT] =
     ["scenario", "outcome", "boot", "leader", "msg/s", "acked", "read", "lost", "twice", "gap", "took"];
 
 /// The index of the first numeric column.
@@ -24,7 +26,9 @@ pub(super) fn format_report(report: &Report) -> String {
     text
 }
 
-fn scenario_row(scenario: &ScenarioResult) -> [String; 11] {
+/// Returns a scenario's cells in the order of `HEADER`. `one_leader` is the time until a master is registered, and
+/// `positions_twice` counts the queue offsets that were acknowledged for several messages.
+fn scenario_row(scenario: &ScenarioResult) -> [String; COLUMN_COUNT] {
     let Measurements { boot, one_leader, rate, acknowledged, read, lost, positions_twice, longest_gap, .. } =
         &scenario.measured;
     [
@@ -60,10 +64,10 @@ impl Display for Seconds {
     }
 }
 
-fn align_columns(rows: &[[String; 11]]) -> String {
+fn align_columns(rows: &[[String; COLUMN_COUNT]]) -> String {
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
     let widths: Vec<usize> = (0..HEADER.len()).map(width).collect();
-    let line = |row: &[String; 11]| {
+    let line = |row: &[String; COLUMN_COUNT]| {
         let cells = row.iter().zip(&widths).enumerate().map(|(column, (cell, width))| match column {
             0..FIRST_NUMERIC_COLUMN => format!("{cell:<width$}"),
             _ => format!("{cell:>width$}"),
@@ -107,6 +111,7 @@ fn format_details(scenario: &ScenarioResult) -> String {
     if text.is_empty() { text } else { format!("\n{}\n{text}", scenario.name) }
 }
 
+/// Appends a line with a label and a detail. Further lines of the detail are indented to align with its first line.
 fn push_detail_line(text: &mut String, label: &str, detail: &str) {
     let detail = detail.trim_end().replace('\n', "\n             ");
     // Writing to a `String` cannot fail.

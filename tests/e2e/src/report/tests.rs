@@ -92,6 +92,7 @@ broken
 fn json_report_omits_unmeasured_values() {
     let json = serde_json::to_value(sample_report()).unwrap();
     let scenarios = &json["scenarios"];
+    // The first sample scenario passes, the second fails an assertion, and the third fails with a plain error.
     assert_eq!(scenarios[0]["outcome"], "passed");
     assert_eq!(scenarios[0]["measured"]["boot"], 12.345);
     assert_eq!(scenarios[0]["measured"].get("read"), None);

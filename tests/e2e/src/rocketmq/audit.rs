@@ -56,6 +56,7 @@ fn compare_with_acknowledged(
     contents: &TopicContents,
     file: &Path,
 ) -> Result<Reconciliation> {
+    // Maps (broker group, queue ID) to the offset of the oldest message that retention has kept.
     let min_offsets: BTreeMap<(String, u32), u64> =
         contents.queues.iter().map(|queue| ((queue.broker.clone(), queue.number), queue.min)).collect();
     Ok(Reconciliation::new(acknowledged, &ledger::parse_read_messages(file)?, &min_offsets))

@@ -23,8 +23,8 @@ fn quote_numeric_keys(text: &str) -> String {
             _ => first.len_utf8(),
         };
         let (token, after) = rest.split_at(length);
-        let precedes_colon = first != '"' && after.trim_start().starts_with(':');
-        if precedes_colon && length > 0 && token.starts_with(|start: char| start == '-' || start.is_ascii_digit()) {
+        let is_number = first == '-' || first.is_ascii_digit();
+        if is_number && after.trim_start().starts_with(':') {
             out.extend(["\"", token, "\""]);
         } else {
             out.push_str(token);
@@ -38,11 +38,11 @@ fn quote_numeric_keys(text: &str) -> String {
 /// For an unterminated literal, returns the length of `text`.
 fn string_literal_length(text: &str) -> usize {
     let mut is_escaped = false;
-    for (at, character) in text.char_indices().skip(1) {
+    for (index, character) in text.char_indices().skip(1) {
         match character {
             _ if is_escaped => is_escaped = false,
             '\\' => is_escaped = true,
-            '"' => return at + 1,
+            '"' => return index + 1,
             _ => {}
         }
     }

@@ -114,12 +114,12 @@ pub fn create_and_await_sync(
 
 /// Returns a topic's number of write queues on each broker of a group.
 pub fn write_queue_counts(cluster: &Cluster, group: &str, topic: &str) -> Result<Vec<u64>> {
-    let (brokers, _) = group_and_master(cluster, group)?;
+    let (broker_group, _) = group_and_master(cluster, group)?;
     let write_queues = |address: &String| {
         let table: MetadataTable = cluster.request(address, &Request::new(RequestCode::AllTopics))?.body()?;
         table.names.get(topic).and_then(|topic| topic["writeQueueNums"].as_u64()).context("a broker without the topic")
     };
-    brokers.brokers.values().map(write_queues).collect()
+    broker_group.brokers.values().map(write_queues).collect()
 }
 
 impl MetadataEntry {
@@ -127,18 +127,24 @@ impl MetadataEntry {
     ///
     /// If the master lacks the entry, writes it there. After a failover, the new master may lack it.
     fn ensure_replicated(&self, cluster: &Cluster, group: &str) -> Result<()> {
-        let (brokers, master) = group_and_master(cluster, group)?;
-        let mut table = self.fetch_table(cluster, &master)?;
-        if !table.names.contains_key(&self.name) {
+        let (broker_group, master) = group_and_master(cluster, group)?;
+        let mut master_table = self.fetch_table(cluster, &master)?;
+        if !master_table.names.contains_key(&self.name) {
             cluster.request(&master, &self.request)?;
-            table = self.fetch_table(cluster, &master)?;
+            master_table = self.fetch_table(cluster, &master)?;
         }
-        for address in brokers.brokers.values() {
+        for address in broker_group.brokers.values() {
             let replica = self.fetch_table(cluster, address)?;
             // Do not compare versions for consumer offsets: their data version changes with every consumed message.
-            let is_latest = self.list_code == RequestCode::AllConsumerOffsets || replica.version == table.version;
+            let is_offset_table = self.list_code == RequestCode::AllConsumerOffsets;
+            let is_latest = is_offset_table || replica.version == master_table.version;
             let is_replicated = replica.names.contains_key(&self.name) && is_latest;
-            ensure!(is_replicated, "{address} has version {} of the leader's {}", replica.version, table.version);
+            ensure!(
+                is_replicated,
+                "{address} has version {} of the leader's {}",
+                replica.version,
+                master_table.version
+            );
         }
         if self.list_code == RequestCode::AllTopics { self.ensure_routed(cluster, group) } else { Ok(()) }
     }

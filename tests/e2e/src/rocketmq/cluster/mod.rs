@@ -39,9 +39,10 @@ impl BrokerGroup {
     fn from_brokers(brokers: BTreeMap<i64, String>) -> Self {
         let mut group = Self::default();
         for (id, address) in brokers {
-            match u64::try_from(id) {
-                Ok(id) => drop(group.brokers.insert(id, address)),
-                Err(_) => group.unassigned.push(address),
+            if let Ok(id) = u64::try_from(id) {
+                group.brokers.insert(id, address);
+            } else {
+                group.unassigned.push(address);
             }
         }
         group
@@ -77,7 +78,9 @@ impl ClusterInfoSnapshot {
 impl fmt::Display for ClusterInfoSnapshot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let groups: Vec<String> = self.groups.iter().map(|(name, group)| format!("{name}: {group}")).collect();
-        f.write_str(if groups.is_empty() { "no broker" } else { "" })?;
+        if groups.is_empty() {
+            return f.write_str("no broker");
+        }
         f.write_str(&groups.join("; "))
     }
 }
@@ -163,19 +166,19 @@ impl<'a> Cluster<'a> {
     /// A master at the address `former_master` does not count.
     pub fn wait_for_master(&self, group: &str, former_master: Option<&str>, timeout: Duration) -> Result<String> {
         let other = former_master.map_or_else(String::new, |former_master| format!(" other than {former_master}"));
-        self.poll_name_servers(&format!("{group} has a leader{other}"), timeout, |views| {
-            let master = views.first()?.group(group).master()?.to_owned();
+        self.poll_name_servers(&format!("{group} has a leader{other}"), timeout, |snapshots| {
+            let master = snapshots.first()?.group(group).master()?.to_owned();
             let is_new = former_master != Some(master.as_str());
-            let agree = views.iter().all(|view| view.group(group).master() == Some(master.as_str()));
+            let agree = snapshots.iter().all(|snapshot| snapshot.group(group).master() == Some(master.as_str()));
             (is_new && agree).then_some(master)
         })
     }
 
     /// Waits until all name servers report the same brokers for a group: `count` brokers, one of them the master.
     pub fn wait_for_brokers(&self, group: &str, count: usize, timeout: Duration) -> Result<BrokerGroup> {
-        self.poll_name_servers(&format!("{group} has {count} members and a leader"), timeout, |views| {
-            let brokers = views.first()?.group(group);
-            let agree = views.iter().all(|view| view.group(group) == brokers);
+        self.poll_name_servers(&format!("{group} has {count} members and a leader"), timeout, |snapshots| {
+            let brokers = snapshots.first()?.group(group);
+            let agree = snapshots.iter().all(|snapshot| snapshot.group(group) == brokers);
             (agree && brokers.brokers.len() == count && brokers.master().is_some()).then_some(brokers)
         })
     }
@@ -192,15 +195,16 @@ impl<'a> Cluster<'a> {
         loop {
             let responses: Vec<Result<ClusterInfoSnapshot>> =
                 self.name_servers.iter().map(|server| Self::query_name_server(*server)).collect();
-            let views: Vec<ClusterInfoSnapshot> =
-                responses.iter().filter_map(|view| view.as_ref().ok().cloned()).collect();
-            let all_responded = views.len() == responses.len();
-            if let Some(value) = all_responded.then(|| extract(&views)).flatten() {
+            let snapshots: Vec<ClusterInfoSnapshot> =
+                responses.iter().filter_map(|response| response.as_ref().ok().cloned()).collect();
+            let all_responded = snapshots.len() == responses.len();
+            if let Some(value) = all_responded.then(|| extract(&snapshots)).flatten() {
                 return Ok(value);
             }
             if begin.elapsed() > timeout {
+                let last_responses = self.name_servers.iter().zip(&responses);
                 let last: Vec<String> =
-                    self.name_servers.iter().zip(&responses).map(|(at, view)| describe_response(*at, view)).collect();
+                    last_responses.map(|(server, response)| describe_response(*server, response)).collect();
                 bail!(
                     "it took longer than {} s until {description}; seen last:\n{}",
                     timeout.as_secs(),
@@ -220,8 +224,8 @@ impl<'a> Cluster<'a> {
     }
 }
 
-fn describe_response(name_server: SocketAddr, view: &Result<ClusterInfoSnapshot>) -> String {
-    match view {
+fn describe_response(name_server: SocketAddr, response: &Result<ClusterInfoSnapshot>) -> String {
+    match response {
         Ok(view) => format!("  {name_server} tells {view}"),
         Err(error) => format!("  {name_server} tells nothing: {error:#}"),
     }

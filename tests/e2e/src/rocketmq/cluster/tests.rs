@@ -18,6 +18,7 @@ fn start_mock_name_server(responses: &'static [&'static str]) -> SocketAddr {
             let header = r#"{"code":0,"opaque":1,"flag":1}"#;
             let body = format!(r#"{{"brokerAddrTable":{{"b":{{"brokerAddrs":{brokers},"brokerName":"b"}}}}}}"#);
             let length = |count: usize| u32::try_from(count).unwrap().to_be_bytes();
+            // A frame is its total length, the 4-byte header length, the header and the body.
             stream.write_all(&length(4 + header.len() + body.len())).unwrap();
             stream.write_all(&length(header.len())).unwrap();
             stream.write_all(format!("{header}{body}").as_bytes()).unwrap();
@@ -33,6 +34,7 @@ const LONG_TIMEOUT: Duration = Duration::from_secs(20);
 
 #[test]
 fn wait_for_master_blocks_until_name_servers_agree() {
+    // Each mock returns its tables of `broker ID: address` in order. ID 0 is the master. They agree at the third poll.
     let servers = [
         start_mock_name_server(&["{}", r#"{0:"h:1"}"#]),
         start_mock_name_server(&[r#"{0:"h:2"}"#, "{}", r#"{0:"h:1"}"#]),
@@ -43,6 +45,7 @@ fn wait_for_master_blocks_until_name_servers_agree() {
 
 #[test]
 fn wait_for_master_ignores_the_former_master() {
+    // Broker ID 0 is the master: `h:1` in the first response, and `h:2` afterwards.
     let servers = [start_mock_name_server(&[r#"{0:"h:1",2:"h:2"}"#, r#"{0:"h:2"}"#])];
     let cluster = Cluster::new(&servers, &|_| None);
     assert_eq!(cluster.wait_for_master("b", Some("h:1"), LONG_TIMEOUT).unwrap(), "h:2");
@@ -50,6 +53,7 @@ fn wait_for_master_ignores_the_former_master() {
 
 #[test]
 fn wait_for_brokers_requires_a_master() {
+    // Broker ID 0 is the master. The first response has two brokers, but no master.
     let servers = [start_mock_name_server(&[r#"{1:"h:1",2:"h:2"}"#, r#"{0:"h:1",2:"h:2"}"#])];
     let cluster = Cluster::new(&servers, &|_| None);
     assert_eq!(cluster.wait_for_brokers("b", 2, LONG_TIMEOUT).unwrap().master(), Some("h:1"));

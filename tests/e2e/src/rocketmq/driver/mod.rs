@@ -209,7 +209,9 @@ impl Driver {
 
     /// Stops producing the mixed message types, and waits until all messages are consumed or `timeout` expires.
     pub fn stop_mixed_workload(&self, timeout: Duration) -> Result<MixedWorkload> {
-        self.run_command(&format!("mixture stop {}", timeout.as_secs()), 3 * timeout)
+        // Leave ample time for the reply, because the client itself may wait for the whole `timeout`.
+        let reply_timeout = 3 * timeout;
+        self.run_command(&format!("mixture stop {}", timeout.as_secs()), reply_timeout)
     }
 
     /// Returns the state of the running producers and consumers.
@@ -233,12 +235,13 @@ impl Driver {
     pub fn send_command(&self, command: &str) -> Result<PendingReply<'_>> {
         let (sender, reply) = mpsc::channel();
         let mut input = lock(&self.input);
-        input.0 += 1;
-        let id = input.0;
+        let (last_id, stdin) = &mut *input;
+        *last_id += 1;
+        let id = *last_id;
         if let Some(reply_channels) = lock(&self.reply_channels).as_mut() {
             reply_channels.insert(id, sender);
         }
-        writeln!(input.1, "{id} {command}").with_context(|| self.exit_message(command))?;
+        writeln!(stdin, "{id} {command}").with_context(|| self.exit_message(command))?;
         Ok(PendingReply { driver: self, command: command.to_owned(), reply })
     }
 
@@ -288,6 +291,7 @@ fn dispatch_replies(output: impl BufRead, reply_channels: &ReplyChannels) {
             let _ = sender.send(reply);
         }
     }
+    // Drop all senders, so that waiting callers learn that the driver has exited.
     *lock(reply_channels) = None;
 }
 

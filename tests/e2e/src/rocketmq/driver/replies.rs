@@ -72,7 +72,7 @@ pub struct MessageTypeStats {
     pub twice: u64,
     /// The number of messages that arrived after a later message with the same key.
     pub disordered: u64,
-    /// The longest interval without a successful send.
+    /// The longest interval without a successful send, in milliseconds.
     pub longest_ms: u64,
     /// The number of failed sends, by error.
     pub errors: BTreeMap<String, u64>,
@@ -113,7 +113,7 @@ pub struct TopicContents {
     pub queues: Vec<Queue>,
 }
 
-/// A message queue of a topic.
+/// A message queue of a topic, as the Java test client reports it.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Queue {

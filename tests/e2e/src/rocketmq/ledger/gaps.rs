@@ -57,8 +57,9 @@ pub fn longest_gap_per_fault(ack_times_ms: &[u64], started_ms: u64, stopped_ms: 
 /// Returns the intervals between consecutive acknowledgements, up to the time at which the producer stopped.
 fn intervals_between_acks(ack_times_ms: &[u64], started_ms: u64, stopped_ms: u64) -> Vec<Gap> {
     let mut boundaries = ack_times_ms.to_vec();
-    boundaries.retain(|at| (started_ms..=stopped_ms).contains(at));
+    boundaries.retain(|time_ms| (started_ms..=stopped_ms).contains(time_ms));
     boundaries.sort_unstable();
+    // Without any acknowledgement, the whole run is one interval.
     if boundaries.is_empty() {
         boundaries.push(started_ms);
     }

@@ -48,14 +48,15 @@ pub struct ReadMessage {
 /// Parses a producer's journal: a tab-separated file with one line for each acknowledged message.
 pub fn parse_acked_messages(file: &Path) -> Result<Vec<AckedMessage>> {
     parse_tsv_file(file, |fields| {
-        let [id, broker, queue, offset, at] = fields else { return None };
+        let [id, broker, queue, offset, acked_at_ms] = fields else { return None };
         let position = parse_position(broker, queue, offset)?;
-        Some(AckedMessage { id: (*id).to_owned(), position, at: at.parse().ok()? })
+        Some(AckedMessage { id: (*id).to_owned(), position, at: acked_at_ms.parse().ok()? })
     })
 }
 
 /// Returns the IDs of acknowledged messages that a consumer never received. `received_file` lists the received IDs.
 pub fn never_received_ids(acknowledged: &[AckedMessage], received_file: &Path) -> Result<Vec<String>> {
+    // Each line has one field: a message ID.
     let ids: BTreeSet<String> = parse_tsv_file(received_file, |fields| Some(fields.concat()))?.into_iter().collect();
     let missing = acknowledged.iter().filter(|message| !ids.contains(&message.id));
     Ok(missing.map(|message| message.id.clone()).collect())

@@ -64,8 +64,8 @@ impl Reconciliation {
     /// Describes the lost messages, with examples and the period in which they were acknowledged.
     pub fn describe_lost(&self) -> String {
         let mut text = format!("{} of {} acknowledged messages cannot be read", self.lost.len(), self.acknowledged);
-        let times = || self.lost.iter().map(|message| message.at);
-        if let (Some(first), Some(last)) = (times().min(), times().max()) {
+        let ack_times_ms = || self.lost.iter().map(|message| message.at);
+        if let (Some(first), Some(last)) = (ack_times_ms().min(), ack_times_ms().max()) {
             let _ = write!(text, "; they were acknowledged from {first} to {last} (ms since 1970)");
         }
         for message in self.lost.iter().take(MAX_EXAMPLES) {
@@ -74,7 +74,8 @@ impl Reconciliation {
         text
     }
 
-    /// Describes the duplicate positions and the misplaced messages.
+    /// Describes the queue offsets that were acknowledged for several messages, and the messages that are stored at
+    /// another offset than the acknowledged one.
     pub fn describe_positions(&self) -> String {
         let (twice, misplaced) = (self.duplicate_positions.len(), self.misplaced.len());
         let mut text = format!(

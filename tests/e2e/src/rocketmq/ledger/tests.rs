@@ -49,6 +49,7 @@ fn a_message_that_cannot_be_read_is_lost() {
 
 #[test]
 fn a_message_below_the_minimum_offset_counts_as_deleted() {
+    // Queue 0 of broker group `b` starts at offset 2. Neither `x` (offset 1) nor `y` (offset 2) is read back.
     let min_offsets = BTreeMap::from([(("b".to_owned(), 0), 2)]);
     let reconciliation = Reconciliation::new(&[acked_message("x", 0, 1), acked_message("y", 0, 2)], &[], &min_offsets);
     assert_eq!(
@@ -59,6 +60,7 @@ fn a_message_below_the_minimum_offset_counts_as_deleted() {
 
 #[test]
 fn duplicate_and_unacknowledged_reads_are_not_losses() {
+    // `x` is stored twice, at offsets 0 and 1. `z` is stored, but was never acknowledged.
     let read_back = [read_message(0, 0, "x"), read_message(0, 1, "x"), read_message(0, 2, "z")];
     let reconciliation = Reconciliation::new(&[acked_message("x", 0, 0)], &read_back, &empty_min_offsets());
     assert_eq!(
@@ -69,6 +71,7 @@ fn duplicate_and_unacknowledged_reads_are_not_losses() {
 
 #[test]
 fn a_duplicate_position_is_detected_without_a_loss() {
+    // Both messages are acknowledged at offset 7 of queue 0, but `y` is stored at offset 8.
     let sent = [acked_message("x", 0, 7), acked_message("y", 0, 7)];
     let reconciliation =
         Reconciliation::new(&sent, &[read_message(0, 7, "x"), read_message(0, 8, "y")], &empty_min_offsets());
@@ -109,21 +112,25 @@ fn faults_at(times: &[u64]) -> Vec<Fault> {
 
 #[test]
 fn each_fault_gets_its_own_gap() {
-    let times = [0, 40, 100, 110, 150, 160, 170];
-    // The first gap, of 60 ms, precedes all faults.
-    let gaps = longest_gap_per_fault(&times, 0, 175, &faults_at(&[105, 155]));
+    let ack_times_ms = [0, 40, 100, 110, 150, 160, 170];
+    let (started_ms, stopped_ms) = (0, 175);
+    // The longest gap, from 40 to 100, precedes all faults. The one from 110 to 150 belongs to the preceding fault.
+    let gaps = longest_gap_per_fault(&ack_times_ms, started_ms, stopped_ms, &faults_at(&[105, 155]));
     assert_eq!(gaps, [Gap { begin: 110, end: 150 }, Gap { begin: 150, end: 160 }]);
 }
 
 #[test]
 fn gap_is_attributed_to_every_fault_during_it() {
-    let gaps = longest_gap_per_fault(&[0, 90], 0, 95, &faults_at(&[10, 20]));
+    let (ack_times_ms, started_ms, stopped_ms) = ([0, 90], 0, 95);
+    let gaps = longest_gap_per_fault(&ack_times_ms, started_ms, stopped_ms, &faults_at(&[10, 20]));
     assert_eq!(gaps, [Gap { begin: 0, end: 90 }, Gap { begin: 0, end: 90 }]);
 }
 
 #[test]
 fn gap_of_an_ongoing_outage_ends_when_the_producer_stops() {
-    assert_eq!(longest_gap_per_fault(&[0, 10], 0, 500, &faults_at(&[10])), [Gap { begin: 10, end: 500 }]);
+    let (ack_times_ms, started_ms, stopped_ms) = ([0, 10], 0, 500);
+    let gaps = longest_gap_per_fault(&ack_times_ms, started_ms, stopped_ms, &faults_at(&[10]));
+    assert_eq!(gaps, [Gap { begin: 10, end: 500 }]);
 }
 
 #[test]
@@ -131,6 +138,7 @@ fn parsers_ignore_an_incomplete_last_line_and_reject_a_malformed_line() {
     let dir = std::env::temp_dir().join(format!("rmq-ledger-{}", std::process::id()));
     std::fs::create_dir_all(&dir).unwrap();
     let (journal, read_file) = (dir.join("journal"), dir.join("drain"));
+    // A journal line is `ID BROKER QUEUE OFFSET TIME`. A line of read messages is `BROKER QUEUE OFFSET ID`.
     std::fs::write(&journal, "x\tb\t0\t1\t1001\ny\tb\t1").unwrap();
     std::fs::write(&read_file, "b\t0\t1\tx\n").unwrap();
     assert_eq!(parse_acked_messages(&journal).unwrap(), [acked_message("x", 0, 1)]);

@@ -103,7 +103,8 @@ impl Request {
             response.opaque == REQUEST_ID && response.flag & RESPONSE_FLAG != 0,
             "the answer belongs to another question"
         );
-        if response.code != 0 {
+        let is_error = response.code != 0;
+        if is_error {
             let remark = response.remark.as_deref().unwrap_or("no remark").lines().next().unwrap_or_default();
             return Err(ErrorResponse { code: response.code, remark: remark.to_owned() }.into());
         }
@@ -117,6 +118,7 @@ impl Request {
         stream.set_write_timeout(Some(time_until(deadline)?))?;
         stream.write_all(&self.encode_frame()?)?;
         stream.set_read_timeout(Some(time_until(deadline)?))?;
+        // Peek at the first byte, to tell a closed connection from a response.
         match stream.peek(&mut [0]) {
             Ok(0) => return Ok(None),
             Err(error) if error.kind() == ErrorKind::ConnectionReset => return Ok(None),
@@ -229,6 +231,7 @@ impl Response {
     }
 }
 
+/// Reads a big-endian `u32`.
 fn read_u32(stream: &mut impl Read) -> Result<u32> {
     let bytes = read_bytes(stream, 4)?;
     Ok(bytes.iter().fold(0, |number, byte| number << 8 | u32::from(*byte)))

@@ -7,6 +7,7 @@ use super::*;
 
 const TIMEOUT: Duration = Duration::from_millis(500);
 
+/// Builds a remoting frame: the total length, the 4-byte header length, the header and the body.
 fn encode_frame(header: &str, body: &str) -> Vec<u8> {
     let length = |text: &str| u32::try_from(text.len()).unwrap();
     let mut frame = (4 + length(header) + length(body)).to_be_bytes().to_vec();
@@ -37,6 +38,7 @@ fn send_to_mock_server(chunks: Vec<Vec<u8>>) -> (Result<Response>, String) {
 
 #[test]
 fn a_chunked_response_is_reassembled() {
+    // `opaque` is the request ID, and flag 1 marks a response. The mock's request has code 106 and the body `!`.
     let bytes = encode_frame(r#"{"code":0,"opaque":1,"flag":1}"#, r"{0:1}");
     let (first, second) = bytes.split_at(6);
     let (response, request) = send_to_mock_server(vec![first.to_vec(), second.to_vec()]);
@@ -49,6 +51,7 @@ fn a_chunked_response_is_reassembled() {
 #[test]
 fn invalid_responses_are_reported() {
     let error_header = r#"{"code":17,"opaque":1,"flag":1,"remark":"no topic\n at x"}"#;
+    // A valid response has request ID (`opaque`) 1 and flag 1. The raw frames start with two 4-byte lengths.
     let cases = [
         (encode_frame(error_header, ""), "refused with code 17: no topic"),
         (encode_frame(r#"{"code":0,"opaque":2,"flag":1}"#, ""), "another question"),
