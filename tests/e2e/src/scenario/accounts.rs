@@ -19,6 +19,7 @@ use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::loose_json;
 use crate::rocketmq::remoting::{Request, RequestCode};
+use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -53,6 +54,9 @@ pub(super) const TLS_SECRET_NAME: &str = "rocketmq-tls";
 /// The timeout for consumer offsets to replicate, for a renewed certificate to be served, and for toolbox commands.
 const WAIT_TIMEOUT: Duration = Duration::from_mins(1);
 
+/// The initial password of the ACL user `orders`.
+const ORDERS_PASSWORD: &str = "0rders";
+
 /// The name and password in the Secret `rocketmq-admin`.
 pub(super) const ADMIN_CREDENTIALS: [&str; 2] = ["admin", "R00t-of:all%evil"];
 
@@ -67,7 +71,7 @@ pub(super) fn install(
     let authority = CertificateAuthority::new(&harness.testbed.scratch, "company")?;
     for (name, secret_data) in [
         ("rocketmq-admin", json!({"username": ADMIN_CREDENTIALS[0], "password": ADMIN_CREDENTIALS[1]})),
-        ("orders-account", json!({"password": "0rders"})),
+        ("orders-account", json!({"password": ORDERS_PASSWORD})),
         (TLS_SECRET_NAME, authority.sign(&render_certificate(&release)?)?),
     ] {
         release.add_secret(name, &secret_data)?;
@@ -85,24 +89,26 @@ pub(super) fn install_and_check_access(
     let (release, authority) = install(harness, &["-f", "examples/accounts.yaml"], measured)?;
     let certificate = render_certificate(&release)?;
     topics::await_topics_created(&release)?;
-    run_clients(&release, &authority, "orders-first", "0rders")?;
-    let samples =
+    run_clients(&release, &authority, "orders-first", ORDERS_PASSWORD)?;
+    let with_password =
         |password| SampleClientRun { run_name: "orders-refused", ..new_sample_run(&release, &authority, "", password) };
-    let (valid_password, wrong_password) = ("0rders", "0rder");
-    // The user has no ACL rule for the topic `payments`.
-    let rejected = samples(wrong_password)
-        .expect_rejection("java", TOPIC)
-        .and_then(|()| samples(valid_password).expect_rejection("java", "payments"));
-    Assertion::Accounts
-        .attribute_error(rejected.and_then(|()| samples(wrong_password).expect_rejection("java-grpc", TOPIC)))?;
+    let (valid_password, wrong_password) = (ORDERS_PASSWORD, "0rder");
+    let topic_without_rule = "payments";
+    for (password, language, topic) in [
+        (wrong_password, "java", TOPIC),
+        (valid_password, "java", topic_without_rule),
+        (wrong_password, "java-grpc", TOPIC),
+    ] {
+        Assertion::Accounts.attribute_error(with_password(password).expect_rejection(language, topic))?;
+    }
     Assertion::Accounts.attribute_error(check_anonymous_rejected(&release))?;
     Assertion::NetworkPolicy.attribute_error(check_exposed_ports(&release))?;
     let other_ca = CertificateAuthority::new(&harness.testbed.scratch, "foreign")?;
-    let wrong_ca = SampleClientRun { run_name: "fooled", authority: Some(&other_ca), ..samples(valid_password) };
+    let wrong_ca = SampleClientRun { run_name: "fooled", authority: Some(&other_ca), ..with_password(valid_password) };
     let rejected = parallel::try_map(["java", "python"], |language| wrong_ca.expect_rejection(language, TOPIC));
     Assertion::Tls.attribute_error(rejected.map(drop))?;
     Assertion::Tls.attribute_error(check_certificate_renewal(&release, &authority.sign(&certificate)?))?;
-    run_clients(&release, &authority, "orders-renewed", "0rders")?;
+    run_clients(&release, &authority, "orders-renewed", ORDERS_PASSWORD)?;
     Assertion::PositionsKept.attribute_error(await_offset_replication(&release))?;
     Ok((release, authority))
 }
@@ -112,8 +118,9 @@ fn await_offset_replication(release: &Release) -> Result<()> {
     wait_for("the same positions on every broker", WAIT_TIMEOUT, || {
         let tables = release.pods("broker").into_iter().map(|pod| consumer_offsets(&pod.snapshot()));
         let tables = tables.collect::<Result<Vec<_>>>()?;
-        let first = tables.first().filter(|table| !table.is_empty());
-        Ok(first.filter(|first| tables.iter().all(|table| table == *first)).map(drop))
+        let Some(first) = tables.first() else { return Ok(None) };
+        let is_replicated = !first.is_empty() && tables.iter().all(|table| table == first);
+        Ok(is_replicated.then_some(()))
     })
 }
 
@@ -190,7 +197,7 @@ fn check_exposed_ports(release: &Release) -> Result<()> {
     Ok(())
 }
 
-/// The components and ports to which clients connect.
+/// The components and ports to which clients connect over TLS.
 const TLS_SERVER_PORTS: [(&str, u16); 4] = [("broker", 10911), ("namesrv", 9876), ("proxy", 8081), ("proxy", 30080)];
 
 /// Writes a new certificate into the Secret volumes, as the kubelet would.
@@ -215,6 +222,7 @@ fn check_certificate_renewal(release: &Release, secret_data: &Value) -> Result<(
     for address in &addresses {
         let response = client
             .in_namespace(|| Request::new(RequestCode::ClusterInfo).send_plaintext(*address, Duration::from_secs(3)))?;
+        // `Ok(None)` means that the server closed the connection without a response.
         ensure!(matches!(response, Ok(None)), "{address} does not hang up on who comes without TLS: {response:?}");
     }
     install_certificate(release, secret_data)?;
@@ -228,7 +236,7 @@ fn check_certificate_renewal(release: &Release, secret_data: &Value) -> Result<(
     Ok(())
 }
 
-/// Runs a command in the toolbox Pod, and retries until it reports success.
+/// Runs a command in the toolbox Pod, and retries until its output contains `success`. Returns that output.
 fn run_in_toolbox(release: &Release, command: &str) -> Result<String> {
     wait_for("toolbox in which mqadmin works", WAIT_TIMEOUT, || {
         let handle = release.pods("toolbox").first().and_then(|pod| pod.snapshot().exec_handle);
@@ -246,12 +254,13 @@ fn check_acl_after_wipe(release: &Release, authority: &CertificateAuthority) -> 
     store_emptied::empty_directory(&store)?;
     log_progress(&format!("the store of {} is empty", pod.name));
     pod.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     // Replicas sync topics every ten seconds, separately from messages. A broker elected earlier has no topics.
     std::thread::sleep(Duration::from_secs(25));
     // Kill masters until the emptied broker is elected. The group has only two other brokers.
     let mut killed_masters = Vec::new();
-    while faults::await_master(release, BROKER_GROUP)?.1.name != pod.name {
+    let master_name = || faults::await_master(release, BROKER_GROUP).map(|(_, master)| master.name.clone());
+    while master_name()? != pod.name {
         ensure!(killed_masters.len() < 2, "{} is not elected", pod.name);
         killed_masters.push(faults::kill_master(release, BROKER_GROUP)?);
         if killed_masters.len() == 1 {
@@ -262,8 +271,8 @@ fn check_acl_after_wipe(release: &Release, authority: &CertificateAuthority) -> 
     for killed in &killed_masters {
         killed.allow_restart();
     }
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
-    run_clients(release, authority, "orders-second", "0rders")
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    run_clients(release, authority, "orders-second", ORDERS_PASSWORD)
 }
 
 /// Runs the commands from docs/accounts.md that change rules and passwords.
@@ -273,9 +282,12 @@ fn check_acl_changes(release: &Release, authority: &CertificateAuthority) -> Res
         page.split_once("<!-- runs: rules -->\n```sh\n").context("no such commands in docs/accounts.md")?;
     let (block, _) = block.split_once("```").context("no end of the commands")?;
     for line in block.lines() {
-        run_in_toolbox(release, line.split_once(" -- ").with_context(|| format!("not for the toolbox: {line}"))?.1)?;
+        // Each line is a `kubectl exec` call. Run the command that follows `--`.
+        let (_, command) = line.split_once(" -- ").with_context(|| format!("not for the toolbox: {line}"))?;
+        run_in_toolbox(release, command)?;
     }
-    let rejected = SampleClientRun { run_name: "orders-old", ..new_sample_run(release, authority, "", "0rders") }
+    // The commands have changed the password, so the old one must be rejected and the new one must work.
+    let rejected = SampleClientRun { run_name: "orders-old", ..new_sample_run(release, authority, "", ORDERS_PASSWORD) }
         .expect_rejection("java", TOPIC);
     Assertion::Accounts.attribute_error(rejected)?;
     run_clients(release, authority, "orders-third", "NEW-PASSWORD")

@@ -13,7 +13,7 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
-use crate::testbed::NODES;
+use crate::testbed::{BROKERS_PER_GROUP, NODES};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "address-unpinned",
@@ -27,21 +27,23 @@ pub const SCENARIO: Scenario = Scenario {
 /// How long the external client is watched while the advertised node is off. None of its sends may succeed.
 const OUTAGE_TIME: Duration = Duration::from_secs(30);
 
+/// Powers off the node that the master advertises but does not run on. External clients must then fail to send,
+/// while in-cluster clients continue.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let release = install_misplaced_brokers(harness)?;
     await_cluster_ready(&release, measured)?;
-    let outside = Traffic::start(&release, BROKER_GROUP, &outside::client_with_hosts_file())?;
+    let external = Traffic::start(&release, BROKER_GROUP, &outside::client_with_hosts_file())?;
     let in_cluster = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    outside.await_acknowledgements()?;
-    let advertised = elect_misplaced_master(&release)?;
-    release.testbed.power_off_node(advertised)?;
+    external.await_acknowledgements()?;
+    let advertised_node = elect_misplaced_master(&release)?;
+    release.testbed.power_off_node(advertised_node)?;
     in_cluster.await_acknowledgements()?;
-    let sent = outside.acknowledged_during(OUTAGE_TIME)?;
+    let sent = external.acknowledged_during(OUTAGE_TIME)?;
     Assertion::OutsideSends.check(sent == 0, || format!("{sent} messages came through: RMQ501 warns of nothing"))?;
-    release.testbed.power_on_node(advertised)?;
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
-    outside.await_acknowledgements()?;
+    release.testbed.power_on_node(advertised_node)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
+    external.await_acknowledgements()?;
     in_cluster.verify(measured)?;
     harness.delete_release(&release)
 }
@@ -80,7 +82,7 @@ fn elect_misplaced_master(release: &Release) -> Result<&'static str> {
         pod.kill();
         faults::await_failover(release, BROKER_GROUP, &address)?;
         pod.allow_restart();
-        faults::await_healthy(release, BROKER_GROUP, 3)?;
+        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     }
     bail!("every broker runs where it is advertised")
 }

@@ -11,6 +11,7 @@ use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 /// The time for a committed consumer offset to reach the disk. Brokers persist consumer offsets every 5 s.
 const OFFSET_FLUSH_TIME: Duration = Duration::from_secs(6);
@@ -47,7 +48,7 @@ fn run_on_new_cluster(harness: &mut Harness, measured: &mut Measurements) -> Res
     let release = harness.install_dedicated_cluster("new", &[], measured)?;
     check_smoke_test(&release)?;
     kill_all_servers(&release);
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     check_smoke_test(&release)?;
     harness.delete_release(&release)
 }
@@ -59,6 +60,7 @@ fn kill_all_servers(release: &Release) {
     }
 }
 
+/// Kills all servers `ROUNDS` times under load, and checks that no acknowledged message or consumer offset is lost.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
@@ -69,7 +71,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         traffic.record_fault("kill -9 of everything")?;
         kill_all_servers(release);
         traffic.await_acknowledgements()?;
-        faults::await_healthy(release, BROKER_GROUP, 3)?;
+        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     }
     traffic.verify(measured)
 }

@@ -22,6 +22,8 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
+/// Checks the basics on the shared cluster: node pinning, sending and reading back, topic creation, the smoke test
+/// and `rmq status`.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     placement::check_broker_node_pinning(release)?;

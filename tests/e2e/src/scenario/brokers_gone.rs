@@ -7,6 +7,7 @@ use super::harness::{BROKER_GROUP, Harness, check_smoke_test};
 use super::{RunTier, Scenario};
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "brokers-gone",
@@ -30,6 +31,6 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Assertion::SmokeTest.check(!succeeded, || format!("it succeeded without a broker: {log}"))?;
     Assertion::SmokeTest
         .check(log.contains("FAILED: no message could be sent"), || format!("it does not say why: {log}"))?;
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     check_smoke_test(release)
 }

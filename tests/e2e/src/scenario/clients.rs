@@ -21,6 +21,7 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::{SampleClient, Tool};
 
 pub const BY_NAME: Scenario = Scenario {
@@ -109,11 +110,12 @@ fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Re
         authority: None,
     };
     Assertion::OutsideSends.attribute_error(check_address_diagram(release, "works once 3 names resolve"))?;
+    // Without hosts entries or a merged Corefile, the brokers' names do not resolve, so the clients must fail.
     let unconfigured = clients("", "bare");
-    let failed = parallel::try_map(CLIENT_LOCATIONS, |location| unconfigured.expect_failure("go", location));
-    Assertion::DnsName.attribute_error(failed)?;
+    let rejections = parallel::try_map(CLIENT_LOCATIONS, |location| unconfigured.expect_failure("go", location));
+    Assertion::DnsName.attribute_error(rejections)?;
     let hosts = run_rmq(release, "hosts", &[], "")?;
-    let before = release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).corefile()?;
+    let before = current_corefile(release)?;
     merge_and_load_corefile(release, &before, &["--strategy", "hosts"])?;
     run_all_clients(&clients(&hosts, "first"))?;
     let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
@@ -123,9 +125,9 @@ fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Re
     faults::await_failover(release, BROKER_GROUP, &master_address)?;
     run_all_clients(&clients(&hosts, "second"))?;
     pod.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     check_wrong_port_fails(&clients(&hosts, "wrong-port"))?;
-    let merged = release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).corefile()?;
+    let merged = current_corefile(release)?;
     let after = merge_and_load_corefile(release, &merged, &["--remove"])?;
     Assertion::Unchanged.check(after == before, || "the Corefile is not what it was".to_owned())
 }
@@ -163,7 +165,7 @@ fn run_in_each_mode(harness: &mut Harness, measured: &mut Measurements) -> Resul
         Assertion::Ready
             .check(toolbox.iter().any(|pod| pod.snapshot().is_ready), || "no toolbox is ready".to_owned())?;
         let hosts = run_rmq(&release, "hosts", &[], "")?;
-        let before = release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).corefile()?;
+        let before = current_corefile(&release)?;
         let merged = merge_and_load_corefile(&release, &before, &["--strategy", "hosts"])?;
         run_all_clients(&SampleClientRun {
             release: &release,
@@ -197,6 +199,11 @@ fn run_rmq(release: &Release, command: &str, extra_args: &[&str], stdin: &str) -
     let values = release.render_arguments().iter().map(String::as_str);
     let args: Vec<&str> = args.chain(values).chain(extra_args.iter().copied()).collect();
     manifest::run_rmq(&release.testbed.tools, &args, stdin)
+}
+
+/// Returns the Corefile that the cluster DNS is running.
+fn current_corefile(release: &Release) -> Result<String> {
+    release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).corefile()
 }
 
 /// Runs `rmq coredns merge` on a Corefile, and loads the result into the running CoreDNS. Returns the merged Corefile.
@@ -236,9 +243,10 @@ fn check_wrong_port_fails(clients: &SampleClientRun) -> Result<()> {
         Ok(json!({"spec": {"ports": moved.collect::<Vec<_>>()}}))
     };
     client.patch(&service, "", &shift_node_ports(1000)?)?;
-    let failed = clients.expect_failure("go", Location::External);
+    let check_result = clients.expect_failure("go", Location::External);
+    // Restore the original node ports before reporting the result.
     client.patch(&service, "", &shift_node_ports(0)?)?;
-    Assertion::OutsideSends.attribute_error(failed)
+    Assertion::OutsideSends.attribute_error(check_result)
 }
 
 /// Returns true if the client exited with code 1, as opposed to being missing or killed.

@@ -11,7 +11,7 @@ use super::harness::Harness;
 use super::shell::{Shell, create_symlink};
 use super::{RunTier, Scenario};
 use crate::manifest;
-use crate::process::wait_for;
+use crate::process::{EXIT_SUCCESS, wait_for};
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::testbed::Testbed;
@@ -33,7 +33,8 @@ const INSTRUCTIONS_FILE: &str = "commands.json";
 /// The input file with Argo CD's `Application` CRD.
 const APPLICATION_CRD_FILE: &str = "application-crd.yaml";
 
-/// The web UI's instructions, as tests/page/commands.test.mjs writes them.
+/// The web UI's install instructions for the release `name` with the YAML `values`, as
+/// tests/page/commands.test.mjs writes them.
 #[derive(Debug, Deserialize)]
 struct InstallInstructions {
     name: String,
@@ -53,6 +54,7 @@ struct InstallMethod {
     files: BTreeMap<String, String>,
 }
 
+/// Runs the commands of each install method that the web UI lists (`ways`). `word` is the ID of a method.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let dir = harness.inputs.commands.clone().context("no folder; give one by --commands DIR")?;
     let instructions = std::fs::read(dir.join(INSTRUCTIONS_FILE))
@@ -90,8 +92,9 @@ impl<'a> InstallTest<'a> {
         instructions: &'a InstallInstructions,
         method: &'a InstallMethod,
     ) -> Result<Self> {
-        let helm = testbed.tools.helm()?;
-        let helm = if method.word == "helm4" { &helm.four } else { &helm.three };
+        let method_id = &method.word;
+        let helm_binaries = testbed.tools.helm()?;
+        let helm = if method_id == "helm4" { &helm_binaries.four } else { &helm_binaries.three };
         let shell = Shell::new(testbed, &format!("commands-{}", method.word), &[("helm", helm)])?;
         for (name, text) in &method.files {
             std::fs::write(shell.dir.join(name), text)?;
@@ -100,17 +103,18 @@ impl<'a> InstallTest<'a> {
             let entry = entry?;
             create_symlink(&entry.path().canonicalize()?, &shell.dir.join(entry.file_name()))?;
         }
-        if method.word == "helm4" {
+        if method_id == "helm4" {
             // Unpack the plugin where `cargo xtask install` puts it.
             let plugins = "~/.local/share/rmq/helm4";
-            shell.run(&format!("mkdir -p {plugins} && tar -xzf rmq-post-renderer-*.tgz -C {plugins}"), 0)?;
+            shell.run(&format!("mkdir -p {plugins} && tar -xzf rmq-post-renderer-*.tgz -C {plugins}"), EXIT_SUCCESS)?;
         }
         Ok(Self { instructions, method, shell })
     }
 
     /// Runs all steps, and checks that the objects exist.
     fn run(&self) -> Result<()> {
-        match self.method.word.as_str() {
+        let method_id = self.method.word.as_str();
+        match method_id {
             "kubectl" => self.run_kubectl_steps()?,
             "helm3" | "helm4" => self.run_helm_steps()?,
             "argocd" => self.run_argo_cd_steps()?,
@@ -123,27 +127,28 @@ impl<'a> InstallTest<'a> {
     fn run_kubectl_steps(&self) -> Result<()> {
         let diffs: Vec<&String> = self.method.steps.iter().filter(|step| step.contains("kubectl diff")).collect();
         ensure!(diffs.len() == 1, "{} steps show what changes", diffs.len());
+        let diff_step = diffs[0];
         for step in &self.method.steps {
-            if step == diffs[0] {
+            if step == diff_step {
                 // `kubectl diff` exits with 1 if there are differences.
                 let diff = self.shell.run(step, 1)?;
                 ensure!(diff.contains("kind: StatefulSet"), "{step}\nshows no StatefulSet:\n{diff}");
             } else {
-                self.shell.run(step, 0)?;
+                self.shell.run(step, EXIT_SUCCESS)?;
             }
         }
         // Retry until the diff is empty: while a controller updates a status, `kubectl diff` shows false differences.
         let settled = wait_for("end of the changes, after all of it", SETTLE_TIMEOUT, || {
-            let again = self.shell.output(diffs[0])?;
+            let again = self.shell.output(diff_step)?;
             Ok((again.status.success() && again.stdout.is_empty()).then_some(()))
         });
         // After a timeout, run `kubectl diff` once more, so that the error shows the remaining differences.
-        settled.or_else(|_| self.shell.run(diffs[0], 0).map(drop))
+        settled.or_else(|_| self.shell.run(diff_step, EXIT_SUCCESS).map(drop))
     }
 
     fn run_helm_steps(&self) -> Result<()> {
         for step in &self.method.steps {
-            let printed = self.shell.run(step, 0)?;
+            let printed = self.shell.run(step, EXIT_SUCCESS)?;
             if step.starts_with("helm test") {
                 ensure!(printed.contains("Succeeded"), "{step}\n{printed}");
             }
@@ -154,26 +159,30 @@ impl<'a> InstallTest<'a> {
     /// Tests the Argo CD steps without Argo CD: the API server validates the `Application`, and `kubectl` applies the
     /// manifests in the Git repository.
     fn run_argo_cd_steps(&self) -> Result<()> {
+        // The first step is a script that fills the Git repository, and the second is the `Application` manifest.
         let [repository, application] = self.method.steps.as_slice() else {
             bail!("{} steps", self.method.steps.len())
         };
-        self.shell.run("git init -q .", 0)?;
-        self.shell.run(repository, 0)?;
-        self.shell.run(repository, 0).context("a second time")?;
-        let staged = self.shell.run("git diff --cached --name-only", 0)?;
+        self.shell.run("git init -q .", EXIT_SUCCESS)?;
+        self.shell.run(repository, EXIT_SUCCESS)?;
+        self.shell.run(repository, EXIT_SUCCESS).context("a second time")?;
+        let staged = self.shell.run("git diff --cached --name-only", EXIT_SUCCESS)?;
         ensure!(staged.lines().any(|file| file == "manifests/manifests.yaml"), "staged is\n{staged}");
 
         std::fs::write(self.shell.dir.join("application.yaml"), application)?;
-        self.shell.run(&format!("kubectl apply --server-side -f {APPLICATION_CRD_FILE}"), 0)?;
-        self.shell.run("kubectl wait --for condition=established --timeout=60s crd/applications.argoproj.io", 0)?;
-        self.shell.run("kubectl create namespace argocd", 0)?;
+        self.shell.run(&format!("kubectl apply --server-side -f {APPLICATION_CRD_FILE}"), EXIT_SUCCESS)?;
+        let await_crd = "kubectl wait --for condition=established --timeout=60s crd/applications.argoproj.io";
+        self.shell.run(await_crd, EXIT_SUCCESS)?;
+        self.shell.run("kubectl create namespace argocd", EXIT_SUCCESS)?;
         // Negative control: the API server must reject a misspelt field. This proves that the resource is validated.
-        self.shell
-            .run("sed 's/syncOptions/syncOption/' application.yaml | kubectl create --validate=strict -f -", 1)?;
-        self.shell.run("kubectl create --validate=strict -f application.yaml", 0)?;
+        let create_misspelt =
+            "sed 's/syncOptions/syncOption/' application.yaml | kubectl create --validate=strict -f -";
+        let rejection_exit_code = 1;
+        self.shell.run(create_misspelt, rejection_exit_code)?;
+        self.shell.run("kubectl create --validate=strict -f application.yaml", EXIT_SUCCESS)?;
 
-        self.shell.run(&format!("kubectl create namespace {}", self.method.namespace), 0)?;
-        self.shell.run("kubectl apply --server-side -f manifests", 0).map(drop)
+        self.shell.run(&format!("kubectl create namespace {}", self.method.namespace), EXIT_SUCCESS)?;
+        self.shell.run("kubectl apply --server-side -f manifests", EXIT_SUCCESS).map(drop)
     }
 
     /// Renders the values with `rmq`, and checks that every rendered object exists in the cluster.

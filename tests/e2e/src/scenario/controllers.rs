@@ -20,6 +20,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::controllers::{ReplicaState, elect_master, replica_state};
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const STORE_EMPTIED: Scenario = Scenario {
     name: "controller-emptied",
@@ -53,6 +54,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.record_fault(&format!("{}, the leading controller, loses its disk", emptied.name))?;
     emptied.block_restart();
     emptied.kill();
+    // Wait until another controller is the leader.
     leader_controller(release)?;
     empty_directory(emptied.snapshot().volumes.get("store").context("a controller without a store")?)?;
     emptied.allow_restart();
@@ -71,7 +73,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     next_leader.allow_restart();
     master.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.verify(measured)
 }
 
@@ -105,19 +107,20 @@ fn run_with_stale_epoch(harness: &mut Harness, measured: &mut Measurements) -> R
     }
     wait_for("a master", CATCH_UP_TIMEOUT, || Ok(faults::await_master(release, BROKER_GROUP).ok()))?;
     let (_, controller) = leader_controller(release)?;
-    let tmp = controller.snapshot().volumes.get("tmp").cloned().context("a controller without a tmp")?;
+    let tmp_dir = controller.snapshot().volumes.get("tmp").cloned().context("a controller without a tmp")?;
+    let error_log = tmp_dir.join("miscounted");
     let restarts = controller.snapshot().restarts;
-    std::fs::write(tmp.join("miscounted"), "Unable to load data from snapshot into state machine\n")?;
+    std::fs::write(&error_log, "Unable to load data from snapshot into state machine\n")?;
     std::thread::sleep(LIVENESS_WINDOW);
     let has_not_restarted = controller.snapshot().restarts == restarts;
     Assertion::OneLeader
         .check(has_not_restarted, || "a controller ends because of a snapshot that is never there".to_owned())?;
-    std::fs::write(tmp.join("miscounted"), "Apply task exception\n")?;
+    std::fs::write(&error_log, "Apply task exception\n")?;
     wait_for("the controller that has counted wrong", ELECTION_TIMEOUT, || {
         let snapshot = controller.snapshot();
         Ok((snapshot.restarts > 0 && snapshot.is_ready).then_some(()))
     })?;
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.await_acknowledgements()?;
     traffic.verify(measured)
 }
@@ -133,7 +136,8 @@ fn advance_epoch(file: &Path) -> Result<()> {
     let last = format!("{}-{start_offset}", epoch.parse::<u32>()? + BROKER_EPOCH_LEAD);
     lines.pop();
     lines.push(last);
-    "0".clone_into(lines.get_mut(1).context("no checksum")?);
+    let checksum = lines.get_mut(1).context("no checksum")?;
+    "0".clone_into(checksum);
     std::fs::write(file, lines.join("\n") + "\n")?;
     Ok(())
 }
@@ -144,6 +148,7 @@ pub fn leader_controller(release: &Release) -> Result<(SocketAddr, Arc<PodHandle
         let running = release.pods("controller").into_iter().filter(|pod| pod.snapshot().is_running);
         let addressed =
             running.filter_map(|pod| Some((SocketAddr::new(pod.snapshot().address?.into(), CONTROLLER_PORT), pod)));
+        // Only the leader answers this query successfully.
         Ok(addressed.into_iter().find(|(address, _)| replica_state(*address, BROKER_GROUP).is_ok()))
     });
     Assertion::OneLeader.attribute_error(result)
@@ -151,7 +156,8 @@ pub fn leader_controller(release: &Release) -> Result<(SocketAddr, Arc<PodHandle
 
 /// Returns a broker group's replica state from the leader controller.
 pub fn group_state(release: &Release, group: &str) -> Result<ReplicaState> {
-    replica_state(leader_controller(release)?.0, group)
+    let (leader_address, _) = leader_controller(release)?;
+    replica_state(leader_address, group)
 }
 
 /// Fails if an election has changed the master epoch from `epoch`. `context` is appended to the error message.
@@ -176,7 +182,7 @@ pub fn colocate_master_with_controller(release: &Release) -> Result<()> {
         let colocated = colocated.context("no broker beside the leading controller")?;
         elect_master(address, CLUSTER_NAME, BROKER_GROUP, &release.advertised_address(&colocated)?)?;
         faults::await_failover(release, BROKER_GROUP, &master_address)?;
-        faults::await_healthy(release, BROKER_GROUP, 3)?;
+        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     }
     log_progress(&format!("{} has the master and the leading controller", controller.node));
     Ok(())

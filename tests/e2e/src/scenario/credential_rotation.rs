@@ -14,7 +14,7 @@ use super::harness::{Harness, await_cluster_ready};
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, topics};
 use crate::manifest;
-use crate::process::wait_for;
+use crate::process::{EXIT_SUCCESS, wait_for};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -36,6 +36,8 @@ const NEW_CREDENTIALS: [&str; 2] = ["orders-2", "NEW-PASSWORD"];
 /// The timeout for one send, for the old ACL user to be rejected, and for a renewed certificate to be served.
 const TIMEOUT: Duration = Duration::from_mins(1);
 
+/// Rotates the CA and the certificate, adds a new ACL user and administrator, and then deletes the old ones.
+/// Clients must keep working throughout. The strings passed to `run_steps` name the guide's code blocks.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
@@ -128,14 +130,17 @@ impl GuideRunner<'_> {
         Ok(data)
     }
 
+    /// Installs a cluster with ACL and TLS, with the Secrets that the guide assumes to exist.
     fn install(&self, authority: &CertificateAuthority, measured: &mut Measurements) -> Result<Release> {
         self.write_acl_values("rocketmq-admin", &["orders"])?;
         let values = self.guide.shell.dir.join("values.yaml").display().to_string();
         let release = Release::prepare(self.testbed, NAMESPACE, &["-f", &values], |_| Ok(()))?;
         self.issue_certificate(&release, authority)?;
-        self.guide.shell.run("kubectl -n mq create secret tls rocketmq-tls --cert=tls.crt --key=tls.key", 0)?;
+        let create_tls_secret = "kubectl -n mq create secret tls rocketmq-tls --cert=tls.crt --key=tls.key";
+        self.guide.shell.run(create_tls_secret, EXIT_SUCCESS)?;
         release.add_secret("rocketmq-admin", &json!({"username": "admin", "password": "admin-12345"}))?;
-        release.add_secret("orders-account", &json!({"password": OLD_CREDENTIALS[1]}))?;
+        let [_, old_password] = OLD_CREDENTIALS;
+        release.add_secret("orders-account", &json!({"password": old_password}))?;
         Assertion::ApiServer.attribute_error(release.apply(&release.objects))?;
         await_cluster_ready(&release, measured)?;
         topics::await_topics_created(&release)?;

@@ -21,6 +21,7 @@ use crate::report::measured::Measurements;
 use crate::rocketmq::audit::audit_topic;
 use crate::rocketmq::ledger;
 use crate::rocketmq::ledger::gaps::{Fault, longest_gap_per_fault};
+use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -45,6 +46,8 @@ const ROUTE_REFRESH_SECONDS: u64 = 30;
 /// The points within the clients' route refresh interval at which each fault is injected.
 const FAULT_OFFSETS_SECONDS: [u64; 3] = [5, 15, 25];
 
+/// Runs Java and Go producers, directly and through the proxies, while masters fail. Reports the median pause in
+/// sending for each producer and fault, and checks that no acknowledged message is lost.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let declared = format!("topics={}", json!(TOPICS.map(|name| json!({"name": name}))));
     let release = harness.install_dedicated_cluster(
@@ -55,25 +58,26 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     topics::await_topics_created(&release)?;
     proxies::await_ready(&release)?;
 
-    let direct = Traffic::connect_to_topic(&release, TOPICS[0], &ClientKind::with_defaults(&release))?;
+    let [java_direct_topic, java_proxy_topic, go_direct_topic, go_proxy_topic] = TOPICS;
+    let direct = Traffic::connect_to_topic(&release, java_direct_topic, &ClientKind::with_defaults(&release))?;
     let proxy = ClientKind::DefaultSettings { name_servers: "rocketmq-proxy:8080".to_owned(), credentials: ["", ""] };
-    let proxied = Traffic::connect_to_topic(&release, TOPICS[1], &proxy)?;
+    let proxied = Traffic::connect_to_topic(&release, java_proxy_topic, &proxy)?;
     let produce =
         |client: &Traffic| client.driver().start_producing(client.topic(), SEND_INTERVAL, None).map(|sent| sent.file);
     let go = [
-        GoProducer::start(&release, "remoting", TOPICS[2], &name_server_addresses(&release))?,
-        GoProducer::start(&release, "grpc", TOPICS[3], &["rocketmq-proxy:8081".to_owned()])?,
+        GoProducer::start(&release, "remoting", go_direct_topic, &name_server_addresses(&release))?,
+        GoProducer::start(&release, "grpc", go_proxy_topic, &["rocketmq-proxy:8081".to_owned()])?,
     ];
     let journals = [produce(&direct)?, produce(&proxied)?, go[0].journal.clone(), go[1].journal.clone()];
 
     let faults = inject_faults(&release, &journals, measured)?;
-    let stopped = unix_millis(SystemTime::now())?;
+    let stopped_ms = unix_millis(SystemTime::now())?;
     drop((go, proxied));
     direct.driver().stop_producing(direct.topic())?;
     for (topic, journal) in TOPICS.iter().zip(&journals) {
-        let times: Vec<u64> = ledger::parse_acked_messages(journal)?.iter().map(|message| message.at).collect();
-        let seconds: Vec<f64> =
-            longest_gap_per_fault(&times, 0, stopped, &faults).iter().map(|gap| gap.length().as_secs_f64()).collect();
+        let ack_times_ms: Vec<u64> = ledger::parse_acked_messages(journal)?.iter().map(|message| message.at).collect();
+        let gaps = longest_gap_per_fault(&ack_times_ms, 0, stopped_ms, &faults);
+        let seconds: Vec<f64> = gaps.iter().map(|gap| gap.length().as_secs_f64()).collect();
         for ((name, _), rounds) in MASTER_FAULTS.iter().zip(seconds.chunks(FAULT_OFFSETS_SECONDS.len())) {
             report_median_gap(measured, &format!("{topic}, {name}"), rounds.to_vec());
         }
@@ -106,11 +110,12 @@ fn inject_faults(release: &Release, journals: &[PathBuf], measured: &mut Measure
     for (name, inject) in MASTER_FAULTS {
         for fault_offset in FAULT_OFFSETS_SECONDS {
             let current_offset = begin.elapsed().as_secs() % ROUTE_REFRESH_SECONDS;
-            sleep(Duration::from_secs((ROUTE_REFRESH_SECONDS + fault_offset - current_offset) % ROUTE_REFRESH_SECONDS));
+            let seconds_until_offset = (ROUTE_REFRESH_SECONDS + fault_offset - current_offset) % ROUTE_REFRESH_SECONDS;
+            sleep(Duration::from_secs(seconds_until_offset));
             log_progress(name);
             injected.push(Fault { name: name.to_owned(), injected_at_ms: unix_millis(SystemTime::now())? });
             inject(release, measured)?;
-            faults::await_healthy(release, BROKER_GROUP, 3)?;
+            faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
             sleep(DNS_CACHE_TTL);
             await_all_producers()?;
         }

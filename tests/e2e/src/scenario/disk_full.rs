@@ -38,6 +38,8 @@ const DISK_CHECK_TIMEOUT: Duration = Duration::from_mins(2);
 /// How long the disk stays full. Every pending timer message becomes due in this time.
 const OUTAGE_TIME: Duration = Duration::from_secs(10);
 
+/// Fills the broker's disk until it rejects messages, frees the space, and checks that every timer and delayed
+/// message is delivered.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     // A tmpfs is a separate file system, so filling it affects nothing else.

@@ -10,6 +10,7 @@ use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::manifest::small_values_path;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disk-lost",
@@ -23,6 +24,8 @@ const GUIDE_PATH: &str = "docs/guides/disk.md";
 /// The broker whose disk the guide replaces.
 const FAILED_BROKER: &str = "rocketmq-broker-1";
 
+/// Deletes a broker's store, replaces its disk as the guide describes, and checks that the resynced broker serves
+/// every acknowledged message as master.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let guide = GuideSession::open(&harness.testbed, GUIDE_PATH)?;
@@ -42,16 +45,17 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     guide.run_steps(&["anew", "over"])?;
     traffic.record_fault("the two others end, one after the other")?;
     // Kill up to two masters, so that the resynced broker is elected.
-    let mut others = vec![faults::kill_master(&release, BROKER_GROUP)?];
-    if faults::await_master(&release, BROKER_GROUP)?.1.name != FAILED_BROKER {
+    let mut killed_masters = vec![faults::kill_master(&release, BROKER_GROUP)?];
+    let (_, new_master) = faults::await_master(&release, BROKER_GROUP)?;
+    if new_master.name != FAILED_BROKER {
         traffic.await_acknowledgements()?;
-        others.push(faults::kill_master(&release, BROKER_GROUP)?);
+        killed_masters.push(faults::kill_master(&release, BROKER_GROUP)?);
     }
-    for broker in others {
+    for broker in killed_masters {
         broker.allow_restart();
     }
     // All acknowledged messages are now read from the resynced broker.
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.await_acknowledgements()?;
     traffic.verify(measured)?;
     harness.delete_release(&release)

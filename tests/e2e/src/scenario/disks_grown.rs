@@ -14,6 +14,7 @@ use crate::manifest::small_values_path;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "disks-grown",
@@ -26,6 +27,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 const GUIDE_PATH: &str = "docs/guides/grow-volume.md";
 
+/// Follows the guide under load: first expands the PVCs, which must restart no broker, and then replaces each PVC.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let guide = GuideSession::open(&harness.testbed, GUIDE_PATH)?;
@@ -37,7 +39,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     traffic.record_fault("the disks grow")?;
-    guide.write_values(&values.replacen("broker:\n", &guide.shell.read_code_block(GUIDE_PATH, "step: size")?, 1))?;
+    let larger_size_yaml = guide.shell.read_code_block(GUIDE_PATH, "step: size")?;
+    guide.write_values(&values.replacen("broker:\n", &larger_size_yaml, 1))?;
     // Step `grow` expands the PVCs, and step `over` waits until they have the new size.
     guide.run_steps(&["grow", "over"])?;
     traffic.await_acknowledgements()?;
@@ -46,10 +49,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // Step `anew` replaces the PVCs.
     guide.run_steps(&["anew", "over"])?;
     let new_dirs = broker_store_dirs(&release);
-    let all_replaced = new_dirs.len() == 3 && new_dirs.is_disjoint(&old_dirs);
+    let all_replaced = new_dirs.len() == BROKERS_PER_GROUP && new_dirs.is_disjoint(&old_dirs);
     Assertion::Commands.check(all_replaced, || format!("the disks were {old_dirs:?} and are {new_dirs:?}"))?;
     traffic.await_acknowledgements()?;
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.verify(measured)?;
     harness.delete_release(&release)
 }

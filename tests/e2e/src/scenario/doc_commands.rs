@@ -10,7 +10,7 @@ use super::shell::{Shell, create_symlink};
 use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::manifest;
 use crate::node::NodeMode;
-use crate::process::wait_for;
+use crate::process::{EXIT_SUCCESS, wait_for};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
@@ -85,7 +85,8 @@ fn run_documented_commands(
 ) -> Result<()> {
     harness.delete_shared_cluster()?;
     let project = &harness.testbed.tools.project;
-    let shell = Shell::new(&harness.testbed, name, &[("helm", &harness.testbed.tools.helm()?.four)])?;
+    let helm_4 = &harness.testbed.tools.helm()?.four;
+    let shell = Shell::new(&harness.testbed, name, &[("helm", helm_4)])?;
     for dir in ["charts", "examples", "packaging"] {
         create_symlink(&project.join(dir), &shell.dir.join(dir))?;
     }
@@ -94,7 +95,7 @@ fn run_documented_commands(
     let plugins = shell.dir.join(".local/share/rmq/helm4");
     std::fs::create_dir_all(&plugins)?;
     create_symlink(&project.join("packaging/helm-4"), &plugins.join("rmq-post-renderer"))?;
-    shell.run("git init", 0)?;
+    shell.run("git init", EXIT_SUCCESS)?;
     for page in pages {
         let text = std::fs::read_to_string(project.join(page)).with_context(|| format!("cannot read {page}"))?;
         let dry_runs =
@@ -108,7 +109,7 @@ fn run_documented_commands(
         measured.notes.push(format!("{page}: {} commands", commands.len()));
     }
     // Delete the workloads and PVCs, because the next group of guides expects an empty cluster.
-    shell.run("kubectl delete statefulsets,deployments,jobs,pvc --all", 0).map(drop)
+    shell.run("kubectl delete statefulsets,deployments,jobs,pvc --all", EXIT_SUCCESS).map(drop)
 }
 
 /// Runs one command, with the manual steps that its page describes.
@@ -121,20 +122,20 @@ fn run_command(testbed: &Arc<Testbed>, shell: &Shell, command: &str) -> Result<(
         Release::from_objects(testbed, NAMESPACE, objects).create_volume_directories()?;
     }
     if command.starts_with("kubectl -n argocd create") {
-        shell.run(CREATE_ARGO_CD_STUB, 0)?;
+        shell.run(CREATE_ARGO_CD_STUB, EXIT_SUCCESS)?;
     }
     if command.starts_with("rmq status") {
         // A new broker needs up to 30 s to register with every name server. The last run reports any failure.
-        if wait_for("healthy cluster", HEALTH_TIMEOUT, || Ok(shell.run(command, 0).ok())).is_ok() {
+        if wait_for("healthy cluster", HEALTH_TIMEOUT, || Ok(shell.run(command, EXIT_SUCCESS).ok())).is_ok() {
             return Ok(());
         }
     }
     if !command.starts_with("kubectl logs") {
-        return shell.run(command, 0).map(drop);
+        return shell.run(command, EXIT_SUCCESS).map(drop);
     }
     // The simulated kubelet does not serve logs.
     let log = match testbed.node_mode() {
-        NodeMode::Real => shell.run(command, 0)?,
+        NodeMode::Real => shell.run(command, EXIT_SUCCESS)?,
         NodeMode::Simulated => Release::from_objects(testbed, NAMESPACE, Vec::new()).pod_logs("rocketmq-smoke-test"),
     };
     check_log_matches_readme(testbed, &log)
@@ -155,8 +156,9 @@ fn mask_generated_names(log: &str) -> Vec<&str> {
 
 /// Returns the lines of each code block that follows this marker.
 fn code_blocks_after(text: &str, marker: &str) -> Vec<Vec<String>> {
-    let after = text.split(marker).skip(1).filter_map(|rest| rest.split("```").nth(1));
-    after
+    let blocks = text.split(marker).skip(1).filter_map(|rest| rest.split("```").nth(1));
+    // The first line of a block is its language.
+    blocks
         .map(|block| block.lines().skip(1).map(|line| line.trim().to_owned()).filter(|line| !line.is_empty()).collect())
         .collect()
 }

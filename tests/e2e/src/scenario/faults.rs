@@ -13,6 +13,10 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::{ContainerStop, Measurements, Seconds};
+use crate::testbed::BROKERS_PER_GROUP;
+
+/// The exit code of a JVM that shuts down on SIGTERM.
+pub const SIGTERM_EXIT_CODE: i32 = 143;
 
 /// The time to wait for a master. An election takes 6 to 10 s, but a two-core machine needs more.
 const ELECTION_TIMEOUT: Duration = Duration::from_mins(1);
@@ -21,7 +25,7 @@ const ELECTION_TIMEOUT: Duration = Duration::from_mins(1);
 /// failure, and a broker reconnects only after the old connection has been idle for 120 s.
 const REJOIN_TIMEOUT: Duration = Duration::from_mins(3);
 
-/// Returns the advertised address and the Pod of the master.
+/// Waits until all name servers agree on the master of a broker group. Returns its advertised address and its Pod.
 pub fn await_master(release: &Release, group: &str) -> Result<(String, Arc<PodHandle>)> {
     let result = release.with_admin_client(|cluster| cluster.wait_for_master(group, None, ELECTION_TIMEOUT));
     let master_address = Assertion::OneLeader.attribute_error(result)?;
@@ -29,7 +33,7 @@ pub fn await_master(release: &Release, group: &str) -> Result<(String, Arc<PodHa
     Ok((master_address, pod))
 }
 
-/// Waits until a broker other than `former_master` is master.
+/// Waits until a broker other than the one at `former_master` is master, and returns its advertised address.
 pub fn await_failover(release: &Release, group: &str, former_master: &str) -> Result<String> {
     let result =
         release.with_admin_client(|cluster| cluster.wait_for_master(group, Some(former_master), ELECTION_TIMEOUT));
@@ -40,7 +44,7 @@ pub fn await_failover(release: &Release, group: &str, former_master: &str) -> Re
 
 /// Kills the master and waits for the failover. The Pod stays down until [`PodHandle::allow_restart`].
 pub fn kill_master(release: &Release, group: &str) -> Result<Arc<PodHandle>> {
-    let (master_address, pod) = self::await_master(release, group)?;
+    let (master_address, pod) = await_master(release, group)?;
     log_progress(&format!("kill -9 {}", pod.name));
     pod.block_restart();
     pod.kill();
@@ -65,15 +69,16 @@ pub fn await_healthy(release: &Release, group: &str, broker_count: usize) -> Res
 /// Waits until all three brokers of a group have reached the master's current commit log offset.
 pub fn await_catch_up(release: &Release, group: &str) -> Result<()> {
     let result = release.with_admin_client(|cluster| {
-        let brokers = cluster.wait_for_brokers(group, 3, REJOIN_TIMEOUT)?;
+        let broker_group = cluster.wait_for_brokers(group, BROKERS_PER_GROUP, REJOIN_TIMEOUT)?;
         let max_offset = |address: &str| -> Result<u64> {
             // A broker that has just started has no statistics yet.
             let table = cluster.broker_runtime_stats(address).unwrap_or_default();
             Ok(table.get("commitLogMaxOffset").and_then(|offset| offset.parse().ok()).unwrap_or_default())
         };
-        let master_offset = max_offset(brokers.master().unwrap_or_default())?;
+        let master_offset = max_offset(broker_group.master().unwrap_or_default())?;
         wait_for(&format!("members at {master_offset}"), REJOIN_TIMEOUT, || {
-            let offsets = brokers.brokers.values().map(|address| max_offset(address)).collect::<Result<Vec<_>>>()?;
+            let addresses = broker_group.brokers.values();
+            let offsets = addresses.map(|address| max_offset(address)).collect::<Result<Vec<_>>>()?;
             Ok(offsets.iter().all(|offset| *offset >= master_offset).then_some(()))
         })
     });
@@ -86,7 +91,7 @@ pub fn pod_restart_counts(release: &Release) -> Vec<(String, u32)> {
     pods.map(|pod| (pod.uid.clone(), pod.snapshot().restarts)).collect()
 }
 
-/// Fails if a Pod in `before` has been replaced or restarted.
+/// Fails if a Pod has been replaced or restarted. `before` holds each Pod's UID and earlier restart count.
 pub fn ensure_no_restart(release: &Release, before: &[(String, u32)]) -> Result<()> {
     let after = pod_restart_counts(release);
     let is_kept = before.iter().all(|instance| after.contains(instance));
@@ -182,8 +187,8 @@ fn check_and_record_shutdown(termination: &Termination, took: Duration, measured
         took: Seconds::from(took),
         has_abort_file: Some(termination.has_abort_file),
     });
-    // The JVM exits with 143 after SIGTERM. The broker removes its `abort` file when it has closed its store.
-    let is_clean = termination.exit_code == 143 && !termination.has_abort_file;
+    // The broker removes its `abort` file when it has closed its store.
+    let is_clean = termination.exit_code == SIGTERM_EXIT_CODE && !termination.has_abort_file;
     Assertion::CleanStop.check(is_clean, || {
         let abort = if termination.has_abort_file { "left" } else { "did not leave" };
         format!("{} ended with {} after {took:.1?} and {abort} its abort file", termination.pod, termination.exit_code)

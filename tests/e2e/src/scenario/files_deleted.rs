@@ -14,6 +14,7 @@ use crate::process::wait_for;
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "files-deleted",
@@ -66,7 +67,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let store = replica.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
     super::store_emptied::empty_directory(&store)?;
     replica.allow_restart();
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     faults::await_catch_up(&release, BROKER_GROUP)?;
     traffic.await_topic_sync(BROKER_GROUP)?;
     let (address, master) = faults::await_master(&release, BROKER_GROUP)?;
@@ -76,7 +77,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     faults::await_failover(&release, BROKER_GROUP, &address)?;
     traffic.await_acknowledgements()?;
     master.allow_restart();
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.verify(measured)?;
     harness.delete_release(&release)
 }
@@ -85,6 +86,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 fn expire_oldest_files(release: &Release, pod: &PodHandle) -> Result<()> {
     let ordinal = pod.name.rsplit('-').next().unwrap_or_default();
     let store = pod.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
+    // DLedger stores the commit log in its own directory. The other modes use `commitlog`.
     let dirs = [store.join(format!("dledger-n{ordinal}/data")), store.join("commitlog")];
     let dir = dirs.into_iter().find(|dir| dir.is_dir()).context("a store without a log")?;
     let files = data_files(&dir)?;

@@ -22,6 +22,7 @@ use crate::node::cgroup::CpuCgroup;
 use crate::release::Release;
 use crate::report::assertion::{self, Assertion};
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -51,14 +52,17 @@ const PRODUCER_COUNT: usize = 8;
 /// The unit of CPU time in /proc.
 const CPU_CLOCK_TICK: Duration = Duration::from_millis(10);
 
+/// Checks the coordinator sidecars in four phases: warm-up, CPU measurement, full load and CPU starvation.
+/// No phase may cause an election or a restart.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // The harness has no ACL user, so the topics Job creates the topics.
+    // There is one topic for the steady client, and one for each full-speed producer.
     let names: Vec<String> = (0..=PRODUCER_COUNT).map(|number| format!("load-{number}")).collect();
     let declared = format!("topics={}", names.iter().map(|name| json!({"name": name})).collect::<serde_json::Value>());
     let (release, authority) =
         accounts::install(harness, &["--set", ACL_TLS_VALUES, "--set-json", &declared], measured)?;
     topics::await_topics_created(&release)?;
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     let (steady_topic, load_topics) = names.split_first().context("no topics")?;
     let traffic = Traffic::connect_to_topic(
         &release,

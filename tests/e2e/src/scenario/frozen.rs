@@ -17,6 +17,7 @@ use crate::release::Release;
 use crate::report::assertion::{self, Assertion};
 use crate::report::measured::Measurements;
 use crate::rocketmq::remoting::{Request, RequestCode};
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "broker-frozen",
@@ -37,20 +38,22 @@ const RESTART_TIMEOUT: Duration = Duration::from_mins(8);
 /// The time to wait for the coordinator sidecar to react. It covers several iterations of the sidecar's polling loop.
 const COORDINATOR_REACTION_TIME: Duration = Duration::from_secs(15);
 
+/// Checks that `brokerPermission` survives a switchover, that stale switchover requests are ignored, and that a
+/// frozen broker is restarted.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (release, _) = accounts::install(harness, &RENDER_ARGS, measured)?;
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     let (former_master, master) = faults::await_master(&release, BROKER_GROUP)?;
-    let kept_at_start = check_brokers_read_only(&release).context("after the start");
+    let read_only_at_start = check_brokers_read_only(&release).context("after the start");
     let replica = faults::stop_and_await_replacement(&release, &master, measured)?;
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     assertion::combine_checks([
-        kept_at_start,
+        read_only_at_start,
         check_brokers_read_only(&release).context("after a switchover"),
         check_stale_switchover_ignored(&release, &former_master),
         Assertion::Restart.attribute_error(check_frozen_broker_restarts(&release, &replica, measured)),
     ])?;
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     harness.delete_release(&release)
 }
 
@@ -71,18 +74,17 @@ fn check_brokers_read_only(release: &Release) -> Result<()> {
 fn check_stale_switchover_ignored(release: &Release, former_master: &str) -> Result<()> {
     let epoch = group_state(release, BROKER_GROUP)?.master_epoch;
     let (current, _) = faults::await_master(release, BROKER_GROUP)?;
-    let written = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.saturating_sub(Duration::from_hours(1));
+    let an_hour_ago = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.saturating_sub(Duration::from_hours(1));
     // The coordinator scripts of earlier `rmq` releases store their requests in the key-value namespace `unseen`.
-    for (namespace, master) in
-        ["unseen", "switchover"].into_iter().flat_map(|name| [(name, former_master), (name, &current)])
-    {
+    let requests = ["unseen", "switchover"].into_iter().flat_map(|name| [(name, former_master), (name, &current)]);
+    for (namespace, master) in requests {
         release.with_admin_client(|cluster| {
-            cluster.name_servers().iter().zip(written.as_secs()..).try_for_each(|(server, value)| {
+            cluster.name_servers().iter().zip(an_hour_ago.as_secs()..).try_for_each(|(server, timestamp)| {
                 let entry = Request::new(RequestCode::PutKeyValue)
                     .with_field("namespace", format!("{namespace} {BROKER_GROUP}"));
                 entry
                     .with_field("key", master)
-                    .with_field("value", value.to_string())
+                    .with_field("value", timestamp.to_string())
                     .send(*server, COORDINATOR_REACTION_TIME)
                     .map(drop)
             })
@@ -96,10 +98,8 @@ fn check_stale_switchover_ignored(release: &Release, former_master: &str) -> Res
 fn check_frozen_broker_restarts(release: &Release, pod: &PodHandle, measured: &mut Measurements) -> Result<()> {
     log_progress(&format!("SIGSTOP {}", pod.name));
     let (begin, restarts) = (Instant::now(), pod.snapshot().restarts);
-    kill(
-        pod.snapshot().exec_handle.and_then(|handle| handle.main_pid()).context("the broker is not running")?,
-        Signal::SIGSTOP,
-    )?;
+    let jvm = pod.snapshot().exec_handle.and_then(|handle| handle.main_pid()).context("the broker is not running")?;
+    kill(jvm, Signal::SIGSTOP)?;
     wait_for("restart of the frozen broker", RESTART_TIMEOUT, || {
         Ok((pod.snapshot().restarts > restarts).then_some(()))
     })?;

@@ -15,6 +15,7 @@ use super::{ROCKETMQ_5, RunTier, Scenario};
 use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "full-load",
@@ -30,12 +31,14 @@ const LOAD_TIME: Duration = Duration::from_mins(10);
 const PRODUCER_COUNT: usize = 16;
 const MASTER_STOP_COUNT: usize = 3;
 
+/// Runs at full load with half of the CPUs busy, which must cause no election. Then stops masters under that load,
+/// and checks that no acknowledged message is lost.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
     let initial_epoch = group_state(release, BROKER_GROUP)?.master_epoch;
-    let load = traffic.start_load(BROKER_GROUP, PRODUCER_COUNT)?;
+    let load_topics = traffic.start_load(BROKER_GROUP, PRODUCER_COUNT)?;
     log_progress(&format!("{PRODUCER_COUNT} more senders without a pause"));
     let is_busy = AtomicBool::new(true);
     let result = thread::scope(|scope| {
@@ -54,11 +57,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         result
     });
     result?;
-    let sent = traffic.stop_and_verify_load(&load)?;
+    let sent = traffic.stop_and_verify_load(&load_topics)?;
     let text = format!("{sent} messages beside the counted ones");
     log_progress(&text);
     measured.notes.push(text);
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.verify(measured)
 }
 
@@ -70,7 +73,7 @@ fn stop_masters(release: &Release, traffic: &mut Traffic) -> Result<()> {
         traffic.record_fault(&format!("SIGTERM {}", master.name))?;
         release.testbed.client().delete(&master.object_reference(), &json!({}))?;
         faults::await_replacement(release, &master)?;
-        faults::await_healthy(release, BROKER_GROUP, 3)?;
+        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     }
     traffic.await_acknowledgements()
 }

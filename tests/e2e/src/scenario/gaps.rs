@@ -14,6 +14,7 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const ACK_TWO_COPIES: Scenario = Scenario {
     name: "gaps",
@@ -90,6 +91,7 @@ const SIGKILL_FAULT: (&str, MasterFault) = ("kill -9", kill_and_restart_master);
 pub(super) const MASTER_FAULTS: [(&str, MasterFault); 4] =
     [SIGTERM_FAULT, MASTER_PARTITION_FAULT, MASTER_CONTROLLER_PARTITION_FAULT, SIGKILL_FAULT];
 
+/// Measures the pause in sending for each of `MASTER_FAULTS`, on a cluster that is rendered with `arguments`.
 fn run(harness: &mut Harness, arguments: &[&str], measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("gaps", arguments, measured)?;
     measure_send_gaps(&release, &MASTER_FAULTS, MAX_SEND_GAP, measured)?;
@@ -116,7 +118,8 @@ fn compare_with_untuned(harness: &mut Harness, measured: &mut Measurements) -> R
 /// Removes `rmq`'s failover tuning from the manifests: config keys, the coordinator sidecar, the Java agent, the custom
 /// probes and the preStop switchover.
 fn remove_failover_tuning(objects: &mut [Value]) -> Result<()> {
-    for (_, text) in objects.iter_mut().filter_map(|object| object.get_mut("data")?.as_object_mut()).flatten() {
+    let config_files = objects.iter_mut().filter_map(|object| object.get_mut("data")?.as_object_mut()).flatten();
+    for (_, text) in config_files {
         if let Some(old) = text.as_str() {
             let is_not_tuning =
                 |line: &&str| FAILOVER_TUNING_KEYS.iter().all(|key| line.split('=').next() != Some(key));
@@ -151,14 +154,14 @@ fn measure_send_gaps(
             traffic.await_acknowledgements()?;
             traffic.record_fault(name)?;
             inject(release, measured)?;
-            faults::await_healthy(release, BROKER_GROUP, 3)?;
+            faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
             std::thread::sleep(DNS_CACHE_TTL);
         }
         traffic.await_acknowledgements()?;
-        let before = measured.faults.len();
+        let earlier_fault_count = measured.faults.len();
         traffic.verify(measured)?;
-        let gaps = measured.faults.iter().skip(before).map(|fault| fault.gap.0).collect();
-        report_median_gap(measured, name, gaps);
+        let gap_seconds = measured.faults.iter().skip(earlier_fault_count).map(|fault| fault.gap.0).collect();
+        report_median_gap(measured, name, gap_seconds);
     }
     Ok(())
 }

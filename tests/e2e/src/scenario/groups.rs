@@ -12,7 +12,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::{ledger, topics};
-use crate::testbed::Testbed;
+use crate::testbed::{BROKERS_PER_GROUP, Testbed};
 
 pub const SCENARIO: Scenario = Scenario {
     name: "groups",
@@ -24,14 +24,18 @@ pub const SCENARIO: Scenario = Scenario {
 };
 
 const GUIDE_PATH: &str = "docs/guides/groups.md";
+/// The broker group that the guide adds and removes.
+const SECOND_GROUP: &str = BROKER_GROUPS[1];
 
+/// Follows the guide under load: adds a second broker group, drains and removes it, and adds it again.
+/// The strings passed to `run_steps` name the guide's code blocks.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let guide = GuideSession::open(&harness.testbed, GUIDE_PATH)?;
     let (one_group, two_groups) = (values_with_groups(&harness.testbed, 1)?, values_with_groups(&harness.testbed, 2)?);
     let release = guide.install_cluster(&one_group)?;
     await_cluster_ready(&release, measured)?;
-    let before = faults::pod_restart_counts(&release);
+    let restart_counts = faults::pod_restart_counts(&release);
     // This client's topic is not declared in the values.
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
@@ -40,7 +44,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     guide.run_steps(&["add", "topics", "look"])?;
     check_declared_topic_exists(&grown)?;
     traffic.await_acknowledgements()?;
-    faults::ensure_no_restart(&grown, &before)?;
+    faults::ensure_no_restart(&grown, &restart_counts)?;
     traffic.record_fault("the new group is closed")?;
     // Step `close` makes the second group read-only, and waits until it is drained.
     guide.run_steps(&["close"])?;
@@ -53,7 +57,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.record_fault("it comes back")?;
     let restored = guide.write_values(&two_groups)?;
     guide.run_steps(&["add"])?;
-    faults::await_healthy(&restored, BROKER_GROUPS[1], 3)?;
+    faults::await_healthy(&restored, SECOND_GROUP, BROKERS_PER_GROUP)?;
     traffic.await_acknowledgements()?;
     // This fails unless the restored group has acknowledged new messages.
     count_new_group_acks(&traffic, acknowledged)?;
@@ -69,7 +73,7 @@ fn values_with_groups(testbed: &Testbed, groups: u32) -> Result<String> {
 }
 
 fn check_declared_topic_exists(release: &Release) -> Result<()> {
-    let queues = release.with_admin_client(|cluster| topics::write_queue_counts(cluster, BROKER_GROUPS[1], "orders"));
+    let queues = release.with_admin_client(|cluster| topics::write_queue_counts(cluster, SECOND_GROUP, "orders"));
     Assertion::TopicSynced.attribute_error(queues).map(drop)
 }
 
@@ -78,7 +82,7 @@ fn check_declared_topic_exists(release: &Release) -> Result<()> {
 fn count_new_group_acks(traffic: &Traffic, before: usize) -> Result<usize> {
     let sent = traffic.driver().status()?.producing.remove(traffic.topic()).context("nobody sends")?;
     let all = ledger::parse_acked_messages(&sent.file)?;
-    let acknowledged = all.iter().filter(|message| message.position.broker == BROKER_GROUPS[1]).count();
+    let acknowledged = all.iter().filter(|message| message.position.broker == SECOND_GROUP).count();
     Assertion::InsideSends
         .check(acknowledged > before, || format!("{} took {acknowledged} messages, as before", BROKER_GROUPS[1]))?;
     Ok(acknowledged)

@@ -11,7 +11,7 @@ use anyhow::{Context, Result};
 use super::shell::Shell;
 use crate::manifest;
 use crate::node::NodeMode;
-use crate::process::wait_for;
+use crate::process::{EXIT_SUCCESS, wait_for};
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::testbed::Testbed;
@@ -41,7 +41,7 @@ impl<'a> GuideSession<'a> {
     pub fn install_cluster(&self, values: &str) -> Result<Release> {
         self.testbed.create_namespace(NAMESPACE)?;
         let release = self.write_values(values)?;
-        Assertion::ApiServer.attribute_error(self.shell.run(APPLY_COMMAND, 0))?;
+        Assertion::ApiServer.attribute_error(self.shell.run(APPLY_COMMAND, EXIT_SUCCESS))?;
         Ok(release)
     }
 
@@ -87,6 +87,7 @@ impl<'a> GuideSession<'a> {
         if self.testbed.node_mode() == NodeMode::Real || toolboxes().next().is_none() {
             return Ok(());
         }
+        // This is the `nsenter` command that enters the toolbox. The script below appends the command to run.
         let command = wait_for("toolbox", Duration::from_mins(1), || {
             let running = toolboxes().filter(|pod| !pod.is_deleted()).find_map(|pod| pod.snapshot().exec_handle);
             Ok(running.and_then(|handle| handle.exec(&["env".to_owned()])))
@@ -97,6 +98,7 @@ impl<'a> GuideSession<'a> {
         let args = std::iter::once(command.get_program()).chain(command.get_args()).map(quote);
         let exec = variables.chain(args).collect::<Vec<_>>().join(" ");
         let kubectl = quote(self.testbed.tools.kubernetes.join("kubectl").as_os_str());
+        // If the arguments contain `--`, the script runs the rest in the toolbox. Otherwise it runs the real `kubectl`.
         let script = format!(
             "#!/bin/bash\nfor ((i = 1; i < $#; i++)); do\n  \
              [ \"${{!i}}\" = -- ] && exec env -i {exec} \"${{@:i + 1}}\"\ndone\nexec {kubectl} \"$@\"\n"

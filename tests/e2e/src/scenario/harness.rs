@@ -14,8 +14,7 @@ use crate::progress::log_progress;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::{Measurements, Seconds};
-use crate::testbed::Testbed;
-use crate::tools::Tools;
+use crate::testbed::{BROKERS_PER_GROUP, Testbed};
 
 /// The values of the shared cluster. Local volumes keep each broker on the node whose address it advertises (RMQ501).
 pub const THREE_NODES_ARGS: &[&str] = &["-f", "examples/three-nodes.yaml", "--set", "broker.persistence.type=local"];
@@ -70,7 +69,7 @@ impl Harness {
         if is_new {
             await_cluster_ready(release, measured)?;
         } else {
-            faults::await_healthy(release, BROKER_GROUP, 3)?;
+            faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
         }
         Ok(release)
     }
@@ -127,11 +126,11 @@ impl Harness {
         diagnostics::print_summary(&self.testbed);
         diagnostics::save_logs(&self.testbed, &self.failure_logs.join(scenario));
         self.shared = None;
-        let Tools { kubernetes, .. } = &self.testbed.tools;
+        let bin_dir = &self.testbed.tools.kubernetes;
         let restored = self
             .testbed
             .restore_nodes()
-            .and_then(|()| self.testbed.control_plane.set_rollout_behaviour(kubernetes, RolloutBehaviour::Current));
+            .and_then(|()| self.testbed.control_plane.set_rollout_behaviour(bin_dir, RolloutBehaviour::Current));
         let cleared = restored.and_then(|()| self.testbed.delete_namespaces());
         if let Err(error) = cleared {
             log_progress(&format!("what the scenario has left cannot be cleared away: {error:#}"));
@@ -141,7 +140,7 @@ impl Harness {
 
 /// Waits until a cluster with one group of three brokers is ready, and records the startup time.
 pub fn await_cluster_ready(release: &Release, measured: &mut Measurements) -> Result<()> {
-    await_groups(release, &[BROKER_GROUP], 3, measured)
+    await_groups(release, &[BROKER_GROUP], BROKERS_PER_GROUP, measured)
 }
 
 /// Waits until each group has `broker_count` brokers including a master, and all Pods are ready.
@@ -164,6 +163,7 @@ pub fn await_groups(
         });
         Assertion::OneLeader.attribute_error(result)?;
     }
+    // Record the time until every group has its master (`one_leader`), and below until all Pods are ready (`boot`).
     measured.one_leader = Some(Seconds::from(release.applied.elapsed()));
     let ready = wait_for("ready Pods", remaining_boot_time(release.applied), || {
         release.testbed.kubelet.ensure_no_failures()?;

@@ -10,6 +10,7 @@ use crate::parallel;
 use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -21,11 +22,12 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
+/// Checks that clients reach two broker groups on the host network, before and after a failover.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let values = ["-f", "examples/host-network.yaml", "--set", "broker.groups=2"];
     let release = Assertion::ApiServer.attribute_error(Release::install(&harness.testbed, "mq", &values))?;
-    await_groups(&release, &[BROKER_GROUP, "rocketmq-broker-g1"], 3, measured)?;
+    await_groups(&release, &[BROKER_GROUP, "rocketmq-broker-g1"], BROKERS_PER_GROUP, measured)?;
     run_clients(&release, "first")?;
     let master = faults::kill_master(&release, BROKER_GROUP)?;
     run_clients(&release, "second")?;

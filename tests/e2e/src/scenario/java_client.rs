@@ -101,13 +101,14 @@ pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Re
 fn java_tls_env_var(dir: &Path, ca_bundle: &str) -> Result<(String, String)> {
     let file = dir.join("authorities.crt");
     std::fs::write(&file, ca_bundle)?;
+    // The last option gets its value, the file's path, when it is appended below.
     let options = ["enable=true", "test.mode.enable=false", "client.authServer=true", "client.trustCertPath="];
     let options = options.map(|option| format!("-Dtls.{option}")).join(" ");
     Ok(("JAVA_TOOL_OPTIONS".to_owned(), format!("{options}{}", file.display())))
 }
 
-/// Returns the path of the client for the brokers' version. An older client would wait 3 s if a broker exited during a
-/// send.
+/// Returns the entry of `by_version` for the brokers' version. The client must match that version, because an older
+/// client would wait 3 s if a broker exited during a send.
 fn client_path_for_version(by_version: &std::collections::BTreeMap<String, PathBuf>, version: &str) -> Result<PathBuf> {
     by_version.get(version).cloned().with_context(|| format!("no client of RocketMQ {version}"))
 }

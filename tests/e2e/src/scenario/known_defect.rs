@@ -16,6 +16,7 @@ use super::{RunTier, Scenario};
 use crate::progress::log_progress;
 use crate::report::assertion::{Assertion, AssertionFailure};
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -48,6 +49,8 @@ const MESSAGE_COUNT: u32 = 8_000;
 /// The maximum number of master kills. With three brokers, four rounds ensure that one broker is master twice.
 const ROUNDS: usize = 4;
 
+/// Kills the master after idle periods, until one broker has been killed twice. Expects acknowledged messages to be
+/// lost, because of the known DLedger bug.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("defect", &DLEDGER_ARGS, measured)?;
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
@@ -59,7 +62,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         let (_, pod) = faults::await_master(&release, BROKER_GROUP)?;
         traffic.record_fault(&format!("kill -9 {}", pod.name))?;
         faults::kill_and_await_restart(&release, &pod)?;
-        faults::await_healthy(&release, BROKER_GROUP, 3)?;
+        faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
         let was_restarted_before = !restarted.insert(pod.name.clone());
         if was_restarted_before {
             break;

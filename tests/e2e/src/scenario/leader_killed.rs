@@ -7,6 +7,7 @@ use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario, status};
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "leader-killed",
@@ -24,6 +25,8 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO
     )
     .only_in_full_runs();
 
+/// Kills the master and keeps it down until a failover, then kills the next master and lets it restart. Checks
+/// `rmq status` after each, and that no acknowledged message is lost.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
@@ -37,12 +40,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     status::expect_problem(release, "RMQ803", "Degraded: producers can send, but one more broker failure", measured)?;
     pod.allow_restart();
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     let (_, pod) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {} with restart", pod.name))?;
     faults::kill_and_await_restart(release, &pod)?;
     traffic.await_acknowledgements()?;
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     status::expect_healthy(release, measured)?;
     traffic.verify(measured)
 }

@@ -9,6 +9,7 @@ use super::harness::{BROKER_GROUP, Harness};
 use super::traffic::{ClientKind, Traffic};
 use super::{RunTier, Scenario};
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "leader-restarted",
@@ -27,6 +28,8 @@ pub const WITH_CONTROLLERS: Scenario = SCENARIO.with_controllers(
 /// The maximum number of master failures. With three brokers, four rounds ensure that one broker is master twice.
 const ROUNDS: usize = 4;
 
+/// Stops the first master gracefully and kills each later master, until one broker has been master twice.
+/// Then checks that no acknowledged message is lost.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.shared_cluster(measured)?;
     let mut traffic = Traffic::start(release, BROKER_GROUP, &ClientKind::InCluster)?;
@@ -49,7 +52,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
             faults::kill_and_await_restart(release, &pod)?;
         }
         traffic.await_acknowledgements()?;
-        faults::await_healthy(release, BROKER_GROUP, 3)?;
+        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
         if was_restarted_before {
             return traffic.verify(measured);
         }

@@ -31,6 +31,7 @@ const UNSERVED_API_GROUPS: [&str; 2] = ["rocketmq.apache.org/", "gateway.network
 /// The finding codes that predict a rejection by the API server.
 const REJECTION_CODES: [&str; 7] = ["RMQ101", "RMQ102", "RMQ120", "RMQ121", "RMQ124", "RMQ503", "RMQ504"];
 
+/// Submits each faulty manifest to the API server, and checks that it is rejected exactly if `rmq lint` predicts so.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;

@@ -32,16 +32,19 @@ const NO_ADDRESSES_VALUES: &str = "external: {loadBalancer: {addresses: null}}\n
 /// How long to wait until every load balancer has an address.
 const ADDRESS_TIMEOUT: Duration = Duration::from_secs(30);
 
+/// Installs a cluster without load balancer addresses, reads the assigned addresses with the command that `rmq`
+/// prints, and applies them. Clients must then work before and after a failover.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let dir = harness.testbed.scratch.dir("load-balancers")?;
     let (no_addresses, assigned) = (dir.join("none.yaml"), dir.join("addresses.yaml"));
     std::fs::write(&no_addresses, NO_ADDRESSES_VALUES)?;
     let [no_addresses, assigned] = [no_addresses, assigned].map(|path| path.display().to_string());
-    let first = Release::install(&harness.testbed, "mq", &["-f", "examples/load-balancers.yaml", "-f", &no_addresses]);
-    let first = Assertion::ApiServer.attribute_error(first)?;
-    Assertion::Commands.attribute_error(run_printed_address_command(&first, &dir))?;
-    let release = Assertion::ApiServer.attribute_error(first.upgrade(&["-f", &assigned]))?;
+    let initial =
+        Release::install(&harness.testbed, "mq", &["-f", "examples/load-balancers.yaml", "-f", &no_addresses]);
+    let initial = Assertion::ApiServer.attribute_error(initial)?;
+    Assertion::Commands.attribute_error(run_printed_address_command(&initial, &dir))?;
+    let release = Assertion::ApiServer.attribute_error(initial.upgrade(&["-f", &assigned]))?;
     await_cluster_ready(&release, measured)?;
     run_clients(&release, "first")?;
     let master = faults::kill_master(&release, BROKER_GROUP)?;

@@ -18,13 +18,14 @@ pub const SCENARIO: Scenario = Scenario {
     run,
 };
 
+/// Applies each `--manifests` file to a separate, empty API server, and deletes its objects again.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     ensure!(!harness.inputs.manifests.is_empty(), "no file; give one by --manifests FILE");
-    let (testbed, dir) = (&harness.testbed, &harness.testbed.tools.kubernetes);
+    let (testbed, bin_dir) = (&harness.testbed, &harness.testbed.tools.kubernetes);
     let settings = ControlPlaneSettings { name: "empty-plane", port: 7643, node_port_range: NODE_PORT_RANGE };
-    let control_plane = ControlPlane::start(dir, &testbed.scratch, settings)?;
+    let control_plane = ControlPlane::start(bin_dir, &testbed.scratch, settings)?;
     for file in &harness.inputs.manifests {
-        let mut kubectl = control_plane.kubectl(dir);
+        let mut kubectl = control_plane.kubectl(bin_dir);
         kubectl.args(["apply", "--server-side", "--validate=strict", "--warnings-as-errors", "-o", "name", "-f"]);
         let applied = process::capture_stdout(kubectl.arg(file)).with_context(|| file.display().to_string());
         let applied = String::from_utf8(Assertion::ApiServer.attribute_error(applied)?)?;
@@ -33,7 +34,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         // Remove each PersistentVolume's finalizer, because this control plane has no controller to do so.
         for volume in applied.lines().filter(|name| name.starts_with("persistentvolume/")) {
             let patch = r#"{"metadata":{"finalizers":null}}"#;
-            process::capture_stdout(control_plane.kubectl(dir).args([
+            process::capture_stdout(control_plane.kubectl(bin_dir).args([
                 "patch",
                 volume,
                 "--type=merge",
@@ -41,7 +42,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
                 patch,
             ]))?;
         }
-        process::capture_stdout(control_plane.kubectl(dir).args(["delete", "--wait", "--timeout=2m", "-f"]).arg(file))?;
+        let mut delete = control_plane.kubectl(bin_dir);
+        process::capture_stdout(delete.args(["delete", "--wait", "--timeout=2m", "-f"]).arg(file))?;
     }
     Ok(())
 }

@@ -7,6 +7,7 @@ use super::placement::drain_nodes;
 use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -26,13 +27,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.record_fault(&format!("kubectl delete pod {}", master.name))?;
     faults::stop_and_await_replacement(release, &master, measured)?;
     traffic.await_acknowledgements()?;
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
 
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("kill -9 {}", master.name))?;
     faults::kill_and_await_restart(release, &master)?;
     traffic.await_acknowledgements()?;
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
 
     drain_nodes(release, &mut traffic)?;
     traffic.verify(measured)

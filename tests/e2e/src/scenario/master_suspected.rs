@@ -10,6 +10,7 @@ use super::traffic::{ClientKind, Traffic};
 use super::{ROCKETMQ_5, RunTier, Scenario, faults};
 use crate::release::Release;
 use crate::report::measured::Measurements;
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "master-doubted",
@@ -30,11 +31,11 @@ const PARTITION_TIME: Duration = Duration::from_secs(12);
 /// Enough producers to always have a message in flight. With only one, detecting a loss would depend on luck.
 const PRODUCER_COUNT: usize = 4;
 
-/// Freezes the master `ROUNDS` times, partitions it from its replicas as often, and checks that no message is lost.
+/// Freezes the master `ROUNDS` times, then partitions it from its replicas `ROUNDS` times. No message may be lost.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("doubted", &[], measured)?;
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    let load = traffic.start_load(BROKER_GROUP, PRODUCER_COUNT)?;
+    let load_topics = traffic.start_load(BROKER_GROUP, PRODUCER_COUNT)?;
     for _ in 0..ROUNDS {
         traffic.await_acknowledgements()?;
         let (_, pod) = faults::await_master(&release, BROKER_GROUP)?;
@@ -48,16 +49,16 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         traffic.await_acknowledgements()?;
         let (_, pod) = faults::await_master(&release, BROKER_GROUP)?;
         traffic.record_fault(&format!("{} reaches no replica", pod.name))?;
-        let others = release.pods("broker").into_iter().filter(|other| other.name != pod.name);
-        let others = others.map(|other| other.host()).collect::<Result<Vec<_>>>()?;
+        let replicas = release.pods("broker").into_iter().filter(|broker| broker.name != pod.name);
+        let replicas = replicas.map(|broker| broker.host()).collect::<Result<Vec<_>>>()?;
         let host = pod.host()?;
-        host.partition_from(&others)?;
+        host.partition_from(&replicas)?;
         std::thread::sleep(PARTITION_TIME);
-        host.heal_partition(&others)?;
+        host.heal_partition(&replicas)?;
         await_recovery(&release, measured, "without replicas")?;
     }
     traffic.await_acknowledgements()?;
-    let sent = traffic.stop_and_verify_load(&load)?;
+    let sent = traffic.stop_and_verify_load(&load_topics)?;
     measured.notes.push(format!("{sent} messages beside the counted ones"));
     traffic.verify(measured)?;
     harness.delete_release(&release)
@@ -66,7 +67,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 /// Waits until the group is healthy again, and records its master epoch under `fault_name`.
 fn await_recovery(release: &Release, measured: &mut Measurements, fault_name: &str) -> Result<()> {
     std::thread::sleep(Duration::from_secs(3));
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     measured
         .notes
         .push(format!("{fault_name}: {} masters until now", group_state(release, BROKER_GROUP)?.master_epoch));

@@ -13,6 +13,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::topics::{self, MetadataEntry};
+use crate::testbed::BROKERS_PER_GROUP;
 
 pub const SCENARIO: Scenario = Scenario {
     name: "message-kinds",
@@ -35,27 +36,29 @@ const DELIVERY_TIMEOUT: Duration = Duration::from_secs(90);
 /// retry message before replicating it (`AbstractSendMessageProcessor.consumerSendMsgBack`).
 const MAX_LOST_RETRIES: u64 = 20;
 
+/// Sends every kind of message while the master is killed and its successor is deleted, and verifies the delivery.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("message-kinds", &[], measured)?;
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     let clients = start_mixed_traffic(&release, &MESSAGE_KINDS)?;
     thread::sleep(STEADY_LOAD_TIME);
     faults::kill_master(&release, BROKER_GROUP)?.allow_restart();
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     thread::sleep(STEADY_LOAD_TIME);
     let (_, master) = faults::await_master(&release, BROKER_GROUP)?;
     log_progress(&format!("{} is deleted", master.name));
     faults::stop_and_await_replacement(&release, &master, measured)?;
-    faults::await_healthy(&release, BROKER_GROUP, 3)?;
+    faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     stop_and_verify_delivery(&clients, DELIVERY_TIMEOUT, measured)?;
     harness.delete_release(&release)
 }
 
 /// Creates a topic for each message kind, such as delayed or transactional, and starts its producer and consumer.
 pub(super) fn start_mixed_traffic<'a>(release: &'a Release, kinds: &[&str]) -> Result<Traffic<'a>> {
-    let new: Vec<MetadataEntry> = kinds.iter().map(|kind| MetadataEntry::topic(kind, 4)).collect();
+    let queue_count = 4;
+    let new_topics: Vec<MetadataEntry> = kinds.iter().map(|kind| MetadataEntry::topic(kind, queue_count)).collect();
     let created = release.with_admin_client(|cluster| {
-        topics::create_and_await_sync(cluster, BROKER_GROUP, &new, Duration::from_mins(1))
+        topics::create_and_await_sync(cluster, BROKER_GROUP, &new_topics, Duration::from_mins(1))
     });
     Assertion::TopicSynced.attribute_error(created)?;
     let clients = Traffic::connect_to_topic(release, kinds[0], &ClientKind::InCluster)?;

@@ -19,7 +19,7 @@ use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::rocketmq::driver::replies::MixedWorkload;
 use crate::rocketmq::topics::{self, MetadataEntry};
-use crate::testbed::Testbed;
+use crate::testbed::{BROKERS_PER_GROUP, Testbed};
 use crate::tools::Tool;
 
 pub const FROM_DLEDGER: Scenario = Scenario {
@@ -86,16 +86,17 @@ fn render_old_chart(testbed: &Testbed, name: &str, set_values: &str, replacement
 /// Migrates from a DLedger group. The strings passed to `run_steps` name the guide's code blocks.
 fn migrate_from_dledger(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let objects = render_old_chart(&harness.testbed, OLD_RELEASE_NAME, "broker.replicas=3", &[])?;
-    let old = install_old_cluster(harness, measured, objects, (&["old-broker"], 3))?;
+    let old = install_old_cluster(harness, measured, objects, &["old-broker"], 3)?;
     create_topics(&old, &["old-broker"])?;
     let migration = Migration::start_clients(&old, NO_CREDENTIALS)?;
     migration.guide.run_steps(&["values", "join", "look", "import", "keep-order", "topics"])?;
     thread::sleep(ROUTE_REFRESH_WAIT);
     migration.guide.run_steps(&["close", "wait", "open-order", "stop"])?;
-    migration.stop_and_verify_delivery(measured, true)
+    migration.stop_and_verify_delivery(measured, DeliveryGuarantee::ExactlyOnce)
 }
 
 /// Migrates from two master-slave groups, kills the new master midway, and rolls the migration back.
+/// The strings passed to `run_steps` name the guide's code blocks.
 fn migrate_from_master_slave(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // These replacements turn the chart's DLedger group into a master and a slave.
     let roles = [
@@ -105,16 +106,16 @@ fn migrate_from_master_slave(harness: &mut Harness, measured: &mut Measurements)
     ];
     let mut objects = render_old_chart(&harness.testbed, OLD_RELEASE_NAME, "broker.replicas=2", &roles)?;
     // The second group registers with the first group's name servers, and needs its own node ports.
-    let others = [["old-broker-b-namesrv", "old-namesrv"], ["nodePort: 3191", "nodePort: 3192"]];
-    let same_name_servers = [roles.as_slice(), &others].concat();
+    let second_group_edits = [["old-broker-b-namesrv", "old-namesrv"], ["nodePort: 3191", "nodePort: 3192"]];
+    let replacements = [roles.as_slice(), &second_group_edits].concat();
     let second_group =
-        render_old_chart(&harness.testbed, "old-broker-b", "broker.replicas=2,broker.port=31411", &same_name_servers)?;
+        render_old_chart(&harness.testbed, "old-broker-b", "broker.replicas=2,broker.port=31411", &replacements)?;
     let is_broker = |object: &Value| {
         object["metadata"]["name"].as_str().is_some_and(|name| name.starts_with("old-broker-b-broker"))
     };
     objects.extend(second_group.into_iter().filter(is_broker));
     let groups = ["old-broker", "old-broker-b-broker"];
-    let old = install_old_cluster(harness, measured, objects, (&groups, 2))?;
+    let old = install_old_cluster(harness, measured, objects, &groups, 2)?;
     create_topics(&old, &groups)?;
     let migration = Migration::start_clients(&old, NO_CREDENTIALS)?;
     migration.guide.run_steps(&["values", "join", "import", "topics"])?;
@@ -123,10 +124,10 @@ fn migrate_from_master_slave(harness: &mut Harness, measured: &mut Measurements)
     let (_, master) = faults::await_master(&new, BROKER_GROUP)?;
     log_progress("kill -9 of the new master");
     faults::kill_and_await_restart(&new, &master)?;
-    faults::await_healthy(&new, BROKER_GROUP, 3)?;
+    faults::await_healthy(&new, BROKER_GROUP, BROKERS_PER_GROUP)?;
     migration.guide.run_steps(&["close", "wait", "back"])?;
     old.testbed.client().delete(manifest::find(&new.objects, "StatefulSet", BROKER_GROUP)?, &json!({}))?;
-    migration.stop_and_verify_delivery(measured, false)
+    migration.stop_and_verify_delivery(measured, DeliveryGuarantee::AtLeastOnce)
 }
 
 /// An ACL 1.0 file, which RocketMQ 5.3 still reads.
@@ -150,13 +151,13 @@ fn migrate_from_acl_cluster(harness: &mut Harness, measured: &mut Measurements) 
     let metadata = json!({"name": "accounts", "namespace": NAMESPACE});
     let data = json!({"plain_acl.yml": PLAIN_ACL_YAML});
     objects.insert(0, json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}));
-    let old = install_old_cluster(harness, measured, objects, (&["old-broker"], 1))?;
+    let old = install_old_cluster(harness, measured, objects, &["old-broker"], 1)?;
     let migration = Migration::start_clients(&old, ["shop", "shop-12345"])?;
     fs::write(migration.guide.shell.dir.join("plain_acl.yml"), PLAIN_ACL_YAML)?;
     migration.guide.run_steps(&["values", "accounts", "join", "import", "keep-order", "topics"])?;
     thread::sleep(ROUTE_REFRESH_WAIT);
     migration.guide.run_steps(&["close", "wait", "open-order", "stop"])?;
-    migration.stop_and_verify_delivery(measured, true)
+    migration.stop_and_verify_delivery(measured, DeliveryGuarantee::ExactlyOnce)
 }
 
 /// Renders the cluster to migrate from with `rmq`, from the small test values and these arguments.
@@ -170,25 +171,36 @@ fn install_old_cluster(
     harness: &mut Harness,
     measured: &mut Measurements,
     objects: Vec<Value>,
-    (groups, broker_count): (&[&str], usize),
+    groups: &[&str],
+    brokers_per_group: usize,
 ) -> Result<Release> {
     harness.delete_shared_cluster()?;
     harness.testbed.create_privileged_namespace(NAMESPACE)?;
     let old = Release::from_named_objects(&harness.testbed, NAMESPACE, OLD_RELEASE_NAME, objects);
     old.apply(&old.objects)?;
-    await_groups(&old, groups, broker_count, measured)?;
+    await_groups(&old, groups, brokers_per_group, measured)?;
     Ok(old)
 }
 
 /// Creates a topic with four queues for each message kind, on each of these broker groups.
 fn create_topics(old: &Release, groups: &[&str]) -> Result<()> {
-    let new: Vec<MetadataEntry> = MESSAGE_KINDS.iter().map(|kind| MetadataEntry::topic(kind, 4)).collect();
+    let entries: Vec<MetadataEntry> = MESSAGE_KINDS.iter().map(|kind| MetadataEntry::topic(kind, 4)).collect();
     for group in groups {
-        let created = old
-            .with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &new, Duration::from_mins(1)));
+        let created = old.with_admin_client(|cluster| {
+            topics::create_and_await_sync(cluster, group, &entries, Duration::from_mins(1))
+        });
         Assertion::TopicSynced.attribute_error(created)?;
     }
     Ok(())
+}
+
+/// The delivery that clients must see during a migration.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum DeliveryGuarantee {
+    /// No message is lost or duplicated, and ordered messages stay in order. This holds if no broker crashes.
+    ExactlyOnce,
+    /// No message is lost.
+    AtLeastOnce,
 }
 
 /// A migration in progress: the guide, and the clients of the old cluster.
@@ -206,9 +218,8 @@ impl<'a> Migration<'a> {
         Ok(Self { guide: GuideSession::open(&old.testbed, GUIDE_PATH)?, clients })
     }
 
-    /// Stops the producers and checks that no message is lost. Without a crash, delivery must also be exactly once and
-    /// in order.
-    fn stop_and_verify_delivery(self, measured: &mut Measurements, is_crash_free: bool) -> Result<()> {
+    /// Stops the producers, checks the delivery guarantee and the pauses in sending, and deletes the namespace.
+    fn stop_and_verify_delivery(self, measured: &mut Measurements, guarantee: DeliveryGuarantee) -> Result<()> {
         let MixedWorkload { kinds } = self.clients.driver().stop_mixed_workload(READ_TIMEOUT)?;
         for (kind, stats) in &kinds {
             let text = format!("{kind}: {stats}");
@@ -219,9 +230,13 @@ impl<'a> Migration<'a> {
             let text = || format!("{kind}: {stats}");
             ensure!(stats.acknowledged > 1000, "only {} {kind} messages were sent", stats.acknowledged);
             Assertion::NothingLost.check(stats.lost == 0, text)?;
-            Assertion::PositionsOnce.check(stats.twice == 0 || !is_crash_free, text)?;
+            if guarantee == DeliveryGuarantee::ExactlyOnce {
+                Assertion::PositionsOnce.check(stats.twice == 0, text)?;
+            }
             Assertion::Gap.check(stats.longest_ms <= MAX_GAP_MS, text)?;
-            Assertion::PositionsOnce.check(!is_crash_free || kind != "ordered" || stats.disordered == 0, text)?;
+            if guarantee == DeliveryGuarantee::ExactlyOnce && kind == "ordered" {
+                Assertion::PositionsOnce.check(stats.disordered == 0, text)?;
+            }
         }
         self.guide.shell.testbed.delete_namespace(NAMESPACE)
     }

@@ -284,6 +284,7 @@ mod tests {
         let page = include_str!("../../../../docs/contributing/e2e.md");
         let (_, rest) = page.split_once("<!-- scenarios -->\n").unwrap();
         let (table, _) = rest.split_once("<!-- /scenarios -->").unwrap();
+        // The scenario names are the text between each pair of backticks.
         let mut named: Vec<&str> = table.split('`').skip(1).step_by(2).collect();
         named.sort_unstable();
         assert_eq!(named, expected, "the scenarios of docs/contributing/e2e.md");
@@ -291,14 +292,14 @@ mod tests {
 
     #[test]
     fn rocketmq_5_is_fetched_only_if_required() {
-        let is_fetched = |names: &[&str], all: bool| {
+        let is_fetched = |names: &[&str]| {
             let names: Vec<String> = names.iter().map(|name| (*name).to_owned()).collect();
-            select(&names, all, NodeMode::Simulated)
+            select(&names, false, NodeMode::Simulated)
                 .unwrap()
                 .iter()
                 .any(|scenario| scenario.tools.contains(&Tool::RocketMq("5.5.0")))
         };
-        assert!(!is_fetched(&["boot"], false) && is_fetched(&["known-defect"], false));
+        assert!(!is_fetched(&["boot"]) && is_fetched(&["known-defect"]));
     }
 
     #[test]
@@ -308,7 +309,8 @@ mod tests {
         assert!(
             select(&[], false, NodeMode::Simulated).unwrap().iter().all(|scenario| scenario.tier == RunTier::Always)
         );
-        let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], true, nodes).unwrap()).concat();
+        let include_all = true;
+        let all = [NodeMode::Simulated, NodeMode::Real].map(|nodes| select(&[], include_all, nodes).unwrap()).concat();
         let named_tier_count = 5;
         assert!(all.len() + named_tier_count == ALL.len());
         assert!(all.iter().all(|scenario| scenario.tier != RunTier::Named));

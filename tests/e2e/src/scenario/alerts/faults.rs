@@ -23,6 +23,7 @@ use crate::release::Release;
 use crate::report::assertion::Assertion;
 use crate::report::measured::Measurements;
 use crate::sandbox::mount_tmpfs;
+use crate::testbed::BROKERS_PER_GROUP;
 
 /// The tmpfs options of each broker's disk.
 const DISK_TMPFS_OPTIONS: &str = "size=512m";
@@ -61,13 +62,13 @@ const ALL_DOWN_ALERTS: &[ExpectedAlert] = &[("RocketMQNotScraped", "critical")];
 pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let mut release = Release::prepare(&harness.testbed, "alerts", &MONITORED_VALUES_ARGS, |_| Ok(()))?;
-    let disks = broker_volume_dirs(&release, 3)?;
+    let disks = broker_volume_dirs(&release, BROKERS_PER_GROUP)?;
     disks.iter().try_for_each(|(_, dir)| mount_tmpfs(dir, DISK_TMPFS_OPTIONS))?;
     Assertion::ApiServer.attribute_error(release.apply(&release.objects))?;
     release.applied = Instant::now();
     await_cluster_ready(&release, measured)?;
     proxies::await_ready(&release)?;
-    let mut watch = AlertWatcher {
+    let mut watcher = AlertWatcher {
         prometheus: Assertion::Alerts.attribute_error(Prometheus::start(&release))?,
         allowed: Vec::new(),
     };
@@ -75,7 +76,7 @@ pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (driver, topic) = (traffic.driver(), create_topic(&release, BROKER_GROUP, TOPIC_TIMEOUT)?);
     driver.start_producing(&topic, Duration::from_millis(20), None)?;
     driver.start_consuming(&topic, "leaving")?;
-    watch.check_no_unexpected_alerts(NO_ALERT_PERIOD)?;
+    watcher.check_no_unexpected_alerts(NO_ALERT_PERIOD)?;
 
     log_progress("consumers hang and leave, a disk fills, a proxy, a controller and a replica are down");
     let (_, master) = await_master(&release, BROKER_GROUP)?;
@@ -83,27 +84,28 @@ pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let [first_replica, second_replica] = replicas.as_slice() else { anyhow::bail!("{} replicas", replicas.len()) };
     driver.consume_and_hang(&topic, "hanging")?;
     driver.stop_consuming(&topic, "leaving")?;
-    fill_disk(&disks.iter().find(|(pod, _)| *pod == second_replica.name).context("a broker without a disk")?.1)?;
+    let (_, disk_dir) = disks.iter().find(|(pod, _)| *pod == second_replica.name).context("a broker without a disk")?;
+    fill_disk(disk_dir)?;
     for component in ["proxy", "controller"] {
         kill_without_restart(release.pods(component).first().with_context(|| format!("no {component} runs"))?);
     }
     kill_without_restart(first_replica);
-    watch.await_firing(SINGLE_FAULT_ALERTS, measured)?;
+    watcher.await_firing(SINGLE_FAULT_ALERTS, measured)?;
 
     log_progress("the second replica is down");
     kill_without_restart(second_replica);
-    watch.await_firing(REPLICAS_DOWN_ALERTS, measured)?;
+    watcher.await_firing(REPLICAS_DOWN_ALERTS, measured)?;
 
     log_progress("the master is down");
     kill_without_restart(&master);
-    watch.await_firing(NO_MASTER_ALERTS, measured)?;
+    watcher.await_firing(NO_MASTER_ALERTS, measured)?;
 
     log_progress("everything is down");
     ["proxy", "controller"]
         .iter()
         .flat_map(|component| release.pods(component))
         .for_each(|pod| kill_without_restart(&pod));
-    watch.await_firing(ALL_DOWN_ALERTS, measured)?;
+    watcher.await_firing(ALL_DOWN_ALERTS, measured)?;
     harness.testbed.force_drain_namespace(&release.namespace)
 }
 
@@ -122,6 +124,7 @@ pub fn broker_volume_dirs(release: &Release, count: usize) -> Result<Vec<(String
             |pointer: &str| volume.pointer(pointer).and_then(Value::as_str).context("a volume that is not local");
         let name = text("/metadata/name")?;
         let node = text("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0")?;
+        // A broker's PersistentVolume is named `NAMESPACE-GROUP-ORDINAL-store`.
         if let Some(ordinal) = name.strip_prefix(&prefix).and_then(|rest| rest.strip_suffix("-store")) {
             let dir = node_disk_path(&release.testbed.scratch, node, text("/spec/local/path")?);
             disks.push((format!("{BROKER_GROUP}-{ordinal}"), dir));

@@ -44,6 +44,7 @@ const SMALL_CLUSTER_VALUES: &str =
 /// The time to wait for metric data. A `rate()` has no result until Prometheus has scraped twice.
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(30);
 
+/// Checks that Prometheus has every series that the alerts and the Grafana panels query, and that each panel has data.
 fn run_series_scenario(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let arguments = [&MONITORED_VALUES_ARGS[..], &["--set", SMALL_CLUSTER_VALUES]].concat();
@@ -68,9 +69,9 @@ fn check_missing_series_detected(prometheus: &Prometheus, queries: &[String]) ->
     let renamed: Vec<String> = queries.iter().map(|query| query.replace("_lag_messages{", "_lag{")).collect();
     ensure!(renamed != queries, "no query has the series that is to be renamed");
     let result = await_all_series(prometheus, &renamed, Duration::ZERO);
-    let failed = result.as_ref().err().and_then(AssertionFailure::assertion_of);
+    let failed_assertion = result.as_ref().err().and_then(AssertionFailure::assertion_of);
     Assertion::Series
-        .check(failed == Some(Assertion::Series), || "a series that does not exist is not missed".to_owned())
+        .check(failed_assertion == Some(Assertion::Series), || "a series that does not exist is not missed".to_owned())
 }
 
 /// Waits until Prometheus has a sample of every metric in the queries.
@@ -78,7 +79,8 @@ fn await_all_series(prometheus: &Prometheus, queries: &[String], timeout: Durati
     let names = metric_names(queries);
     let mut missing = names.clone();
     let result = wait_for("sample of every series", timeout, || {
-        missing.retain(|name| prometheus.query(name).map_or(true, |result| result.is_empty()));
+        let has_samples = |name: &str| prometheus.query(name).is_ok_and(|samples| !samples.is_empty());
+        missing.retain(|name| !has_samples(name));
         Ok(missing.is_empty().then_some(()))
     });
     Assertion::Series.attribute_error(result.with_context(|| format!("missing: {missing:?}")))
@@ -95,6 +97,7 @@ fn await_panel_data(prometheus: &Prometheus, panels: &[String]) -> Result<()> {
 /// Returns the metric names in the queries. Each name precedes a `{`.
 fn metric_names(queries: &[String]) -> BTreeSet<String> {
     let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
+    // Each piece is the text up to a `{`, so it ends with a metric name.
     let pieces =
         queries.iter().flat_map(|query| query.split_inclusive('{').filter_map(|piece| piece.strip_suffix('{')));
     let name = |piece: &str| piece.rsplit(|c| !is_name(c)).next().map(str::to_owned);

@@ -19,6 +19,8 @@ pub fn differences(rendered: &Value, live: &Value) -> Vec<String> {
     mismatches
 }
 
+/// Adds a message to `mismatches` for each field of `rendered` that `live` lacks or has with another value.
+/// Fields that only `live` has are ignored. `path` is the location of both values, for the messages.
 fn collect_mismatches(rendered: &Value, live: &Value, path: &str, mismatches: &mut Vec<String>) {
     match (rendered, live) {
         (Value::Object(fields), Value::Object(_)) => {

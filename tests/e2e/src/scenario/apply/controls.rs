@@ -17,9 +17,10 @@ pub fn run_negative_controls(testbed: &Testbed) -> Result<()> {
     super::apply(testbed.client(), &objects)?;
     let statefulset = find(&objects, "StatefulSet", "rocketmq-broker")?;
     let mut volumes = statefulset["spec"]["template"]["spec"]["volumes"].as_array().into_iter().flatten();
-    let config =
+    let config_map_name =
         volumes.find(|volume| volume["name"] == "config").and_then(|volume| volume["configMap"]["name"].as_str());
-    check_drift_detected(testbed, find(&objects, "ConfigMap", config.context("the brokers have no config volume")?)?)?;
+    let config_map = find(&objects, "ConfigMap", config_map_name.context("the brokers have no config volume")?)?;
+    check_drift_detected(testbed, config_map)?;
     check_unknown_field_rejected(testbed, statefulset)?;
     check_pod_security_warning(testbed, statefulset)?;
     testbed.drain_namespace(NAMESPACE)
@@ -41,6 +42,7 @@ fn check_unknown_field_rejected(testbed: &Testbed, statefulset: &Value) -> Resul
     Ok(())
 }
 
+/// Checks that a container without a security context causes a Pod Security warning, which fails `kubectl apply`.
 fn check_pod_security_warning(testbed: &Testbed, statefulset: &Value) -> Result<()> {
     let mut unrestricted = statefulset.clone();
     unrestricted["metadata"]["name"] = json!("loose");

@@ -42,11 +42,12 @@ fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     let rejected = apply_and_list_rejected(&control_plane, &three_nodes)?;
     Assertion::ApiServer.check(rejected == expected, || format!("refused are {rejected:?}, not {expected:?}"))?;
     Assertion::ApiServer.attribute_error(check_rmq_findings(harness))?;
-    let by_address = self::apply_and_list_rejected(&control_plane, &render("examples/by-address.yaml")?)?;
+    let by_address = apply_and_list_rejected(&control_plane, &render("examples/by-address.yaml")?)?;
     Assertion::ApiServer.check(by_address.is_empty(), || format!("by-address.yaml: refused are {by_address:?}"))
 }
 
-/// Applies the objects, deletes them again, and returns the Services that were rejected.
+/// Applies the objects, deletes them again, and returns the Services that were rejected. Fails if an object is
+/// rejected for any reason other than the node port range.
 fn apply_and_list_rejected(control_plane: &ControlPlane, objects: &[Value]) -> Result<BTreeSet<String>> {
     let rejected = super::apply_collecting_rejections(&control_plane.client, objects)?;
     let other = rejected.iter().find(|(_, reason)| !reason.contains(PORT_RANGE_ERROR));

@@ -44,6 +44,7 @@ fn hardened_manifest_paths(dir: &Path) -> Result<Vec<std::path::PathBuf>> {
 
 /// Removes the YAML documents that are custom resources of the operator.
 fn without_operator_resources(yaml: &str) -> String {
+    // Split the text into documents, each starting with its `---` line.
     let mut documents: Vec<String> = Vec::new();
     for line in yaml.split_inclusive('\n') {
         match documents.last_mut() {

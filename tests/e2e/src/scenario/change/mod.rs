@@ -28,6 +28,7 @@ pub const SCENARIO: Scenario = Scenario {
 
 const NAMESPACE: &str = "change";
 
+/// Installs the old values file, changes to the new one under load, and records what happens.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let files = harness.inputs.change.clone().context("no files; call it by `change OLD NEW`")?;
     harness.delete_shared_cluster()?;
@@ -35,10 +36,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let [old, new] = files.map(|file| file.canonicalize().with_context(|| file.display().to_string()));
     let files = [old?, new?];
     measured.notes.push(format!("rmq plan: {}", Plan::run(&testbed.tools, &files, &[])?.summary));
-    let small = manifest::small_values_path(&testbed.tools).display().to_string();
+    let small_values = manifest::small_values_path(&testbed.tools).display().to_string();
     let [old, new] = files.map(|file| {
         // The user's values file comes last, so that it overrides the reduced resource sizes of the test cluster.
-        let arguments = ["-f", &small, "-f", &file.display().to_string()];
+        let arguments = ["-f", &small_values, "-f", &file.display().to_string()];
         let objects = manifest::render(&testbed.tools, Release::DEFAULT_NAME, NAMESPACE, &arguments)?;
         let release = Release::from_objects(testbed, NAMESPACE, objects);
         release.create_volume_directories().map(|()| release)
@@ -57,7 +58,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mut test = ValuesChangeTest { traffic, on_rejection: harness.inputs.on_rejection, notes: &mut measured.notes };
     let change_result = test.run(&old, &new);
     let verify_result = test.traffic.verify(measured);
-    measured.notes.extend(measured.given_again.map(|count| format!("{count} messages were read twice")));
+    let redeliveries = measured.given_again;
+    measured.notes.extend(redeliveries.map(|count| format!("{count} messages were read twice")));
     if let (Err(_), Err(error)) = (&change_result, &verify_result) {
         measured.notes.push(format!("also failed: {error:#}"));
     }
@@ -91,16 +93,16 @@ impl ValuesChangeTest<'_, '_> {
     fn roll_out(&mut self, release: &Release, step: &str) -> Result<usize> {
         self.traffic.record_fault(&format!("the {step} is applied"))?;
         self.apply(release)?;
-        let watched = rollout::watch_rollout(release)?;
-        let sending = self.traffic.await_acknowledgements();
-        let rollout = match &watched {
+        let rollout_result = rollout::watch_rollout(release)?;
+        let send_result = self.traffic.await_acknowledgements();
+        let rollout = match &rollout_result {
             Ok(took) => format!("finishes after {} s", took.as_secs()),
             Err(_) => "stalls".to_owned(),
         };
-        let works = if sending.is_ok() { "works" } else { "fails" };
+        let works = if send_result.is_ok() { "works" } else { "fails" };
         self.notes.push(format!("{step}: the rollout {rollout}; sending {works} afterwards"));
-        Assertion::Rollout.attribute_error(watched.map_err(anyhow::Error::msg))?;
-        sending?;
+        Assertion::Rollout.attribute_error(rollout_result.map_err(anyhow::Error::msg))?;
+        send_result?;
         await_replicas_in_sync(release)
     }
 

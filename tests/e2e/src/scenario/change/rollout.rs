@@ -32,8 +32,8 @@ pub fn watch_rollout(release: &Release) -> Result<Result<Duration, String>> {
         if pending.is_empty() {
             return Ok(Ok(begin.elapsed()));
         }
-        let now = pod_states(release);
-        for (uid, state) in &now {
+        let new_states = pod_states(release);
+        for (uid, state) in &new_states {
             if states.get(uid) != Some(state) {
                 log_progress(&format!("{:4} s  {state}", begin.elapsed().as_secs()));
             }
@@ -42,10 +42,10 @@ pub fn watch_rollout(release: &Release) -> Result<Result<Duration, String>> {
                 stall = Deadline::new(STALL_TIMEOUT);
             }
         }
-        for (_, state) in states.iter().filter(|(uid, _)| !now.contains_key(*uid)) {
+        for (_, state) in states.iter().filter(|(uid, _)| !new_states.contains_key(*uid)) {
             log_progress(&format!("{:4} s  {} is deleted", begin.elapsed().as_secs(), state.name));
         }
-        states = now;
+        states = new_states;
         if stall.has_expired() || begin.elapsed() > ROLLOUT_TIMEOUT {
             let unready = states.values().filter(|state| !state.is_ready).map(ToString::to_string);
             return Ok(Err(pending.into_iter().chain(unready).collect::<Vec<_>>().join("; ")));
@@ -105,6 +105,7 @@ fn describe_incomplete_rollout(workload: &Value) -> Option<String> {
     let [all, updated, available] =
         ["/status/replicas", "/status/updatedReplicas", "/status/availableReplicas"].map(count);
     let is_observed = count("/status/observedGeneration") >= count("/metadata/generation");
+    // A rolling update leaves the Pods below `partition` at the old revision.
     let is_complete = is_observed && all == expected && available == expected && updated + partition >= expected;
     (!is_complete).then(|| format!("{all} of {expected} Pods, {updated} updated, {available} available"))
 }
@@ -132,6 +133,8 @@ mod tests {
 
     #[test]
     fn rollout_is_complete_when_all_replicas_are_updated_and_available() {
+        // The arguments are the partition, then [observed generation, total, updated, available]. The workload has
+        // generation 2 and three desired replicas.
         assert_eq!(describe_incomplete_rollout(&workload(0, [2, 3, 3, 3])), None);
         assert_eq!(describe_incomplete_rollout(&workload(2, [2, 3, 1, 3])), None);
         assert_eq!(

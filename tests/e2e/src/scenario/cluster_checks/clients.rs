@@ -49,7 +49,8 @@ pub(super) fn check_offsets_replicated(context: &mut CheckContext) -> Result<()>
 /// Returns an external client that is configured as `rmq` instructs: node `i` exposes name server `i` and broker `i`.
 fn external_client_kind(context: &CheckContext) -> Result<ClientKind> {
     let (mut name_servers, mut hosts) = (Vec::new(), String::new());
-    for ((_, address), number) in NODES.iter().zip(0..context.release.pods("namesrv").len()) {
+    let name_server_count = context.release.pods("namesrv").len();
+    for (number, (_, address)) in NODES.iter().enumerate().take(name_server_count) {
         let port = context.node_port(&format!("{}-namesrv-{number}", Release::DEFAULT_NAME))?;
         name_servers.push(format!("{address}:{port}"));
     }

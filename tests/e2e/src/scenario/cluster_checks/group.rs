@@ -34,10 +34,9 @@ pub(super) fn check_master_elected(context: &mut CheckContext) -> Result<()> {
         cluster.poll_name_servers(
             &format!("{BROKER_GROUP} has {broker_count} members and a leader"),
             ELECTION_TIMEOUT,
-            |views| {
-                let groups = views.iter().map(|view| view.group(BROKER_GROUP));
+            |snapshots| {
                 let is_complete = |group: &BrokerGroup| group.brokers.len() == broker_count && group.master().is_some();
-                groups.into_iter().any(|group| is_complete(&group)).then_some(())
+                snapshots.iter().any(|snapshot| is_complete(&snapshot.group(BROKER_GROUP))).then_some(())
             },
         )
     })

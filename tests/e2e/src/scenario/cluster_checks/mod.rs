@@ -45,7 +45,7 @@ struct CheckContext<'a> {
 /// A check function, with the named assertion that is reported if the check fails.
 type Check = (Assertion, fn(&mut CheckContext) -> Result<()>);
 
-/// All checks, in order.
+/// All checks in order, each with the assertion that its failure is reported as.
 const CHECKS: &[Check] = &[
     (Assertion::Started, start::check_brokers_scheduled),
     (Assertion::Services, |context| services::check_pod_services(context.release)),

@@ -80,7 +80,7 @@ fn is_in_endpoint_slice(context: &CheckContext, pod: &PodHandle) -> Result<bool>
 /// Waits until `name` resolves to one address: the Pod's IP, or the cluster IP of the Service named after the Pod.
 fn await_name_resolves(context: &CheckContext, name: &str, pod: &PodHandle) -> Result<()> {
     let mut last = String::new();
-    let service_ips = service_address(context, pod)?;
+    let service_ips = pod_service_ips(context, pod)?;
     let resolved = wait_for("such answer", RESOLVE_TIMEOUT, || {
         let address = pod.snapshot().address.as_ref().map(Ipv4Addr::to_string);
         // On a busy machine, a single query may time out.
@@ -94,7 +94,7 @@ fn await_name_resolves(context: &CheckContext, name: &str, pod: &PodHandle) -> R
 }
 
 /// Returns the cluster IP of the Service named after a Pod. The list is empty if there is no such Service.
-fn service_address(context: &CheckContext, pod: &PodHandle) -> Result<Vec<String>> {
+fn pod_service_ips(context: &CheckContext, pod: &PodHandle) -> Result<Vec<String>> {
     let services = context.list_live_objects("v1", "Service")?;
     let matching = services.iter().filter(|service| service["metadata"]["name"] == pod.name);
     Ok(matching.filter_map(|service| service["spec"]["clusterIP"].as_str()).map(str::to_owned).collect())
@@ -115,14 +115,15 @@ fn configured_host_names(context: &CheckContext) -> Result<BTreeMap<String, Arc<
         for key in HOST_NAME_KEYS {
             let list = context.broker_setting(&pod.name, key).unwrap_or_default();
             for address in list.split(';').filter(|address| !address.is_empty()) {
+                // A Raft peer has the form `id-host:port`, so strip its ID.
                 let address = if key == RAFT_PEERS_KEY {
                     address.split_once('-').map_or(address, |(_, rest)| rest)
                 } else {
                     address
                 };
                 let name = address.split(':').next().unwrap_or_default();
-                let target = name.split('.').next().unwrap_or_default();
-                names.insert(name.to_owned(), context.release.pod(target)?);
+                let pod_name = name.split('.').next().unwrap_or_default();
+                names.insert(name.to_owned(), context.release.pod(pod_name)?);
             }
         }
     }

@@ -34,8 +34,8 @@ pub fn check_custom_manifests(fixture: &Fixture, names: &[BrokerName]) -> Result
         .map(|case| (case, check_imported_config as Check))
         .into_iter()
         .chain(COREFILE_REPLACEMENT_CASES.map(|case| (case, check_replaced_corefile as Check)));
-    let result = parallel::try_map(cases, |((distribution, strategy), run)| {
-        run(fixture, names, distribution, strategy).with_context(|| format!("{distribution} {strategy}"))
+    let result = parallel::try_map(cases, |((distribution, strategy), check)| {
+        check(fixture, names, distribution, strategy).with_context(|| format!("{distribution} {strategy}"))
     });
     Assertion::DnsName.attribute_error(result)?;
     log_progress("printed objects: k3s, aks, kubeadm, tke, eks");
@@ -80,6 +80,7 @@ fn run_coredns_custom(fixture: &Fixture, distribution: &str, strategy: &str) -> 
     fixture.rmq_output(&["custom", "--distribution", distribution, "--strategy", strategy], "")
 }
 
+/// Returns what the brokers' names resolve to: Services with the `rewrite` strategy, and nodes with the others.
 fn expected_resolution(strategy: &str) -> ExpectedResolution {
     if strategy == "rewrite" { ExpectedResolution::Services } else { ExpectedResolution::Nodes }
 }

@@ -73,6 +73,7 @@ impl<'a> Fixture<'a> {
         Ok(Self { testbed, release, upstream })
     }
 
+    /// Returns each broker's host name, with the address of its node and of its Service. Broker `i` is on `NODES[i]`.
     fn broker_names(&self) -> Result<Vec<BrokerName>> {
         let name = |(ordinal, (_, node)): (usize, (&str, &str))| {
             let name = format!("rocketmq-broker-{ordinal}");

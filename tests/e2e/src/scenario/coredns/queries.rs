@@ -67,7 +67,7 @@ pub fn ensure_dns_healthy(unrelated_responses: &[DnsResponse]) -> Result<()> {
         UNRELATED_QUERIES
             .iter()
             .position(|(query_name, _)| *query_name == name)
-            .and_then(|at| unrelated_responses.get(at))
+            .and_then(|index| unrelated_responses.get(index))
     };
     for (name, status, record) in [
         ("kubernetes.default.svc.cluster.local", "NOERROR", " A 10.96.0.1"),

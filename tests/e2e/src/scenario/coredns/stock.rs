@@ -46,6 +46,7 @@ const UNSUPPORTED_STRATEGY_CODE: &str = "RMQ038";
 
 const STRATEGIES: &[&str] = &["hosts", "zone", "rewrite"];
 
+/// The default Corefiles of Kubernetes distributions, and two customized ones, in tests/data/coredns/stock.
 const STOCK_COREFILES: [StockCorefile; 10] = [
     with_all_strategies("kubeadm"),
     // The `hosts` block of the k3s Corefile reads a file.
@@ -70,6 +71,7 @@ const STOCK_COREFILES: [StockCorefile; 10] = [
 /// The additional file that the Corefile of k3s reads.
 const K3S_NODE_HOSTS_FILE: (&str, &str) = ("NodeHosts", "192.168.1.176 node1\n");
 
+/// Checks every merge strategy on each distribution's default Corefile, and then a merge while CoreDNS is running.
 pub fn check_stock_corefiles(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
     Assertion::DnsName.attribute_error(parallel::try_map(&STOCK_COREFILES, |stock| {
         check_merge_strategies(fixture, names, stock).context(stock.name)

@@ -23,7 +23,7 @@ use crate::scenario::faults;
 use crate::scenario::harness::{self, BROKER_GROUP};
 use crate::scenario::placement::{kubectl_drain, pending_reasons};
 use crate::scenario::traffic::{ClientKind, Traffic};
-use crate::testbed::{NODES, Testbed};
+use crate::testbed::{BROKERS_PER_GROUP, NODES, Testbed};
 
 /// How long to wait for the Pods to be scheduled. Scheduling normally takes a second.
 const SCHEDULING_TIMEOUT: Duration = Duration::from_secs(30);
@@ -55,6 +55,7 @@ pub fn check_brokers_share_node(testbed: &Arc<Testbed>) -> Result<()> {
     let release = Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &original)?);
     testbed.create_privileged_namespace(namespace)?;
     cordon_all_but_one(testbed)?;
+    let (open_node, _) = NODES[0];
     for kind in ["ConfigMap", "StatefulSet"] {
         let objects = release.objects.iter().filter(|object| object["kind"] == kind);
         let mut broker_objects = objects
@@ -64,7 +65,7 @@ pub fn check_brokers_share_node(testbed: &Arc<Testbed>) -> Result<()> {
     }
     let shared = wait_for("three brokers on one node", SCHEDULING_TIMEOUT, || {
         let brokers = release.pods("broker");
-        Ok((brokers.len() == 3 && brokers.iter().all(|pod| pod.node == NODES[0].0)).then_some(()))
+        Ok((brokers.len() == 3 && brokers.iter().all(|pod| pod.node == open_node)).then_some(()))
     });
     Assertion::Placement.attribute_error(shared)?;
     Assertion::Kubelet.attribute_error(testbed.ensure_healthy())?;
@@ -146,10 +147,11 @@ impl HardenedChart {
 
     /// Checks that, with one schedulable node, one broker is scheduled and anti-affinity keeps the other two Pending.
     fn check_anti_affinity(&self) -> Result<()> {
+        let (open_node, _) = NODES[0];
         let waiting = wait_for("one broker with a node and two without", SCHEDULING_TIMEOUT, || {
             self.release.testbed.ensure_healthy()?;
             let scheduled = self.release.pods("broker");
-            ensure!(scheduled.len() < 2, "{} brokers share {}", scheduled.len(), NODES[0].0);
+            ensure!(scheduled.len() < 2, "{} brokers share {}", scheduled.len(), open_node);
             let reasons = pending_reasons(&self.release)?;
             Ok((scheduled.len() == 1 && reasons.len() == 2).then_some(reasons))
         })?;
@@ -221,9 +223,11 @@ impl HardenedChart {
 
     /// Checks that an external client can produce through the advertised node ports.
     fn check_external_sends(&self, topic: &str) -> Result<()> {
+        // Every node serves every node port, so all names can resolve to the first node.
+        let (_, node_address) = NODES[0];
         let mut hosts = String::new();
         for pod in self.release.pods("broker") {
-            writeln!(hosts, "{} {}", NODES[0].1, pod.name)?;
+            writeln!(hosts, "{} {}", node_address, pod.name)?;
         }
         let port = &find(&self.release.objects, "Service", "rocketmq-namesrv-0")?["spec"]["ports"][0]["nodePort"];
         let client_kind = ClientKind::External { name_servers: format!("{}:{port}", NODES[0].1), hosts };
@@ -238,17 +242,18 @@ impl HardenedChart {
         let (release, testbed) = (&self.release, &self.release.testbed);
         traffic.await_acknowledgements()?;
         let (_, master) = faults::await_master(release, BROKER_GROUP)?;
-        let other = NODES.iter().map(|(node, _)| *node).find(|node| *node != master.node).context("one node")?;
+        let other_node = NODES.iter().map(|(node, _)| *node).find(|node| *node != master.node).context("one node")?;
         traffic.record_fault(&format!("drain of the leader's {}", master.node))?;
         let begin = Instant::now();
         Assertion::CleanStop.attribute_error(kubectl_drain(testbed, &master.node, "90s"))?;
         check_clean_stop(release, &master, begin.elapsed(), measured)?;
         traffic.await_acknowledgements()?;
-        let rejected = kubectl_drain(testbed, other, "3s").err().map(|error| format!("{error:#}")).unwrap_or_default();
-        let by_budget = rejected.contains("would violate the pod's disruption budget");
-        Assertion::Budget.check(by_budget, || format!("the drain of a second node was not refused: {rejected}"))?;
+        let drain_error = kubectl_drain(testbed, other_node, "3s").err();
+        let rejected = drain_error.map(|error| format!("{error:#}")).unwrap_or_default();
+        let is_blocked = rejected.contains("would violate the pod's disruption budget");
+        Assertion::Budget.check(is_blocked, || format!("the drain of a second node was not refused: {rejected}"))?;
         testbed.restore_nodes()?;
-        faults::await_healthy(release, BROKER_GROUP, 3)?;
+        faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
         traffic.verify(measured)
     }
 }
@@ -266,7 +271,7 @@ fn check_clean_stop(release: &Release, pod: &PodHandle, took: Duration, measured
         has_abort_file: Some(termination.has_abort_file),
     });
     log_progress(&format!("{} ended with {} after {took:.1?}", pod.name, termination.exit_code));
-    let is_clean = termination.exit_code == 143 && !termination.has_abort_file;
+    let is_clean = termination.exit_code == faults::SIGTERM_EXIT_CODE && !termination.has_abort_file;
     Assertion::CleanStop.check(is_clean, || {
         let abort = if termination.has_abort_file { "left" } else { "did not leave" };
         format!("{} ended with {} after {took:.1?} and {abort} its abort file", pod.name, termination.exit_code)
@@ -290,6 +295,7 @@ fn missing_restrictions(status: &str, mounts: &str, uid: u32) -> Vec<String> {
         .filter(|(name, expected)| field(name) != *expected)
         .map(|(name, expected)| format!("{name} {expected} but {}", field(name)))
         .collect();
+    // Each line of `mounts` is `DEVICE MOUNT_POINT TYPE OPTIONS …`. The last mount on `/` is the visible one.
     let root = mounts.lines().rfind(|line| line.split(' ').nth(1) == Some("/")).unwrap_or_default();
     let is_read_only = root.split(' ').nth(3).is_some_and(|options| options.split(',').any(|option| option == "ro"));
     if uid != "0" && !is_read_only {

@@ -16,6 +16,7 @@ use crate::rocketmq::audit::audit_topic;
 use crate::scenario::harness::{self, BROKER_GROUP, Harness};
 use crate::scenario::traffic::{ClientKind, Traffic};
 use crate::scenario::{RunTier, Scenario, faults};
+use crate::testbed::BROKERS_PER_GROUP;
 use crate::tools::Tool;
 
 pub const SCENARIO: Scenario = Scenario {
@@ -35,6 +36,8 @@ const MESSAGE_COUNT: u32 = 500;
 /// The rollout timeout. It is long because each of the three unhardened brokers ignores SIGTERM for 30 s.
 const ROLLOUT_TIMEOUT: &str = "--timeout=300s";
 
+/// Installs the unhardened chart, sends messages, rolls out the hardened manifests, and checks that the messages
+/// are still readable. Before that, it checks the special case of brokers with an ephemeral store.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     measured.notes.push(check_ephemeral_store(harness)?);
@@ -74,8 +77,8 @@ fn check_ephemeral_store(harness: &Harness) -> Result<String> {
     let release =
         Release::from_objects(testbed, EPHEMERAL_NAMESPACE, parse_objects(testbed, EPHEMERAL_NAMESPACE, &original)?);
     harness::await_cluster_ready(&release, &mut measured)?;
-    let brokers = || release.pods("broker").iter().map(|pod| pod.uid.clone()).collect::<Vec<_>>();
-    let before = brokers();
+    let broker_uids = || release.pods("broker").iter().map(|pod| pod.uid.clone()).collect::<Vec<_>>();
+    let before = broker_uids();
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     // Hardening restarts the name servers. Clients keep their routes, but sending can still pause on a slow machine.
     traffic.max_send_gap = Duration::from_mins(1);
@@ -84,7 +87,8 @@ fn check_ephemeral_store(harness: &Harness) -> Result<String> {
     let mut kubectl = testbed.kubectl();
     kubectl.args(["-n", EPHEMERAL_NAMESPACE, "rollout", "status", ROLLOUT_TIMEOUT, "statefulset/rocketmq-namesrv"]);
     Assertion::Ready.attribute_error(capture_stdout(&mut kubectl))?;
-    Assertion::Unchanged.check(brokers() == before, || "brokers that lose their messages have restarted".to_owned())?;
+    let are_same_pods = broker_uids() == before;
+    Assertion::Unchanged.check(are_same_pods, || "brokers that lose their messages have restarted".to_owned())?;
     traffic.await_acknowledgements()?;
     traffic.verify(&mut measured)?;
     testbed.force_drain_namespace(EPHEMERAL_NAMESPACE)?;
@@ -113,7 +117,7 @@ fn roll_out_hardened(release: &Release, hardened: &str, measured: &mut Measureme
         Ok((now.len() == before.len() && is_new).then_some(()))
     }))?;
     measured.notes.push(format!("hardened in {:.0} s", begin.elapsed().as_secs_f64()));
-    faults::await_healthy(release, BROKER_GROUP, 3)?;
+    faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     for old in &before {
         let node = release.pod(&old.name)?.node.clone();
         let is_broker = old.name.starts_with(BROKER_GROUP);

@@ -80,6 +80,7 @@ fn run_placement_checks(harness: &mut Harness, _: &mut Measurements) -> Result<(
     testbed.force_drain_namespace("placed")
 }
 
+/// Runs all checks on the fully hardened chart, with brokers that run as root.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     check_all(harness, "classic", RUN_AS_ROOT_VALUE, PassSelection::All, measured)?;
@@ -89,16 +90,17 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 /// Runs all checks with every hardening pass. Then omits each pass in turn, which must fail that pass's assertion.
 fn run_omitting_each_pass(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
-    let only = std::env::var(PASS_FILTER_ENV_VAR).ok();
-    if only.is_none() {
+    let selected_pass = std::env::var(PASS_FILTER_ENV_VAR).ok();
+    if selected_pass.is_none() {
         check_all(harness, "image-user", RUN_AS_NON_ROOT_VALUE, PassSelection::All, measured)
             .context("the control, with every pass")?;
         harness.testbed.force_drain_namespace("image-user")?;
     }
     let mut undetected = Vec::new();
-    for (pass, assertion) in
-        PASS_ASSERTIONS.into_iter().filter(|(pass, _)| only.as_ref().is_none_or(|only| only == pass))
-    {
+    for (pass, assertion) in PASS_ASSERTIONS {
+        if selected_pass.as_deref().is_some_and(|selected| selected != pass) {
+            continue;
+        }
         match check_fails_without_pass(harness, pass, assertion) {
             Ok(text) => measured.notes.push(text),
             Err(error) => undetected.push(format!("{error:#}")),

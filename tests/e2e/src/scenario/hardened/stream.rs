@@ -41,7 +41,9 @@ pub fn run_post_render(testbed: &Testbed, yaml: &str, passes: PassSelection) -> 
     rmq.args(["post-render", "-q"]);
     match passes {
         PassSelection::None => {}
-        PassSelection::All => drop(rmq.arg("--harden")),
+        PassSelection::All => {
+            rmq.arg("--harden");
+        }
         PassSelection::AllExcept(omitted) => {
             let others: Vec<&str> = PASSES.into_iter().filter(|pass| *pass != omitted).collect();
             std::fs::write(&config, json!({"passes": others}).to_string())?;

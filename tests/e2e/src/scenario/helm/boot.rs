@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 
 use super::CHART;
 use crate::helm::Helm;
@@ -52,11 +52,11 @@ fn check_reinstall(helm: &Helm, mut release: Release, measured: &mut Measurement
         "--timeout",
         "4m",
     ]))?;
-    let (topic, file) = send_test_messages(&release)?;
+    let (topic, journal) = send_test_messages(&release)?;
     uninstall(helm, &release)?;
     install(helm, &mut release, measured)?;
     let reader = Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    let audit = audit_topic(reader.driver(), &topic, &[file], Duration::from_mins(1))?;
+    let audit = audit_topic(reader.driver(), &topic, &[journal], Duration::from_mins(1))?;
     measured.record_reconciliation(&audit.reconciliation);
     Assertion::NothingLost.check(audit.reconciliation.lost.is_empty(), || audit.reconciliation.describe_lost())?;
     drop(reader);
@@ -90,8 +90,5 @@ fn uninstall(helm: &Helm, release: &Release) -> Result<()> {
     })?;
     let pvcs = testbed.client().list("v1", "PersistentVolumeClaim", Some(namespace))?;
     let bound = pvcs.iter().filter(|pvc| pvc["status"]["phase"] == "Bound").count();
-    Assertion::Persistence.attribute_error((|| {
-        ensure!(bound == 3, "{bound} of 3 claims are bound");
-        Ok(())
-    })())
+    Assertion::Persistence.check(bound == 3, || format!("{bound} of 3 claims are bound"))
 }

@@ -38,6 +38,7 @@ const VALID_VALUE_OVERRIDE: &str = "broker.config.sendMessageThreadPoolNums=8";
 /// A `--set` value that `rmq` rejects with RMQ404.
 const INVALID_VALUE_OVERRIDE: &str = "broker.replicas=1";
 
+/// Runs the lifecycle test with each Helm version. All nodes are cordoned, so that no Pod starts.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
@@ -133,6 +134,7 @@ impl HelmTest<'_> {
         self.live_objects(&expected)
     }
 
+    /// Checks that installing and uninstalling a second release changes none of the `installed` objects.
     fn check_second_release_coexists(&self, installed: &[Value]) -> Result<()> {
         let namespace_flags = ["-n", self.namespace];
         self.helm.run_with_post_renderer(&[&["install", SECOND_RELEASE, CHART][..], &namespace_flags].concat())?;

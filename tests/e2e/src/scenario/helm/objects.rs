@@ -107,6 +107,7 @@ pub fn list_object_names(testbed: &Testbed, namespace: &str) -> Result<BTreeSet<
     let mut actual = BTreeSet::new();
     for (api_version, kind) in LISTED_KINDS {
         for mut object in testbed.client().list(api_version, kind, Some(namespace))? {
+            // The API server omits `kind` from the items of a list response.
             object["kind"] = json!(kind);
             actual.insert(kind_and_name(&object));
         }
@@ -145,12 +146,13 @@ pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> 
     let mut remaining = BTreeSet::new();
     let removed = wait_for("end of the release", Duration::from_secs(20), || {
         remaining = list_object_names(testbed, namespace)?;
+        // Ignore the PVCs that an earlier check left behind when it uninstalled the second release.
         remaining.retain(|name| !name.starts_with(&format!("PersistentVolumeClaim store-{SECOND_RELEASE}-")));
         let is_broker_pvc = |name: &String| name.starts_with("PersistentVolumeClaim store-");
         let is_smoke_test = |name: &String| name.contains("-smoke-test");
-        let kept = remaining.iter().filter(|name| is_broker_pvc(name)).count();
-        let others = remaining.iter().filter(|name| !is_broker_pvc(name) && !is_smoke_test(name)).count();
-        Ok((others == 0 && u64::try_from(kept)? == pvcs).then_some(()))
+        let kept_pvcs = remaining.iter().filter(|name| is_broker_pvc(name)).count();
+        let leftovers = remaining.iter().filter(|name| !is_broker_pvc(name) && !is_smoke_test(name)).count();
+        Ok((leftovers == 0 && u64::try_from(kept_pvcs)? == pvcs).then_some(()))
     });
     ensure!(removed.is_ok(), "{pvcs} claims should be left, but there are {remaining:?}");
     for volume in objects.iter().filter(|object| object["kind"] == "PersistentVolume") {
