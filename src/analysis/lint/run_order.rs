@@ -4,6 +4,7 @@
 
 use super::rules;
 
+/// Turns the names of rule modules into a slice of their code numbers.
 macro_rules! rule_numbers {
     ($($name:ident)+) => { &[$(rules::$name::CODE.number),+] };
 }

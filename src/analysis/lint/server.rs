@@ -122,8 +122,9 @@ impl<'a> Server<'a> {
 
     /// Returns true if RocketMQ's start scripts launch the server, without a wrapper or custom scripts.
     pub(super) fn is_started_by_script(&self) -> bool {
-        let is_plain = self.container.start.line.as_ref().is_none_or(|line| line.is_plain);
-        is_plain
+        // `line` is the script of `sh -c`, and `program.before` holds the words that precede the program.
+        let has_only_simple_commands = self.container.start.line.as_ref().is_none_or(|line| line.is_plain);
+        has_only_simple_commands
             && !self.has_custom_scripts()
             && self.program().is_some_and(|program| program.call != LaunchMethod::Java && program.before.is_empty())
     }
@@ -143,7 +144,8 @@ impl<'a> Server<'a> {
             .location
     }
 
-    /// Returns the location of the last command-line item that contains `text`.
+    /// Returns the location of the last command-line item that contains `text`. Falls back to the location of the
+    /// command.
     pub(super) fn argument_location(&self, text: &str) -> Option<Location> {
         let item = self.environment.words.iter().rfind(|item| item.contains(text));
         item.and_then(|item| item.location).or_else(|| self.command_location())

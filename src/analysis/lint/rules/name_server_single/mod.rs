@@ -13,6 +13,8 @@ pub(crate) const CODE: Code = Code { number: 201, name: "name-server-single" };
 pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
+/// Warns about a name server workload with one replica. `model.road` is the input kind (values or manifests), which
+/// selects the help text.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for replicas in model.name_servers.iter().filter(|replicas| ***replicas == 1) {
         diagnostics.push(

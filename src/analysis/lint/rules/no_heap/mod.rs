@@ -21,7 +21,7 @@ pub(super) const RULE: Rule = Rule {
 fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let environment = server.environment;
     let is_custom_path = |text: &str| text.contains("/bin/mq") && !text.contains("/home/rocketmq/");
-    let is_official =
+    let is_official_layout =
         server.container.is_official_or_mirror() && !environment.words.iter().any(|arg| is_custom_path(arg));
     // `overridden-option` reports a heap size that has no effect.
     let may_set_heap = |variable: &Variable| match variable.name.as_str() {
@@ -32,19 +32,21 @@ fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     };
     let calls_start_script = !server.container.start.entrypoint_words.is_empty()
         || server.scripts.mention(&["mqnamesrv", "mqbroker", "mqproxy"]);
+    // A wrapper script counts too, if it calls RocketMQ's script and does not start the JVM in another way.
     let uses_start_script = server.is_started_by_script()
         || (calls_start_script
             && !server.scripts.mention(&["java", "JAVA", "runbroker", "runserver"])
             && (!server.has_custom_scripts() || server.scripts.started.is_some()));
+    // `has_more` means that the container has variables that are not in the input, for example from a Secret.
     let is_heap_unset = server.container.memory.jvm.is_none()
         && !environment.has_more
         && !environment.variables.iter().any(may_set_heap);
     // A container can run several servers. Report only the first.
-    let first = context.servers_in_pod(server).find(|other| other.runs_in(server.container_spec))?;
-    if !is_official
+    let first_in_container = context.servers_in_pod(server).find(|other| other.runs_in(server.container_spec))?;
+    if !is_official_layout
         || !uses_start_script
         || !is_heap_unset
-        || !std::ptr::eq(first, server)
+        || !std::ptr::eq(first_in_container, server)
         || server.scripts.mention(&["Xmx"])
     {
         return None;
@@ -55,7 +57,8 @@ fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
         if limit > default_gib * GIB {
             return None;
         }
-        msg!("no heap size is set: this image uses {} GiB, but the memory limit is {} MiB", default_gib, limit >> 20)
+        let limit_mib = limit >> 20;
+        msg!("no heap size is set: this image uses {} GiB, but the memory limit is {} MiB", default_gib, limit_mib)
     } else {
         "no heap size is set: this image uses up to half of the node's memory, regardless of the container's limit"
             .into()

@@ -59,14 +59,15 @@ pub(super) fn check_probe(
 /// Reports a container that listens on none of its declared ports. A single wrong `containerPort` is harmless, because
 /// the field is only informational.
 fn check_container_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let (open, (_, first)) = (pod_listening_ports(context, server)?, server.container.ports.first()?);
+    let listening_ports = pod_listening_ports(context, server)?;
+    let (_name, first_port) = server.container.ports.first()?;
     let targets_port =
-        |service: &Service| service.ports.iter().any(|port| server.target_port(port) == Some(first.value));
+        |service: &Service| service.ports.iter().any(|port| server.target_port(port) == Some(first_port.value));
     let is_reported_at_service =
         context.inventory.services_of(server.workload).any(|service| !service.is_headless && targets_port(service));
-    let message = msg!("no process listens on container port {}: connections to it are refused", first.value);
-    (!is_reported_at_service && server.container.ports.iter().all(|(_, port)| !open.contains(port)))
-        .then(|| first.warning(CODE, message).help(listening_ports_help(context, server)))
+    let message = msg!("no process listens on container port {}: connections to it are refused", first_port.value);
+    (!is_reported_at_service && server.container.ports.iter().all(|(_, port)| !listening_ports.contains(port)))
+        .then(|| first_port.warning(CODE, message).help(listening_ports_help(context, server)))
 }
 
 /// Reports a Service port if no process listens on its `targetPort`.
@@ -75,13 +76,13 @@ fn check_service_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
     if service.is_headless {
         return None;
     }
-    let first = context.backends(service).next()?;
+    let first_backend = context.backends(service).next()?;
     let (message, help) = match &port.target {
         TargetPort::Name(name) if !context.backends(service).any(|server| has_named_port(server, name)) => (
             msg!(
                 "connections to port {} are refused: {} has no port named `{}`",
                 port.port,
-                first.workload.identity,
+                first_backend.workload.identity,
                 name
             ),
             "use the port number".into(),
@@ -94,9 +95,9 @@ fn check_service_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
                 msg!(
                     "connections to port {} are refused: no process listens on target port {}",
                     port.port,
-                    first.target_port(port)?
+                    first_backend.target_port(port)?
                 ),
-                listening_ports_help(context, first),
+                listening_ports_help(context, first_backend),
             )
         }
         _ => return None,
@@ -110,6 +111,7 @@ fn check_service_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
     Some(Diagnostic::error(CODE, message).at(context.port_location(service, port, field)).help(help))
 }
 
+/// Returns true if any container in the server's Pod declares a port with this name.
 fn has_named_port(server: &Server<'_>, name: &str) -> bool {
     let ports = server.pod.containers().flat_map(Container::ports);
     ports.filter_map(|port| port.get("name")?.as_str()).any(|port_name| port_name == name)

@@ -18,24 +18,24 @@ pub(super) fn check_exposed_port(
 ) -> Option<Diagnostic> {
     let is_node_port = service.external_exposure()?.as_str() == "NodePort";
     let node_port = port.node_port.as_ref().map(|port| port.value);
-    let exposed = if is_node_port { node_port } else { Some(port.port) };
+    let exposed_port = if is_node_port { node_port } else { Some(port.port) };
     // A LoadBalancer Service has node ports too.
-    if exposed == Some(listen_port) || node_port == Some(listen_port) {
+    if exposed_port == Some(listen_port) || node_port == Some(listen_port) {
         return None;
     }
-    let exposed: Message = exposed.map_or_else(|| "a random port".into(), |port| port.to_string().into());
+    let exposed_text: Message = exposed_port.map_or_else(|| "a random port".into(), |port| port.to_string().into());
     let message = if is_node_port {
         msg!(
             "external clients cannot reach the broker: it advertises port {}, but the nodes expose {}",
             listen_port,
-            exposed
-        )
+            exposed_text
+            )
     } else {
         msg!(
             "external clients cannot reach the broker: it advertises port {}, but this Service exposes {}",
             listen_port,
-            exposed
-        )
+            exposed_text
+            )
     };
     let location = context.port_location(service, port, if is_node_port { "nodePort" } else { "port" });
     let help = "set `listenPort`, `port`, `targetPort` and `nodePort` to the same value";

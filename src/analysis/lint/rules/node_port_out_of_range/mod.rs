@@ -20,30 +20,32 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports the node ports that the values assign outside the configured node port range.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let range = &cluster.external.node_port_range;
     let is_out_of_range = |port: u32| u16::try_from(port).map_or(true, |port| !range.contains(port));
     // One values field can determine many ports. Report only the first port of each field.
     let mut reported_fields: Vec<String> = Vec::new();
-    for port in node_ports(cluster).into_iter().filter(|port| is_out_of_range(port.port.value)) {
-        if reported_fields.contains(&port.port.field) {
+    for node_port in node_ports(cluster).into_iter().filter(|assigned| is_out_of_range(assigned.port.value)) {
+        if reported_fields.contains(&node_port.port.field) {
             continue;
         }
-        reported_fields.push(port.port.field.clone());
+        reported_fields.push(node_port.port.field.clone());
         diagnostics.push(
-            port.port
+            node_port
+                .port
                 .error(
                     CODE,
                     msg!(
                         "node port {} of `{}` is outside the range {}-{}",
-                        port.port.value,
-                        port.owner,
+                        node_port.port.value,
+                        node_port.owner,
                         range.first,
                         range.last
                     ),
                 )
                 .label(range.location, "the allowed range")
-                .note(port.formula)
+                .note(node_port.formula)
                 .note("the API server accepts only node ports in its configured range, 30000-32767 by default")
                 .help(msg!(
                     "use a port in the range; if kube-apiserver has a different --service-node-port-range, set \

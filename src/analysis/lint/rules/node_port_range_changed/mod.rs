@@ -18,6 +18,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reminds the user to configure kube-apiserver if the values use node ports outside Kubernetes' default range.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let range = &cluster.external.node_port_range;
     let PortRange { first, last } = DEFAULT_NODE_PORT_RANGE;

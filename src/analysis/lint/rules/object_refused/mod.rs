@@ -41,6 +41,7 @@ fn check_metadata(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
         .iter()
         .filter(|unmounted_map| !unmounted_map.files.is_empty())
         .map(|unmounted_map| &unmounted_map.map);
+    // `place` is the position of an object in the input. The set removes duplicates.
     let mut paths = BTreeSet::new();
     paths.extend(context.inventory.config_maps.iter().chain(unmounted).map(|map| &map.place));
     paths.extend(context.inventory.workloads.iter().map(|workload| &workload.place));
@@ -61,13 +62,14 @@ fn check_kind(object: &Node) -> Option<Diagnostic> {
         Some(_) => "start the object with `apiVersion: v1` and `kind: ConfigMap`",
         None => "add the `kind` of the object, such as `kind: StatefulSet`",
     };
-    let first = object.as_mapping()?.iter().next()?.key_location;
-    Some(Diagnostic::error(CODE, "the API server rejects this object: it has no `kind`").at(first).help(help))
+    let location = object.as_mapping()?.iter().next()?.key_location;
+    Some(Diagnostic::error(CODE, "the API server rejects this object: it has no `kind`").at(location).help(help))
 }
 
+/// Reports an invalid `metadata.name`. A Service needs a DNS label, and other kinds need a DNS subdomain.
 fn check_object_name(object: &Node) -> Option<Diagnostic> {
-    let (name, message) =
-        (object.get("metadata")?.get("name")?, "the API server rejects this object: its name is invalid");
+    let name = object.get("metadata")?.get("name")?;
+    let message = "the API server rejects this object: its name is invalid";
     if object.get("kind").and_then(Node::as_str) == Some("Service") {
         check_name(name, is_dns_label, message, DNS_LABEL_HELP)
     } else {
@@ -99,7 +101,7 @@ fn check_name(
 ) -> Option<Diagnostic> {
     let text = node.as_str().filter(|text| !text.is_empty() && !is_valid(text) && !is_placeholder(text))?;
     // A name in capitals only, such as `NAMESPACE`, is probably replaced before the object is applied.
-    if !text.bytes().any(|byte| !byte.is_ascii_uppercase() && !b"_-".contains(&byte)) {
+    if text.bytes().all(|byte| byte.is_ascii_uppercase() || b"_-".contains(&byte)) {
         return None;
     }
     Some(Diagnostic::error(CODE, message).at(node.location).help(help))
@@ -122,12 +124,12 @@ fn has_dns_label_syntax(text: &str) -> bool {
 
 /// Validates objects against the Kubernetes schema. These findings have their own codes from `diagnostic::code`.
 fn check_schema(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    let names: BTreeSet<&str> = context.services().map(|service| service.identity.name.as_str()).collect_set();
+    let service_names: BTreeSet<&str> = context.services().map(|service| service.identity.name.as_str()).collect_set();
     let ingresses = context
         .inventory
         .ingresses
         .iter()
-        .filter(|ingress| ingress.services.iter().any(|name| names.contains(name.as_str())));
+        .filter(|ingress| ingress.services.iter().any(|name| service_names.contains(name.as_str())));
     let paths = (context.inventory.workloads.iter().map(|workload| &workload.place))
         .chain(context.services().map(|service| &service.place))
         .chain(context.inventory.config_maps.iter().map(|map| &map.place))
@@ -137,8 +139,9 @@ fn check_schema(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     }
 }
 
+/// Reports a volume mount that names no volume of the Pod.
 fn check_mount_has_volume(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
-    // `check_schema` reports a misplaced `volumes` field.
+    // Skip volumes that are defined at the wrong level of the manifest: `check_schema` reports those.
     let is_misplaced = server.container_spec.get("volumes").is_some()
         || server
             .object
@@ -168,11 +171,11 @@ fn check_port_names(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
 
 /// Reports a Service with missing or duplicate port names, or with a field that its `type` does not allow.
 fn check_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
-    let mut names = BTreeSet::new();
+    let mut seen_port_names = BTreeSet::new();
     let badly_named_port = service
         .ports
         .iter()
-        .find(|port| service.ports.len() > 1 && port.name.as_ref().is_none_or(|name| !names.insert(name)));
+        .find(|port| service.ports.len() > 1 && port.name.as_ref().is_none_or(|name| !seen_port_names.insert(name)));
     let node_port = service.ports.iter().find_map(|port| port.node_port.as_ref()).filter(|port| port.value > 0);
     let (message, location, help) = match (badly_named_port, node_port) {
         (Some(port), _) => (

@@ -15,16 +15,16 @@ pub(super) const RULE: Rule = Rule {
 
 /// Reports a heap size in `JAVA_OPT`. RocketMQ's start scripts append their own heap options, and the last option wins.
 fn check_java_opt(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let with_heap = |name| {
+    let variable_with_heap_size = |name| {
         server
             .environment
             .get(name)
             .filter(|variable| variable.text().contains("-Xmx") || variable.text().contains("-Xms"))
     };
-    if with_heap("JAVA_OPT_EXT").is_some() || !server.is_started_by_script() {
+    if variable_with_heap_size("JAVA_OPT_EXT").is_some() || !server.is_started_by_script() {
         return None;
     }
-    let variable = with_heap("JAVA_OPT")?;
+    let variable = variable_with_heap_size("JAVA_OPT")?;
     let message = "this heap size is overridden by RocketMQ's start script";
     Some(
         Diagnostic::warning(CODE, message)

@@ -27,7 +27,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         }
         // With this limit, the JVM uses four fifths.
         let recommended_limit = required / 4 * 5;
-        let message = model.road.select_message(
+        let input_kind = model.road;
+        let message = input_kind.select_message(
             msg!("the memory limit of `{}` leaves little room for the page cache", container.name),
             "the broker's memory limit leaves little room for the page cache",
         );

@@ -25,6 +25,7 @@ pub(super) const RULE: Rule = Rule {
 /// The broker.conf keys that hold ACL credentials. With `acl.enabled`, the credentials come from a Secret instead.
 const ACL_KEYS: [&str; 2] = ["initAuthenticationUser", "innerClientAuthenticationCredentials"];
 
+/// Reports passwords in the brokers' config. `model.road` is the input kind: values or manifests.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let config = model.brokers.iter().filter_map(|brokers| brokers.config.as_ref().ok()).flatten();
     config.filter_map(|entry| check_entry(model.road, entry)).for_each(|finding| diagnostics.push(finding));
@@ -71,6 +72,7 @@ fn is_secret(key: &str, value: &str) -> bool {
 
 /// Reports plain-text passwords in ConfigMap entries, such as ACL files and the dashboard's `users.properties`.
 fn check_config_maps(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    // Matches a line such as `- secretKey: VALUE` or `rocketmq.config.secretKey=VALUE` with a literal value.
     let has_secret_key = |text: &str| {
         let mut values = text.lines().filter_map(|line| {
             line.trim_start_matches([' ', '-']).trim_start_matches("rocketmq.config.").strip_prefix("secretKey")
@@ -98,8 +100,8 @@ fn check_config_maps(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) 
             findings.push(file.text.warning(CODE, message).help("move the password to a Secret"));
         }
     }
-    let proxies = context.servers_with_role(Role::Proxy).map(|server| &server.config);
-    let lines =
-        proxies.chain(context.unmounted.iter().flat_map(|config_map| &config_map.files)).flat_map(|file| file.iter());
-    findings.extend(lines.filter_map(|entry| check_entry(ModelSource::Manifests, entry)));
+    let proxy_configs = context.servers_with_role(Role::Proxy).map(|server| &server.config);
+    let unmounted_configs = context.unmounted.iter().flat_map(|config_map| &config_map.files);
+    let config_entries = proxy_configs.chain(unmounted_configs).flat_map(|file| file.iter());
+    findings.extend(config_entries.filter_map(|entry| check_entry(ModelSource::Manifests, entry)));
 }

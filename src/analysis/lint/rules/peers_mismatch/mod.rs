@@ -13,10 +13,14 @@ pub(crate) const CODE: Code = Code { number: 402, name: "peers-mismatch" };
 pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
+/// Reports each Raft group whose peer list does not match its replicas.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    let input_kind = model.road;
     for Group { label, members, peers, repeated, .. } in &model.groups {
-        let Some(peers) = peers.as_ref().filter(|_| !members.is_empty() && repeated.is_none()) else { continue };
-        if model.road == ModelSource::Manifests && lists_additional_peers(peers, members) {
+        // `repeated` is set if several Pods share one broker ID.
+        let has_unique_members = !members.is_empty() && repeated.is_none();
+        let Some(peers) = peers.as_ref().filter(|_| has_unique_members) else { continue };
+        if input_kind == ModelSource::Manifests && lists_additional_peers(peers, members) {
             continue;
         }
         let Some((severity, problem)) = peer_list_problem(peers, members) else { continue };
@@ -28,7 +32,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
                     msg!("the Raft peer list of {} does not match its replicas: {}", label, problem),
                 )
                 .note("all replicas share one peer list, and each finds its own entry by ID")
-                .help(model.road.select_message(
+                .help(input_kind.select_message(
                     "remove `peers`: `rmq` generates the list from the Pod names",
                     "list each replica once in `dLegerPeers`, by its `dLegerSelfId`",
                 )),
@@ -67,10 +71,11 @@ fn address_problem(member: &Member, host: &str, port: &str) -> Option<(Severity,
         ));
     }
     let pod = actual_host.split('.').next().unwrap_or_default();
-    let is_match = host.contains('.')
+    // The listed host may be the Pod's DNS name without its last labels, such as `POD.SERVICE`.
+    let resolves_to_pod = host.contains('.')
         && actual_host.strip_prefix(host).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'));
     match host {
-        _ if is_match => None,
+        _ if resolves_to_pod => None,
         // The per-Pod Service has the same name as the Pod. It exposes the client ports, but not the Raft port.
         _ if host == pod => Some((Severity::Error, msg!("the Service `{}` does not expose port {}", host, port))),
         _ => Some((Severity::Warning, msg!("no object that `rmq` renders resolves `{}` to Pod `{}`", host, pod))),

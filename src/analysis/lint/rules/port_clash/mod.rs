@@ -32,18 +32,18 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 
 /// Reports the first node port that the values assign twice.
 fn check_node_ports(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let mut owners: BTreeMap<u32, NodePort> = BTreeMap::new();
+    let mut first_use_by_number: BTreeMap<u32, NodePort> = BTreeMap::new();
     for port in node_ports(cluster) {
-        let Some(other) = owners.get(&port.port.value) else {
-            owners.insert(port.port.value, port);
+        let Some(first) = first_use_by_number.get(&port.port.value) else {
+            first_use_by_number.insert(port.port.value, port);
             continue;
         };
-        let (cause, help) = suggest_fix(cluster, other, &port);
+        let (cause, help) = suggest_fix(cluster, first, &port);
         diagnostics.push(
             cause
-                .error(CODE, msg!("`{}` and `{}` have the same node port {}", other.owner, port.owner, port.port.value))
-                .label(other.port.location, msg!("the ports of `{}`", other.owner))
-                .note(describe_port_allocation(other, &port))
+                .error(CODE, msg!("`{}` and `{}` have the same node port {}", first.owner, port.owner, port.port.value))
+                .label(first.port.location, msg!("the ports of `{}`", first.owner))
+                .note(describe_port_allocation(first, &port))
                 .help(help),
         );
         return;
@@ -67,12 +67,13 @@ fn check_metrics_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let proxy_ports = cluster.proxies.iter().flat_map(|proxies| [ports::PROXY_GRPC, *proxies.remoting_port]);
     let controller_ports = cluster.controllers.iter().map(|_| ports::CONTROLLER);
     let name_server_port = cluster.has_embedded_controllers().then_some(*cluster.name_servers.port);
-    let used = proxy_ports.map(|port| (port, "a proxy"));
-    let used = used.chain(controller_ports.chain(name_server_port).map(|port| (port, "a controller")));
+    let used_by_proxies = proxy_ports.map(|port| (port, "a proxy"));
+    let used_by_controllers = controller_ports.chain(name_server_port).map(|port| (port, "a controller"));
+    // `Metrics::Brokers` selects RocketMQ's built-in metrics, which the servers expose on their own Pods.
     if !matches!(cluster.metrics, Metrics::Brokers(_)) {
         return;
     }
-    if let Some((_, owner)) = used.into_iter().find(|(used, _)| *used == **port) {
+    if let Some((_, owner)) = used_by_proxies.chain(used_by_controllers).find(|(used, _)| *used == **port) {
         diagnostics.push(
             port.error(
                 CODE,
@@ -128,7 +129,8 @@ fn describe_port_allocation(first: &NodePort, second: &NodePort) -> Message {
 }
 
 /// Returns the values field that causes a node port clash, and the help text. If two brokers clash, the field is the
-/// port step or the group stride. Otherwise it is one of the base ports.
+/// port step or the group stride. Otherwise it is one of the base ports. The `Fact<()>` carries only the field's name
+/// and location.
 fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<()>, Message) {
     let brokers = &cluster.brokers;
     if first.port.field != second.port.field {
@@ -147,6 +149,7 @@ fn suggest_fix(cluster: &Cluster, first: &NodePort, second: &NodePort) -> (Fact<
 /// such port and labels the others.
 fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let rocketmq_services: BTreeSet<&ObjectPath> = context.services().map(|service| &service.place).collect_set();
+    let components = &context.inventory.parts;
     let is_relevant = |service: &&Service| {
         let has_rocketmq_port =
             service.ports.iter().any(|port| matches!(port.port, ports::NAME_SERVER | ports::BROKER));
@@ -155,15 +158,14 @@ fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
         let is_rendered = context.object(&service.place).is_some_and(is_rendered_by_rmq);
         !is_rendered
             && (rocketmq_services.contains(&service.place)
-                || (has_rocketmq_port && !context.inventory.parts.is_empty()))
+                || (has_rocketmq_port && !components.is_empty()))
     };
     for service in context.inventory.services.iter().filter(is_relevant) {
         let mut seen_node_ports = BTreeSet::new();
         let mut problems =
             service.ports.iter().filter_map(|port| check_service_port(context, service, port, &mut seen_node_ports));
-        let first = problems.next();
-        findings
-            .extend(first.map(|first| problems.fold(first, |first, next| first.label(next.location, "the same here"))));
+        let Some(first_problem) = problems.next() else { continue };
+        findings.push(problems.fold(first_problem, |finding, next| finding.label(next.location, "the same here")));
     }
 }
 

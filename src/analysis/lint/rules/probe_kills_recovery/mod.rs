@@ -46,20 +46,20 @@ fn check_probe_deadline(context: &LintContext<'_>, server: &Server<'_>) -> Optio
     }
     let volume = context.inventory.store_volume(server.component).ok().and_then(|(_, volume)| volume);
     let is_large = volume.and_then(|volume| volume.claim_size.as_ref()).is_some_and(|size| **size >= LARGE_STORE_BYTES);
-    let seconds = probe_deadline_seconds(probe)?;
+    let deadline_seconds = probe_deadline_seconds(probe)?;
     let needed_seconds = if is_large { LARGE_STORE_STARTUP_SECONDS } else { MIN_STARTUP_SECONDS };
-    if seconds > needed_seconds {
+    if deadline_seconds > needed_seconds {
         return None;
     }
     let message = msg!(
         "`{}` restarts the broker about {} s after it starts: a longer crash recovery never finishes",
         name,
-        seconds
+        deadline_seconds
     );
     let help =
         "allow an hour: use a `startupProbe` on the broker's port with `periodSeconds: 10` and `failureThreshold: 360`";
-    let key = server.container_spec.as_mapping()?.get(name)?.key_location;
-    Some(Diagnostic::warning(CODE, message).at(key.or(probe.location)).help(help))
+    let key_location = server.container_spec.as_mapping()?.get(name)?.key_location;
+    Some(Diagnostic::warning(CODE, message).at(key_location.or(probe.location)).help(help))
 }
 
 /// Returns true if the probe succeeds only once the server listens on a port.
@@ -78,10 +78,11 @@ fn needs_open_port(probe: &Node) -> bool {
 /// Returns the seconds from container start until the kubelet restarts the container, if the probe keeps failing.
 fn probe_deadline_seconds(probe: &Node) -> Option<u64> {
     // Kubernetes treats a probe field that is 0 as unset, and uses the default.
-    let number = |field, default: u64| match probe.get(field).and_then(Node::scalar_to_string) {
+    let field_or_default = |field, default: u64| match probe.get(field).and_then(Node::scalar_to_string) {
         Some(text) => text.parse().ok().map(|number| if number == 0 { default } else { number }),
         None => Some(default),
     };
-    let retries = number("failureThreshold", 3)? - 1;
-    Some(number("periodSeconds", 10)?.saturating_mul(retries).saturating_add(number("initialDelaySeconds", 0)?))
+    let retries = field_or_default("failureThreshold", 3)? - 1;
+    let retry_seconds = field_or_default("periodSeconds", 10)?.saturating_mul(retries);
+    Some(retry_seconds.saturating_add(field_or_default("initialDelaySeconds", 0)?))
 }

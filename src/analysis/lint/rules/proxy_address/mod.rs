@@ -27,15 +27,16 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
         uses_image_config(server) || (server.role == Role::Proxy && server.config.completeness != Completeness::Unknown)
     };
     let server = context.backends(service).find(has_known_proxy_config)?;
-    let (file, target) = (&server.config, server.target_port(port)?);
-    let targets_configured_port = |key, default: u16| file.number(key).unwrap_or(default.into()) == u32::from(target);
+    let (config, container_port) = (&server.config, server.target_port(port)?);
+    let targets_configured_port =
+        |key, default: u16| config.number(key).unwrap_or(default.into()) == u32::from(container_port);
     let exposes_target_port = if is_node_port {
-        port.node_port.as_ref().is_some_and(|port| port.value == target)
+        port.node_port.as_ref().is_some_and(|port| port.value == container_port)
     } else {
-        port.port == target
+        port.port == container_port
     };
     let ignores_request_port =
-        uses_image_config(server) || file.value_or("useEndpointPortFromRequest", "false") == Some("false");
+        uses_image_config(server) || config.value_or("useEndpointPortFromRequest", "false") == Some("false");
     let (message, help) =
         if targets_configured_port("grpcServerPort", ports::PROXY_GRPC) && !exposes_target_port && ignores_request_port
         {
@@ -43,15 +44,15 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
                 msg!(
                     "the proxy advertises port {}, which external gRPC clients cannot reach: they fail after the route \
                  query",
-                    target
+                    container_port
                 ),
                 "set `\"useEndpointPortFromRequest\": true` in the proxy config",
             )
         } else if targets_configured_port("remotingListenPort", ports::PROXY_REMOTING)
-            && (!exposes_target_port || uses_image_config(server) || file.lacks_key("remotingAccessAddr"))
+            && (!exposes_target_port || uses_image_config(server) || config.lacks_key("remotingAccessAddr"))
         {
             (
-                msg!("the proxy advertises Pod port {}, which external remoting clients cannot reach", target),
+                msg!("the proxy advertises Pod port {}, which external remoting clients cannot reach", container_port),
                 "set `remotingAccessAddr` to the external address, and `remotingListenPort` to the external port",
             )
         } else {

@@ -19,12 +19,14 @@ pub(super) const RULE: Rule =
 /// The first version whose proxies work behind a port mapping and can disconnect their clients immediately.
 const MIN_PROXY_VERSION: Version = Version::new(5, 2, 0);
 
+/// If the cluster has proxies, reports brokers that are too old for them, or that disable timer messages.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     if !model.containers.iter().any(|container| container.role == Role::Proxy) {
         return;
     }
+    let input_kind = model.road;
     for brokers in &model.brokers {
-        check_version(model.road, brokers, diagnostics);
+        check_version(input_kind, brokers, diagnostics);
         for entry in brokers.config.iter().flatten().filter(|entry| disables_timer(entry)) {
             diagnostics.push(
                 entry

@@ -13,30 +13,32 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports a proxy whose cluster name differs from the `brokerClusterName` of every broker in its namespace.
 fn check_cluster_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     let configured = ["rocketMQClusterName", "rocketmqClusterName"].iter().find_map(|key| server.config.get(key));
     let uses_image_config = server.uses_official_start_scripts()
         && server.container.mounts.is_empty()
         && !server.program()?.is_broker_with_proxy();
-    let name = configured.map(|configured| configured.value.trim()).or(uses_image_config.then_some("DefaultCluster"))?;
+    let proxy_cluster =
+        configured.map(|configured| configured.value.trim()).or(uses_image_config.then_some("DefaultCluster"))?;
     let brokers = context.servers_in_namespace(server.namespace(), Role::Broker);
     // A broker whose cluster name is unknown may be the one that matches.
     let clusters: Vec<&str> = brokers
         .iter()
         .map(|broker| broker.config.value_or("brokerClusterName", "DefaultCluster"))
         .collect::<Option<_>>()?;
-    if clusters.contains(&name) {
+    if clusters.contains(&proxy_cluster) {
         return None;
     }
-    let first = clusters.first()?;
-    let message = msg!("the proxy finds no brokers: no broker belongs to cluster `{}`", name);
+    let broker_cluster = clusters.first()?;
+    let message = msg!("the proxy finds no brokers: no broker belongs to cluster `{}`", proxy_cluster);
     let (location, help) = match configured {
         Some(configured) => {
-            (configured.value.location, msg!("set it to the brokers' `brokerClusterName`: `{}`", first))
+            (configured.value.location, msg!("set it to the brokers' `brokerClusterName`: `{}`", broker_cluster))
         }
         None => (
             server.command_location(),
-            msg!("add a config file with `\"rocketMQClusterName\": \"{}\"`, and pass it with `-pc`", first),
+            msg!("add a config file with `\"rocketMQClusterName\": \"{}\"`, and pass it with `-pc`", broker_cluster),
         ),
     };
     Some(Diagnostic::error(CODE, message).at(location).help(help))

@@ -40,12 +40,14 @@ fn check_unlisted_id(config: &ServerConfig) -> Option<Diagnostic> {
 }
 
 fn check_duplicate_address(config: &ServerConfig) -> Option<Diagnostic> {
-    let (mut seen, (_, peers)) = (BTreeSet::new(), peer_list(config)?);
-    let (_, address) = split_peers(peers).find(|(_, address)| !seen.insert(*address))?;
+    let (_id_key, peers) = peer_list(config)?;
+    let mut seen_addresses = BTreeSet::new();
+    let (_id, address) = split_peers(peers).find(|(_, address)| !seen_addresses.insert(*address))?;
     let message = msg!("two Raft peers have the same address `{}`, so one is unreachable", address);
     Some(peers.value.error(CODE, message).help("use a unique address for each peer"))
 }
 
+/// Reports a DLedger broker whose config lacks `dLegerSelfId`, its own Raft ID.
 fn check_missing_id(config: &ServerConfig) -> Option<Diagnostic> {
     let dledger_entry = config.enabled_entry("enableDLegerCommitLog")?;
     let message = "the broker exits at startup: `dLegerSelfId` is missing";
@@ -74,6 +76,7 @@ fn check_shared_id(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnosti
     let id = file.get(id_key).filter(|id| count > 1 && !has_placeholder(&id.value) && !id.value.contains('_'))?;
     let message = msg!("all {} replicas have the Raft ID `{}`, so they never form a quorum", count, id.value.trim());
     let help = "use a separate config file for each Pod, such as `-c /etc/rocketmq/$(POD_NAME).conf`";
+    // Report only if the whole config is known: the file is unmodified, or all inputs of its start script are known.
     matches!(file.completeness, Completeness::Complete | Completeness::Scripted(Some(_)))
         .then(|| id.value.error(CODE, message).help(help))
 }
@@ -83,6 +86,7 @@ fn check_controller_config(_: &LintContext<'_>, server: &Server<'_>) -> Option<D
     let message = "the controller exits at startup: it has no config file to set `controllerDLegerPeers`";
     let help = "add a config file with `controllerDLegerGroup`, `controllerDLegerPeers` and `controllerDLegerSelfId`, \
          and pass it with `-c`";
+    // Skip a controller that mounts a config file without reading it, or whose start command is unknown.
     (server.component.config == Config::None && server.component.mounted.is_empty() && server.program().is_some())
         .then(|| Diagnostic::error(CODE, message).at(server.command_location()).help(help))
 }

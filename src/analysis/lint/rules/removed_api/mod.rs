@@ -30,12 +30,14 @@ const REMOVED_API_VERSIONS: [(&str, &str, &str); 9] = [
 fn check_api_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let namespaces: BTreeSet<Option<&str>> =
         context.inventory.workloads.iter().map(|workload| workload.identity.namespace.as_deref()).collect_set();
-    for (version, identity) in &context.inventory.betas {
-        let is_in_namespace = identity
+    let objects_with_beta_version = &context.inventory.betas;
+    for (version, identity) in objects_with_beta_version {
+        // An omitted namespace matches any namespace.
+        let shares_namespace = identity
             .namespace
             .as_deref()
             .is_none_or(|name| namespaces.contains(&Some(name)) || namespaces.contains(&None));
-        let is_relevant = is_in_namespace && !namespaces.is_empty() && identity.kind != "PodSecurityPolicy";
+        let is_relevant = shares_namespace && !namespaces.is_empty() && identity.kind != "PodSecurityPolicy";
         let Some((name, removed_in, replacement)) =
             REMOVED_API_VERSIONS.iter().find(|(name, ..)| is_relevant && version.value == *name)
         else {

@@ -20,6 +20,7 @@ pub(super) const RULE: Rule = Rule {
 /// The largest volume that the finding recommends, in GiB. The block storage of the major clouds ends at 64 TiB.
 const MAX_VOLUME_GIBIBYTES: u64 = 64 << 10;
 
+/// Checks the expected `traffic` in the values against the brokers' message size limit and volume size.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let (Some(traffic), Some(rate)) = (&cluster.brokers.persistence.traffic, cluster.messages_per_second()) else {
         return;
@@ -49,16 +50,17 @@ fn check_volume(cluster: &Cluster, traffic: &Fact<Traffic>, rate: u32) -> Option
         let message = msg!("the retention is unknown: `hostPath` and `emptyDir` volumes have no fixed size");
         return Some(traffic.info(CODE, message).help(msg!("provide {}Gi of disk space for each broker", needed_gib)));
     }
-    let Some(seconds) = retention.shortened_seconds(bytes_per_second) else {
+    // `None` means that the volume holds the whole retention period.
+    let Some(kept_seconds) = retention.shortened_seconds(bytes_per_second) else {
         return check_deletion_rate(cluster, traffic, bytes_per_second);
     };
-    let (size, kept) = (&cluster.brokers.persistence.size, approximate_duration(seconds));
+    let (size, kept_duration) = (&cluster.brokers.persistence.size, approximate_duration(kept_seconds));
     let forced_cleanup_entry = cluster.brokers.config_entry("cleanFileForciblyEnable");
     let message = if forced_cleanup_entry.is_none_or(|entry| entry.value.eq_ignore_ascii_case("true")) {
         msg!(
             "a {} volume keeps messages for {}, not {} hours: even unconsumed ones are then deleted",
             size,
-            kept,
+            kept_duration,
             retention.hours
         )
     } else {
@@ -86,7 +88,8 @@ fn check_volume(cluster: &Cluster, traffic: &Fact<Traffic>, rate: u32) -> Option
 
 /// Reports traffic that exceeds one deletion batch per `cleanResourceInterval`.
 fn check_deletion_rate(cluster: &Cluster, traffic: &Fact<Traffic>, bytes_per_second: u64) -> Option<Diagnostic> {
-    let interval_ms = cluster.brokers.config_number("cleanResourceInterval").unwrap_or(10_000).max(1);
+    const DEFAULT_INTERVAL_MS: u32 = 10_000;
+    let interval_ms = cluster.brokers.config_number("cleanResourceInterval").unwrap_or(DEFAULT_INTERVAL_MS).max(1);
     let deleted_per_second = Retention::new(cluster).batch_bytes().saturating_mul(1000) / u64::from(interval_ms);
     (bytes_per_second > deleted_per_second).then(|| {
         traffic

@@ -19,11 +19,11 @@ fn check_role_and_id(config: &ServerConfig) -> Option<Diagnostic> {
         return None;
     }
     let (role, id) = (config.get("brokerRole"), config.get("brokerId"));
+    // The finding points at the value of `brokerId`, or of `brokerRole` if the ID is unset.
     let value = &id.or(role)?.value;
-    match (
-        id.map_or(Some(0), |id| id.value.trim().parse::<i64>().ok())?,
-        config.value("brokerRole").unwrap_or("ASYNC_MASTER"),
-    ) {
+    let effective_id = id.map_or(Some(0), |id| id.value.trim().parse::<i64>().ok())?;
+    let effective_role = config.value("brokerRole").unwrap_or("ASYNC_MASTER");
+    match (effective_id, effective_role) {
         (..=0, "SLAVE") => Some(
             value
                 .error(CODE, "the broker exits at startup: a slave needs a `brokerId` greater than 0")

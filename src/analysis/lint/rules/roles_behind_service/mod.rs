@@ -21,9 +21,9 @@ fn check_mixed_backends<'a>(context: &LintContext<'a>, service: &'a Service) -> 
         return None;
     }
     let (port, listening, not_listening) = service.ports.iter().find_map(|port| {
-        let find_backend = |expected| {
+        let find_backend = |should_listen| {
             context.backends(service).find(|server| {
-                server.target_port(port).and_then(|target| is_listening(context, server, target)) == Some(expected)
+                server.target_port(port).and_then(|target| is_listening(context, server, target)) == Some(should_listen)
             })
         };
         Some((port.port, &find_backend(true)?.workload.identity, &find_backend(false)?.workload.identity))

@@ -47,6 +47,8 @@ fn check_colocated_roles(context: &LintContext<'_>, broker: &Server<'_>) -> Opti
     )
 }
 
+/// Reports a broker that shares its Pod with another broker of the same group. Skips slaves, so that a master and its
+/// slave get one finding.
 fn check_colocated_replicas(context: &LintContext<'_>, broker: &Server<'_>) -> Option<Diagnostic> {
     let name = broker.config.value("brokerName")?;
     let is_replica = |other: &Server<'_>| {

@@ -14,6 +14,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports a `HorizontalPodAutoscaler` that targets name servers, controllers or brokers.
 fn check_autoscaler(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let message = match server.role {
         Role::NameServer => {
@@ -29,5 +30,6 @@ fn check_autoscaler(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
         }
         _ => return None,
     };
-    Some(Diagnostic::warning(CODE, message).at(server.workload.scaler?).help("remove the HorizontalPodAutoscaler"))
+    let autoscaler_location = server.workload.scaler?;
+    Some(Diagnostic::warning(CODE, message).at(autoscaler_location).help("remove the HorizontalPodAutoscaler"))
 }

@@ -17,16 +17,17 @@ pub(super) const RULE: Rule = Rule {
 /// Reports a `serviceName` that names no Service. The check applies only if the input has other Services for RocketMQ,
 /// because otherwise all Services may be in another file.
 fn check_service_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
-    let name = server.workload.service_name.as_ref().filter(|name| context.service(None, name).is_none())?;
+    let missing_service = server.workload.service_name.as_ref().filter(|name| context.service(None, name).is_none())?;
     let servers = [Role::NameServer, Role::Broker, Role::Controller]
         .map(|role| context.servers_in_namespace(server.namespace(), role))
         .concat();
     // Stop here unless a Service in the input selects one of these servers.
     servers.iter().find(|other| context.inventory.services_of(other.workload).next().is_some())?;
-    let pod_dns_name = format!("{}.{}", server.workload.pod_name(0), name.value);
+    let pod_dns_name = format!("{}.{}", server.workload.pod_name(0), missing_service.value);
+    // The missing Service matters more if a config or a script refers to the Pods' DNS names.
     let are_pod_names_used = servers.iter().any(|other| {
         other.config.entries.iter().any(|entry| entry.value.contains(&pod_dns_name))
-            || other.scripts.mention(&[&format!(".{}", name.value)])
+            || other.scripts.mention(&[&format!(".{}", missing_service.value)])
     });
     let is_name_server_address = servers
         .iter()
@@ -44,6 +45,6 @@ fn check_service_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Opt
         }
         None => "add a headless Service with this name".into(),
     };
-    let message = msg!("the StatefulSet's Pods have no DNS names: Service `{}` does not exist", name.value);
-    Some(name.finding(severity, CODE, message).help(help))
+    let message = msg!("the StatefulSet's Pods have no DNS names: Service `{}` does not exist", missing_service.value);
+    Some(missing_service.finding(severity, CODE, message).help(help))
 }

@@ -21,12 +21,14 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports replicated broker groups without required anti-affinity.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    let input_kind = model.road;
     for brokers in &model.brokers {
         let (Ok(anti_affinity), Ok(replicas)) = (&brokers.anti_affinity, &brokers.replicas) else { continue };
         // A group that is spread over several workloads is reported once, at the workload of its master.
         let is_reported_elsewhere =
-            model.road == ModelSource::Manifests && brokers.known_pod_groups().is_ok_and(<[_]>::is_empty);
+            input_kind == ModelSource::Manifests && brokers.known_pod_groups().is_ok_and(<[_]>::is_empty);
         if **anti_affinity == AntiAffinity::Required || **replicas < 2 || is_reported_elsewhere {
             continue;
         }
@@ -38,7 +40,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
                 } else {
                     "if that node fails, several replicas are lost at once"
                 })
-                .help(model.road.select_message(
+                .help(input_kind.select_message(
                     anti_affinity_help(model.nodes.len() >= **replicas as usize),
                     "if there is a node for each replica, add a required Pod anti-affinity on kubernetes.io/hostname; \
                      `rmq post-render --harden` adds it unless the Pods are pinned to one node",
@@ -58,13 +60,17 @@ fn anti_affinity_help(has_enough_nodes: bool) -> &'static str {
 
 /// Reports a `Broker` resource of the RocketMQ Operator whose replicas can run on the same node.
 fn check_operator_brokers(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
+    // `operated` is set for a custom resource of the operator. Continue only for brokers that have replicas.
     workload.operated.as_ref().filter(|managed| managed.role == Role::Broker && managed.replicas > 0)?;
     let spec = object.get("spec")?;
     let is_spread =
         workload.is_on_host_network || spec.get("affinity").is_some_and(|rules| rules.get("podAntiAffinity").is_some());
     let finding = Diagnostic::warning(CODE, "replicas of one broker group may run on the same node");
     let help = "add `affinity.podAntiAffinity` on `kubernetes.io/hostname` for Pods labelled `app: broker`";
-    (!is_spread).then(|| Some(finding.at(spec.get("replicaPerGroup")?.location).help(help)))?
+    if is_spread {
+        return None;
+    }
+    Some(finding.at(spec.get("replicaPerGroup")?.location).help(help))
 }
 
 /// Reports three or more controllers that no scheduling rule spreads across nodes. `raft-group-size` reports smaller

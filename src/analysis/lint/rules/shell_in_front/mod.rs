@@ -19,6 +19,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// Detects a script that ends in `tail` or `sleep`, so the container outlives its server.
 fn check_shell_outlives_server(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    // If the server is the script's last command (`is_last`), the container exits with it.
     if server.program().is_none_or(|program| program.is_last) {
         return None;
     }
@@ -36,6 +37,7 @@ fn check_shell_outlives_server(_: &LintContext<'_>, server: &Server<'_>) -> Opti
 /// Reports a broker whose JVM never receives SIGTERM. A shell that runs as PID 1 ignores the signal, and RocketMQ's
 /// scripts do not `exec` the JVM.
 fn check_signal_forwarding(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
+    // `scripts.started` is the container's main script from a ConfigMap, and `program.word` is the command name.
     let is_started_by_script = match (&server.scripts.started, server.program()) {
         (Some(script), _) => script.contains("mqbroker") || script.contains("BrokerStartup"),
         (None, Some(program)) => program.word.starts_with("mq"),

@@ -21,6 +21,7 @@ pub(super) const RULE: Rule = Rule {
 /// The maximum number of slave config files to check, because each one is compared with all other files.
 const MAX_SLAVE_FILES: usize = 64;
 
+/// Reports `server` if it is a slave, and no broker in its namespace is its master.
 fn check_server<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
     check_slave_has_master(&server.config, &broker_configs_in_namespace(context, server, "SLAVE")?)
 }
@@ -46,12 +47,12 @@ fn check_slave_has_master(slave: &ServerConfig, configs: &[&ServerConfig]) -> Op
         let role = slave.get("brokerRole")?;
         return Some(role.value.error(CODE, message).help("set `brokerName` to that of its master"));
     };
-    let masters: BTreeSet<&str> =
+    let master_names: BTreeSet<&str> =
         configs.iter().filter(|file| !is_slave(file)).filter_map(|file| file.value("brokerName")).collect_set();
-    if masters.contains(name.value.trim()) {
+    if master_names.contains(name.value.trim()) {
         return None;
     }
-    let master = masters.first()?;
+    let master = master_names.first()?;
     let message = msg!("this slave replicates nothing: no master has the `brokerName` `{}`", name.value.trim());
     Some(name.value.error(CODE, message).help(msg!("use its master's `brokerName`, such as `{}`", master)))
 }

@@ -31,21 +31,23 @@ fn finding(constraint: &Node, fields: &str) -> Diagnostic {
         .help(msg!("add `{}`; in `rmq` values, `zones: 3` replaces a constraint for zones", fields))
 }
 
+/// Reports the first `topologySpread` constraint without a selector for each component in the values.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     for process in cluster.processes() {
         let Some(constraint) = process.workload.topology_spread.iter().find(|node| counts_no_pods(node)) else {
             continue;
         };
-        let fields = format!(
+        let missing_yaml = format!(
             "labelSelector: {{matchLabels: {{app.kubernetes.io/instance: {}, app.kubernetes.io/component: {}}}}}{}",
             write::scalar(&cluster.release.name),
             process.role.label(),
             if process.role == Role::Broker { ", matchLabelKeys: [rmq.dev/group]" } else { "" }
         );
-        diagnostics.push(finding(constraint, &fields).path(format!("{}.topologySpread", process.role.section())));
+        diagnostics.push(finding(constraint, &missing_yaml).path(format!("{}.topologySpread", process.role.section())));
     }
 }
 
+/// Reports a RocketMQ workload whose topology spread constraint selects no Pods, and suggests the workload's selector.
 fn check_workload(context: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
     // Skip a workload that runs no RocketMQ component.
     context.inventory.components_of(workload).next()?;

@@ -19,17 +19,19 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports brokers and controllers whose store is not on a persistent volume.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    let input_kind = model.road;
     for brokers in &model.brokers {
         let Some(store) = brokers.store.as_ref().ok().filter(|store| ***store == PersistenceType::EmptyDir) else {
             continue;
         };
         let (is_raft, has_controllers) = (brokers.has_mode(Mode::Dledger), brokers.has_mode(Mode::Controller));
-        let lost = if is_raft { "messages and Raft votes are lost" } else { "its messages are lost" };
-        let lost = Message::from(lost);
-        let message = model.road.select_message(
-            msg!("an emptyDir is deleted with its Pod: {}", lost),
-            msg!("the store is deleted with its Pod: {}", lost),
+        let consequence = if is_raft { "messages and Raft votes are lost" } else { "its messages are lost" };
+        let consequence = Message::from(consequence);
+        let message = input_kind.select_message(
+            msg!("an emptyDir is deleted with its Pod: {}", consequence),
+            msg!("the store is deleted with its Pod: {}", consequence),
         );
         let note = if is_raft {
             "a node drain deletes the replica's messages, and a replica that loses its vote record can vote twice in \
@@ -39,6 +41,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         } else {
             "every node drain and rolling update deletes the messages"
         };
+        // `misplaced` is set if the Pod has a store volume, but mounts it at the wrong path.
         if let Some((volume, directory)) = &brokers.misplaced {
             let help = msg!("mount volume `{}` at `{}`, where the broker writes its data", volume.value, directory);
             let sets_root_dir = brokers.config.iter().flatten().any(|entry| entry.key.value == "storePathRootDir");
@@ -57,7 +60,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
             continue;
         }
         diagnostics.push(store.finding(data_loss_severity(model), CODE, message).note(note).help(
-            model.road.select_message(
+            input_kind.select_message(
                 "set `broker.persistence.type` to `claim` or `local`; if message loss is acceptable, set \
                  `acceptKnownDataLoss: true`",
                 if store.field == "spec.storageMode" {
@@ -69,7 +72,7 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         ));
     }
     // In values, one field sets the storage of brokers and controllers, so the broker finding already covers both.
-    if model.road == ModelSource::Manifests {
+    if input_kind == ModelSource::Manifests {
         check_controllers(model, diagnostics);
     }
 }

@@ -16,7 +16,7 @@ pub(crate) const CODE: Code = Code { number: 606, name: "store-not-writable" };
 pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: None, manifest_checks: &[Check::Global(check_stores)], suppresses: &[] };
 
-/// The storage classes of cloud providers that provision block devices.
+/// The space-separated names of the cloud providers' storage classes that provision block devices.
 const BLOCK_STORAGE_CLASSES: &str =
     "gp2 gp3 standard-rwo premium-rwo managed-csi managed-premium alicloud-disk-essd alicloud-disk-ssd csi-disk";
 
@@ -58,7 +58,8 @@ fn check_store(context: &LintContext<'_>, storage: &StorageIndex<'_>, server: &S
     if !server.image().is_some_and(Image::is_official) {
         return None;
     }
-    let volume = context.inventory.store_volume(server.component).ok()?.1?;
+    let (_storage_type, volume) = context.inventory.store_volume(server.component).ok()?;
+    let volume = volume?;
 
     // An init container that mounts the volume can change its owner.
     if server.pod.init_containers().flat_map(Container::volume_mounts).any(|mount| is_named(mount, &volume.name)) {
@@ -105,7 +106,9 @@ impl<'a> StorageIndex<'a> {
         if identity.is_kind("", "PersistentVolumeClaim") {
             self.pvcs.insert((identity.namespace, identity.name), node);
         } else if identity.is_kind("storage.k8s.io", "StorageClass") {
+            // `disks` holds the names of the storage classes that provision block devices.
             let is_block = context.inventory.disks.contains(&identity.name);
+            // The default class is also indexed under the empty name.
             let path = FieldPath::from(["metadata", "annotations", "storageclass.kubernetes.io/is-default-class"]);
             if node.at(&path).and_then(Node::scalar_to_string).is_some_and(|flag| flag == "true") {
                 self.is_block_by_class.insert(String::new(), is_block);

@@ -21,10 +21,12 @@ pub(super) const RULE: Rule = Rule {
 /// Reports Pods of one workload that write to the same store: several replicas, or the old and the new Pod during a
 /// Deployment's rolling update.
 fn check_within_workload(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let (workload, (volume, _)) = (server.workload, shared_store(context, server)?);
+    let workload = server.workload;
+    let (volume, _mount) = shared_store(context, server)?;
     let is_host_path = matches!(volume.source, VolumeSource::HostPath(_));
     let is_shared = server.is_kind(WorkloadKind::Deployment)
         || (workload.is_stateful() && !is_host_path && server.config.is_complete());
+    // With anti-affinity, each Pod has its own node, and therefore its own `hostPath` directory.
     if !is_shared || (is_host_path && workload.has_anti_affinity(workload)) {
         return None;
     }
@@ -51,7 +53,7 @@ fn check_within_workload(context: &LintContext<'_>, server: &Server<'_>) -> Opti
 
 /// Reports a broker that uses the same store as a broker in another workload.
 fn check_across_workloads(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    let mut owners = BTreeMap::new();
+    let mut workload_by_store = BTreeMap::new();
     for server in context.servers_with_role(Role::Broker).filter(|server| server.config.is_complete()) {
         let Some((volume, mount)) = shared_store(context, server) else { continue };
         let volume_key = match (&volume.source, &server.workload.node) {
@@ -60,9 +62,11 @@ fn check_across_workloads(context: &LintContext<'_>, findings: &mut Vec<Diagnost
             _ => continue,
         };
         let root = server.config.value("storePathRootDir").and_then(|root| root.strip_prefix(&mount.path));
-        let store = format!("{volume_key} {:?} {}", mount.sub_path, root.unwrap_or_default().trim_matches('/'));
-        if let Some(first) = owners.insert(store, &server.workload.identity) {
-            let message = msg!("this broker exits with `Lock failed`: the broker in {} uses the same store", first);
+        // Two brokers share a store if they use the same volume, `subPath` and directory below the mount.
+        let store_key = format!("{volume_key} {:?} {}", mount.sub_path, root.unwrap_or_default().trim_matches('/'));
+        if let Some(other_workload) = workload_by_store.insert(store_key, &server.workload.identity) {
+            let message =
+                msg!("this broker exits with `Lock failed`: the broker in {} uses the same store", other_workload);
             let help = "use a separate volume or `subPath` for each broker";
             findings.push(Diagnostic::error(CODE, message).at(volume.location).help(help));
         }
@@ -71,11 +75,13 @@ fn check_across_workloads(context: &LintContext<'_>, findings: &mut Vec<Diagnost
 
 /// Returns the store volume and its mount, if the volume is persistent and all Pods of the workload share it.
 fn shared_store<'a>(context: &'a LintContext<'_>, server: &Server<'a>) -> Option<(&'a Volume, &'a Mount)> {
-    let volume = context.inventory.store_volume(server.component).ok()?.1?;
+    let (_storage_type, volume) = context.inventory.store_volume(server.component).ok()?;
+    let volume = volume?;
     let mut mounts = server.container.mounts.iter().filter(|mount| mount.volume == volume.name);
     let is_per_pod = mounts
         .clone()
         .any(|mount| mount.sub_path.as_ref().is_some_and(|sub_path| sub_path.contains([POD_NAME_PLACEHOLDER, '$'])));
+    // `Claim(None)` is a `volumeClaimTemplates` entry, which gives each Pod its own PVC.
     let is_shared = volume.source.is_persistent() && volume.source != VolumeSource::Claim(None) && !is_per_pod;
     // If the volume is mounted several times, prefer a mount that is not for logs.
     let mount = mounts.clone().find(|mount| !mount.path.contains("log")).or_else(|| mounts.next())?;

@@ -27,6 +27,7 @@ pub(super) const RULE: Rule = Rule {
 /// deletes, and one file that consumers still read. The consume queues and the index take the space of a third.
 const MIN_COMMIT_LOG_FILES: u64 = 3;
 
+/// Reports broker PVCs that are too small. `model.road` is the input kind: values or manifests.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
         // An unknown config file may set any file size.
@@ -38,15 +39,16 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 
 /// Returns the finding for a PVC that is too small for the commit log files of this config.
 fn check_size(source: ModelSource, size: &Fact<u64>, config: &[ConfigEntry]) -> Option<Diagnostic> {
+    const MIB: u64 = 1 << 20;
     let minimum = commit_log_file_size(config).saturating_mul(MIN_COMMIT_LOG_FILES);
     if **size >= minimum {
         return None;
     }
-    let (formatted, minimum) = (format_size(**size), format_size(minimum.max(1 << 20)));
+    let (formatted_size, minimum) = (format_size(**size), format_size(minimum.max(MIB)));
     Some(
         size.warning(
             CODE,
-            msg!("a {} volume is too small: the broker fills it and then rejects new messages", formatted),
+            msg!("a {} volume is too small: the broker fills it and then rejects new messages", formatted_size),
         )
         .note(msg!(
             "RocketMQ never deletes its current commit log file, which grows to {}, so a full volume stays full",
@@ -67,6 +69,7 @@ fn commit_log_file_size(config: &[ConfigEntry]) -> u64 {
 /// Checks the PVC size of brokers that the RocketMQ Operator manages. The operator builds broker.conf from the
 /// ConfigMap in `spec.volumes`. Without that ConfigMap, the size of commit log files is unknown.
 fn check_operator_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    // The broker config in each ConfigMap that no Pod template mounts, by namespace and name.
     let mut files = BTreeMap::new();
     for unmounted in &context.unmounted {
         let file = unmounted.files.iter().find(|file| file.role == Role::Broker);
@@ -74,10 +77,10 @@ fn check_operator_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnosti
             .extend(file.map(|file| ((&unmounted.map.identity.namespace, unmounted.map.identity.name.as_str()), file)));
     }
     findings.extend(context.inventory.workloads.iter().filter_map(|workload| {
-        workload
-            .operated
-            .as_ref()
-            .filter(|managed| managed.role == Role::Broker && managed.store.value == PersistenceType::Claim)?;
+        let operator_managed = workload.operated.as_ref()?;
+        if operator_managed.role != Role::Broker || operator_managed.store.value != PersistenceType::Claim {
+            return None;
+        }
         let volumes = context.object(&workload.place)?.get("spec")?.items("volumes");
         let mut names = volumes.iter().filter_map(|volume| volume.get("configMap")?.get("name")?.as_str());
         let file = names.find_map(|name| files.get(&(&workload.identity.namespace, name)))?;

@@ -46,7 +46,8 @@ fn check_missing_slave<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Op
     if has_slave || context.servers_in_namespace(server.namespace(), Role::NameServer).is_empty() {
         return None;
     }
-    let message = match config.version.map(Version::is_v5) {
+    let is_v5 = config.version.map(Version::is_v5);
+    let message = match is_v5 {
         Some(false) => "every send returns `SLAVE_NOT_AVAILABLE`: this master has no slave",
         _ if config.number("inSyncReplicas") > Some(1) => {
             "every send fails: this master waits for a slave, but has none"
@@ -62,17 +63,17 @@ fn check_missing_slave<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Op
 /// Reports a controller-mode broker that acknowledges messages before any replica has them. Skips manifests that `rmq`
 /// rendered, because `broker.acknowledge` makes that an explicit choice.
 fn check_controller_acknowledgement(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let file = &server.config;
-    if file.is_on("enableDLegerCommitLog") {
+    let config = &server.config;
+    if config.is_on("enableDLegerCommitLog") {
         return None;
     }
-    let mode = file.enabled_entry("enableControllerMode")?;
+    let controller_mode_entry = config.enabled_entry("enableControllerMode")?;
     let is_default =
-        |key, default| file.value_or(key, default).is_some_and(|value| value.eq_ignore_ascii_case(default));
+        |key, default| config.value_or(key, default).is_some_and(|value| value.eq_ignore_ascii_case(default));
     let message = "a failover can lose acknowledged messages: the master acknowledges them before they are replicated";
-    (version_may_be_at_least(file, V5)
+    (version_may_be_at_least(config, V5)
         && is_default("allAckInSyncStateSet", "false")
         && is_default("inSyncReplicas", "1")
         && !server.is_rendered_by_rmq())
-    .then(|| mode.value.warning(CODE, message).help("add `allAckInSyncStateSet=true`"))
+    .then(|| controller_mode_entry.value.warning(CODE, message).help("add `allAckInSyncStateSet=true`"))
 }

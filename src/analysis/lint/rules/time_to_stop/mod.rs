@@ -18,23 +18,23 @@ pub(super) const RULE: Rule = Rule {
 /// Kubernetes' default for `terminationGracePeriodSeconds`.
 const DEFAULT_GRACE_SECONDS: i64 = 30;
 
-/// Reports a grace period that is below Kubernetes' default, or that a `sleep` in the `preStop` hook uses up.
+/// Reports a grace period that is below Kubernetes' default, or that a `sleep_seconds` in the `preStop` hook uses up.
 fn check_grace_period(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let field = server.pod.get("terminationGracePeriodSeconds");
     let grace_period = match field.map(|node| &node.value) {
         Some(Value::Int(seconds)) => *seconds,
         _ => DEFAULT_GRACE_SECONDS,
     };
-    let sleep = pre_stop_command(&server.container_spec).find_map(|text| {
+    let sleep_seconds = pre_stop_command(&server.container_spec).find_map(|text| {
         let (_, rest) = text.rsplit_once("sleep ")?;
         rest.split(|ch: char| !ch.is_ascii_digit()).next()?.parse::<i64>().ok()
     });
-    let message = match sleep {
-        Some(sleep) if sleep >= grace_period => {
+    let message = match sleep_seconds {
+        Some(sleep_seconds) if sleep_seconds >= grace_period => {
             msg!(
                 "the broker is killed before its `preStop` hook finishes: the hook sleeps for {} s, and the grace \
                  period is {} s",
-                sleep,
+                sleep_seconds,
                 grace_period
             )
         }
@@ -48,7 +48,7 @@ fn check_grace_period(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     };
     let location = field.or_else(|| server.container_spec.get("lifecycle"))?.location;
     // Recommend a minute more than the hook sleeps, and at least two minutes.
-    let recommended = sleep.unwrap_or_default().saturating_add(2 * DEFAULT_GRACE_SECONDS).max(120);
+    let recommended = sleep_seconds.unwrap_or_default().saturating_add(2 * DEFAULT_GRACE_SECONDS).max(120);
     Some(
         Diagnostic::warning(CODE, message)
             .at(location)

@@ -18,11 +18,12 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Warns if timer messages are enabled on a RocketMQ version that discards them while the disk stalls.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let version = &cluster.version;
     let mut config = cluster.brokers.config.iter().chain(&cluster.brokers.config_unchecked);
-    let switch = config.rfind(|entry| entry.key.value == "timerWheelEnable");
-    let has_timer = version.is_v5() && switch.is_none_or(|entry| entry.value.eq_ignore_ascii_case("true"));
+    let timer_wheel_entry = config.rfind(|entry| entry.key.value == "timerWheelEnable");
+    let has_timer = version.is_v5() && timer_wheel_entry.is_none_or(|entry| entry.value.eq_ignore_ascii_case("true"));
     if !has_timer || version.can_retry_timer_messages() {
         return;
     }

@@ -18,6 +18,8 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Reports a `nodes` list that is too short. That is an error if the Pods are tied to the listed nodes, and a warning
+/// if only anti-affinity needs more nodes.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let is_local = cluster.brokers.persistence.r#type == PersistenceType::Local;
     // With local volumes, each controller needs a listed node too.
@@ -66,15 +68,15 @@ fn pinning_reason(cluster: &Cluster) -> Option<(&'static str, Option<Location>)>
 
 /// Warns about the broker Pods that stay Pending, because required anti-affinity allows one replica per node.
 fn report_pending_pods(cluster: &Cluster, node_count: usize, diagnostics: &mut Diagnostics) {
-    let pods: Vec<&str> = cluster
+    let pending_pods: Vec<&str> = cluster
         .groups
         .iter()
         .flat_map(|group| group.members.iter().skip(node_count))
         .map(|member| member.pod.as_str())
         .collect();
-    let names = match pods.as_slice() {
+    let names = match pending_pods.as_slice() {
         [a, b, c, rest @ ..] if !rest.is_empty() => msg!("{} and {} more", format!("{a}, {b}, {c}"), rest.len()),
-        _ => pods.join(", ").into(),
+        _ => pending_pods.join(", ").into(),
     };
     diagnostics.push(
         cluster

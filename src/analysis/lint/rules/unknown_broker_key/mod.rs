@@ -41,17 +41,19 @@ const MAPPED_KEY_RENAME_VERSION: Version = Version::new(4, 5, 2);
 
 const REMOVE_KEY_HELP: &str = "remove the key";
 
+/// Reports the broker config keys that are not in the key list of the brokers' RocketMQ version.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
+    let input_kind = model.road;
     for brokers in &model.brokers {
         let (Ok(keys), Ok(version), Ok(config)) = (&brokers.keys, &brokers.version, &brokers.config) else { continue };
         // `rmq` generates some keys from other values, and always uses the names that the RocketMQ version expects.
-        let is_derived = |key: &str| model.road == ModelSource::Values && crate::values::is_derived_key(key);
+        let is_derived = |key: &str| input_kind == ModelSource::Values && crate::values::is_derived_key(key);
         // RocketMQ 5.3.2 reads this key, but `rmq` checks that version against the key list of 5.3.0, which lacks it.
-        let is_newer = |key: &str| key == "timerEnableRetryUntilSuccess" && version.can_retry_timer_messages();
-        let is_known = |key: &str| is_derived(key) || is_newer(key) || keys.table.broker_key(key).is_some();
+        let is_unlisted_key = |key: &str| key == "timerEnableRetryUntilSuccess" && version.can_retry_timer_messages();
+        let is_known = |key: &str| is_derived(key) || is_unlisted_key(key) || keys.table.broker_key(key).is_some();
         let is_unknown = |entry: &&ConfigEntry| !is_known(&entry.key);
         for entry in config.iter().filter(is_unknown).take(MAX_FINDINGS) {
-            diagnostics.push(match model.road {
+            diagnostics.push(match input_kind {
                 ModelSource::Values => finding_for_values(*keys, **version, entry),
                 ModelSource::Manifests => finding_for_manifests(*keys, **version, entry, config),
             });
@@ -62,14 +64,16 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 /// Returns the finding for an unknown key, without a help text. If `keys` is the list of another version, the finding
 /// is a warning regardless of `severity`.
 fn base_finding(severity: Severity, keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
-    let (key, table) = (redacted_key(&entry.key, &entry.value), keys.table.version());
-    let message = msg!("`{}` is not a broker config key in RocketMQ {}", key, table);
+    let (key, list_version) = (redacted_key(&entry.key, &entry.value), keys.table.version());
+    let message = msg!("`{}` is not a broker config key in RocketMQ {}", key, list_version);
     if keys.exact {
         return entry.key.finding(severity, CODE, message);
     }
-    entry.key.warning(CODE, message).note(msg!("no key list for {}; checked against {}", version, table))
+    entry.key.warning(CODE, message).note(msg!("no key list for {}; checked against {}", version, list_version))
 }
 
+/// Returns the finding for an unknown broker key in the values. The help suggests the intended key, or names the
+/// version that added or removed the key.
 fn finding_for_values(keys: KnownKeys, version: Version, entry: &ConfigEntry) -> Diagnostic {
     let finding = base_finding(Severity::Error, keys, version, entry).note("RocketMQ silently ignores unknown keys");
     finding.help(match (keys.table.absence(ConfigFile::Broker, &entry.key), replacement_key(keys, &entry.key)) {
@@ -87,7 +91,7 @@ fn finding_for_manifests(keys: KnownKeys, version: Version, entry: &ConfigEntry,
     let severity = ignored_key_severity(ConfigFile::Broker, intended.or(Some(&entry.key)), entry, config);
     base_finding(severity, keys, version, entry).help(match (absence, intended) {
         (_, Some(name)) => Message::suggestion(name),
-        (Some(Absence::Until(first)), None) => msg!("remove the key, or upgrade to RocketMQ {} or later", first),
+        (Some(Absence::Until(added_in)), None) => msg!("remove the key, or upgrade to RocketMQ {} or later", added_in),
         (_, None) => "remove the key".into(),
     })
 }
@@ -124,6 +128,7 @@ fn check_line(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> 
     if config.is_checked_by_model {
         return None;
     }
+    // RocketMQ corrected the spelling of `mapedFileSizeCommitLog` and `mapedFileSizeConsumeQueue` in 4.5.2.
     if name.starts_with("mapedFileSize")
         || (name.starts_with("mappedFileSizeCo")
             && config.version.is_some_and(|version| version < MAPPED_KEY_RENAME_VERSION))
@@ -148,13 +153,13 @@ fn check_line(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> 
 /// Checks the keys of config files that a Pod mounts but its server does not read. Users then see these findings before
 /// they fix the `-c` option.
 fn check_unread_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    let mut seen = BTreeSet::new();
+    let mut checked_files = BTreeSet::new();
     for server in context.servers.iter().filter(|server| !server.component.can_read_mounted) {
         let unread = server
             .component
             .mounted
             .iter()
-            .filter(|id| context.inventory.readers(**id).next().is_none() && seen.insert(**id));
+            .filter(|id| context.inventory.readers(**id).next().is_none() && checked_files.insert(**id));
         for text in unread.filter_map(|id| context.inventory.file(*id)) {
             let file = ServerConfig {
                 version: server.config.version,
@@ -191,7 +196,8 @@ fn proxy_accepts_key_spelling(config: &ServerConfig, key: &str) -> bool {
 /// Reports a key that has another name in this RocketMQ version. An unknown version is treated as the latest.
 fn check_renamed(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
     let (key, rename) = (entry.key.as_str(), keys::find_rename(config.file_kind(), &entry.key)?);
-    let (message, name) = match config.version.is_none_or(|version| version >= rename.since) {
+    let uses_new_name = config.version.is_none_or(|version| version >= rename.since);
+    let (message, valid_name) = match uses_new_name {
         true if key == rename.old => {
             (msg!("`{}` is ignored: RocketMQ {} renamed it to `{}`", key, rename.since, rename.new), rename.new)
         }
@@ -201,7 +207,7 @@ fn check_renamed(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnosti
         ),
         _ => return None,
     };
-    let help = if config.get(name).is_some() { REMOVE_KEY_HELP.into() } else { msg!("use `{}`", name) };
+    let help = if config.get(valid_name).is_some() { REMOVE_KEY_HELP.into() } else { msg!("use `{}`", valid_name) };
     Some(entry.key.warning(CODE, message).help(help))
 }
 
@@ -220,15 +226,15 @@ fn check_key_version_support(config: &ServerConfig, entry: &ConfigEntry) -> Opti
     }
     let (message, help) = match table.absence(file, key)? {
         // Key lists exist only for some versions, so the key may predate the first list that contains it.
-        Absence::Until(first) if first.major == version.major && table.version() != version => return None,
-        Absence::Until(first) => (
-            msg!("`{}` is ignored: it was added in RocketMQ {}", key, first),
-            msg!("remove the key, or upgrade to RocketMQ {} or later", first),
+        Absence::Until(added_in) if added_in.major == version.major && table.version() != version => return None,
+        Absence::Until(added_in) => (
+            msg!("`{}` is ignored: it was added in RocketMQ {}", key, added_in),
+            msg!("remove the key, or upgrade to RocketMQ {} or later", added_in),
         ),
-        Absence::Since(last) => {
-            let acl = "use ACL 2.0: set `authenticationEnabled`, `authorizationEnabled` and their providers";
-            let help = if key == "enableACL" && config.is_on(key) { acl } else { REMOVE_KEY_HELP };
-            (msg!("`{}` is ignored: it was removed in RocketMQ {}", key, last), help.into())
+        Absence::Since(removed_in) => {
+            let acl_help = "use ACL 2.0: set `authenticationEnabled`, `authorizationEnabled` and their providers";
+            let help = if key == "enableACL" && config.is_on(key) { acl_help } else { REMOVE_KEY_HELP };
+            (msg!("`{}` is ignored: it was removed in RocketMQ {}", key, removed_in), help.into())
         }
     };
     Some(entry.key.warning(CODE, message).help(help))
@@ -240,17 +246,19 @@ fn wrong_case_finding(config: &ServerConfig, entry: &ConfigEntry, correct_key: &
     entry.key.finding(severity, CODE, message).help(msg!("use `{}`", correct_key))
 }
 
-/// Reports a key that no version reads from this file.
+/// Reports a key that no version reads from this file: it has the wrong case, belongs in another component's file, or
+/// does not exist.
 fn unknown_key_finding(config: &ServerConfig, entry: &ConfigEntry) -> Diagnostic {
     let (file, key) = (config.file_kind(), entry.key.as_str());
     let intended = Table::all().last().and_then(|table| intended_key(table, file, key));
     if let Some(name) = intended.filter(|name| name.eq_ignore_ascii_case(key)) {
         return wrong_case_finding(config, entry, name);
     }
-    if let Some((other, reader)) = CONFIG_FILES.iter().find(|(other, _)| newest_key_definition(*other, key).is_some()) {
+    let file_with_key = CONFIG_FILES.iter().find(|(other_file, _)| newest_key_definition(*other_file, key).is_some());
+    if let Some((other_file, reader)) = file_with_key {
         // Name servers and controllers often get a copy of the broker's config file.
-        let is_copy = *other == ConfigFile::Broker && matches!(config.role, Role::NameServer | Role::Controller);
-        let severity = ignored_key_severity(*other, (!is_copy).then_some(key), entry, config);
+        let is_copy = *other_file == ConfigFile::Broker && matches!(config.role, Role::NameServer | Role::Controller);
+        let severity = ignored_key_severity(*other_file, (!is_copy).then_some(key), entry, config);
         let message = msg!("`{}` is ignored here: only {} reads it", key, reader.noun_phrase());
         return entry.key.finding(severity, CODE, message).help("move it to that component's config file");
     }

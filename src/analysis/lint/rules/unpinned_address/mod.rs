@@ -24,6 +24,7 @@ pub(super) const RULE: Rule = Rule {
 const UNPINNED_ADDRESS_MESSAGE: &str =
     "brokers can be rescheduled to other nodes, but keep advertising the old node's address";
 
+/// Reports brokers that advertise a node's address, although no local volume pins them to that node.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let is_pinned = cluster.brokers.persistence.r#type == PersistenceType::Local;
     let advertises_nodes =

@@ -24,6 +24,8 @@ struct RiskySetting {
     note: &'static str,
 }
 
+/// The broker settings that weaken replication or are untested with it. In `message`, `{}: {}` is the key and its
+/// value.
 const RISKY_SETTINGS: &[RiskySetting] = &[
     RiskySetting {
         key: "asyncLearner",
@@ -81,6 +83,7 @@ fn is_on(value: &str) -> bool {
     value.trim().eq_ignore_ascii_case("true")
 }
 
+/// Reports each entry of `RISKY_SETTINGS` that occurs in the config of a replicated broker group.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let replicated =
         model.brokers.iter().filter(|brokers| brokers.has_mode(Mode::Controller) || brokers.has_mode(Mode::Replicated));

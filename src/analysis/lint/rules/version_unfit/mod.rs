@@ -19,6 +19,7 @@ pub(crate) const CODE: Code = Code { number: 405, name: "version-unfit" };
 pub(super) const RULE: Rule =
     Rule { code: CODE, model_check: Some(ModelCheck::Model(check_model)), manifest_checks: &[], suppresses: &[] };
 
+/// Reports at most one version problem for each broker workload in controller or replicated mode.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for brokers in &model.brokers {
         let (Ok(mode @ (Mode::Controller | Mode::Replicated)), Ok(version)) = (&brokers.mode, &brokers.version) else {
@@ -35,7 +36,8 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 /// Reports controller mode on a version that limits a replica's address to 50 bytes. A Pod's DNS name is always longer.
 fn check_address_length(model: &Model, brokers: &Brokers, mode: Mode, version: &Fact<Version>) -> Option<Diagnostic> {
     let advertises_dns_name = brokers.advertised.as_ref().is_ok_and(|advertised| **advertised == Advertised::Service);
-    let applies = mode == Mode::Controller && model.road == ModelSource::Values && advertises_dns_name;
+    let is_values_input = model.road == ModelSource::Values;
+    let applies = mode == Mode::Controller && is_values_input && advertises_dns_name;
     (applies && version.is_v5() && !version.replicates_with_long_addresses()).then(|| {
         version
             .finding(
@@ -50,7 +52,8 @@ fn check_address_length(model: &Model, brokers: &Brokers, mode: Mode, version: &
 
 /// Reports a version on which `mode` is unsupported, can lose topics, or is untested.
 fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<Diagnostic> {
-    let (is_values, version_number) = (model.road == ModelSource::Values, version.value);
+    let input_kind = model.road;
+    let (is_values, version_number) = (input_kind == ModelSource::Values, version.value);
     let subject = if is_values { format!("`mode: {}`", mode.as_str()) } else { "a replicated broker group".to_owned() };
     if !version_number.is_v5() {
         // Third-party manifests may use the master-slave replication of 4.9, which is valid.
@@ -66,7 +69,7 @@ fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<D
             version
                 .error(CODE, msg!("brokers on RocketMQ {} do not start in controller mode", version_number))
                 .note("they exit with a NullPointerException (apache/rocketmq issue 6926)")
-                .help(model.road.select_message("set `version: 5.5.0`", "use RocketMQ 5.5.0 or later")),
+                .help(input_kind.select_message("set `version: 5.5.0`", "use RocketMQ 5.5.0 or later")),
         );
     }
     if version_number.replicas_lose_topics() {
@@ -81,7 +84,7 @@ fn check_version(model: &Model, mode: Mode, version: &Fact<Version>) -> Option<D
                     "on 5.3.2 to 5.4.0, a slave deletes all topics and consumer groups during each metadata sync, \
                      so a failover at that moment loses them",
                 )
-                .help(model.road.select_message(
+                .help(input_kind.select_message(
                     "set `version: 5.5.0`; if losing topics is acceptable, set `acceptKnownDataLoss: true`",
                     "use RocketMQ 5.5.0 or later",
                 )),

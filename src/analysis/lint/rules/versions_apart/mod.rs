@@ -22,6 +22,7 @@ fn check_versions<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<
     // Finds the version of a RocketMQ 5 broker if `is_v5` is true, and of an older broker otherwise.
     let broker_version =
         |is_v5: bool| brokers.iter().filter_map(|broker| broker.config.version).find(|broker| broker.is_v5() == is_v5);
+    let (has_v4_broker, has_v5_broker) = (broker_version(false).is_some(), broker_version(true).is_some());
     let has_proxy = server.role == Role::Proxy || server.program().is_some_and(Program::is_broker_with_proxy);
     let (severity, message) = match server.role {
         Role::Proxy | Role::Broker if !version.is_v5() && image.is_official() && has_proxy => {
@@ -30,11 +31,11 @@ fn check_versions<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<
         Role::Controller if !version.is_v5() && image.is_official() => {
             (Severity::Error, msg!("the container exits at startup: RocketMQ {} has no controller", version))
         }
-        Role::Proxy if version.is_v5() && broker_version(false).is_some() => (
+        Role::Proxy if version.is_v5() && has_v4_broker => (
             Severity::Error,
             "gRPC clients receive no messages: RocketMQ 4 brokers do not support the proxy's requests".into(),
         ),
-        Role::Console if version.major < 2 && image.name.contains("dashboard") && broker_version(true).is_some() => (
+        Role::Console if version.major < 2 && image.name.contains("dashboard") && has_v5_broker => (
             Severity::Warning,
             msg!("RocketMQ Dashboard {} does not support RocketMQ 5 brokers: some pages stay empty", version),
         ),

@@ -49,12 +49,14 @@ fn check_version(role: Role, version: &Fact<Version>) -> Option<Diagnostic> {
     Some(version.warning(CODE, message).help(help))
 }
 
+/// Reports a vulnerable image in a custom resource of the RocketMQ Operator (`workload.operated`).
 fn check_operator_image(_: &LintContext<'_>, workload: &Workload, _: &Node) -> Option<Diagnostic> {
     let managed = workload.operated.as_ref()?;
     let image = managed.image.as_ref()?;
     check_version(managed.role, &image.with(image.likely_version()?))
 }
 
+/// Reports a server whose image probably contains a vulnerable RocketMQ version.
 fn check_server_image(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let image = server.container.image.as_ref()?;
     // `check_model` reports brokers whose tag names a version.

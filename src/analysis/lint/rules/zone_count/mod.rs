@@ -20,6 +20,7 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
+/// Checks the number of `zones`, and reports `topologySpread` constraints that duplicate the one that `zones` adds.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let Some(zones) = cluster.zones() else { return };
     if let Some(finding) = check_count(cluster, zones) {
@@ -52,7 +53,8 @@ fn check_count(cluster: &Cluster, zones: &Fact<u32>) -> Option<Diagnostic> {
         .controllers
         .iter()
         .any(|controllers| pods_after_zone_outage(*controllers.replicas) <= *controllers.replicas / 2);
-    let loses_write_quorum = pods_after_zone_outage(replicas) < WriteQuorum::from(cluster).needs;
+    let write_quorum = WriteQuorum::from(cluster).needs;
+    let loses_write_quorum = pods_after_zone_outage(replicas) < write_quorum;
     (zones.value == 2 && (loses_controller_quorum || loses_write_quorum)).then(|| {
         zones
             .warning(CODE, "two zones cannot both hold a quorum: the outage of one of them stops producers")
