@@ -85,10 +85,11 @@ impl<'a> LoadedInput<'a> {
     ///
     /// `kubectl apply` keeps the last definition too. Items of a `List` are not removed.
     pub(crate) fn remove_redefined_workloads(&mut self) -> Vec<Workload> {
-        let mut defined = BTreeSet::new();
+        let mut defined_later = BTreeSet::new();
         let is_overridden = |workload: &&Workload| {
-            workload.place.path.steps().is_empty()
-                && !defined.insert((workload.identity.key(), workload.location.map(|location| location.source)))
+            let is_whole_document = workload.place.path.steps().is_empty();
+            is_whole_document
+                && !defined_later.insert((workload.identity.key(), workload.location.map(|location| location.source)))
         };
         let overridden: Vec<Workload> = self.inventory.workloads.iter().rev().filter(is_overridden).cloned().collect();
         if !overridden.is_empty() {
@@ -99,6 +100,7 @@ impl<'a> LoadedInput<'a> {
         overridden
     }
 
+    /// Classifies one input file, and appends an item for the whole file or for each of its documents.
     fn add_file(&mut self, sources: &'a Sources, file: SourceId) {
         let (name, text) = (sources.get(file).map_or("", |source| &source.name), sources.text(file));
         if status::is_snapshot(text) {

@@ -35,8 +35,8 @@ pub(super) enum Completeness {
     Complete,
     /// Each Pod has its own file, and the entries are the union of those files.
     PerPod,
-    /// A script modifies the config at startup. Holds the result of `key_source_text`: a key that does not occur in
-    /// that text is certainly unset.
+    /// A script modifies the config at startup. Holds the text of the script and of all its inputs, or `None` if some
+    /// are unknown. A key that does not occur in that text is certainly unset.
     Scripted(Option<String>),
     /// The config is unknown.
     Unknown,
@@ -65,10 +65,8 @@ impl ServerConfig {
         component: &DiscoveredComponent,
         scripts: &Scripts,
     ) -> Self {
-        let (version, file_config) = (
-            component.image().and_then(Image::likely_version),
-            config_entries(inventory, sources, component).map(|all| all.0),
-        );
+        let version = component.image().and_then(Image::likely_version);
+        let file_config = config_entries(inventory, sources, component).map(|ConfigEntries(entries)| entries);
         let has_key_table = version.is_some_and(|version| keys::for_version(version).table().is_some());
         let mut is_checked_by_model = component.role == Role::Broker
             && has_key_table
@@ -78,6 +76,7 @@ impl ServerConfig {
             (Config::Files(_) | Config::None, Ok(entries)) => (entries, Completeness::Complete),
             // The server does not read a known file directly, so derive what is certain from its scripts.
             (_, file_config) => {
+                // `written` holds the config entries that the scripts write.
                 let written = if component.role == Role::Broker { scripts.written(sources) } else { Vec::new() };
                 let role_entries = role_from_variables(component, scripts);
                 is_checked_by_model &= written.is_empty();
@@ -108,7 +107,8 @@ impl ServerConfig {
         match &self.completeness {
             _ if self.json_error.is_some() => false,
             Completeness::Complete | Completeness::PerPod => self.value(key).is_none_or(str::is_empty),
-            Completeness::Scripted(sources) => sources.as_ref().is_some_and(|text| !text.contains(&normalize_key(key))),
+            // A start script can set only the keys that occur in its own text or in its inputs.
+            Completeness::Scripted(inputs) => inputs.as_ref().is_some_and(|text| !text.contains(&normalize_key(key))),
             Completeness::Unknown => false,
         }
     }
@@ -162,19 +162,19 @@ fn apply_script_edits(
     script_entries: Vec<ConfigEntry>,
     scripts: &Scripts,
 ) -> Vec<ConfigEntry> {
-    let edits: Vec<&str> = scripts.lines().filter(|line| line.contains("sed ")).collect();
+    let sed_commands: Vec<&str> = scripts.lines().filter(|line| line.contains("sed ")).collect();
     let is_edited = |entry: &ConfigEntry| {
         let value = entry.value.trim();
         // A value of one or two characters could occur in a `sed` command by coincidence.
-        edits.iter().any(|edit| edit.contains(entry.key.as_str()) || (value.len() > 2 && edit.contains(value)))
+        sed_commands.iter().any(|edit| edit.contains(entry.key.as_str()) || (value.len() > 2 && edit.contains(value)))
     };
     entries.retain(|line| !is_edited(line) && !scripts.mention(&[&line.key]));
-    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+    let mut writes_by_key: BTreeMap<String, usize> = BTreeMap::new();
     for entry in &script_entries {
-        *counts.entry(entry.key.value.clone()).or_default() += 1;
+        *writes_by_key.entry(entry.key.value.clone()).or_default() += 1;
     }
     let is_certain = |entry: &ConfigEntry| {
-        counts.get(&entry.key.value) == Some(&1) && !has_placeholder(&entry.value) && !is_edited(entry)
+        writes_by_key.get(&entry.key.value) == Some(&1) && !has_placeholder(&entry.value) && !is_edited(entry)
     };
     entries.extend(script_entries.into_iter().filter(is_certain));
     entries
@@ -183,9 +183,9 @@ fn apply_script_edits(
 /// Returns a `brokerRole` entry for each variable from which a script reads the role.
 fn role_from_variables(component: &DiscoveredComponent, scripts: &Scripts) -> Vec<ConfigEntry> {
     let variables = component.container.iter().flat_map(|container| &container.environment.variables);
-    let read = variables
+    let role_variables = variables
         .filter(|variable| normalize_key(&variable.name).ends_with("brokerrole") && scripts.mention(&[&variable.name]));
-    let values = read.filter_map(|variable| variable.value.clone());
+    let values = role_variables.filter_map(|variable| variable.value.clone());
     values.map(|value| ConfigEntry { key: value.with("brokerRole".to_owned()), value }).collect()
 }
 
@@ -194,11 +194,12 @@ fn role_from_variables(component: &DiscoveredComponent, scripts: &Scripts) -> Ve
 fn key_source_text(inventory: &Inventory, component: &DiscoveredComponent, scripts: &Scripts) -> Option<String> {
     const IMAGE_CONFIG_KEYS: &str = "brokerClusterName brokerName brokerId brokerRole";
     let (container, workload) = (component.container.as_ref()?, inventory.workload(component)?);
-    let is_persistent = |mount: &Mount| {
+    let is_persistent_config = |mount: &Mount| {
         mount.path.contains("conf") && workload.volume(mount).is_some_and(|volume| volume.source.is_persistent())
     };
-    let is_started = component.program().is_some() || scripts.started.is_some();
-    if !is_started || container.environment.has_more || container.mounts.iter().any(is_persistent) {
+    let has_known_command = component.program().is_some() || scripts.started.is_some();
+    // `has_more` means that some environment variables are not in the input.
+    if !has_known_command || container.environment.has_more || container.mounts.iter().any(is_persistent_config) {
         return None;
     }
     let maps = workload.volumes.iter().flat_map(Volume::config_maps);
@@ -207,10 +208,11 @@ fn key_source_text(inventory: &Inventory, component: &DiscoveredComponent, scrip
     inventory.files_in(component)?;
     let files = maps.iter().flat_map(|map| &map.entries).flat_map(|file| file.text.lines());
     let names = container.environment.variables.iter().map(|variable| variable.name.as_str());
+    // Without a mounted template, the script may start from the image's broker.conf, which sets these keys.
     let image_keys = component.templates().is_empty().then_some(IMAGE_CONFIG_KEYS);
-    let all =
+    let source_lines =
         files.filter(|line| !line.trim_start().starts_with('#')).chain(scripts.lines()).chain(names).chain(image_keys);
-    Some(all.map(|line| normalize_key(line) + "\n").collect())
+    Some(source_lines.map(|line| normalize_key(line) + "\n").collect())
 }
 
 /// Lowercases `text` and removes its underscores, because a script can turn `BROKER_IP1` into `brokerIP1`.

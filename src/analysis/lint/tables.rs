@@ -56,6 +56,7 @@ const fn table_lengths() -> TableLengths {
     lengths
 }
 
+/// Builds the table of the rules that have a model check. The array starts with placeholders, which are overwritten.
 const fn model_rules() -> [ModelRule; TABLE_LENGTHS.model_rules] {
     let (mut table, mut length) = ([ModelRule { code: PLACEHOLDER_CODE, rule: ModelCheck::Model(|_, _| ()) }; _], 0);
     const_for!(rule in rules::ALL => {
@@ -67,6 +68,7 @@ const fn model_rules() -> [ModelRule; TABLE_LENGTHS.model_rules] {
     table
 }
 
+/// Builds the table of the codes of the rules that have no model check.
 const fn manifest_only_codes() -> [Code; rules::ALL.len() - TABLE_LENGTHS.model_rules] {
     let (mut table, mut length) = ([PLACEHOLDER_CODE; _], 0);
     const_for!(rule in rules::ALL => {
@@ -82,19 +84,21 @@ const fn manifest_only_codes() -> [Code; rules::ALL.len() - TABLE_LENGTHS.model_
 const fn manifest_checks() -> [Check; TABLE_LENGTHS.manifest_checks] {
     let (mut table, mut length) = ([Check::Global(|_, _| ()); _], 0);
     // For each three-digit rule number, how many of its checks are already in the table.
-    let mut added = [0; 1000];
+    let mut added_by_rule = [0; 1000];
     const_for!(number in RUN_ORDER => {
         const_for!(rule in rules::ALL => {
             if rule.code.number == *number {
-                let next = &mut added[*number as usize];
-                assert!(*next < rule.manifest_checks.len(), "`RUN_ORDER` names a rule more often than it has checks");
-                table[length] = rule.manifest_checks[*next];
-                (length, *next) = (length + 1, *next + 1);
+                let index = &mut added_by_rule[*number as usize];
+                assert!(*index < rule.manifest_checks.len(), "`RUN_ORDER` names a rule more often than it has checks");
+                table[length] = rule.manifest_checks[*index];
+                length += 1;
+                *index += 1;
             }
         });
     });
     const_for!(rule in rules::ALL => {
-        const_for!(check in rule.manifest_checks.split_at(added[rule.code.number as usize]).1 => {
+        let (_, remaining_checks) = rule.manifest_checks.split_at(added_by_rule[rule.code.number as usize]);
+        const_for!(check in remaining_checks => {
             table[length] = *check;
             length += 1;
         });
@@ -102,6 +106,7 @@ const fn manifest_checks() -> [Check; TABLE_LENGTHS.manifest_checks] {
     table
 }
 
+/// Builds the table of all suppressions, each with the number of the rule that declares it.
 const fn collect_suppressions() -> [(u16, Suppression); TABLE_LENGTHS.suppressions] {
     let (mut table, mut length) = ([(0, Suppression::InFile(PLACEHOLDER_CODE)); _], 0);
     const_for!(rule in rules::ALL => {

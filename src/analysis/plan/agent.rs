@@ -81,8 +81,8 @@ fn assess_volume(pair: &ObjectPair<'_>, config_map: &str) -> Option<Verdict> {
 fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> Option<Verdict> {
     match path {
         ["args", "--copy-offsets"] => {
-            let [_, version] = pair.versions();
-            let is_unneeded = version.is_some_and(|version| !version.replicas_miss_consumer_offsets());
+            let [_, new_version] = pair.versions();
+            let is_unneeded = new_version.is_some_and(|version| !version.replicas_miss_consumer_offsets());
             (change.is_addition() || is_unneeded)
                 .then_some(Verdict::Harmless("replicas still receive consumer offsets"))
         }
@@ -121,10 +121,12 @@ fn replaces_script(containers: [&Value; 2], name: &str, path: &[&str], change: &
         [.., "exec", "command"] => {
             probe_check_name(change.old).is_some() && probe_check_name(change.old) == probe_check_name(change.new)
         }
+        // The second word of `command` is the script: the agent's `run.sh`, or a legacy script file or inline script.
         ["command", "1"] => change.values().iter().flatten().all(|script| {
             agent::mounted_file_name(script) == Some("run.sh")
                 || ["/etc/rocketmq/coordinator.sh", "-c"].contains(&script.as_str())
         }),
+        // The first argument of the `join` init container is the agent's subcommand, or the legacy script's text.
         ["args", "0"] if name == "join" => {
             let is_known = |text: &String| text == "join" || digest::hex(text.as_bytes()) == JOIN_SCRIPT_DIGEST;
             change.values().iter().all(|value| value.as_ref().is_some_and(is_known))
@@ -157,6 +159,7 @@ fn probe_check_name(command: &Value) -> Option<&str> {
             if ["/etc/rocketmq/broker.sh", "/etc/rocketmq/proxy.sh"].contains(script)
                 || agent::mounted_file_name(script) == Some("probe.sh") =>
         {
+            // The legacy `ready` check is now named `in-sync`.
             Some(if *check == "ready" { "in-sync" } else { check })
         }
         _ => None,

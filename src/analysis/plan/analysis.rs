@@ -117,10 +117,10 @@ impl Analysis {
             component.container.as_ref().is_none_or(|container| container.asks_for_login)
                 || inventory.may_require_login(component)
         };
+        let components = &inventory.parts;
         analysis.dashboards_without_login =
-            inventory.parts.iter().filter(|component| component.role == Role::Console && !has_login(component)).count();
-        let mut brokers = inventory
-            .parts
+            components.iter().filter(|component| component.role == Role::Console && !has_login(component)).count();
+        let mut brokers = components
             .iter()
             .filter(|component| component.role == Role::Broker)
             .filter_map(|component| inventory.workload(component));
@@ -139,8 +139,8 @@ impl Analysis {
             .filter(|component| component.role == Role::Broker)
             .filter_map(|component| inventory.workload(component));
         for (workload, brokers) in workloads.zip(&model.brokers) {
-            let (Ok(mode), Ok(quorum)) = (&brokers.mode, &brokers.acknowledged) else { continue };
-            // `teams` holds the Pods of each broker group, and `quorum.needs` is the group's write quorum.
+            let (Ok(mode), Ok(write_quorum)) = (&brokers.mode, &brokers.acknowledged) else { continue };
+            // `teams` holds the Pods of each broker group.
             for pod_group in &brokers.teams {
                 self.group_by_pod_key
                     .extend(pod_group.pods.iter().map(|pod| (pod_key(workload, pod), self.groups.len())));
@@ -150,7 +150,7 @@ impl Analysis {
                     namespace,
                     pods: pod_group.pods.clone(),
                     mode: *mode,
-                    quorum: quorum.needs,
+                    quorum: write_quorum.needs,
                 });
             }
         }

@@ -43,6 +43,7 @@ pub(super) struct EffectCollector {
 }
 
 impl EffectCollector {
+    /// Returns true if any object is changed, added or removed, or could not be compared.
     pub(super) fn has_differences(&self) -> bool {
         self.changed.len() + self.result.plan.added + self.other_differences > 0
     }
@@ -66,13 +67,14 @@ impl EffectCollector {
         let changes = std::mem::take(&mut effect.changes);
         let key = (effect.severity, effect.message.clone(), effect.guide);
         let entry_index = *self.index.entry(key).or_insert(self.entries.len());
-        if entry_index == self.entries.len() {
+        let is_new_effect = entry_index == self.entries.len();
+        if is_new_effect {
             self.entries.push(RankedEffect { effect, rank, listed: BTreeSet::new() });
         }
         let Some(RankedEffect { effect, listed, .. }) = self.entries.get_mut(entry_index) else { return };
-        let mut is_new = |text: &String| !text.is_empty() && listed.insert(text.clone());
-        effect.objects.extend(Some(object.to_owned()).filter(&mut is_new));
-        effect.changes.extend(changes.into_iter().filter(is_new));
+        let mut is_unlisted = |text: &String| !text.is_empty() && listed.insert(text.clone());
+        effect.objects.extend(Some(object.to_owned()).filter(&mut is_unlisted));
+        effect.changes.extend(changes.into_iter().filter(is_unlisted));
     }
 
     /// Returns the highest severity so far.

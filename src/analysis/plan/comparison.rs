@@ -66,8 +66,8 @@ impl<'a> Comparison<'a> {
     pub(super) fn live_objects_omit_kind(&self, kind: &str) -> bool {
         // `kubectl get all` lists these kinds together with Services. If the input has a Service, assume that the
         // command also listed these kinds.
-        let is_in_all = matches!(kind, "DaemonSet" | "Deployment" | "Job" | "CronJob" | "HorizontalPodAutoscaler");
-        self.old.is_live && !self.old.kinds.contains(kind) && !(is_in_all && self.old.kinds.contains("Service"))
+        let is_in_get_all = matches!(kind, "DaemonSet" | "Deployment" | "Job" | "CronJob" | "HorizontalPodAutoscaler");
+        self.old.is_live && !self.old.kinds.contains(kind) && !(is_in_get_all && self.old.kinds.contains("Service"))
     }
 
     /// Returns true if at least one broker can become master and has write permission (`brokerPermission`) after the
@@ -160,6 +160,7 @@ impl<'a> ObjectPair<'a> {
     /// Returns the fields that applying the new version changes.
     pub(super) fn changes(&self) -> Vec<Change<'_>> {
         let identity = &self.new.object.identity;
+        // The API group of a custom resource always contains a dot.
         let is_built_in = schema::knows(&identity.api_version, &identity.kind)
             || !identity.group().contains('.')
             || identity.group().ends_with(".k8s.io");
@@ -182,6 +183,7 @@ impl<'a> ObjectPair<'a> {
         Some([self.old.component(role)?, self.new.component(role)?])
     }
 
+    /// Returns true if `rmq` rendered both versions of the object. Only such objects have a `component_label`.
     pub(super) fn is_rendered_by_rmq(&self) -> bool {
         self.old.component_label().is_some() && self.new.component_label().is_some()
     }

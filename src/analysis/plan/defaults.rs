@@ -87,6 +87,7 @@ fn pod_default(path: &[&str]) -> Option<&'static str> {
         [.., "terminationMessagePath"] => "/dev/termination-log",
         [.., "terminationMessagePolicy"] => "File",
         [.., "hostNetwork" | "hostPID" | "hostIPC" | "stdin" | "tty" | "readOnly"] => "false",
+        // The file mode 0644, in decimal.
         [.., "defaultMode"] => "420",
         [.., "fieldRef", "apiVersion"] => "v1",
         [.., "divisor" | "initialDelaySeconds" | "hostPort" | "nodePort"] => "0",

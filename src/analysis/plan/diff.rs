@@ -98,10 +98,12 @@ impl Change<'_> {
     /// Returns the change as one line, without secrets.
     pub(super) fn text(&self) -> String {
         let path = self.path();
+        // The printed path omits the longest of these prefixes, and shows list items as `list[key]`.
         let prefixes: [&[&str]; 3] = [&POD_SPEC_PATH, &["spec", "template"], &["spec"]];
         let is_prefix = |prefix: &&&[&str]| path.len() > prefix.len() && path.starts_with(prefix);
         let mut name = String::new();
-        for segment in self.segments.iter().skip(prefixes.iter().find(is_prefix).map_or(0, |prefix| prefix.len())) {
+        let prefix_length = prefixes.iter().find(is_prefix).map_or(0, |prefix| prefix.len());
+        for segment in self.segments.iter().skip(prefix_length) {
             let (open, close) =
                 if segment.item.is_some() { ("[", "]") } else { (if name.is_empty() { "" } else { "." }, "") };
             name.extend([open, &segment.key, close]);
@@ -171,12 +173,13 @@ impl<'a> Differ<'a, '_> {
             return;
         }
         let is_one_sided = old.is_null() || new.is_null();
+        // An added or removed list item is one change, and so is a field that matters even when it is empty.
         let is_atomic = self
             .segments
             .last()
             .is_some_and(|segment| segment.item.is_some() || FIELDS_SIGNIFICANT_IF_EMPTY.contains(&&*segment.key));
         match (old, new) {
-            _ if is_one_sided && is_atomic => self.push([old, new], None, false),
+            _ if is_one_sided && is_atomic => self.record_change([old, new], None, false),
             (Value::Object(_) | Value::Null, Value::Object(_) | Value::Null) => {
                 let keys = [old, new]
                     .into_iter()
@@ -212,7 +215,7 @@ impl<'a> Differ<'a, '_> {
             amount.map(|amount| amount.milli().to_string()).or(text)
         });
         if before != after {
-            self.push([old, new], default, false);
+            self.record_change([old, new], default, false);
         }
     }
 
@@ -226,7 +229,7 @@ impl<'a> Differ<'a, '_> {
         let [before, after] = [old, new].map(|list| list.as_array().map_or(&[][..], Vec::as_slice));
         if !is_command && !before.iter().chain(after).any(Value::is_object) {
             if before != after {
-                self.push([old, new], None, false);
+                self.record_change([old, new], None, false);
             }
             return;
         }
@@ -242,8 +245,10 @@ impl<'a> Differ<'a, '_> {
         }
         let is_common =
             |key: &&String| pairs.get(key.as_str()).is_some_and(|[old, new]| !old.is_null() && !new.is_null());
-        if before.iter().map(|(key, _)| key).filter(is_common).ne(after.iter().map(|(key, _)| key).filter(is_common)) {
-            self.push([old, new], None, true);
+        let is_reordered =
+            before.iter().map(|(key, _)| key).filter(is_common).ne(after.iter().map(|(key, _)| key).filter(is_common));
+        if is_reordered {
+            self.record_change([old, new], None, is_reordered);
         }
         for (key, [old, new]) in pairs {
             self.segments.push(PathSegment { key: key.to_owned(), item: Some(old) });
@@ -252,8 +257,9 @@ impl<'a> Differ<'a, '_> {
         }
     }
 
-    /// Records a change of the field at the current path.
-    fn push(&mut self, [old, new]: [&'a Value; 2], default: Option<String>, is_reordered: bool) {
+    /// Records a change of the field at the current path. `default` is the API server's default for the field, and
+    /// `is_reordered` marks a list whose common items changed order.
+    fn record_change(&mut self, [old, new]: [&'a Value; 2], default: Option<String>, is_reordered: bool) {
         self.changes.push(Change {
             segments: self.segments.clone(),
             old,
@@ -270,6 +276,7 @@ fn key_list_items<'a>(field_name: &str, items: &'a [Value]) -> Vec<(String, &'a 
     let key = |(index, item): (usize, &'a Value)| {
         let name = match field_name {
             "volumeMounts" => item.text("mountPath"),
+            // A source of a projected volume is identified by the path of its first Secret file.
             "sources" => item.items("secret.items").first().and_then(|file| file.text("path")),
             _ => item.text("name").or_else(|| item.text("metadata.name")),
         };

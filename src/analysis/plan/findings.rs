@@ -20,9 +20,10 @@ pub(super) struct Finding {
 }
 
 impl Finding {
-    /// Returns the plan severity of this finding, assuming that the change introduces it.
-    /// A warning is a future risk. An error counts as an outage, unless its rule has a more specific severity.
-    /// `is_auxiliary` is true if the finding is about an object that carries no client messages, such as the dashboard.
+    /// Returns the plan severity of this finding, assuming that the change introduces it. A warning is a future risk.
+    /// An error counts as an outage, unless its rule has a more specific severity. `is_auxiliary` is true if the
+    /// finding is about an object that carries no client messages, such as the dashboard. `Severity::Behind` is the low
+    /// severity of a change that is deferred or has no effect yet.
     pub(super) fn severity(&self, is_auxiliary: bool) -> Severity {
         match self.code {
             _ if !self.is_error => Severity::Behind,
@@ -71,6 +72,7 @@ impl FindingCollector {
     /// Records a diagnostic. A warning or error also gets a `Finding`, whose message is shared with equal findings.
     pub(super) fn add(&mut self, diagnostic: &Diagnostic) {
         let Diagnostic { code, severity, location, .. } = *diagnostic;
+        // `said` holds the translatable texts of a diagnostic, starting with its main message.
         let message = diagnostic.said.first().filter(|_| severity > diagnostic::Severity::Info).map(|message| {
             let shared = self.messages.get(message).map_or_else(|| Arc::new(message.clone()), Arc::clone);
             self.messages.insert(Arc::clone(&shared));
@@ -80,7 +82,8 @@ impl FindingCollector {
         self.reported.push((code, location, message.map(|message| Finding { code, is_error, message, object: None })));
     }
 
-    /// Returns the distinct root-cause findings. `object_offsets` holds each object's offset in its file.
+    /// Returns the distinct root-cause findings, each attributed to the object that contains it. `object_offsets` holds
+    /// the file and the start offset of each object.
     pub(super) fn finish(self, object_offsets: &[Option<(SourceId, usize)>]) -> Vec<Finding> {
         let mut object_by_offset = BTreeMap::new();
         object_by_offset
@@ -89,7 +92,10 @@ impl FindingCollector {
             lint::root_cause_filter(self.reported.iter().map(|(code, location, _)| (*code, *location)));
         let (mut seen, mut findings) = (BTreeSet::new(), Vec::new());
         for (code, location, finding) in &self.reported {
-            let (true, Some(finding)) = (is_root_cause(*code, *location), finding) else { continue };
+            if !is_root_cause(*code, *location) {
+                continue;
+            }
+            let Some(finding) = finding else { continue };
             let enclosing_object =
                 location.and_then(|at| object_by_offset.range(..=(at.source, at.span.range().start)).next_back());
             let object = enclosing_object.map(|(_, index)| *index);

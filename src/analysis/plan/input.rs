@@ -54,14 +54,14 @@ pub(super) fn comparable_json(identity: &Identity, mut object: Value) -> Box<str
 /// Decodes `data` into `stringData`, so that a Secret compares equal whichever field it uses.
 fn decode_secret(secret: &mut Value) {
     let Some(fields) = secret.as_object_mut() else { return };
-    let mut take =
+    let mut remove_map =
         |key: &str| if let Some(Value::Object(map)) = fields.remove(key) { map } else { serde_json::Map::new() };
-    let (mut data, plain) = (take("data"), take("stringData"));
+    let (mut data, string_data) = (remove_map("data"), remove_map("stringData"));
     for value in data.values_mut() {
         if let Some(text) = value.as_str().and_then(yaml::from_base64).and_then(|bytes| String::from_utf8(bytes).ok()) {
             *value = text.into();
         }
     }
-    data.extend(plain);
+    data.extend(string_data);
     fields.insert("stringData".to_owned(), data.into());
 }

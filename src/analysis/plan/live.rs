@@ -103,6 +103,7 @@ impl Status {
         }
     }
 
+    /// Records the zone of the Node `name`, and whether that zone has a schedulable node.
     fn record_zone(&mut self, name: &str, node: &Value) {
         let Some(zone) = node.at("metadata.labels").field(ZONE_LABEL).as_str() else {
             self.has_node_without_zone = true;
@@ -186,10 +187,15 @@ pub(super) fn retain_effective_changes(
             || is_helm_label
             || is_converted
             || (is_only_in_live && is_server_assigned(kind, &path, change));
-        !is_ignored
-            && (!is_only_in_live
-                || (change.is_removal() && ownership.owns(old, change))
-                || change.is_addition() && !is_managed_by_others(old, &path))
+        if is_ignored {
+            return false;
+        }
+        if !is_only_in_live {
+            return true;
+        }
+        // A field that only the live object has counts as a change unless another field manager set it.
+        (change.is_removal() && ownership.owns(old, change))
+            || (change.is_addition() && !is_managed_by_others(old, &path))
     });
 }
 
@@ -228,6 +234,7 @@ fn is_server_assigned(kind: &str, path: &[&str], change: &Change<'_>) -> bool {
         | ("Ingress", ["spec", "ingressClassName"])
         | ("Namespace", ["spec", "finalizers"])
         | ("Job", ["spec", "selector", ..]) => true,
+        // `replace` is the default action of a relabelling rule.
         ("PodMonitor" | "ServiceMonitor", [.., "action"]) => change.old == "replace" || change.new == "replace",
         ("Job", ["spec", "template", "metadata", "labels", key]) => is_tool_key(key),
         _ => false,
@@ -299,6 +306,7 @@ fn managed_field<'a>(fields: &'a Value, segment: &PathSegment<'_>) -> Option<&'a
     if entries.is_empty() {
         return Some(fields);
     }
+    // `fieldsV1` names a field `f:NAME`, and a list item `k:` followed by its key fields as JSON.
     let Some(item) = segment.item else { return entries.get(&format!("f:{}", segment.key)) };
     let is_item = |key: &str| {
         let keys = key.strip_prefix("k:").and_then(|keys| serde_json::from_str::<Value>(keys).ok());
@@ -311,7 +319,9 @@ fn managed_field<'a>(fields: &'a Value, segment: &PathSegment<'_>) -> Option<&'a
 
 /// Returns the part of the last applied configuration for one path segment; `None` if it lacks that field.
 fn applied_field<'a>(applied: &'a Value, segment: &PathSegment<'_>) -> Option<&'a Value> {
-    match segment.item.map(|item| item.text("name").or_else(|| item.text("metadata.name"))) {
+    // `None` is a field, `Some(Some(name))` is a named list item, and `Some(None)` is an unnamed list item.
+    let item_name = segment.item.map(|item| item.text("name").or_else(|| item.text("metadata.name")));
+    match item_name {
         None if applied.is_array() => Some(applied),
         None => applied.get(&segment.key),
         Some(Some(name)) if !applied.is_null() => {

@@ -46,7 +46,7 @@ string_enum! {
     Severity {
         /// Minor: clients are not affected.
         Small = "small",
-        /// Objects are orphaned, or the change is deferred or never takes effect.
+        /// Orphaned or deferred: objects are left behind, or the change takes effect later or never.
         Behind = "behind",
         /// Some clients must be reconfigured.
         Clients = "clients",
@@ -54,9 +54,9 @@ string_enum! {
         Restart = "restart",
         /// Outage: clients cannot send or connect. Also used when access control is removed.
         Stop = "stop",
-        /// The API server rejects the change.
+        /// Rejected: the API server rejects the change.
         Refused = "refused",
-        /// Stored messages can no longer be consumed.
+        /// Unreadable: stored messages can no longer be consumed.
         Unread = "unread",
         /// Messages are lost.
         Loss = "loss",
@@ -136,6 +136,7 @@ pub struct ChangeNote {
 }
 
 impl From<Plan> for Assessment {
+    /// Wraps a plan. Each of its `unknown` messages becomes a not-assessed note about the whole cluster.
     fn from(plan: Plan) -> Self {
         let note = |reason: &Message| ChangeNote {
             object: String::new(),
@@ -153,8 +154,8 @@ pub fn plan(old: &Side<'_>, new: &Side<'_>) -> Plan {
 
 /// Like [`plan`], but also returns the harmless and unassessed changes, and the workloads that restart.
 pub fn assess(old: &Side<'_>, new: &Side<'_>) -> Assessment {
-    let restricted = old.restricted_to(new);
-    let comparison = Comparison::new(restricted.as_ref().unwrap_or(old), new);
+    let affected_live_objects = old.restricted_to(new);
+    let comparison = Comparison::new(affected_live_objects.as_ref().unwrap_or(old), new);
     let mut collector = EffectCollector::default();
     let mut transition = workload::assess(&comparison, &mut collector);
     routing::assess(&comparison, &mut transition, &mut collector);

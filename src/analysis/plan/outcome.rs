@@ -42,6 +42,7 @@ fn record_on_all_brokers(comparison: &Comparison<'_>, rank: Rank, effect: &Effec
     }
 }
 
+/// Reports that ACL is enabled or disabled on the brokers, and that a dashboard no longer requires a login.
 fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
     if let Some(is_required) = comparison.changed_acl_requirement() {
         let effect = if is_required {
@@ -70,10 +71,11 @@ fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut Ef
     }
 }
 
-/// Matches a finding in the old manifests to the same finding in the new ones. The key consists of the code, the
-/// object's kind and name, and the message template if the finding is an error.
+/// Identifies a finding across the old and the new manifests, as
+/// `(code number, [kind, name] of the object, message template)`. Only errors have the template.
 type FindingKey<'a> = (u16, Option<[&'a str; 2]>, Option<&'a str>);
 
+/// Returns the key that matches `finding` to the same finding in the other manifests.
 fn finding_key<'a>(side: &'a Side<'_>, finding: &'a Finding) -> FindingKey<'a> {
     let identity = finding.object.and_then(|index| side.objects.get(index)).map(|object| &object.identity);
     // Two errors with one code in one object can have different causes.
@@ -127,9 +129,9 @@ fn describe_clients(position: Position) -> Message {
 /// Reports each client location, such as another namespace, from which the change prevents or may prevent connections.
 fn report_lost_access(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
     use reach::Verdict::{Fails, Works, WorksWithNames};
-    let positions = comparison.old.analysis.access.iter().zip(&comparison.new.analysis.access);
+    let access_pairs = comparison.old.analysis.access.iter().zip(&comparison.new.analysis.access);
     // Other Kubernetes clusters are skipped: the result for external clients covers them.
-    for (old, new) in positions.filter(|(old, _)| old.position != Position::OtherCluster && old.verdict != Fails) {
+    for (old, new) in access_pairs.filter(|(old, _)| old.position != Position::OtherCluster && old.verdict != Fails) {
         let clients = describe_clients(new.position);
         let help = msg!("`rmq addresses --from {}` gives the reason", new.position.as_str());
         let message = match (old.verdict, new.verdict) {
@@ -154,20 +156,12 @@ fn report_lost_access(comparison: &Comparison<'_>, collector: &mut EffectCollect
 fn report_blocked_connections(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
     let describe =
         |blocked: &BlockedConnection| format!("{} → {}:{}", blocked.from.name, blocked.to.name, blocked.port);
-    let existing = comparison
-        .old
-        .analysis
-        .blocked
-        .iter()
-        .map(|blocked| format!("{} {}", describe(blocked), blocked.is_certain))
-        .collect_set();
-    for blocked in comparison
-        .new
-        .analysis
-        .blocked
-        .iter()
-        .filter(|blocked| !existing.contains(&format!("{} {}", describe(blocked), blocked.is_certain)))
-    {
+    let identify = |blocked: &BlockedConnection| format!("{} {}", describe(blocked), blocked.is_certain);
+    let already_blocked = comparison.old.analysis.blocked.iter().map(identify).collect_set();
+    for blocked in &comparison.new.analysis.blocked {
+        if already_blocked.contains(&identify(blocked)) {
+            continue;
+        }
         let verdict: Verdict = match blocked.from_role {
             _ if !blocked.is_certain => unknown(msg!("the policy may deny this connection")),
             Role::Console | Role::Exporter => Effect::new(
@@ -200,6 +194,7 @@ fn report_lost_fault_tolerance(comparison: &Comparison<'_>, collector: &mut Effe
     let is_newly_cut_off = |reason| {
         !old.cut_off.contains(reason) && (had_proxies || !matches!(reason, CutOff::NoProxy | CutOff::AtProxies))
     };
+    // `Messages` is ordered from best to worst, so `old.messages < new.messages` is a regression.
     let message = match new.messages {
         Messages::Lost if old.messages < new.messages => {
             msg!("Fault tolerance is reduced: one node failure can then lose acknowledged messages")

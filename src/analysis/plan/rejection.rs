@@ -59,6 +59,7 @@ pub(super) fn changes_immutable_field(pair: &ObjectPair<'_>, change: &Change<'_>
             ["spec", "containers" | "initContainers", _, "image"]
             | ["spec", "tolerations" | "activeDeadlineSeconds", ..],
         ) => false,
+        // A live Pod has fields that the API server added, and omitting them is not a change.
         ("Pod", ["spec", ..]) => !pair.comparison.old.is_live || !change.is_removal(),
         ("DaemonSet" | "Deployment" | "ReplicaSet", ["spec", "selector", ..])
         | ("ClusterRoleBinding" | "RoleBinding", ["roleRef", ..])
@@ -74,25 +75,25 @@ pub(super) fn changes_immutable_field(pair: &ObjectPair<'_>, change: &Change<'_>
 pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>]) -> Effect {
     let rejection =
         |message| Effect::new(Severity::Refused, message).with_changes(rejected.iter().map(Change::text).collect());
-    let is_size = |change: &Change<'_>| change.path().ends_with(&["requests", "storage"]);
-    let touches = |field: &str| rejected.iter().any(|change| change.path().get(1) == Some(&field));
+    let is_pvc_size = |change: &Change<'_>| change.path().ends_with(&["requests", "storage"]);
+    let changes_spec_field = |field: &str| rejected.iter().any(|change| change.path().get(1) == Some(&field));
     match pair.new.kind() {
         "StatefulSet" | "PersistentVolumeClaim"
-            if rejected.iter().all(|change| is_size(change) && !change.is_increased()) =>
+            if rejected.iter().all(|change| is_pvc_size(change) && !change.is_increased()) =>
         {
             rejection(msg!("Kubernetes will reject this: a PVC cannot shrink")).help(msg!("Keep the current size"))
         }
-        "StatefulSet" if rejected.iter().all(is_size) => {
+        "StatefulSet" if rejected.iter().all(is_pvc_size) => {
             rejection(msg!("Kubernetes will reject this: a StatefulSet does not resize its PVCs"))
                 .with_guide("grow-volume.md")
         }
-        "StatefulSet" | "Deployment" | "DaemonSet" if touches("selector") => {
+        "StatefulSet" | "Deployment" | "DaemonSet" if changes_spec_field("selector") => {
             rejection(msg!("Kubernetes will reject this: the selector of a workload is immutable")).help(msg!(
                 "Keep the selector. A workload recreated after `--cascade=orphan` does not adopt Pods with the old \
                  labels, so it never updates or replaces them"
             ))
         }
-        "StatefulSet" if touches("volumeClaimTemplates") => {
+        "StatefulSet" if changes_spec_field("volumeClaimTemplates") => {
             rejection(msg!("Kubernetes will reject this: the `volumeClaimTemplates` of a StatefulSet are immutable"))
                 .help(msg!(
                     "Existing PVCs keep their storage, and messages are not migrated. To change the storage, \
@@ -102,7 +103,7 @@ pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>])
         }
         "PersistentVolumeClaim" => rejection(msg!("Kubernetes will reject this: the spec of a PVC is immutable"))
             .help(msg!("Keep the PVC: deleting it deletes its data")),
-        "PersistentVolume" if touches("nodeAffinity") && !touches("local") => {
+        "PersistentVolume" if changes_spec_field("nodeAffinity") && !changes_spec_field("local") => {
             rejection(msg!("Kubernetes will reject this: the node affinity of a PersistentVolume is immutable"))
                 .help(msg!(
                     "Messages are not migrated to the new node. Replace one node at a time, and only while its \
@@ -135,6 +136,7 @@ pub(super) struct NodePorts(pub(super) BTreeMap<u32, Identity>);
 impl NodePorts {
     /// Simulates applying a Service. Returns a rejection effect if another Service still holds one of its node ports.
     pub(super) fn apply(&mut self, old: Option<&ObjectVersion<'_>>, new: &ObjectVersion<'_>) -> Option<Effect> {
+        let Self(owner_by_port) = self;
         let node_ports_of = |resource: &ObjectVersion<'_>| -> Vec<u32> {
             resource
                 .value
@@ -147,7 +149,7 @@ impl NodePorts {
         let identity = old.map_or(&new.object.identity, |old| &old.object.identity);
         let requested = node_ports_of(new);
         if let Some((port, owner)) =
-            requested.iter().find_map(|port| Some((port, self.0.get(port).filter(|owner| *owner != identity)?)))
+            requested.iter().find_map(|port| Some((port, owner_by_port.get(port).filter(|owner| *owner != identity)?)))
         {
             let effect = Effect::new(
                 Severity::Refused,
@@ -159,9 +161,9 @@ impl NodePorts {
         let keeps_ports =
             requested.is_empty() && matches!(new.value.text("spec.type"), Some("NodePort" | "LoadBalancer"));
         for port in old.map(node_ports_of).into_iter().flatten().filter(|_| !keeps_ports) {
-            self.0.remove(&port);
+            owner_by_port.remove(&port);
         }
-        self.0.extend(requested.into_iter().map(|port| (port, identity.clone())));
+        owner_by_port.extend(requested.into_iter().map(|port| (port, identity.clone())));
         None
     }
 }

@@ -54,6 +54,7 @@ impl References {
             let value = object.value();
             visit_fields(value.at("spec"), &mut |key, field| match key {
                 "matchLabels" | "selector" => references.selector_keys.extend(json::parse_labels(field).into_keys()),
+                // The `key` of a `matchExpressions` entry.
                 "key" => references.selector_keys.extend(field.as_str().map(str::to_owned)),
                 _ => {}
             });
@@ -70,6 +71,7 @@ impl References {
             references.has_operator |= workload.operated.is_some();
             for service in side.inventory.services_of(workload) {
                 references.names.insert(service.identity.name.clone());
+                // Index each Service once, under one label of its selector. Every Pod that it selects has that label.
                 if let Some((key, value)) =
                     service.selector.last_key_value().filter(|_| indexed_services.insert(service.place.document))
                 {
@@ -187,13 +189,12 @@ pub(super) fn selected_workloads<'a>(
     // Check only the workloads that have the selector's rarest label. If it has no `matchLabels`, check all workloads.
     let smallest_candidates = candidates.min_by_key(|indexes| indexes.len());
     let indexed = smallest_candidates.into_iter().flatten().filter_map(|index| side.inventory.workloads.get(*index));
-    indexed.chain(side.inventory.workloads.iter().take_while(move |_| smallest_candidates.is_none())).filter(
-        |workload| {
-            let (selector_namespace, workload_namespace) = (&object.identity.namespace, &workload.identity.namespace);
-            (selector_namespace == workload_namespace || selector_namespace.is_none() || workload_namespace.is_none())
-                && selector.matches(&workload.labels)
-        },
-    )
+    let all_if_no_labels = side.inventory.workloads.iter().take_while(move |_| smallest_candidates.is_none());
+    indexed.chain(all_if_no_labels).filter(|workload| {
+        let (selector_namespace, workload_namespace) = (&object.identity.namespace, &workload.identity.namespace);
+        (selector_namespace == workload_namespace || selector_namespace.is_none() || workload_namespace.is_none())
+            && selector.matches(&workload.labels)
+    })
 }
 
 fn selects_any_workload(side: &Side<'_>, object: &Object, selector: &Selector) -> bool {
@@ -203,9 +204,9 @@ fn selects_any_workload(side: &Side<'_>, object: &Object, selector: &Selector) -
 /// Returns true for a non-server workload that runs a RocketMQ image, or shares a PVC or Service with a server.
 fn is_related_workload(side: &Side<'_>, object: &Object, value: &Value) -> bool {
     let references = side.references();
-    let mut has_image = false;
+    let mut has_rocketmq_image = false;
     visit_fields(value, &mut |key, field| {
-        has_image |= key == "image" && field.as_str().is_some_and(|image| image.contains("rocketmq"));
+        has_rocketmq_image |= key == "image" && field.as_str().is_some_and(|image| image.contains("rocketmq"));
     });
     let labels = json::parse_labels(value.at(if object.identity.kind == "Pod" {
         "metadata.labels"
@@ -214,7 +215,7 @@ fn is_related_workload(side: &Side<'_>, object: &Object, value: &Value) -> bool 
     }));
     let services =
         labels.iter().filter_map(|(key, value)| references.services.get(&format!("{key}={value}"))).flatten();
-    has_image
+    has_rocketmq_image
         || object.json.contains("mqadmin")
         || required_objects(value)
             .iter()
@@ -230,10 +231,11 @@ fn refers_to_rocketmq(side: &Side<'_>, object: &Object, value: &Value) -> bool {
     let is_name = |text: &str| text.split('.').next().is_some_and(|name| names.contains(name));
     let mut is_mentioned = object.identity.api_version.contains("rocketmq");
     visit_fields(value, &mut |key, field| {
-        let texts =
+        let mut texts =
             field.as_array().map_or(std::slice::from_ref(field), Vec::as_slice).iter().filter_map(Value::as_str);
         // Skip keys such as `release` and prefixed labels: unrelated objects share their values.
-        is_mentioned |= !key.contains('/') && !matches!(key, "namespace" | "release") && { texts }.any(is_name);
+        let may_name_object = !key.contains('/') && !matches!(key, "namespace" | "release");
+        is_mentioned |= may_name_object && texts.any(is_name);
         is_mentioned |= !is_mentioned
             && !field.at("matchLabels").is_null()
             && selects_any_workload(side, object, &json::parse_selector(field));

@@ -44,7 +44,8 @@ impl Traffic {
         })
     }
 
-    /// Returns the traffic of the cluster that a broker StatefulSet belongs to.
+    /// Returns the traffic of the cluster that a broker StatefulSet belongs to. If several clusters have the same
+    /// release name, prefers the one in the StatefulSet's namespace.
     fn find<'a>(side: &'a Side<'_>, brokers: &Identity) -> Option<&'a Self> {
         let matching = side.traffic.iter().filter(|traffic| traffic.group_names(side).any(|name| name == brokers.name));
         matching.max_by_key(|traffic| brokers.namespace.as_ref() == Some(&traffic.namespace))
@@ -61,6 +62,7 @@ impl Traffic {
         self.bytes_per_second.div_ceil(u64::try_from(self.group_names(side).count()).unwrap_or(1).max(1))
     }
 
+    /// Returns a plan line for each `traffic` field that differs from `old`.
     fn changes_from(&self, old: &Self) -> Vec<String> {
         let fields = [
             ("traffic.perSecond", [old.per_second, self.per_second].map(u64::from)),
@@ -68,6 +70,7 @@ impl Traffic {
         ];
         let changed = fields.into_iter().filter(|(_, [old, new])| old != new);
         let format = |(name, [old, new]): (&str, [u64; 2])| {
+            // `Some(Some(_))` is a value that is set and may be printed.
             format_change(name, Some(Some(&old.to_string())), Some(Some(&new.to_string())))
         };
         changed.map(format).collect()
@@ -76,14 +79,15 @@ impl Traffic {
 
 /// The retention settings in the manifests of a broker workload.
 #[derive(Clone, Copy)]
-struct Store {
+struct RetentionSettings {
     retention: Retention,
     /// `cleanFileForciblyEnable`. If false, a broker rejects messages instead of deleting unexpired ones.
     deletes_early: bool,
 }
 
-impl Store {
-    /// Returns `None` if the config file is unknown. Unset keys have RocketMQ's defaults.
+impl RetentionSettings {
+    /// Returns `None` if the config file is unknown. Unset keys have RocketMQ's defaults. Only RocketMQ 5 without
+    /// DLedger reads the keys for the deletion batch and the disk usage limit, which it clamps to 30-85%.
     fn read(resource: &ObjectVersion<'_>) -> Option<Self> {
         let (side, component) = (resource.side, resource.component(Role::Broker)?);
         let config = config_entries(&side.inventory, side.sources, component).ok()?;
@@ -92,14 +96,14 @@ impl Store {
         let volume_bytes = volume.and_then(|volume| volume.claim_size.as_ref()).map(|size| size.value);
         let is_batch_configurable = component.image().and_then(Image::version).is_none_or(Version::is_v5)
             && !config.is_on("enableDLegerCommitLog");
-        let configurable = |key| number(key).filter(|_| is_batch_configurable);
+        let number_if_supported = |key| number(key).filter(|_| is_batch_configurable);
         let retention = Retention {
             volume_bytes: volume_bytes.unwrap_or(0),
             is_volume_size_known: volume_bytes.is_some(),
             hours: number("fileReservedTime").unwrap_or(72),
-            limit_percent: configurable("diskSpaceCleanForciblyRatio").unwrap_or(85).clamp(30, 85),
+            limit_percent: number_if_supported("diskSpaceCleanForciblyRatio").unwrap_or(85).clamp(30, 85),
             file_bytes: number("mappedFileSizeCommitLog").unwrap_or(DEFAULT_FILE_BYTES).max(1),
-            batch_files: configurable(BATCH_KEY).unwrap_or(10).max(1),
+            batch_files: number_if_supported(BATCH_KEY).unwrap_or(10).max(1),
             is_batch_configurable,
         };
         let deletes_early =
@@ -108,6 +112,7 @@ impl Store {
     }
 }
 
+/// Returns true if one deletion removes a single file, or at most `MAX_BATCH_PERCENT` of the volume.
 fn is_batch_small(retention: Retention) -> bool {
     retention.batch_files == 1 || retention.batch_bytes() <= retention.volume_bytes / 100 * MAX_BATCH_PERCENT
 }
@@ -118,13 +123,13 @@ fn unknown_volume_size() -> Verdict {
 
 /// Assesses a higher `deleteFileBatchMax`.
 pub(super) fn assess_larger_batch(pair: &ObjectPair<'_>) -> Verdict {
-    match Store::read(&pair.new) {
+    match RetentionSettings::read(&pair.new) {
         Some(store) if !store.retention.is_batch_configurable => Verdict::Harmless("these brokers ignore the key"),
         Some(store) if !store.deletes_early => Verdict::Harmless("these brokers delete only expired files"),
-        Some(Store { retention, .. }) if retention.is_volume_size_known && is_batch_small(retention) => {
+        Some(RetentionSettings { retention, .. }) if retention.is_volume_size_known && is_batch_small(retention) => {
             Verdict::Harmless("one deletion removes at most about a tenth of the volume")
         }
-        Some(Store { retention, .. }) if retention.is_volume_size_known => {
+        Some(RetentionSettings { retention, .. }) if retention.is_volume_size_known => {
             let message = msg!(
                 "At {}% disk usage, a broker deletes {}% of its messages at once, even unconsumed ones",
                 retention.limit_percent,
@@ -138,7 +143,7 @@ pub(super) fn assess_larger_batch(pair: &ObjectPair<'_>) -> Verdict {
 
 /// Returns a warning if a rejected StatefulSet leaves the brokers with a deletion batch for a larger volume.
 pub(super) fn unexpanded_volume_warning(pair: &ObjectPair<'_>) -> Option<Message> {
-    let (old, new) = (Store::read(&pair.old)?.retention, Store::read(&pair.new)?.retention);
+    let (old, new) = (RetentionSettings::read(&pair.old)?.retention, RetentionSettings::read(&pair.new)?.retention);
     let is_too_large = !is_batch_small(Retention { volume_bytes: old.volume_bytes, ..new });
     (new.volume_bytes > old.volume_bytes && new.batch_files > old.batch_files && is_too_large).then(|| {
         msg!("The ConfigMap is still applied, and its `deleteFileBatchMax` assumes the new size: expand the PVCs first")
@@ -150,7 +155,7 @@ pub(super) fn assess_longer_retention(pair: &ObjectPair<'_>) -> Verdict {
     let Some(traffic) = Traffic::find(pair.new.side, &pair.new.object.identity) else {
         return Verdict::Harmless("messages are kept longer, provided that the volume holds them");
     };
-    let Some(store) = Store::read(&pair.new).filter(|store| store.retention.is_volume_size_known) else {
+    let Some(store) = RetentionSettings::read(&pair.new).filter(|store| store.retention.is_volume_size_known) else {
         return unknown_volume_size();
     };
     let (retention, bytes_per_second) = (store.retention, traffic.broker_bytes_per_second(pair.new.side));
@@ -188,25 +193,28 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
         let old_traffic = Traffic::find(comparison.old, &old.identity).unwrap_or(traffic);
         let rates =
             [old_traffic.broker_bytes_per_second(comparison.old), traffic.broker_bytes_per_second(comparison.new)];
-        let mut verdict = compare(&ObjectPair::new(comparison, old, new), rates);
+        let mut verdict = compare_effective_retention(&ObjectPair::new(comparison, old, new), rates);
         if let Some(Verdict::Harmful(effect)) = &mut verdict {
             effect.changes = traffic.changes_from(old_traffic);
         }
-        for (name, verdict) in traffic.group_names(comparison.new).zip(verdict.iter().cycle()) {
+        let Some(verdict) = verdict else { continue };
+        for name in traffic.group_names(comparison.new) {
             collector.record(&label("StatefulSet", &name), String::new(), verdict.clone());
         }
     }
 }
 
-/// Compares the effective retention at the old and the new write rate of a broker, in bytes per second.
-fn compare(pair: &ObjectPair<'_>, [old_rate, new_rate]: [u64; 2]) -> Option<Verdict> {
-    let read = |resource| Store::read(resource).filter(|store| store.retention.is_volume_size_known);
+/// Compares the effective retention at the old and the new write rate of a broker, in bytes per second. Returns `None`
+/// if the retention is not worse.
+fn compare_effective_retention(pair: &ObjectPair<'_>, [old_rate, new_rate]: [u64; 2]) -> Option<Verdict> {
+    let read = |resource| RetentionSettings::read(resource).filter(|store| store.retention.is_volume_size_known);
     let Some((old_store, new_store)) = read(&pair.old).zip(read(&pair.new)) else {
         return (new_rate > old_rate).then(unknown_volume_size);
     };
     // Kubernetes rejects a smaller volume, so the brokers keep the old size.
     let old = old_store.retention;
     let new = Retention { volume_bytes: new_store.retention.volume_bytes.max(old.volume_bytes), ..new_store.retention };
+    // `shortened_seconds` is `None` if the volume holds the whole retention period.
     let (old_seconds, new_seconds) = (old.shortened_seconds(old_rate), new.shortened_seconds(new_rate)?);
     if !new_store.deletes_early {
         let is_worse = old_store.deletes_early || old_seconds.is_none() || new_rate > old_rate;

@@ -33,17 +33,17 @@ impl Strategy {
         let is_deployment = workload.at("kind") == "Deployment";
         let strategy = workload.at(if is_deployment { "spec.strategy" } else { "spec.updateStrategy" });
         let partition = json::to_u32(strategy.at("rollingUpdate.partition")).unwrap_or(0);
-        let max_unavailable = json::resolve_int_or_percent(
-            strategy.at("rollingUpdate.maxUnavailable"),
-            replicas,
-            workload.at("kind") == "DaemonSet",
-        );
+        // Kubernetes always rounds `maxSurge` up, but `maxUnavailable` only for a DaemonSet.
+        let rounds_up = workload.at("kind") == "DaemonSet";
+        let max_unavailable =
+            json::resolve_int_or_percent(strategy.at("rollingUpdate.maxUnavailable"), replicas, rounds_up);
         let has_surge = json::resolve_int_or_percent(strategy.at("rollingUpdate.maxSurge"), replicas, true)
             .map_or(is_deployment, |surge| surge > 0);
         let unavailable = match strategy.text("type") {
             _ if workload.at("spec.paused") == true || (partition > 0 && partition >= replicas) => return Self::Manual,
             Some("OnDelete") => return Self::Manual,
             Some("Recreate") => replicas,
+            // The default is 25% for a Deployment, and otherwise one Pod. Without surge, at least one Pod must stop.
             _ => max_unavailable.unwrap_or(if is_deployment { replicas / 4 } else { 1 }).max(u32::from(!has_surge)),
         };
         Self::Rolling { partition, unavailable }
@@ -182,9 +182,9 @@ impl<'a> RolloutOutage<'a> {
             }
             // Without failover, the master has the lowest ordinal, so assume the worst case: the lowest ordinals are
             // down.
-            let first = if let Strategy::Rolling { partition, .. } = rollout.strategy { partition } else { 0 };
-            for pod in (first..rollout.new.pods())
-                .chain(0..first)
+            let first_updated = if let Strategy::Rolling { partition, .. } = rollout.strategy { partition } else { 0 };
+            for pod in (first_updated..rollout.new.pods())
+                .chain(0..first_updated)
                 .take(usize::try_from(down).unwrap_or(usize::MAX))
                 .map(|ordinal| rollout.new.pod_name(ordinal))
             {
@@ -224,7 +224,8 @@ impl<'a> RolloutOutage<'a> {
             .map(|ordinal| self.comparison.new.analysis.group_of_pod(new, &new.pod_name(ordinal)))
             .collect();
         let Some(groups) = groups else {
-            return if self.total_and_running_pods(Role::Broker).1 == 0 {
+            let (_, running_brokers) = self.total_and_running_pods(Role::Broker);
+            return if running_brokers == 0 {
                 (Severity::Stop, msg!("Producers cannot send while brokers restart"))
             } else {
                 (
@@ -233,10 +234,10 @@ impl<'a> RolloutOutage<'a> {
                 )
             };
         };
-        let is_stopped = groups.iter().any(|(index, group)| self.is_group_unwritable(*index, group));
+        let has_unwritable_group = groups.iter().any(|(index, group)| self.is_group_unwritable(*index, group));
         let has_failover = groups.iter().all(|(_, group)| group.has_failover());
         let has_writable_group = self.writable_namespaces.contains(&new.identity.namespace.as_ref());
-        match (is_stopped, has_writable_group) {
+        match (has_unwritable_group, has_writable_group) {
             (true, false) if unready > 0 => (
                 Severity::Stop,
                 msg!(
@@ -276,25 +277,26 @@ impl<'a> RolloutOutage<'a> {
 
     /// Returns the effect of restarting name servers or controllers. Any other role is treated as a proxy.
     fn assess_non_broker_restart(&self, role: Role) -> (Severity, Message) {
-        match (role, self.total_and_running_pods(role)) {
-            (Role::NameServer, (_, 0)) => (
+        let (total, running) = self.total_and_running_pods(role);
+        match role {
+            Role::NameServer if running == 0 => (
                 Severity::Restart,
                 msg!(
                     "No name server is available during the restart: running clients use their cached routes, and new \
                      clients must wait"
                 ),
             ),
-            (Role::NameServer, _) => {
+            Role::NameServer => {
                 (Severity::Restart, msg!("Name servers restart in a rolling update; clients use the others meanwhile"))
             }
-            (Role::Controller, (total, up)) if up <= total / 2 => (
+            Role::Controller if running <= total / 2 => (
                 Severity::Restart,
                 msg!("Controllers restart and lose their quorum: no failover is possible meanwhile"),
             ),
-            (Role::Controller, _) => {
+            Role::Controller => {
                 (Severity::Restart, msg!("Controllers restart in a rolling update; brokers keep running"))
             }
-            (_, (_, 0)) => {
+            _ if running == 0 => {
                 (Severity::Stop, msg!("No proxy is available during the restart, so proxy clients must wait"))
             }
             _ => (Severity::Restart, msg!("Proxies restart in a rolling update; their clients reconnect")),
@@ -329,8 +331,9 @@ fn assess_broker_surge(comparison: &Comparison<'_>, workload: &Workload) -> (Sev
 pub(super) fn assess(comparison: &Comparison<'_>, rollouts: &[Rollout<'_>], collector: &mut EffectCollector) {
     let outage = RolloutOutage::new(comparison, rollouts);
     let (controllers, controllers_up) = outage.total_and_running_pods(Role::Controller);
+    let (_, name_servers_up) = outage.total_and_running_pods(Role::NameServer);
     let show_measured_pause = controllers == controllers_up
-        && outage.total_and_running_pods(Role::NameServer).1 > 0
+        && name_servers_up > 0
         && collector.result.not_assessed.is_empty()
         && collector.worst_severity().is_none_or(|worst| worst < Severity::Clients);
     for rollout in rollouts.iter().filter(|rollout| rollout.old.count() > 0 && rollout.new.count() > 0) {

@@ -44,6 +44,11 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_
     report_lost_addresses(comparison, transition, collector);
 }
 
+/// The index of the old version in an `[old, new]` array.
+const OLD: usize = 0;
+/// The index of the new version in an `[old, new]` array.
+const NEW: usize = 1;
+
 /// A Service of the old manifests and one server that it selects, before and after the change.
 struct ServiceRoute<'a> {
     comparison: &'a Comparison<'a>,
@@ -78,9 +83,9 @@ impl ServiceRoute<'_> {
             return is_advertised.then(|| Effect::new(Severity::Stop, message));
         };
         let is_relabelled = new_service.selector != service.selector || old.labels != new.labels;
-        let selector = is_relabelled.then(|| self.assess_selector_change(new_service, is_advertised)).flatten();
+        let selector_effect = is_relabelled.then(|| self.assess_selector_change(new_service, is_advertised)).flatten();
         let mut ports = service.ports.iter().filter(|port| !service.is_headless && self.serves_clients(port));
-        selector.or_else(|| ports.find_map(|port| self.assess_port_change(port, new_service)))
+        selector_effect.or_else(|| ports.find_map(|port| self.assess_port_change(port, new_service)))
     }
 
     /// Returns the effect if the new selector fails to match the old Pods or the new Pods.
@@ -93,8 +98,9 @@ impl ServiceRoute<'_> {
         let selects = |workload| {
             new_service.selects(workload) && new_service.ordinal(workload).is_none_or(|ordinal| ordinal == self.ordinal)
         };
-        let effect = match self.workloads.map(selects) {
-            [false, _] if self.is_rejected => {
+        let [selects_old_pods, selects_new_pods] = self.workloads.map(selects);
+        let effect = match (selects_old_pods, selects_new_pods) {
+            (false, _) if self.is_rejected => {
                 let message = msg!(
                     "These Services select no Pods: Kubernetes rejects the workload update, so the running Pods never \
                      get the new labels"
@@ -102,11 +108,11 @@ impl ServiceRoute<'_> {
                 Effect::new(Severity::Unread, message)
                     .help(msg!("Keep the selectors, and keep the old labels when you add new ones"))
             }
-            [_, false] if !self.is_rejected => Effect::new(
+            (_, false) if !self.is_rejected => Effect::new(
                 Severity::Stop,
                 msg!("These Services no longer select their server Pods, so connections through them fail"),
             ),
-            [false, true] => Effect::new(
+            (false, true) => Effect::new(
                 Severity::Stop,
                 msg!("The selectors of these Services change immediately, and match a Pod only after it restarts"),
             ),
@@ -116,14 +122,13 @@ impl ServiceRoute<'_> {
         Some(if is_used { effect } else { Effect { severity: Severity::Clients, ..effect } })
     }
 
-    /// Returns the container port that a Service port targets. `side_index` is 0 for the old Pods and 1 for the new
-    /// Pods.
+    /// Returns the container port that a Service port targets in the `OLD` or the `NEW` Pods, as `side_index` selects.
     fn target_port(&self, side_index: usize, port: &ServicePort) -> Option<u16> {
         self.components.get(side_index)?.container.as_ref()?.target_port(port)
     }
 
-    /// Returns whether the server accepts clients on `port`; `None` if its config is unknown.
-    /// `side_index` is 0 for the old server and 1 for the new server.
+    /// Returns whether the server accepts clients on `port`; `None` if its config is unknown. `side_index` selects the
+    /// `OLD` or the `NEW` server.
     fn listens_on(&self, side_index: usize, port: Option<u16>) -> Option<bool> {
         let listeners = [self.comparison.old, self.comparison.new]
             .get(side_index)?
@@ -134,11 +139,10 @@ impl ServiceRoute<'_> {
 
     /// Returns true if the old server accepts clients on a Service port; false for a metrics port or an unused one.
     fn serves_clients(&self, port: &ServicePort) -> bool {
-        self.listens_on(0, self.target_port(0, port)).unwrap_or_else(|| !is_metrics_port(port))
+        self.listens_on(OLD, self.target_port(OLD, port)).unwrap_or_else(|| !is_metrics_port(port))
     }
 
-    /// Returns the effect if clients can no longer reach the server through `port`, a port of the old Service. The side
-    /// index 0 stands for the old Pods, and 1 for the new Pods.
+    /// Returns the effect if clients can no longer reach the server through `port`, a port of the old Service.
     fn assess_port_change(&self, port: &ServicePort, new_service: &Service) -> Option<Effect> {
         let fails_until_restart = || {
             Effect::new(
@@ -159,8 +163,8 @@ impl ServiceRoute<'_> {
         };
         let is_node_port_changed =
             port.node_port.as_deref().zip(new_port.node_port.as_deref()).is_some_and(|(old, new)| old != new);
-        if self.listens_on(1, self.target_port(1, new_port)) == Some(false)
-            || (self.target_port(1, new_port).is_none() && self.target_port(0, port).is_some())
+        if self.listens_on(NEW, self.target_port(NEW, new_port)) == Some(false)
+            || (self.target_port(NEW, new_port).is_none() && self.target_port(OLD, port).is_some())
         {
             return Some(Effect::new(
                 Severity::Stop,
@@ -170,14 +174,15 @@ impl ServiceRoute<'_> {
         let loses_external_address =
             is_broker && self.service.is_external() && (is_node_port_changed || !new_service.is_external());
         (loses_external_address
-            || (self.target_port(0, new_port) != self.target_port(0, port)
-                && self.listens_on(0, self.target_port(0, new_port)) == Some(false)))
+            || (self.target_port(OLD, new_port) != self.target_port(OLD, port)
+                && self.listens_on(OLD, self.target_port(OLD, new_port)) == Some(false)))
         .then(fails_until_restart)
     }
 }
 
 /// An address that clients are configured with.
 struct ClientAddress {
+    /// The address as the plan prints it.
     text: String,
     /// The keys that identify the address, with the primary key first. The address keeps working if at least one of its
     /// keys is the primary key of an address in the new manifests.
@@ -261,7 +266,7 @@ fn report_lost_addresses(
     // Skip roles without remaining Pods: the `scaling` module reports those.
     let has_pods = |role: &Role| comparison.new.workloads_with_role(*role).any(|(workload, _)| workload.count() > 0);
     for role in [Role::NameServer, Role::Proxy].into_iter().filter(has_pods) {
-        let new_keys = client_addresses(comparison.new, role)
+        let new_primary_keys = client_addresses(comparison.new, role)
             .into_iter()
             .filter_map(|address| address.keys.into_iter().next())
             .collect_set();
@@ -269,7 +274,7 @@ fn report_lost_addresses(
         for is_external in [false, true] {
             let old = old_addresses.iter().filter(|address| address.is_external == is_external);
             let (lost, working): (Vec<&ClientAddress>, Vec<_>) =
-                old.partition(|address| !address.keys.iter().any(|key| new_keys.contains(key)));
+                old.partition(|address| !address.keys.iter().any(|key| new_primary_keys.contains(key)));
             let effect = match (working.is_empty(), is_external) {
                 (true, true) => Effect::new(
                     Severity::Stop,

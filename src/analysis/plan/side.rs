@@ -46,6 +46,7 @@ pub struct Side<'a> {
     references: OnceCell<References>,
 }
 
+/// An iterator over objects that can also run backwards, to find the last duplicate.
 type ObjectIter<'a> = Box<dyn DoubleEndedIterator<Item = &'a Object> + 'a>;
 
 /// One Kubernetes object of the old or the new manifests.
@@ -82,7 +83,7 @@ impl<'a> Side<'a> {
     /// # Errors
     /// A file is not valid YAML.
     pub fn read(sources: &'a Sources, files: &[SourceId]) -> Result<Self, Diagnostics> {
-        Self::read_filtered(sources, files, None, analyse(sources, files, None)?)
+        Self::read_filtered(sources, files, None, run_analyses(sources, files, None)?)
     }
 
     /// Reads the old and the new manifests of a change, each from its own sources.
@@ -92,7 +93,7 @@ impl<'a> Side<'a> {
     ) -> Result<[Self; 2], Diagnostics> {
         // Memory use peaks during an analysis, so both analyses run before any objects are stored.
         let (old_analysis, new_analysis) =
-            (analyse(old_sources, &[old_file], None)?, analyse(new_sources, &[new_file], None)?);
+            (run_analyses(old_sources, &[old_file], None)?, run_analyses(new_sources, &[new_file], None)?);
         Ok([
             Self::read_filtered(old_sources, &[old_file], None, old_analysis)?,
             Self::read_filtered(new_sources, &[new_file], None, new_analysis)?,
@@ -110,7 +111,7 @@ impl<'a> Side<'a> {
         if !self.is_live || desired.is_live {
             return None;
         }
-        let analysis = analyse(self.sources, &self.files, Some(desired)).ok()?;
+        let analysis = run_analyses(self.sources, &self.files, Some(desired)).ok()?;
         Self::read_filtered(self.sources, &self.files, Some(desired), analysis).ok()
     }
 
@@ -152,7 +153,8 @@ impl<'a> Side<'a> {
         Ok(side)
     }
 
-    /// Adds an object and removes its status. Returns `None` for an object that is not compared.
+    /// Records an object's kind and live status. If the object is compared, also removes `status` from `tree`, stores
+    /// the object and returns its identity.
     fn add(&mut self, tree: &mut Node, desired: Option<&Side<'_>>) -> Option<&Identity> {
         let (identity, value) = (Identity::from_object(tree), serde_json::to_value(&*tree).unwrap_or(Value::Null));
         let is_live = is_live(&value);
@@ -169,6 +171,7 @@ impl<'a> Side<'a> {
         let schema_error = if is_live {
             None
         } else {
+            // The first entry of `said` is the error's main message.
             schema::check(tree).iter().find_map(|error| error.said.first().cloned().map(Box::new))
         };
         let (place, json) =
@@ -198,7 +201,8 @@ impl<'a> Side<'a> {
 
     /// Returns true if the manifests contain a RocketMQ component.
     pub fn has_servers(&self) -> bool {
-        !self.inventory.parts.is_empty()
+        let components = &self.inventory.parts;
+        !components.is_empty()
     }
 
     /// Returns true if both sides have a RocketMQ workload with the same kind and name.
@@ -237,6 +241,7 @@ impl<'a> Side<'a> {
     /// with [`sort_key`].
     fn search_objects(&self, compare: impl Fn(&Identity) -> Ordering) -> ObjectIter<'_> {
         let order = |index: &usize| self.objects.get(*index).map(|object| compare(&object.identity));
+        // `start` is the first match, and `end` is the first object after the matches.
         let [start, end] = [Ordering::Equal, Ordering::Greater]
             .map(|bound| self.index.partition_point(|index| order(index) < Some(bound)));
         Box::new(self.index.get(start..end).into_iter().flatten().filter_map(|index| self.objects.get(*index)))
@@ -279,7 +284,7 @@ impl<'a> Side<'a> {
 
 /// Runs the lint, survival and connectivity analyses on the objects that [`Side::read_filtered`] keeps.
 /// They need all objects in parsed form at once, so this is a separate pass over the input.
-fn analyse(sources: &Sources, files: &[SourceId], desired: Option<&Side<'_>>) -> Result<Analysis, Diagnostics> {
+fn run_analyses(sources: &Sources, files: &[SourceId], desired: Option<&Side<'_>>) -> Result<Analysis, Diagnostics> {
     let (mut finder, mut trees) = (Finder::with_detail(DetailLevel::Analysis), Vec::new());
     for_each_object(sources, files, &mut |document, mut tree| {
         if is_compared(&Identity::from_object(&tree), &serde_json::to_value(&tree).unwrap_or(Value::Null), desired) {

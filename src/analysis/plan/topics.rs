@@ -42,6 +42,7 @@ fn read_declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> 
     // Skip the leading arguments: `topics` for the agent, or the script text and `topics` in earlier releases.
     let skipped = if runs_agent(container) { 1 } else { 2 };
     for line in container.items("args").iter().skip(skipped).filter_map(|line| line.as_str()) {
+        // Each argument is `topic NAME SETTINGS…` or `group NAME SETTINGS…`.
         let mut fields = line.split(' ').map(str::to_owned);
         declarations.insert(format!("{} {}", fields.next()?, fields.next()?), fields.collect());
     }
@@ -85,6 +86,7 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
         for (index, field) in setting_names.iter().enumerate() {
             let [old, new] = [old_fields, fields].map(|fields| fields.get(index).map_or("", String::as_str));
             if old != new {
+                // A topic's second setting is its type.
                 let is_fifo = old_fields.get(1).is_some_and(|kind| kind == "FIFO");
                 collector.record(
                     name,
@@ -100,19 +102,15 @@ pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollecto
     }
 }
 
-/// Converts a setting from its form in the Job's arguments to its form in the values. For example, `2` becomes `pub`.
+/// Converts a setting from its form in the Job's arguments to its form in the values. For example, RocketMQ's
+/// permission `2` becomes `pub`. An empty value or `-` means that the setting is unset.
 fn display_value(field: &str, value: &str) -> String {
     match (field, value) {
         ("allow", "2") => "pub",
         ("allow", "4") => "sub",
         ("allow", "6") => "pubSub",
-        ("ordered", _) => {
-            if value.is_empty() {
-                "false"
-            } else {
-                "true"
-            }
-        }
+        ("ordered", "") => "false",
+        ("ordered", _) => "true",
         (_, "" | "-") => "\"\"",
         _ => return value.to_ascii_lowercase(),
     }
@@ -123,8 +121,9 @@ fn restricted_permission_message() -> Message {
     msg!("The topic permission blocks either producers or consumers")
 }
 
-/// Assesses one changed setting of a topic or consumer group. `is_fifo` is true for a FIFO topic.
-/// The `allow` setting is RocketMQ's permission: 2 for producers, 4 for consumers, and 6 for both.
+/// Assesses one changed setting of a topic or consumer group. `is_fifo` is true for a FIFO topic. The `allow` setting
+/// is RocketMQ's permission: 2 for producers, 4 for consumers, and 6 for both. An empty value or `-` means that the
+/// setting is unset.
 fn assess_setting(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict {
     let ignored = || {
         Effect::new(

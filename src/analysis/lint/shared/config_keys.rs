@@ -5,7 +5,8 @@ use crate::diagnostic::redact::MASK;
 use crate::diagnostic::{Severity, nearest};
 use crate::rocketmq::keys::{ConfigFile, DefaultValue, Key, Table};
 
-/// The keys for identity, addresses, storage, replication and access control. All other keys only tune the server.
+/// The space-separated keys for identity, addresses, storage, replication and access control. Ignoring one of them can
+/// be an error; all other keys only tune the server.
 const ESSENTIAL_KEYS: &str = "\
 brokerClusterName brokerName brokerId brokerRole rocketMQClusterName proxyMode \
 brokerIP1 brokerIP2 listenPort haListenPort namesrvAddr grpcServerPort remotingListenPort remotingAccessAddr \
@@ -47,7 +48,8 @@ pub(crate) fn redacted_key(key: &str, value: &str) -> String {
 
 /// Returns the known key that the user probably meant by the misspelt `key`.
 pub(crate) fn intended_key(table: Table, file_kind: ConfigFile, key: &str) -> Option<&'static str> {
-    let (key, names): (_, Vec<&str>) = (key_prefix(key), table.keys(file_kind).map(|known| known.name).collect());
+    let key = key_prefix(key);
+    let names: Vec<&str> = table.keys(file_kind).map(|known| known.name).collect();
     names.iter().copied().find(|name| is_same_key(name, key)).or_else(|| nearest(key, names))
 }
 

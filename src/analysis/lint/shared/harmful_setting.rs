@@ -21,6 +21,7 @@ pub(crate) struct HarmfulSetting {
 impl HarmfulSetting {
     /// Reports `entry` if it matches the pattern, is harmful in this config, and is not overridden by a later line.
     pub(crate) fn check(&self, config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
+        // What follows the key in the pattern is either nothing, which matches any value, or `=VALUE`.
         let is_match = match self.pattern.strip_prefix(entry.key.as_str())? {
             "" => true,
             value => value.strip_prefix('=')?.eq_ignore_ascii_case(&entry.value),
@@ -28,11 +29,13 @@ impl HarmfulSetting {
         if !is_match || !(self.is_harmful)(config) {
             return None;
         }
-        let is_last = !config.is_complete() || config.get(&entry.key).is_some_and(|last| std::ptr::eq(last, entry));
+        let is_last_for_key =
+            !config.is_complete() || config.get(&entry.key).is_some_and(|last| std::ptr::eq(last, entry));
         // Skip proxy configs: a proxy gets its ACL users from the brokers, and needs no metadata provider.
-        let is_read =
+        let is_read_by_server =
             config.role != Role::Proxy && Table::all().any(|table| table.key(config.file_kind(), &entry.key).is_some());
-        (is_last && is_read).then(|| entry.value.finding(self.severity, self.code, self.message).help(self.help))
+        (is_last_for_key && is_read_by_server)
+            .then(|| entry.value.finding(self.severity, self.code, self.message).help(self.help))
     }
 }
 

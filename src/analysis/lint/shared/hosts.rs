@@ -48,6 +48,7 @@ impl<'a> DnsName<'a> {
     /// Parses `host` as an in-cluster name. Returns `None` for an IP address, and for a name that may be external.
     pub(crate) fn parse(context: &LintContext<'_>, client_namespace: Option<&'a str>, host: &'a str) -> Option<Self> {
         let is_service = |name| context.service(None, name).is_some();
+        // True if `pod` belongs to a StatefulSet. Without a namespace, `service` must also be its `serviceName`.
         let is_pod = |pod: &str, namespace, service| {
             let stateful_set = pod.rsplit_once('-').and_then(|(name, _)| context.stateful_set(namespace, name));
             stateful_set.is_some_and(|stateful_set| {
@@ -56,6 +57,7 @@ impl<'a> DnsName<'a> {
                         || stateful_set.service_name.as_ref().is_some_and(|name| name.value == service))
             })
         };
+        // Without the `svc` label, a name is ambiguous, so the Services and Pods in the input decide its form.
         let (pod, service, namespace) = match *host.split('.').collect::<Vec<&str>>() {
             _ if is_ip_address(host) => return None,
             [service] => (None, service, client_namespace),
@@ -99,8 +101,8 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
         return None;
     }
     let (stateful_set, _) = pod.rsplit_once('-')?;
-    let in_namespace = context.stateful_set(name.namespace, stateful_set);
-    let workload = in_namespace.or_else(|| context.stateful_set(server.namespace(), stateful_set))?;
+    let set_in_named_namespace = context.stateful_set(name.namespace, stateful_set);
+    let workload = set_in_named_namespace.or_else(|| context.stateful_set(server.namespace(), stateful_set))?;
     let (ordinal, service) = (workload.ordinal(pod)?, &workload.service_name.as_ref()?.value);
     let correct_name = match &workload.identity.namespace {
         Some(namespace) => format!("{pod}.{service}.{namespace}.svc"),
@@ -108,7 +110,8 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
     };
     // A Pod name without a Service suffix may resolve through a per-Pod Service. If the input has no Services, that
     // Service may be in another file.
-    let is_wrong = name.pod.map_or(!context.inventory.services.is_empty(), |_| name.service != service);
+    let has_wrong_service =
+        if name.pod.is_some() { name.service != service } else { !context.inventory.services.is_empty() };
     if ordinal >= workload.count() {
         // Report only a warning, because the other addresses in the list can still respond.
         return Some((
@@ -117,7 +120,7 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
             "list only Pods that exist".into(),
         ));
     }
-    (is_wrong || in_namespace.is_none())
+    (has_wrong_service || set_in_named_namespace.is_none())
         .then(|| (Severity::Error, msg!("`{}` is not the Pod's DNS name", host), msg!("use `{}`", correct_name)))
 }
 
@@ -133,11 +136,11 @@ pub(crate) fn service_name_problem(
     }
     let name = DnsName::parse(context, server.namespace(), host)?;
     let own_service = context.inventory.services_of(server.workload).next()?;
-    let is_elsewhere =
+    let may_be_outside_input =
         name.namespace != server.namespace() && context.service(server.namespace(), name.service).is_none();
     // The `service-name-missing` rule reports a StatefulSet whose `serviceName` has no Service.
     let stateful_set = name.pod.and_then(|pod| context.stateful_set(name.namespace, pod.rsplit_once('-')?.0));
-    if is_elsewhere || stateful_set.is_some() || context.service(name.namespace, name.service).is_some() {
+    if may_be_outside_input || stateful_set.is_some() || context.service(name.namespace, name.service).is_some() {
         return None;
     }
     let reason =

@@ -33,10 +33,11 @@ fn heap_and_direct_bytes(jvm: &Jvm) -> u64 {
 
 /// Formats bytes in `Gi` if they are a whole number of GiB, and otherwise like [`format_mebibytes`].
 pub(crate) fn format_size(bytes: u64) -> String {
-    if bytes > 0 && bytes.is_multiple_of(1 << 30) { format!("{}Gi", bytes >> 30) } else { format_mebibytes(bytes) }
+    if bytes > 0 && bytes.is_multiple_of(GIB) { format!("{}Gi", bytes / GIB) } else { format_mebibytes(bytes) }
 }
 
 /// Formats bytes in `Mi`, rounded up. Less than 1 MiB is shown in bytes, so that the user notices a missing unit.
 pub(crate) fn format_mebibytes(bytes: u64) -> String {
-    if bytes < 1 << 20 { format!("{bytes} B") } else { format!("{}Mi", bytes.div_ceil(1 << 20)) }
+    const MIB: u64 = 1 << 20;
+    if bytes < MIB { format!("{bytes} B") } else { format!("{}Mi", bytes.div_ceil(MIB)) }
 }

@@ -25,7 +25,7 @@ pub(crate) fn name_server_list(server: &Server<'_>) -> Option<NameServerList> {
     };
     let from_file = || server.config.get("namesrvAddr").and_then(|entry| new_list(&entry.value, entry.value.location));
     let from_variable = || {
-        let is_list = |variable: &&Variable| {
+        let holds_name_servers = |variable: &&Variable| {
             let normalized = variable.name.replace(['_', '.'], "").to_ascii_lowercase();
             variable.name == "NAMESRV_ADDR"
                 || (server.role == Role::Console && normalized.starts_with("rocketmqconfignamesrvaddr"))
@@ -34,7 +34,7 @@ pub(crate) fn name_server_list(server: &Server<'_>) -> Option<NameServerList> {
             .environment
             .variables
             .iter()
-            .rfind(is_list)
+            .rfind(holds_name_servers)
             .and_then(|variable| new_list(variable.text(), variable.location))
     };
     let from_jvm_option = || {
@@ -48,8 +48,8 @@ pub(crate) fn name_server_list(server: &Server<'_>) -> Option<NameServerList> {
     };
     let mut configured = from_option().or_else(from_file).or_else(from_variable).or_else(from_jvm_option)?;
     // The list may be a reference such as `$(NAME)` or `$NAME`, which the kubelet or a shell expands.
-    let name = configured.list.strip_prefix('$').map(|name| name.trim_matches(['{', '}', '(', ')']));
-    if let Some(variable) = name.and_then(|name| server.environment.get(name))
+    let variable_name = configured.list.strip_prefix('$').map(|name| name.trim_matches(['{', '}', '(', ')']));
+    if let Some(variable) = variable_name.and_then(|name| server.environment.get(name))
         && server.shell_script().is_some()
         && from_file().is_none()
     {

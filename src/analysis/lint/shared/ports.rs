@@ -10,7 +10,7 @@ use crate::rocketmq::{Version, ports};
 
 /// Returns the ports on which `server` listens, or `None` if they are unknown.
 fn listening_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Vec<u16>> {
-    // Java agents and debuggers open additional ports.
+    // Java agents and debuggers open additional ports, and so may variables that are not in the input (`has_more`).
     if server.environment.mentions(&["-javaagent", "jmxremote", "jdwp", "server.port"]) || server.environment.has_more {
         return None;
     }
@@ -34,6 +34,7 @@ fn listening_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Vec
     {
         return Some(vec![ports::PROXY_REMOTING, ports::PROXY_GRPC]);
     }
+    // Each Pod may have its own config file, and therefore its own ports.
     let ordinals = 0..u32::try_from(server.component.files().len().max(1)).ok()?;
     let per_pod: Vec<_> =
         ordinals.map(|ordinal| context.inventory.listen_ports(server.component, ordinal)).collect::<Option<_>>()?;
@@ -57,14 +58,15 @@ pub(crate) fn is_listening(context: &LintContext<'_>, server: &Server<'_>, port:
         return Some(open.contains(&port));
     }
     // Even if the config is unknown, assume that no server uses the default port of another role.
-    let role = [(ports::NAME_SERVER, Role::NameServer), (ports::BROKER, Role::Broker)]
-        .iter()
-        .find(|(default_port, _)| *default_port == port)?
-        .1;
-    let is_certain = has_only_rocketmq_containers(context, server)
+    let role = match port {
+        ports::NAME_SERVER => Role::NameServer,
+        ports::BROKER => Role::Broker,
+        _ => return None,
+    };
+    let are_all_processes_known = has_only_rocketmq_containers(context, server)
         && context.servers_in_pod(server).all(|other| other.program().is_some() && other.role != Role::Proxy);
     let has_role = context.pod_has_role(server, role);
-    (has_role || is_certain).then_some(has_role)
+    (has_role || are_all_processes_known).then_some(has_role)
 }
 
 /// Describes the effect of a probe that always fails.

@@ -13,7 +13,8 @@ pub(crate) fn rocketmq_home(server: &Server<'_>) -> Option<String> {
         if !server.image().is_some_and(Image::is_official) || server.container_spec.get("workingDir").is_some() {
             return None;
         }
-        server.container.starts_in.as_ref()?.strip_suffix("/bin").map(str::to_owned)
+        let working_directory = server.container.starts_in.as_ref()?;
+        working_directory.strip_suffix("/bin").map(str::to_owned)
     })
 }
 
@@ -34,15 +35,16 @@ pub(crate) fn find_wrong_program_path<'a>(
         Some(script) => shell::read(script).commands.into_iter().map(|command| command.words).collect(),
         None => vec![args.filter_map(Node::as_str).map(str::to_owned).collect()],
     };
-    let mut directory = server.container.starts_in.clone();
+    let mut working_directory = server.container.starts_in.clone();
     for command in &commands {
-        directory = volume::directory_after(directory, command);
+        working_directory = volume::directory_after(working_directory, command);
         for (index, word) in command.iter().enumerate() {
             if word.rsplit('/').next() != Some(program) || !is_literal_path(word) {
                 continue;
             }
+            // A bare name is looked up in `PATH`, unless it is the argument of a shell, as in `sh mqbroker`.
             let uses_path_lookup = !word.contains('/') && !command.iter().take(index).any(|word| is_shell(word));
-            let resolved = if uses_path_lookup { None } else { Some(absolute(word, directory.as_deref())?) };
+            let resolved = if uses_path_lookup { None } else { Some(absolute(word, working_directory.as_deref())?) };
             let is_mounted =
                 resolved.as_ref().is_some_and(|path| volume::mount_of(&server.container.mounts, path).is_some());
             if !is_mounted && resolved != Some(format!("{home}/bin/{program}")) {

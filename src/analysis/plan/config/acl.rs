@@ -45,6 +45,7 @@ pub(super) fn assess_user_changes(pair: &ObjectPair<'_>, old: &AclFile, new: &Ac
         if is_imported { format!("user {key}") } else { format!("user #{}", index + 1) }
     };
     let not_applied = |message| Effect::new(Severity::Behind, message).with_guide("renew.md").into();
+    // `sign` is the diff marker: `~` for a changed user, `-` for a removed one, and `+` for a new one.
     let mut verdicts = Vec::new();
     for (index, (key, user)) in old.users.iter().enumerate() {
         let (sign, verdict) = match new.users.get(key) {

@@ -23,8 +23,10 @@ fn is_in_manifests(side: &Side<'_>, address: &str) -> bool {
 
 /// Returns the effect of a changed cluster domain in `.svc` host names; `None` if the domain is unchanged.
 pub(super) fn assess_domain_change(old: &str, new: &str) -> Option<Verdict> {
+    // The domain follows `.svc.` in the first in-cluster name, and ends at the port or at the next address.
     let [old, new] = [old, new].map(|names| {
-        names.split_once(".svc.")?.1.split([':', ';']).next().map(|domain| domain.trim_end_matches(['.', ' ']))
+        let (_, after_svc) = names.split_once(".svc.")?;
+        after_svc.split([':', ';']).next().map(|domain| domain.trim_end_matches(['.', ' ']))
     });
     let (old, new) = old.zip(new).filter(|(old, new)| old != new)?;
     let message = msg!(
@@ -95,13 +97,13 @@ pub(super) fn assess_advertised_host(old: &str, new: &str) -> Verdict {
     if let Some(verdict) = assess_domain_change(old, new) {
         return verdict;
     }
-    let [was_internal, is_internal] = [old, new].map(|host| host.contains(".svc"));
+    let [was_cluster_dns_name, is_cluster_dns_name] = [old, new].map(|host| host.contains(".svc"));
     match () {
-        () if is_internal && !was_internal => harmful(
+        () if is_cluster_dns_name && !was_cluster_dns_name => harmful(
             Severity::Stop,
             msg!("Brokers advertise names that only the cluster DNS resolves, so external clients cannot connect"),
         ),
-        () if is_internal => unknown(msg!("the new name must resolve to the same Pod")),
+        () if is_cluster_dns_name => unknown(msg!("the new name must resolve to the same Pod")),
         () if new.trim().parse::<IpAddr>().is_ok() => harmful(
             Severity::Clients,
             msg!("Brokers advertise different addresses, which every client and broker must be able to reach"),

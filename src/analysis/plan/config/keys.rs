@@ -251,7 +251,8 @@ fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -
     })
 }
 
-/// Assesses the keys that determine which client requests brokers accept; `None` for other keys.
+/// Assesses the keys that determine which client requests brokers accept; `None` for other keys. In `brokerPermission`,
+/// `old & !new` holds the permission bits that are removed.
 fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Option<Verdict> {
     Some(match setting.key {
         "brokerPermission" => match setting.old_and_new_numbers() {
@@ -298,6 +299,7 @@ fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opt
     })
 }
 
+/// Assesses a changed `maxMessageSize`: a lower limit rejects messages, and a much higher one needs more direct memory.
 fn assess_max_message_size(setting: &ChangedSetting<'_>) -> Verdict {
     /// RocketMQ's `MessageExtEncoder` allocates a direct buffer of `maxMessageSize` for each sending thread.
     const MAX_SAFE_BYTES: u64 = 8 << 20;

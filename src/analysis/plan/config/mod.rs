@@ -73,12 +73,14 @@ pub(super) fn file_pairs<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<
             old_files.len().max(new_files.len()).max(1)
         };
         let pod_count = usize::try_from(old_workload.pods().min(new_workload.pods())).unwrap_or(usize::MAX);
-        let is_per_pod = [old, new].iter().all(|component| !matches!(component.config, Config::Unknown(_)))
+        let are_files_by_ordinal = [old, new].iter().all(|component| !matches!(component.config, Config::Unknown(_)))
             || pair.is_rendered_by_rmq();
-        if !is_per_pod && old_files.len() != new_files.len() {
+        if !are_files_by_ordinal && old_files.len() != new_files.len() {
             return None;
         }
-        for index in 0..if is_per_pod { file_count.min(pod_count.max(1)) } else { file_count } {
+        // Skip the files of Pods that exist on only one side.
+        let pair_count = if are_files_by_ordinal { file_count.min(pod_count.max(1)) } else { file_count };
+        for index in 0..pair_count {
             let file = |resource: &ObjectVersion<'a>, ids: &[FileId]| {
                 resource.side.inventory.file(*ids.get(index).or(ids.first())?)
             };
@@ -136,21 +138,18 @@ fn file_kind(role: Role) -> Option<ConfigFile> {
 
 /// Returns the verdict on every key that differs between the old and new files.
 pub(super) fn assess_settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> Vec<(String, Verdict)> {
-    let (mut verdicts, mut seen) = (Vec::new(), BTreeSet::new());
+    let (mut verdicts, mut assessed_changes) = (Vec::new(), BTreeSet::new());
     for FilePair { components, files } in pairs {
         let [old, new] = files.map(|file| file.map(|file| &file.text.value));
         if old == new {
             continue;
         }
         let mut changed_keys: BTreeMap<String, [Option<String>; 2]> = BTreeMap::new();
-        for (side, file) in files.iter().enumerate() {
+        for (side_index, file) in files.iter().enumerate() {
             for (_, key, value) in file.map(ConfigText::lines).into_iter().flatten() {
-                changed_keys
-                    .entry(key)
-                    .or_default()
-                    .get_mut(side)
-                    .into_iter()
-                    .for_each(|slot| *slot = Some(value.clone()));
+                if let Some(slot) = changed_keys.entry(key).or_default().get_mut(side_index) {
+                    *slot = Some(value.clone());
+                }
             }
         }
         changed_keys.retain(|_, [old, new]| old != new);
@@ -158,11 +157,12 @@ pub(super) fn assess_settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> 
         let [old_json, new_json] = [old, new].map(|text| {
             text.filter(|text| text.trim_start().starts_with('{')).map(|text| serde_json::from_str::<Value>(text).ok())
         });
-        if [&old_json, &new_json].contains(&&Some(None)) || (changed_keys.is_empty() && old_json != new_json) {
+        let has_malformed_json = [&old_json, &new_json].contains(&&Some(None));
+        if has_malformed_json || (changed_keys.is_empty() && old_json != new_json) {
             verdicts.push((String::new(), unknown(msg!("a config file cannot be compared key by key"))));
         }
         for (key, values) in changed_keys {
-            if seen.insert(format!("{key} {values:?}")) {
+            if assessed_changes.insert(format!("{key} {values:?}")) {
                 verdicts.push(assess_setting(context, *components, &key, values));
             }
         }
@@ -181,25 +181,27 @@ fn assess_setting(
     let lookup = |table: Table| table.key(file_kind(component.role)?, key);
     let tables = components.map(|component| component.image().and_then(Image::version).map(for_version));
     // Look up the key's definition in each RocketMQ version. Without a key table for a version, use any known one.
-    let [old_key, new_key] = tables
+    let [old_definition, new_definition] = tables
         .map(|table| table.and_then(TableMatch::table).map_or_else(|| Table::all().filter_map(lookup).last(), lookup));
     let default =
         |key: Option<Key>| if let DefaultValue::Value(text) = key?.default { Some(text.to_owned()) } else { None };
     let is_set_in_new = new.is_some();
-    let values = [old.or_else(|| default(old_key)), new.or_else(|| default(new_key))];
+    let values = [old.or_else(|| default(old_definition)), new.or_else(|| default(new_definition))];
     let is_printable = |value: &&str| {
-        new_key.or(old_key).is_some_and(|known| match known.kind {
+        new_definition.or(old_definition).is_some_and(|known| match known.kind {
             KeyType::String => NON_SECRET_STRING_KEYS.contains(&key),
             _ => check_value(&known, value).is_ok(),
         })
     };
+    // For `format_change`, `None` is an unset key, and `Some(None)` is a value that must not be printed.
     let [old, new] = values.each_ref().map(|value| value.as_deref().map(|value| Some(value).filter(is_printable)));
     // An unknown key without a value may be the rest of a line-wrapped password, so its name is masked.
     let has_value = values.iter().flatten().any(|value| !value.trim_matches('=').is_empty());
-    let text = format_change(if has_value || new_key.or(old_key).is_some() { key } else { MASK }, old, new);
+    let printable_key = if has_value || new_definition.or(old_definition).is_some() { key } else { MASK };
+    let text = format_change(printable_key, old, new);
     let is_official = components.iter().all(|component| component.image().is_some_and(Image::is_official));
     let is_ignored = is_official
-        && old_key.or(new_key).is_none()
+        && old_definition.or(new_definition).is_none()
         && tables.iter().all(|table| matches!(table, Some(TableMatch::Exact(_))));
     let [old, new] = &values;
     let is_template = components.iter().any(|component| matches!(component.config, Config::Unknown(_)));
@@ -213,8 +215,8 @@ fn assess_setting(
             harmful(Severity::Behind, msg!("This has no effect: this RocketMQ version does not read the key"))
         }
         () if context.pair.is_rendered_by_rmq()
-            && (old_key.is_none() || new_key.is_none())
-            && old_key.or(new_key).is_some() =>
+            && (old_definition.is_none() || new_definition.is_none())
+            && old_definition.or(new_definition).is_some() =>
         {
             Verdict::Harmless("the key exists in only one of the two RocketMQ versions")
         }
@@ -223,7 +225,8 @@ fn assess_setting(
     (text, verdict)
 }
 
-/// Assesses a changed file in a ConfigMap.
+/// Assesses the changed file `name` in a ConfigMap. Returns a description and a verdict for each change: one per user
+/// for an ACL file, and otherwise one for the whole file.
 pub(super) fn assess_file(
     pair: &ObjectPair<'_>,
     name: &str,

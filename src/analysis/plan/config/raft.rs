@@ -26,12 +26,13 @@ enum MembershipChange {
 fn classify_peer_change(old: &str, new: &str) -> MembershipChange {
     let [old, new] =
         [old, new].map(|peers| peers.split(';').map(str::trim).filter(|peer| !peer.is_empty()).collect::<Vec<_>>());
+    let (old_quorum, new_quorum) = (old.len() / 2 + 1, new.len() / 2 + 1);
     let (shorter, longer) = if old.len() < new.len() { (&old, &new) } else { (&new, &old) };
     match () {
         () if old.len() == new.len() || !longer.starts_with(shorter) => MembershipChange::Replaced,
-        () if new.len() < old.len() && new.len() > old.len() / 2 + 1 => MembershipChange::ShrunkSafely,
+        () if new.len() < old.len() && new.len() > old_quorum => MembershipChange::ShrunkSafely,
         () if new.len() < old.len() => MembershipChange::Shrunk,
-        () if new.len() - old.len() > new.len() / 2 => MembershipChange::GrownByMajority,
+        () if new.len() - old.len() >= new_quorum => MembershipChange::GrownByMajority,
         () => MembershipChange::Grown,
     }
 }

@@ -14,7 +14,9 @@ pub(super) fn assess(pdb: &ObjectVersion<'_>) -> Verdict {
     let selector = json::parse_selector(pdb.value.at("spec.selector"));
     let workloads: Vec<&Workload> = selected_workloads(pdb.side, pdb.object, &selector).collect();
     let pods = workloads.iter().fold(0, |sum: u32, workload| sum.saturating_add(workload.count()));
-    let resolve_field = |field| json::resolve_int_or_percent(pdb.value.at(field), pods, true);
+    // Kubernetes rounds the percentages of a PodDisruptionBudget up.
+    let rounds_up = true;
+    let resolve_field = |field| json::resolve_int_or_percent(pdb.value.at(field), pods, rounds_up);
     let Some(allowed_evictions) =
         resolve_field("spec.maxUnavailable").or_else(|| Some(pods.saturating_sub(resolve_field("spec.minAvailable")?)))
     else {
@@ -22,6 +24,7 @@ pub(super) fn assess(pdb: &ObjectVersion<'_>) -> Verdict {
     };
     let is_tolerated = |workload: &&Workload| match pdb.side.analysis.group_of_pod(workload, &workload.pod_name(0)) {
         Some((_, group)) => allowed_evictions <= group.size().saturating_sub(group.quorum),
+        // The quorum of these brokers is unknown.
         None if pdb.side.component(workload, Role::Broker).is_some() => false,
         // Other servers must keep a majority of their Pods.
         None => allowed_evictions <= (workload.count().saturating_sub(1)) / 2,

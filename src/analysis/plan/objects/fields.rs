@@ -9,6 +9,7 @@ use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmful, harmless_if
 use crate::analysis::plan::{Severity, config};
 use crate::diagnostic::msg;
 
+/// Records the verdicts on one changed field of an object. A changed file in a ConfigMap can have several verdicts.
 pub(super) fn record_field_change(
     pair: &ObjectPair<'_>,
     change: &Change<'_>,

@@ -55,6 +55,7 @@ fn assess_update(
     let label = pair.new.object.label();
     let (rejected, changes): (Vec<Change<'_>>, _) =
         pair.changes().into_iter().partition(|change| rejection::changes_immutable_field(pair, change));
+    // The JSON of an object is `null` if it is nested too deeply to be compared.
     let is_unreadable = pair.old.value.is_null() || pair.new.value.is_null();
     if rejected.is_empty() && changes.is_empty() && !is_unreadable {
         collector.result.plan.same += 1;
@@ -82,17 +83,17 @@ fn record_changes(
     collector: &mut EffectCollector,
 ) {
     let label = pair.new.object.label();
-    let (restarting, others): (Vec<&Change<'_>>, _) =
+    let (template_changes, other_changes): (Vec<&Change<'_>>, _) =
         changes.iter().partition(|change| pair.new.is_auxiliary() && change.path().starts_with(&["spec", "template"]));
-    if !restarting.is_empty() {
+    if !template_changes.is_empty() {
         collector.result.restarts.push(label.clone());
         collector.add(
             Rank::Routine,
             &label,
-            auxiliary_restart_effect().with_changes(restarting.into_iter().map(Change::text).collect()),
+            auxiliary_restart_effect().with_changes(template_changes.into_iter().map(Change::text).collect()),
         );
     }
-    for change in others {
+    for change in other_changes {
         fields::record_field_change(pair, change, transition, collector);
     }
 }
@@ -127,8 +128,11 @@ fn assess_creation(
 ) {
     let (label, resource) = (new.label(), ObjectVersion::new(comparison.new, new));
     let is_kind_missing = comparison.live_objects_omit_kind(resource.kind());
-    let counter = if is_kind_missing { &mut collector.other_differences } else { &mut collector.result.plan.added };
-    *counter += 1;
+    if is_kind_missing {
+        collector.other_differences += 1;
+    } else {
+        collector.result.plan.added += 1;
+    }
     if let Some(effect) = find_api_rejection(None, &resource, node_ports) {
         return collector.add(Rank::Direct, &label, effect);
     }
@@ -136,6 +140,7 @@ fn assess_creation(
     if agent::is_agent_config_map(&resource.value) && !is_kind_missing {
         return collector.record(&label, String::new(), Verdict::Harmless("only new Pods use it"));
     }
+    // A ConfigMap that replaces a differently named one is compared with it, ignoring the metadata.
     if let Some(old) =
         transition.renamed_config_maps.get(&new.place.document).and_then(|index| comparison.old.objects.get(*index))
     {

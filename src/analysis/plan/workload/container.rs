@@ -60,6 +60,7 @@ pub(super) fn assess_change(
         ["resources", bound @ ("requests" | "limits"), resource] => {
             assess_resources(context, &container, [bound, resource], change)
         }
+        // `-n` passes the name server list, and `-c` and `-pc` pass the path of a config file.
         ["args" | "command", "-n"] if server.is_some() => {
             config::assess_name_server_list(pair.comparison, &change.values())
         }
@@ -117,13 +118,13 @@ fn find_container<'a>(resource: &'a ObjectVersion<'_>, list_field: &str, name: &
 fn assess_metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verdict {
     let Some(component) = container.server.filter(|_| context.has_known_config) else { return NOT_ASSESSED };
     let setting = |key| context.pair.new.side.inventory.setting(*component.config_files_or_templates().first()?, key);
-    let configured =
+    let configured_port =
         setting("metricsPromExporterPort").filter(|_| setting("metricsExporterType").as_deref() == Some("PROM"));
-    let declared =
+    let declared_port =
         container.new.items("ports").iter().find(|port| port.at("name") == "metrics" && port.at("hostPort").is_null());
-    let is_tcp = declared.is_none_or(|port| port.text("protocol").is_none_or(|protocol| protocol == "TCP"));
+    let is_tcp = declared_port.is_none_or(|port| port.text("protocol").is_none_or(|protocol| protocol == "TCP"));
     harmless_if(
-        is_tcp && declared.and_then(|port| scalar_to_string(port.at("containerPort"))) == configured,
+        is_tcp && declared_port.and_then(|port| scalar_to_string(port.at("containerPort"))) == configured_port,
         "it is the configured metrics port",
     )
 }
@@ -166,6 +167,7 @@ fn assess_resources(
     if is_request && is_large && node_allocatable.is_none() && new > old {
         return unknown(msg!("only large nodes can satisfy this request"));
     }
+    // Adding a limit counts as lowering it.
     let is_lowered = new.is_some_and(|new| old.is_none_or(|old| new < old));
     let has_known_heap = container
         .server

@@ -57,6 +57,7 @@ pub(super) fn assess_change(context: &Context<'_>, container: &Container<'_>) ->
                 install_directory(old_version)
             ))
         }
+        // `rmq` has no list of config keys for this minor version.
         () if keys::for_version(new_version).table().is_none_or(|table| {
             (table.version().major, table.version().minor) != (new_version.major, new_version.minor)
         }) =>
@@ -73,13 +74,14 @@ pub(super) fn assess_change(context: &Context<'_>, container: &Container<'_>) ->
     }
 }
 
-/// Returns true if the two repositories differ at most in their registry, or in a prefix that a mirror adds.
+/// Returns true if the two repositories differ at most in their registry, or in a prefix that a mirror adds. In
+/// `REGISTRY/apache/rocketmq`, the organization is `apache`; a segment with `.` or `:` is a registry.
 fn is_same_repository(old: &Image, new: &Image) -> bool {
-    let owner = |image: &Image| {
+    let organization = |image: &Image| {
         let path = image.reference.split('@').next().unwrap_or(&image.reference);
         path.rsplit('/').nth(1).filter(|segment| !segment.contains(['.', ':'])).map(str::to_owned)
     };
-    old.name == new.name && (owner(old) == owner(new) || (old.is_official() && new.is_official()))
+    old.name == new.name && (organization(old) == organization(new) || (old.is_official() && new.is_official()))
 }
 
 /// Returns what follows the version in a tag, such as `alpine`.

@@ -18,13 +18,13 @@ pub(super) fn assess_option(
     name: &str,
     values: &[Option<String>; 2],
 ) -> Verdict {
-    let size = |argument: &Option<String>| {
+    let parse_bytes = |argument: &Option<String>| {
         let argument = argument.as_deref()?.replace('=', "");
         // The JVM does not start if a size has a unit other than `k`, `m`, `g` or `t`.
         let unit = argument.strip_prefix(name)?.trim_start_matches(|ch: char| ch.is_ascii_digit()).to_ascii_lowercase();
         java_size(&argument, name).filter(|_| ["", "k", "m", "g", "t"].contains(&unit.as_str()))
     };
-    let [old, new] = values.each_ref().map(size);
+    let [old, new] = values.each_ref().map(parse_bytes);
     let has_known_heap = container
         .server
         .and_then(|component| component.container.as_ref())
@@ -71,21 +71,22 @@ pub(super) fn assess_options_variable(
     values: &[Option<String>; 2],
 ) -> Verdict {
     let mut options: BTreeMap<&str, [Option<String>; 2]> = BTreeMap::new();
-    for (side, text) in values.iter().enumerate() {
+    for (side_index, text) in values.iter().enumerate() {
         for argument in text.iter().flat_map(|text| text.split_whitespace()) {
-            if let Some(value) = options.entry(option_name(argument).unwrap_or(argument)).or_default().get_mut(side) {
+            let name = option_name(argument).unwrap_or(argument);
+            if let Some(value) = options.entry(name).or_default().get_mut(side_index) {
                 *value = Some(argument.to_owned());
             }
         }
     }
     let changed = options.into_iter().filter(|(_, [old, new])| old != new);
     let verdicts = changed.map(|(name, values)| assess_option(context, container, name, &values));
-    let weight = |verdict: &Verdict| match verdict {
+    let severity_rank = |verdict: &Verdict| match verdict {
         Verdict::Harmless(_) | Verdict::Covered => 0,
         Verdict::NotAssessed(_) => 1,
         Verdict::Harmful(_) => 2,
     };
-    verdicts.max_by_key(weight).unwrap_or(NOT_ASSESSED)
+    verdicts.max_by_key(severity_rank).unwrap_or(NOT_ASSESSED)
 }
 
 /// The TLS settings of a process. RocketMQ applies them to every port and every outgoing connection.
@@ -99,6 +100,7 @@ struct TlsSettings {
 impl TlsSettings {
     /// Reads the TLS settings from a workload's JVM options; `None` if `tls.server.mode` has an unknown value.
     fn new(resource: &ObjectVersion<'_>) -> Option<Self> {
+        // The last occurrence of an option in the object's JSON text wins. Its value ends at a space, quote or escape.
         let value = |option: &str| {
             resource.object.json.rsplit_once(option).and_then(|(_, rest)| rest.split([' ', '"', '\\']).next())
         };
@@ -149,5 +151,5 @@ fn assess_tls_change(pair: &ObjectPair<'_>) -> Verdict {
         "Old and new Pods cannot connect to each other either. Apply one `tls.mode` at a time, in this order or its \
          reverse: `offered`, `preferred`, `required`"
     );
-    if is_step_skipped { effect.help(help) } else { effect }.into()
+    Verdict::from(if is_step_skipped { effect.help(help) } else { effect })
 }

@@ -64,9 +64,10 @@ fn assess_workload<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'a>, c
     let files = config::file_pairs(pair, transition);
     let context = Context { pair, old, new, store: storage::compare(pair), has_known_config: files.is_some() };
     let config_verdicts = files.map_or_else(Vec::new, |files| config::assess_settings(&context, &files));
-    let (template_changes, others): (Vec<&Change<'_>>, Vec<_>) =
+    let (template_changes, other_changes): (Vec<&Change<'_>>, Vec<_>) =
         changes.iter().partition(|change| path_in_pod_template(pair, &change.path()).is_some());
-    let mut verdicts: Verdicts = others.iter().map(|change| (change.text(), assess_field(&context, change))).collect();
+    let mut verdicts: Verdicts =
+        other_changes.iter().map(|change| (change.text(), assess_field(&context, change))).collect();
     if !pair.new.is_auxiliary() {
         verdicts.extend(template_changes.iter().map(|change| (change.text(), pod::assess_change(&context, change))));
         if !template_changes.is_empty() {
@@ -108,6 +109,7 @@ fn assess_restart<'a>(
     let listed = template_changes.iter().filter(|change| settings.is_empty() || !is_checksum(change));
     let reasons: Vec<String> =
         listed.map(|change| change.text()).chain(settings.iter().map(|(text, _)| text.clone())).collect();
+    // `is_reloaded` means that Stakater Reloader restarts the Pods when a ConfigMap changes.
     let is_replaced = !template_changes.is_empty() || (context.new.is_reloaded && !settings.is_empty());
     let strategy = Strategy::new(&pair.new.value, context.new.count());
     let is_restarted = is_replaced && strategy != Strategy::Manual;
@@ -171,6 +173,7 @@ fn add_workaround_warning(rejection: Effect, verdicts: &Verdicts) -> Effect {
 /// Returns `path` relative to the Pod template; `None` if changing that field does not replace the Pods.
 fn path_in_pod_template<'p, 's>(pair: &ObjectPair<'_>, path: &'p [&'s str]) -> Option<&'p [&'s str]> {
     match path {
+        // A custom resource of the RocketMQ operator (`operated`) has no Pod template.
         ["spec", "template", rest @ ..] if pair.new.workload()?.operated.is_none() => Some(rest),
         ["spec", ..] if pair.new.kind() == "Pod" => Some(path),
         _ => None,
@@ -200,6 +203,7 @@ fn assess_field(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         ["spec", "persistentVolumeClaimRetentionPolicy", _] => {
             harmless_if(change.old == "Delete", "it protects the data")
         }
+        // The `type` of `strategy` or `updateStrategy` has a value that this kind does not support.
         ["spec", _, "type"]
             if !change.is_unset_or_in(&[
                 "RollingUpdate",
@@ -219,7 +223,7 @@ fn assess_update_strategy(context: &Context<'_>) -> Verdict {
     let [old, new] = [&pair.old, &pair.new].map(|resource| Strategy::new(&resource.value, context.new.count()));
     match new {
         _ if old == new => Verdict::Harmless("rollouts replace the Pods in the same way"),
-        _ if new == Strategy::Manual || new.is_partial() && !old.is_partial() => {
+        _ if new == Strategy::Manual || (new.is_partial() && !old.is_partial()) => {
             harmful(Severity::Behind, msg!("From now on, Pod template changes no longer restart all of these Pods"))
         }
         _ if (old == Strategy::Manual || old.is_partial())

@@ -49,6 +49,8 @@ fn new_list_item<'a>(context: &Context<'a>, list: &str, index: &str) -> Option<&
     new.get(index.parse::<usize>().ok()?).filter(|item| !old.contains(item))
 }
 
+/// Assesses a new required scheduling rule. `zone_rule` is `None` if the rule is not about zones, and its effect is
+/// then unknown.
 fn assess_new_rule(context: &Context<'_>, zone_rule: Option<&ZoneRule<'_>>) -> Verdict {
     zone_rule.map_or_else(unknown_scheduling_verdict, |rule| zones::assess_new_rule(context, rule))
 }
@@ -102,8 +104,8 @@ pub(super) fn assess_cordoned_nodes(context: &Context<'_>) -> Option<Verdict> {
     let inventory = &context.pair.new.side.inventory;
     let is_pinned_to_cordoned = (0..new.pods())
         .any(|ordinal| inventory.node_of(new, ordinal).is_some_and(|node| status.cordoned_nodes.contains(node)));
-    let needed = if new.has_anti_affinity(new) { new.count() } else { 1 };
-    if is_pinned_to_cordoned || status.schedulable_nodes < needed {
+    let needed_nodes = if new.has_anti_affinity(new) { new.count() } else { 1 };
+    if is_pinned_to_cordoned || status.schedulable_nodes < needed_nodes {
         return Some(harmful(
             Severity::Stop,
             msg!("The rollout stalls with a Pending Pod: its required node is cordoned"),

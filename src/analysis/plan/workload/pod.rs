@@ -35,6 +35,7 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
         ["volumes" | "tolerations" | "imagePullSecrets"] if change.is_reordered => {
             Verdict::Harmless("the order does not matter")
         }
+        // The coordinator sidecar is added or removed, or its second argument (the disabled features) changes.
         ["containers", name, rest @ ..]
             if is_rendered && COORDINATOR_NAMES.contains(name) && matches!(rest, [] | ["args", "1"]) =>
         {
@@ -66,7 +67,7 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
             msg!("`hostNetwork` changes, so different firewall rules and NetworkPolicies apply to the Pods"),
         ),
         ["dnsPolicy"] => harmless_if(
-            context.new.has_cluster_dns && !context.new.is_on_host_network || change.new == "ClusterFirstWithHostNet",
+            (context.new.has_cluster_dns && !context.new.is_on_host_network) || change.new == "ClusterFirstWithHostNet",
             "the Pods use the cluster DNS",
         ),
         ["priorityClassName" | "runtimeClassName" | "serviceAccountName" | "serviceAccount"] => {
@@ -95,7 +96,7 @@ fn assess_coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     if !change.is_removal() && change.new.as_str().is_none_or(str::is_empty) {
         return Verdict::Harmless("the coordinator only shortens failovers and repairs replication");
     }
-    let [_, version] = context.pair.versions();
+    let [_, new_version] = context.pair.versions();
     let has_failover = context
         .pair
         .new
@@ -103,7 +104,7 @@ fn assess_coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
         .analysis
         .group_of_pod(context.new, &context.new.pod_name(0))
         .is_none_or(|(_, group)| group.has_failover());
-    if !has_failover && version.is_some_and(|version| !version.replicas_miss_consumer_offsets()) {
+    if !has_failover && new_version.is_some_and(|version| !version.replicas_miss_consumer_offsets()) {
         return Verdict::Harmless("this RocketMQ version replicates consumer offsets itself");
     }
     harmful(
@@ -182,11 +183,11 @@ fn assess_credentials(pair: &ObjectPair<'_>, file: &str, path: &[&str]) -> Verdi
 /// Assesses a changed field in the `securityContext` of a Pod or container.
 pub(super) fn assess_security_context(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
     let pod = context.pair.new.value.pod_spec();
-    let contexts = || pod.items("containers").iter().chain([pod]).map(|owner| owner.at("securityContext"));
+    let security_contexts = || pod.items("containers").iter().chain([pod]).map(|owner| owner.at("securityContext"));
     match path {
         ["runAsUser" | "runAsNonRoot"]
-            if contexts().any(|security| security.at("runAsNonRoot") == true)
-                && contexts().all(|security| security.at("runAsUser").is_null()) =>
+            if security_contexts().any(|security| security.at("runAsNonRoot") == true)
+                && security_contexts().all(|security| security.at("runAsUser").is_null()) =>
         {
             let is_official =
                 context.pair.new.components().all(|component| component.image().is_some_and(Image::is_official));

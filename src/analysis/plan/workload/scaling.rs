@@ -14,6 +14,7 @@ use crate::analysis::plan::{Effect, Severity};
 use crate::cluster::Role;
 use crate::diagnostic::{Message, msg};
 
+/// Assesses a changed `replicas` field by the Pods that it adds or removes.
 pub(super) fn assess_replica_change(context: &Context<'_>) -> Verdict {
     let (pair, old, new) = (context.pair, context.old, context.new);
     if new.count() > old.count() {
@@ -28,6 +29,7 @@ pub(super) fn assess_replica_change(context: &Context<'_>) -> Verdict {
         deletes_pvcs,
     };
     match removed.assess() {
+        // Scaling to zero keeps the volumes and can be undone, so report an outage instead of unreadable messages.
         Some(Verdict::Harmful(effect)) if new.count() == 0 && effect.severity == Severity::Unread => harmful(
             Severity::Stop,
             msg!("These brokers are scaled to zero: they neither accept nor deliver messages until they are scaled up"),
@@ -66,7 +68,7 @@ pub(in crate::analysis::plan) fn mounts_pvc(side: &Side<'_>, pvc_name: &str) -> 
     };
     let references = side.references();
     references.objects.contains(&label("PersistentVolumeClaim", pvc_name))
-        || references.is_pvc_mounted(pvc_name) && pvc_name.match_indices('-').filter_map(has_pod).any(|exists| exists)
+        || (references.is_pvc_mounted(pvc_name) && pvc_name.match_indices('-').filter_map(has_pod).any(|exists| exists))
 }
 
 /// Returns one line for each Pod of a StatefulSet, prefixed with `prefix`. `with_pvcs` adds the PVCs of the Pod.
@@ -91,6 +93,7 @@ fn assess_added_pods(
     let minor_effect = |message| {
         let effect =
             Effect::new(Severity::Small, message).with_changes(format_pod_lines(workload, ordinals.clone(), '+', true));
+        // Zero schedulable nodes means that the input does not list the nodes.
         let needs_nodes = comparison.old.status.schedulable_nodes == 0
             && workload.count() > 1
             && workload.has_anti_affinity(workload);
@@ -126,7 +129,9 @@ fn assess_added_pods(
     };
     let mut seen = BTreeSet::new();
     let existed = |pod: &String| comparison.old.analysis.find_matching_group(workload, pod).is_some();
-    if groups.into_iter().filter(|(index, _)| seen.insert(*index)).all(|(_, group)| group.pods.iter().any(existed)) {
+    let joins_existing_groups =
+        groups.into_iter().filter(|(index, _)| seen.insert(*index)).all(|(_, group)| group.pods.iter().any(existed));
+    if joins_existing_groups {
         return minor_effect(msg!("Broker replicas are added, and replicate from their master")).into();
     }
     minor_effect(msg!(
@@ -158,17 +163,17 @@ impl RemovedPods<'_> {
 
     /// Returns the verdict on the removal; `None` if no Pod is removed, or if clients can use the remaining servers.
     fn assess(&self) -> Option<Verdict> {
-        let is_last = |role| {
+        let removes_last_pods_of = |role| {
             self.resource.component(role).is_some()
                 && self.comparison.new.workloads_with_role(role).all(|(workload, _)| workload.count() == 0)
         };
         let effect = match () {
             () if self.ordinals.is_empty() => return None,
             () if self.resource.component(Role::Broker).is_some() => return Some(self.assess_broker_removal()),
-            () if is_last(Role::NameServer) => {
+            () if removes_last_pods_of(Role::NameServer) => {
                 self.effect(Severity::Stop, msg!("No name server remains: clients cannot look up any broker"))
             }
-            () if is_last(Role::Proxy) => self.effect(
+            () if removes_last_pods_of(Role::Proxy) => self.effect(
                 Severity::Stop,
                 msg!("No proxy remains: gRPC clients and other proxy clients can no longer send or receive"),
             ),
@@ -217,7 +222,9 @@ impl RemovedPods<'_> {
     /// remain.
     fn assess_broker_removal(&self) -> Verdict {
         let (old, new) = (&self.comparison.old.analysis, &self.comparison.new.analysis);
-        let (mut worst, mut survivors_by_group): (Option<Effect>, _) = (None, BTreeMap::new());
+        let mut worst: Option<Effect> = None;
+        // For each old group, the number of its brokers that remain, and the group that they form afterwards.
+        let mut survivors_by_group = BTreeMap::new();
         for pod in self.ordinals.clone().map(|ordinal| self.workload.pod_name(ordinal)) {
             let (survivors, is_master, quorum) = match old.group_of_pod(self.workload, &pod) {
                 Some((index, group)) => {
@@ -243,7 +250,8 @@ impl RemovedPods<'_> {
         }
         worst.map_or(NOT_ASSESSED, |effect| {
             let help = msg!("First make the broker group read-only and wait for consumer lag to reach zero");
-            if effect.severity > Severity::Stop { effect.help(help).with_guide("groups.md") } else { effect }.into()
+            let endangers_messages = effect.severity > Severity::Stop;
+            Verdict::from(if endangers_messages { effect.help(help).with_guide("groups.md") } else { effect })
         })
     }
 
@@ -257,6 +265,7 @@ impl RemovedPods<'_> {
                     "Messages are lost: `persistentVolumeClaimRetentionPolicy` deletes the PVCs of the removed brokers"
                 ),
             ),
+            // `loss` is set if the store is not on a persistent volume.
             0 if self.workload.loss.is_some() => (
                 Severity::Loss,
                 msg!("Messages are lost: the message store of these brokers is deleted with their Pods"),

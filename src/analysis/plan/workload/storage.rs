@@ -64,6 +64,7 @@ pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
             new.inventory.persistent_directories(new_component, ordinal),
         );
         if old_directories.iter().any(|directory| !new_directories.contains(directory)) {
+            // `loss` is set if a restart can lose the workload's data.
             let message = if new_workload.loss.is_some() && (old_workload.loss.is_none() || new_directories.is_empty())
             {
                 msg!("Messages are lost: the message store is no longer on a persistent volume")
@@ -85,12 +86,12 @@ pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
 /// Assesses the data loss from restarting Pods whose store is not on a persistent volume.
 /// Returns `None` if a restart is safe, or if the change moves the store, which is reported separately.
 pub(super) fn assess_restart_data_loss(context: &Context<'_>) -> Option<Verdict> {
-    let reason = context.old.loss.clone().filter(|_| !matches!(context.store, StoreChange::Moved(_)))?;
+    let data_loss_reason = context.old.loss.clone().filter(|_| !matches!(context.store, StoreChange::Moved(_)))?;
     let (resource, inventory) = (&context.pair.old, &context.pair.old.side.inventory);
     let component = resource.components().find(|component| inventory.needs_persistent_store(component))?;
     let is_broker = !matches!(component.role, Role::Controller | Role::NameServer);
     let effect = match inventory.store_volume(component) {
-        Err(_) => return Some(unknown(reason)),
+        Err(_) => return Some(unknown(data_loss_reason)),
         Ok((PersistenceType::HostPath, _)) => Effect::new(
             Severity::Unread,
             msg!("A Pod that is rescheduled to another node loses access to its data, which is on a hostPath volume"),
