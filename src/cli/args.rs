@@ -135,13 +135,14 @@ fn parse(program: &str, mut args: &[OsString]) -> ParsedCommand {
     }
 }
 
+/// Returns the flags that every subcommand accepts. The hidden kubectl flags exist only to be rejected with a tip.
 fn global_args() -> [Arg; 4] {
-    let format = "Format of errors and warnings; json prints one object per line";
-    let format = flags::choice("message-format", "FORMAT", MessageFormat::NAMES, format).default_value("text");
-    let format = format.hide_default_value(true);
+    let format_help = "Format of errors and warnings; json prints one object per line";
+    let message_format = flags::choice("message-format", "FORMAT", MessageFormat::NAMES, format_help);
+    let message_format = message_format.default_value("text").hide_default_value(true);
     let quiet = flags::switch("quiet", "Print errors and warnings, but no hints or next steps").short('q');
     let [context, kubeconfig] = CLUSTER_FLAGS.map(|flag| Arg::new(flag).long(flag).hide(true));
-    [format, quiet, context, kubeconfig].map(|arg| arg.global(true))
+    [message_format, quiet, context, kubeconfig].map(|arg| arg.global(true))
 }
 
 fn execute_subcommand(caller: Caller, command: &Subcommand, matches: &ArgMatches) -> u8 {
@@ -166,6 +167,7 @@ fn print_clap_error(mut error: clap::Error) -> u8 {
     error.remove(ContextKind::SuggestedValue);
     // Drop clap's other tips: for `lint -f FILE`, clap would explain how to name a file called `-f`.
     error.remove(ContextKind::Suggested);
+    // clap repeats the user's arguments, so redact any secrets in them.
     let text = error.context().fold(error.render().to_string(), |text, (_, value)| match value {
         ContextValue::String(given) => text.replace(given, &hide(given, TextKind::Value)),
         _ => text,
@@ -183,7 +185,8 @@ fn exit_code(write_result: Result<(), Diagnostics>) -> u8 {
     match write_result {
         Ok(()) => EXIT_OK,
         Err(diagnostics) => {
-            Session::new(Caller::default(), MessageFormat::Text, false).emit(diagnostics);
+            let is_quiet = false;
+            Session::new(Caller::default(), MessageFormat::Text, is_quiet).emit(diagnostics);
             EXIT_FAILURE
         }
     }

@@ -66,6 +66,7 @@ pub(super) enum Wait {
 }
 
 impl Queue {
+    /// Returns how long the queue's oldest unconsumed message has waited, compared with `threshold_seconds`.
     pub(super) fn wait(&self, topology: &Topology<'_>, threshold_seconds: u64) -> Wait {
         let age = |time: Option<i64>| topology.age(time?);
         match (age(self.oldest_unconsumed), age(self.last_consumed)) {

@@ -36,10 +36,11 @@ pub(crate) fn duration(seconds: u64) -> Message {
 
 /// Formats a size in the largest binary unit, such as `1.2 GiB`.
 pub(super) fn size(bytes: u64) -> String {
+    // Each unit is 2 to the power of its exponent, in bytes.
     let units = [("TiB", 40), ("GiB", 30), ("MiB", 20), ("KiB", 10)];
-    let Some((unit, shift)) = units.into_iter().find(|(_, shift)| bytes >> shift > 0) else {
+    let Some((unit, exponent)) = units.into_iter().find(|(_, exponent)| bytes >> exponent > 0) else {
         return format!("{bytes} B");
     };
-    let tenths = (u128::from(bytes) * 10) >> shift;
+    let tenths = (u128::from(bytes) * 10) >> exponent;
     format!("{}.{} {unit}", tenths / 10, tenths % 10)
 }

@@ -101,7 +101,7 @@ pub struct BrokerGroupStatus {
     pub retention_hours: Option<u64>,
 }
 
-/// The result of one check.
+/// The result of one health check, with the objects that it could not assess.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Check {
@@ -115,7 +115,7 @@ pub struct Check {
     pub not_applicable: Vec<Gap>,
 }
 
-/// A reason why a check left out some servers, broker groups or consumer groups.
+/// A gap in a check's coverage: the reason why it left out some servers, broker groups or consumer groups.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Gap {

@@ -6,7 +6,7 @@ use super::format::printable;
 use super::{Check, CheckState, Gap};
 use crate::diagnostic::{Code, Diagnostic, Diagnostics, Message, Severity};
 
-/// The names of the affected objects for each reason.
+/// The objects that a check left out: their names, grouped by the reason.
 type Gaps = BTreeMap<Message, BTreeSet<String>>;
 
 /// The result of one check.
@@ -68,6 +68,8 @@ impl Outcome {
         self.not_applicable.entry(reason).or_default().extend(subject.map(printable));
     }
 
+    /// Converts the outcome to its public form. A warning or error takes precedence over missing facts, which take
+    /// precedence over "not applicable".
     pub(super) fn to_check(&self, ignored: &[Code]) -> Check {
         let code = self.code;
         if ignored.contains(&code) {
@@ -82,11 +84,11 @@ impl Outcome {
         } else {
             CheckState::Passed
         };
-        Check { code, state, unknown: to_list(&self.unknown), not_applicable: to_list(&self.not_applicable) }
+        Check { code, state, unknown: to_gap_list(&self.unknown), not_applicable: to_gap_list(&self.not_applicable) }
     }
 }
 
-fn to_list(gaps: &Gaps) -> Vec<Gap> {
+fn to_gap_list(gaps: &Gaps) -> Vec<Gap> {
     let gap = |(reason, subjects): (&Message, &BTreeSet<String>)| Gap {
         reason: reason.clone(),
         subjects: subjects.iter().cloned().collect(),

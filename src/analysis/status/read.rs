@@ -31,6 +31,7 @@ const ERROR_PREFIXES: [&str; 12] = [
     "rmq collector:",
 ];
 
+/// The version field of a snapshot. It is parsed first, because the other fields depend on the version.
 #[derive(Deserialize)]
 struct Header {
     #[serde(rename = "rmqSnapshot")]
@@ -42,7 +43,7 @@ pub(crate) fn is_snapshot(text: &str) -> bool {
     text.contains(VERSION_KEY) && json_objects(text).any(starts_with_version_key)
 }
 
-/// Returns the rest of the text from each line that starts with `{`.
+/// Returns the possible starts of a JSON object: for each line that starts with `{`, the text from there to the end.
 fn json_objects(text: &str) -> impl Iterator<Item = &str> {
     let starts = std::iter::once(0).chain(text.match_indices(['\n', '\r']).map(|(at, _)| at + 1));
     let lines = starts.filter_map(|start| text.get(start..));
@@ -65,6 +66,7 @@ pub(super) fn read(name: &str, text: &str) -> Result<Snapshot, Diagnostics> {
     let Some(json) = json.filter(|_| !is_collector_script(text)) else {
         return Err(no_snapshot_error(name, text).into());
     };
+    // A stream deserializer stops after the first JSON value, and reports where that value ends.
     let mut headers = serde_json::Deserializer::from_str(json).into_iter::<Header>();
     let header = headers.next().transpose().map_err(|error| parse_error(name, &error))?;
     let version = header.map_or(0, |header| header.version);
@@ -136,16 +138,16 @@ fn no_snapshot_error(name: &str, text: &str) -> Diagnostic {
         return invalid(msg!("`{}` contains an error message instead of a snapshot: `{}`", name, printable(line)))
             .help(msg!("fix that error, and collect the snapshot again"));
     }
-    let no_output = msg!(
+    let no_output_help = msg!(
         "check the errors of the previous command; `kubectl exec` needs `-i`, or the Pod's shell receives no script"
     );
     let is_notice = |line: &str| line.starts_with("Defaulted container") || line.starts_with("Defaulting container");
     if lines().next().is_none() {
         Diagnostic::error(code::EMPTY_STREAM, msg!("`{}` is empty: the collector printed no snapshot", name))
-            .help(no_output)
+            .help(no_output_help)
     } else if lines().all(is_notice) {
         let message = msg!("`{}` has only kubectl's `Defaulted container` notice: the collector did not run", name);
-        Diagnostic::error(code::EMPTY_STREAM, message).help(no_output)
+        Diagnostic::error(code::EMPTY_STREAM, message).help(no_output_help)
     } else {
         invalid(msg!("`{}` is not a status snapshot", name))
             .note(msg!("to check values or manifests, use `rmq lint`"))

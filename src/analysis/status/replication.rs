@@ -6,6 +6,7 @@ use super::snapshot::Broker;
 use super::topology::{Group, Topology};
 use crate::collect::CollectOrdered;
 
+/// The broker statistic that holds the end offset of the commit log, in bytes.
 const OFFSET_KEY: &str = "commitLogMaxOffset";
 
 /// The state of a broker other than the master.
@@ -41,6 +42,7 @@ pub(super) struct Replication<'a> {
 }
 
 impl<'a> Replication<'a> {
+    /// Determines the state of each replica in `group`, and how many brokers the group has and needs.
     pub(super) fn new(topology: &Topology<'a>, group: &Group<'a>, master: &Broker) -> Self {
         let sync_set = group.sync_state.map(|state| state.in_sync.iter().map(String::as_str).collect_set());
         let others = group.members.iter().filter(|(address, _)| **address != master.address);
@@ -50,16 +52,17 @@ impl<'a> Replication<'a> {
         let count = |wanted| replicas.iter().filter(|(_, state)| *state == wanted).count();
         let (caught_up, unknown) = (count(ReplicaState::InSync), count(ReplicaState::Unknown));
         // On an idle cluster, a disconnected replica has the master's offset.
-        let connections = master.ha.as_ref().and_then(|ha| ha.replicas.as_ref()).filter(|_| dledger_peers(master) == 0);
+        let connections =
+            master.ha.as_ref().and_then(|ha| ha.replicas.as_ref()).filter(|_| dledger_peer_count(master) == 0);
         let disconnected = connections.map_or(0, |connections| caught_up.saturating_sub(connections.len()));
         let required = required_in_sync(master);
-        let configured = count_setting(master, "totalReplicas").max(required).max(group.declared_size).unwrap_or(1);
+        let configured = setting_as_usize(master, "totalReplicas").max(required).max(group.declared_size).unwrap_or(1);
         let is_awaited = |(address, state): &(&str, ReplicaState)| {
             *state == ReplicaState::Down && sync_set.as_ref().is_some_and(|set| set.contains(address))
         };
         Self {
             awaits_dead_replica: master.is_enabled("allAckInSyncStateSet") && replicas.iter().any(is_awaited),
-            expected: group.members.len().max(dledger_peers(master)).max(configured),
+            expected: group.members.len().max(dledger_peer_count(master)).max(configured),
             in_sync: 1 + caught_up - disconnected,
             replicas,
             unknown,
@@ -79,6 +82,8 @@ impl<'a> Replication<'a> {
     }
 }
 
+/// Returns the state of the replica at `address`. The controllers' `SyncStateSet` (`sync_set`) decides if it is known;
+/// otherwise the commit log offsets do. `replica` is `None` if the snapshot only lists the address.
 fn replica_state(
     topology: &Topology<'_>,
     master: &Broker,
@@ -89,6 +94,7 @@ fn replica_state(
     if topology.is_broker_down(address) {
         return ReplicaState::Down;
     }
+    // A DLedger peer has the broker ID -1 while it follows no leader.
     let is_candidate =
         |peer: &Broker| peer.is_enabled("enableDLegerCommitLog") && peer.setting("brokerId") == Some("-1");
     let by_offsets = replica.and_then(|replica| compare_offsets(master, replica));
@@ -102,7 +108,8 @@ fn replica_state(
 }
 
 /// Compares the replica's second sample with the master's first one. Under load, a replica is always slightly behind,
-/// so it counts as in sync if it has the messages that the master had a few seconds earlier.
+/// so it counts as in sync if it has the messages that the master had a few seconds earlier. Returns `None` if a
+/// required sample is missing.
 fn compare_offsets(master: &Broker, replica: &Broker) -> Option<ReplicaState> {
     let (target, reached) = (master.stats.as_ref()?.number(OFFSET_KEY)?, replica.stat(OFFSET_KEY)?);
     if reached >= target {
@@ -113,24 +120,26 @@ fn compare_offsets(master: &Broker, replica: &Broker) -> Option<ReplicaState> {
 }
 
 /// Returns the size of the master's Raft group, or 0 if it does not use DLedger.
-fn dledger_peers(master: &Broker) -> usize {
+fn dledger_peer_count(master: &Broker) -> usize {
     let peers = master.setting("dLegerPeers").filter(|_| master.is_enabled("enableDLegerCommitLog"));
     peers.map_or(0, |peers| peers.split(';').filter(|peer| !peer.trim().is_empty()).count())
 }
 
-fn count_setting(broker: &Broker, key: &str) -> Option<usize> {
+fn setting_as_usize(broker: &Broker, key: &str) -> Option<usize> {
     usize::try_from(broker.setting_number(key)?).ok()
 }
 
+/// Returns how many in-sync brokers, including the master, are needed to acknowledge a message; `None` if the master's
+/// config is unknown.
 fn required_in_sync(master: &Broker) -> Option<usize> {
     let role = master.setting("brokerRole")?;
-    Some(if dledger_peers(master) > 0 {
-        dledger_peers(master) / 2 + 1
+    Some(if dledger_peer_count(master) > 0 {
+        dledger_peer_count(master) / 2 + 1
     } else if master.is_enabled("enableControllerMode") {
-        count_setting(master, "minInSyncReplicas")?
+        setting_as_usize(master, "minInSyncReplicas")?
     } else if role == "SYNC_MASTER" {
         // RocketMQ 4.9 has no such key, and always waits for one slave.
-        count_setting(master, "inSyncReplicas").unwrap_or(2)
+        setting_as_usize(master, "inSyncReplicas").unwrap_or(2)
     } else {
         1
     })

@@ -9,6 +9,7 @@ use serde::Deserialize;
 /// The newest format version that this module describes.
 pub(super) const VERSION: u64 = 1;
 
+/// The state of a running cluster, as the collector read it from the name servers, controllers and brokers.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Snapshot {
@@ -109,11 +110,12 @@ impl Properties {
     }
 }
 
+/// A broker's replication state. RocketMQ calls replication "HA" (high availability).
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Ha {
     pub(super) is_master: Option<bool>,
-    /// A master's replication connections.
+    /// A master's replication connections. Only their number is used.
     pub(super) replicas: Option<Vec<serde::de::IgnoredAny>>,
 }
 
@@ -121,7 +123,9 @@ pub(super) struct Ha {
 #[serde(rename_all = "camelCase")]
 pub(super) struct ConsumerGroup {
     pub(super) name: String,
+    /// RocketMQ's `ConsumeType`, such as `CONSUME_ACTIVELY` (pull) or `CONSUME_POP`.
     pub(super) consume_type: Option<String>,
+    /// `CLUSTERING` or `BROADCASTING`.
     pub(super) message_model: Option<String>,
     pub(super) lag: Option<i64>,
     /// The queues with the highest lag.
@@ -134,6 +138,7 @@ pub(super) struct ConsumerGroup {
     pub(super) has_unregistered_consumer: bool,
 }
 
+/// The progress of a consumer group in one message queue.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Queue {
@@ -150,6 +155,7 @@ pub(super) struct Queue {
     pub(super) has_progressed: Option<bool>,
 }
 
+/// One connection from a consumer to a master.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Client {
@@ -163,6 +169,7 @@ pub(super) struct Client {
     pub(super) queues: Option<Vec<AssignedQueue>>,
 }
 
+/// A message queue that rebalancing has assigned to a consumer.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct AssignedQueue {

@@ -9,7 +9,8 @@ use super::{BrokerGroupStatus, Check, CheckState, Health, failures};
 use crate::collect::CollectOrdered;
 use crate::diagnostic::{Message, msg};
 
-/// Returns the verdict. `outcomes` and `checks` describe the same checks, in the same order.
+/// Returns the verdict: one sentence about the overall health, and a second one if consumer groups have problems.
+/// `outcomes` and `checks` describe the same checks, in the same order.
 pub(super) fn sentences(
     topology: &Topology<'_>,
     health: Health,
@@ -17,7 +18,7 @@ pub(super) fn sentences(
     checks: &[Check],
 ) -> Vec<Message> {
     let count = |state| checks.iter().filter(|check| check.state == state).count();
-    let first = match health {
+    let health_sentence = match health {
         Health::Healthy if count(CheckState::Ignored) > 0 => msg!("Healthy, apart from the ignored checks."),
         Health::Healthy => msg!("Healthy: all applicable checks passed."),
         Health::Problem => effect_on_producers(topology, outcomes),
@@ -30,12 +31,12 @@ pub(super) fn sentences(
         }
     };
     let reported = outcomes.iter().zip(checks).filter(|(_, check)| check.state != CheckState::Ignored);
-    let second = match reported.flat_map(|(outcome, _)| &outcome.consumer_groups).collect_set().len() {
+    let consumer_sentence = match reported.flat_map(|(outcome, _)| &outcome.consumer_groups).collect_set().len() {
         0 => None,
         1 => Some(msg!("One consumer group has a problem.")),
         count => Some(msg!("{} consumer groups have problems.", count)),
     };
-    std::iter::once(first).chain(second).collect()
+    std::iter::once(health_sentence).chain(consumer_sentence).collect()
 }
 
 /// Describes the state of producers. Ignored checks count too, so that ignoring a check cannot make this untrue.
@@ -53,6 +54,7 @@ fn effect_on_producers(topology: &Topology<'_>, outcomes: &[Outcome]) -> Message
         let replication = master.map(|master| Replication::new(topology, group, master));
         match replication.filter(|state| !state.awaits_dead_replica) {
             Some(state) if state.has_no_spare() => without_spare.push(group.name),
+            // This group has enough in-sync replicas.
             Some(state) if state.required.is_some_and(|required| state.in_sync >= required) => {}
             _ => return msg!("Degraded: producers may be affected."),
         }
@@ -68,6 +70,7 @@ fn effect_on_producers(topology: &Topology<'_>, outcomes: &[Outcome]) -> Message
     }
 }
 
+/// Returns the row of one broker group in the status table.
 pub(super) fn row(topology: &Topology<'_>, group: &Group<'_>) -> BrokerGroupStatus {
     let master = group.master();
     let replication = master.map(|master| Replication::new(topology, group, master));
@@ -76,7 +79,7 @@ pub(super) fn row(topology: &Topology<'_>, group: &Group<'_>) -> BrokerGroupStat
     BrokerGroupStatus {
         name: printable(group.name),
         cluster: printable(group.cluster),
-        masters: are_masters_known.then(|| group.masters.iter().map(|one| topology.name(&one.address)).collect()),
+        masters: are_masters_known.then(|| group.masters.iter().map(|broker| topology.name(&broker.address)).collect()),
         read_only: master.and_then(Broker::is_read_only),
         in_sync: replication.as_ref().filter(|state| state.unknown == 0).map(|state| state.in_sync),
         replicas: replication.map_or(group.members.len().max(group.declared_size.unwrap_or(0)), |state| state.expected),

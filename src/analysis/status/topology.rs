@@ -46,6 +46,7 @@ pub(super) struct Group<'a> {
 }
 
 impl<'a> Topology<'a> {
+    /// Indexes a snapshot. A server is silent if a request to it got no response, and it responded to no other request.
     pub(super) fn new(snapshot: &'a Snapshot) -> Self {
         let groups = join_groups(snapshot);
         let servers = snapshot.name_servers.iter().map(|server| (server.address.as_str(), server.groups.is_some()));
@@ -109,12 +110,15 @@ impl<'a> Topology<'a> {
     }
 }
 
+/// Builds the broker groups from the name servers' registrations, the controllers' sync states, the brokers' own
+/// reports and the expected group sizes.
 fn join_groups(snapshot: &Snapshot) -> BTreeMap<&str, Group<'_>> {
     let mut groups: BTreeMap<&str, Group<'_>> = BTreeMap::new();
     for registration in snapshot.name_servers.iter().flat_map(|server| server.groups.iter().flatten()) {
         let group = groups.entry(&registration.name).or_default();
         group.cluster = &registration.cluster;
         group.members.extend(registration.brokers.values().map(|address| (address.as_str(), None)));
+        // The master has the broker ID 0.
         group.registered_masters.extend(registration.brokers.get("0").map(String::as_str));
     }
     for state in &snapshot.sync_states {
@@ -208,6 +212,7 @@ impl Broker {
     /// Returns the usage of the commit log's disk, in percent.
     pub(super) fn disk_percent(&self) -> Option<u64> {
         let ratio: f64 = self.latest_stats()?.text("commitLogDiskRatio")?.parse().ok()?;
+        // Round to the nearest percentage without a lossy cast. A ratio outside 0 to 1 gives `None`.
         (0..=100_u8).find(|percent| (ratio * 100.0 - f64::from(*percent)).abs() <= 0.5).map(u64::from)
     }
 }

@@ -52,6 +52,7 @@ pub(super) enum FlushMode {
     Unknown,
 }
 
+/// Returns when these brokers flush messages. The result is `Sync` only if every `flushDiskType` entry says so.
 pub(super) fn flush_mode(brokers: &Brokers) -> FlushMode {
     let mut types = config_values(brokers, "flushDiskType").peekable();
     if brokers.has_mode(Mode::Dledger) {
@@ -87,7 +88,7 @@ pub(super) fn message_loss_defects(brokers: &Brokers) -> impl Iterator<Item = Lo
     let never_replicates = brokers.has_mode(Mode::Controller)
         && advertises_dns_name
         && runs_version(brokers, |version| version.is_v5() && !version.replicates_with_long_addresses());
-    let all = [
+    let candidates = [
         (LossCause::EphemeralStore, brokers.store.as_deref() == Ok(&PersistenceType::EmptyDir)),
         (
             LossCause::DledgerRecovery,
@@ -103,5 +104,5 @@ pub(super) fn message_loss_defects(brokers: &Brokers) -> impl Iterator<Item = Lo
                 && (is_key_enabled(brokers, "duplicationEnable") || is_key_enabled(brokers, "syncFromLastFile")),
         ),
     ];
-    all.into_iter().filter(|(_, applies)| *applies).map(|(cause, _)| cause)
+    candidates.into_iter().filter(|(_, applies)| *applies).map(|(cause, _)| cause)
 }

@@ -57,12 +57,14 @@ pub(super) fn evaluate_worst_case(
 
 /// Returns the sets of one or two nodes whose failure is simulated. Only nodes that are known to run a Pod are used.
 /// The failure of another node cannot be worse, because a Pod with unknown placement is assumed to be on a failed node.
+/// Returns no sets if the search would exceed `MAX_SEARCH_STEPS`.
 fn candidate_node_sets(model: &Model, status: &Status, size: u32) -> Vec<Vec<String>> {
     let mut known_nodes = BTreeSet::new();
     known_nodes.extend(
         model.pod_groups().flat_map(|pod_group| pod_placements(pod_group, status)).filter_map(|(_, node)| node),
     );
     if !known_nodes.is_empty() {
+        // `entrance` is the node through which external clients reach the proxies.
         known_nodes.extend(model.proxies.iter().filter_map(|proxies| proxies.entrance.as_deref()));
     }
     let pods: usize = model.pod_groups().map(|pod_group| pod_group.pods.len()).sum();
@@ -97,6 +99,7 @@ impl Evaluation {
             if other.outcome.severity_key() > self.outcome.severity_key() { (other, self) } else { (self, other) };
         let (outcome, milder) = (&mut worse.outcome, milder.outcome);
         outcome.sending = outcome.sending.max(milder.sending);
+        // A pause applies only if sending resumes.
         outcome.pause = if outcome.sending == Sending::Stops { 0 } else { outcome.pause.max(milder.pause) };
         let is_in_either = |reason: &CutOff| outcome.cut_off.contains(reason) || milder.cut_off.contains(reason);
         outcome.cut_off = CutOff::ALL.iter().copied().filter(is_in_either).collect();
@@ -145,10 +148,11 @@ fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
     Ok(Evaluation { outcome, causes, nodes: Vec::new() })
 }
 
-fn has_same_effect(left: &GroupOutcome, right: &GroupOutcome) -> bool {
+/// Returns true if two outcomes differ at most in `group` and `count`. `left` is the number of remaining brokers.
+fn has_same_effect(first: &GroupOutcome, second: &GroupOutcome) -> bool {
     let effect =
         |group: &GroupOutcome| (group.brokers, group.left, group.sending, group.pause, group.messages, group.reason);
-    effect(left) == effect(right)
+    effect(first) == effect(second)
 }
 
 /// Corrects the results for broker groups that anti-affinity keeps on separate nodes. One failed node affects at most
@@ -172,7 +176,9 @@ fn limit_affected_groups(results: &mut [GroupResult<'_>], scenario: &Scenario<'_
                 |index: &usize| results.get(*index).map(|(_, (outcome, _))| (outcome.messages, outcome.sending));
             // If several groups are equally affected, the first one is chosen.
             let worst = (0..indexes.len()).rev().max_by_key(|position| indexes.get(*position).and_then(severity_key));
-            worst.map(|position| indexes.remove(position));
+            if let Some(position) = worst {
+                indexes.remove(position);
+            }
         }
         for index in indexes {
             if let Some((group, outcome)) = results.get_mut(index) {
@@ -183,8 +189,8 @@ fn limit_affected_groups(results: &mut [GroupResult<'_>], scenario: &Scenario<'_
     Ok(())
 }
 
-/// Returns true if every Raft group of controllers keeps its quorum.
-/// All single-Pod controller workloads form one Raft group; a larger workload is a Raft group of its own.
+/// Returns true if every Raft group of controllers keeps its quorum. All single-Pod controller workloads form one Raft
+/// group; a larger workload is a Raft group of its own. `team` holds the Pods of a controller workload.
 fn has_controller_quorum(model: &Model, scenario: &Scenario<'_>) -> bool {
     let (mut single_pod_count, mut single_pods_up) = (0, 0);
     for pod_group in model.controllers.iter().map(|controllers| &controllers.team) {
@@ -203,10 +209,12 @@ fn has_controller_quorum(model: &Model, scenario: &Scenario<'_>) -> bool {
 /// Returns why some clients cannot connect. `has_name_server` is true if a name server survives the failure.
 fn cut_off_reasons(model: &Model, scenario: &Scenario<'_>, has_name_server: bool) -> Vec<CutOff> {
     let mut entry_nodes = model.proxies.iter().filter_map(|proxies| proxies.entrance.as_ref());
+    let proxy_groups = model.proxies.iter().map(|proxies| &proxies.team);
     let all = [
+        // `AtBrokers` and `AtProxies` mean that clients use the address of a failed node to reach them.
         (model.brokers.iter().any(|brokers| is_address_lost(brokers, scenario)), CutOff::AtBrokers),
         (entry_nodes.any(|node| scenario.may_fail_node(node)), CutOff::AtProxies),
-        (are_all_down(model.proxies.iter().map(|proxies| &proxies.team), Role::Proxy, scenario), CutOff::NoProxy),
+        (are_all_down(proxy_groups, Role::Proxy, scenario), CutOff::NoProxy),
         (!has_name_server, CutOff::NoNameServer),
     ];
     all.into_iter().filter(|(applies, _)| *applies).map(|(_, reason)| reason).collect()
@@ -224,6 +232,8 @@ fn are_all_down<'a>(pod_groups: impl Iterator<Item = &'a PodGroup>, role: Role, 
 /// Returns true when a broker that is not pinned to a node may advertise the address of a failed node.
 fn is_address_lost(brokers: &Brokers, scenario: &Scenario<'_>) -> bool {
     let advertises_node = matches!(brokers.advertised.as_deref(), Ok(Advertised::Address | Advertised::Name));
-    let is_unpinned = brokers.teams.iter().any(|pod_group| pod_group.nodes.is_empty());
-    scenario.nodes > 0 && advertises_node && is_unpinned && brokers.exposure == Exposure::NodePort
+    let pod_groups = &brokers.teams;
+    let is_unpinned = pod_groups.iter().any(|pod_group| pod_group.nodes.is_empty());
+    let is_node_failure = scenario.nodes > 0;
+    is_node_failure && advertises_node && is_unpinned && brokers.exposure == Exposure::NodePort
 }

@@ -24,8 +24,9 @@ impl Group<'_> {
         // `acknowledged` is the write quorum.
         let (mode, quorum) = (self.brokers.mode.clone()?, self.brokers.acknowledged.clone()?);
         let brokers = saturating_u32(self.workload.pods.len());
-        let left = brokers - impact.unavailable_pod_count();
-        let local_reason = self.outcome_reason(impact, mode, quorum, left);
+        let remaining = brokers - impact.unavailable_pod_count();
+        let local_reason = self.outcome_reason(impact, mode, quorum, remaining);
+        // Sending continues if the group is unaffected, fails over (`TakenOver`) or keeps its master (`MasterLeft`).
         let keeps_sending = |reason| matches!(reason, Reason::Untouched | Reason::TakenOver | Reason::MasterLeft);
         // If brokers advertise a name, in-cluster clients still reach them through their Services.
         let advertises_address = matches!(self.brokers.advertised.as_deref(), Ok(Advertised::Address));
@@ -40,13 +41,15 @@ impl Group<'_> {
             (Reason::TakenOver | Reason::MasterLeft, false) => pause::POD_FAILURE_SECONDS,
             _ => 0,
         };
-        let (messages, cause) = self.assess_message_loss(impact, mode, quorum.holders, local_reason)?;
+        let min_replicas = quorum.holders;
+        let (messages, cause) = self.assess_message_loss(impact, mode, min_replicas, local_reason)?;
         let group = self.workload.name.clone();
-        Ok((GroupOutcome { group, count: 1, brokers, left, sending, pause, messages, reason }, cause))
+        Ok((GroupOutcome { group, count: 1, brokers, left: remaining, sending, pause, messages, reason }, cause))
     }
 
-    /// Returns the reason for the group's outcome, ignoring whether its advertised address is reachable.
-    /// `remaining` is the number of brokers that still run.
+    /// Returns the reason for the group's outcome, ignoring whether its advertised address is reachable. `remaining` is
+    /// the number of brokers that still run. `NoHeir` means that no broker can replace the master, and `HeirGone` that
+    /// the elected replacement may have failed too.
     fn outcome_reason(&self, impact: Impact, mode: Mode, quorum: WriteQuorum, remaining: u32) -> Reason {
         // A group with zero replicas cannot accept messages, so it is not `Untouched` even though no Pod fails.
         if impact.unavailable_pod_count() == 0 && remaining > 0 {

@@ -112,16 +112,16 @@ string_enum! {
         Untouched = "untouched",
         /// Failover: another broker becomes master.
         TakenOver = "taken-over",
-        /// The master is still running, with enough replicas to acknowledge messages.
+        /// The master remains: it is still running, with enough replicas to acknowledge messages.
         MasterLeft = "master-left",
         /// Too few brokers remain to acknowledge a message.
         TooFewLeft = "too-few-left",
-        /// The master has failed, and this configuration has no automatic failover.
+        /// No successor: the master has failed, and this configuration has no automatic failover.
         NoHeir = "no-heir",
         /// The controllers have lost their quorum and cannot elect a master.
         NoElection = "no-election",
-        /// The controllers may elect a broker that has also failed. The group then has no master until that broker
-        /// recovers.
+        /// Failed successor: the controllers may elect a broker that has also failed. The group then has no master
+        /// until that broker recovers.
         HeirGone = "heir-gone",
         /// No name server remains, so clients cannot discover the new master.
         NoNameServer = "no-name-server",
@@ -153,7 +153,8 @@ impl Outcome {
     /// Returns the median pause in sending, in seconds. The median was measured only for controller mode, in the
     /// configuration that `rmq` renders.
     pub fn median_pause(&self, model: &Model) -> Option<u32> {
-        pause::median_seconds(self.pause).filter(|_| model.road == ModelSource::Values && pause::is_measured(model))
+        let is_from_values = model.road == ModelSource::Values;
+        pause::median_seconds(self.pause).filter(|_| is_from_values && pause::is_measured(model))
     }
 
     /// Returns true when no broker fails.
@@ -167,7 +168,9 @@ impl Model {
     pub(crate) fn pod_groups(&self) -> impl Iterator<Item = &PodGroup> {
         let brokers = self.brokers.iter().flat_map(|brokers| &brokers.teams);
         let controllers = self.controllers.iter().map(|controllers| &controllers.team);
-        brokers.chain(controllers).chain(&self.registries).chain(self.proxies.iter().map(|proxies| &proxies.team))
+        let name_servers = &self.registries;
+        let proxies = self.proxies.iter().map(|proxies| &proxies.team);
+        brokers.chain(controllers).chain(name_servers).chain(proxies)
     }
 
     /// Returns true if the cluster has a node or a Pod with this name.

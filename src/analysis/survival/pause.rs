@@ -37,8 +37,8 @@ pub(super) fn median_seconds(longest_seconds: u32) -> Option<u32> {
 /// The measured brokers also ran `rmq`'s coordinator sidecar, which a [`Model`] does not describe.
 pub(crate) fn is_measured(model: &Model) -> bool {
     let [controllers] = model.controllers.as_slice() else { return false };
-    let are_controllers_in_name_servers =
-        model.registries.iter().any(|pod_group| pod_group.name == controllers.team.name);
+    let (name_servers, controller_group) = (&model.registries, &controllers.team);
+    let are_controllers_in_name_servers = name_servers.iter().any(|pod_group| pod_group.name == controller_group.name);
     let is_as_measured = |brokers: &Brokers| {
         let versions = Version::new(5, 5, 0)..Version::new(5, 6, 0);
         brokers.has_mode(Mode::Controller)
@@ -46,7 +46,7 @@ pub(crate) fn is_measured(model: &Model) -> bool {
             && brokers.teams.iter().all(|pod_group| pod_group.pods.len() == 3)
             && brokers.config.as_ref().is_ok_and(|config| has_measured_timers(config, model.road))
     };
-    controllers.team.pods.len() == 3 && !are_controllers_in_name_servers && model.brokers.iter().all(is_as_measured)
+    controller_group.pods.len() == 3 && !are_controllers_in_name_servers && model.brokers.iter().all(is_as_measured)
 }
 
 /// Returns true if the failover timers are set as they were when the pauses were measured.

@@ -39,8 +39,9 @@ impl Impact {
 }
 
 impl<'a> Scenario<'a> {
-    /// Creates a scenario in which the number of failed nodes is `nodes`. `names` lists the failed nodes and Pods.
-    /// If `names` is empty, the worst-case nodes are chosen separately for each Pod group.
+    /// Creates a scenario in which `nodes` nodes fail. `names` lists the failed nodes and Pods; if it is empty, the
+    /// worst-case nodes are chosen separately for each Pod group. Pods of `colocated_role` are assumed to ignore their
+    /// preferred anti-affinity.
     pub(super) fn new(
         model: &'a Model,
         status: &'a Status,
@@ -59,12 +60,12 @@ impl<'a> Scenario<'a> {
             .extend(model.pod_groups().flat_map(|pod_group| scenario.known_failed_pods(pod_group)).map(|(pod, _)| pod));
         for unready_count in &status.unready_counts {
             let pods = unready_count.candidates.iter().map(String::as_str);
-            let known = pods.clone().filter(|pod| scenario.down.contains(pod)).count();
-            let others = pods.filter(|pod| !scenario.down.contains(pod));
-            let (affected, unaffected): (Vec<&str>, Vec<&str>) = others.partition(|pod| failed.contains(pod));
+            let already_down = pods.clone().filter(|pod| scenario.down.contains(pod)).count();
+            let other_candidates = pods.filter(|pod| !scenario.down.contains(pod));
+            let (affected, unaffected): (Vec<&str>, Vec<&str>) = other_candidates.partition(|pod| failed.contains(pod));
             scenario
                 .down
-                .extend(unaffected.into_iter().chain(affected).take(unready_count.count.saturating_sub(known)));
+                .extend(unaffected.into_iter().chain(affected).take(unready_count.count.saturating_sub(already_down)));
         }
         scenario
     }
@@ -124,6 +125,7 @@ impl<'a> Scenario<'a> {
                     _ if nodes == 0 => continue,
                     None => unplaced_pods += 1,
                     Some(node) if self.names.is_empty() => *pods_per_node.entry(node).or_insert(0u32) += 1,
+                    // The failed nodes are named, and this Pod runs on another node.
                     Some(_) => continue,
                 }
                 impact.is_node_failure = true;

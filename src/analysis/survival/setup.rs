@@ -62,6 +62,7 @@ impl From<&Cluster> for Setup {
             setup.spread_across_zones(zones.value);
         }
         let coordinator = cluster.brokers.coordinator;
+        // The four flags are the features of the coordinator sidecar, and all must be enabled.
         setup.has_coordinator = cluster.has_coordinator()
             && coordinator.election
             && coordinator.copying
@@ -115,6 +116,7 @@ impl Setup {
             modelled.entrance = declared.entrance;
         }
         self.assumptions.retain(|assumption| assumption.premise != AssumptionKind::ProxyAddress);
+        // If the proxies' external address is not that of a listed node, assume that it stays reachable.
         let is_listed =
             |external: &ExternalAddress| cluster.nodes.iter().any(|node| node.address.value == external.address);
         let unlisted = cluster.proxies.iter().filter(|proxies| {
@@ -122,7 +124,8 @@ impl Setup {
         });
         let unlisted = unlisted.map(|_| naming::proxies(&cluster.release.name));
         self.assumptions.extend(Assumption::with_subjects(AssumptionKind::ProxyAddress, unlisted));
-        // A group with more brokers than nodes leaves the extra brokers Pending (RMQ310).
+        // With anti-affinity (`is_apart`), a group with more brokers than nodes leaves the extra brokers Pending
+        // (RMQ310).
         let pod_groups = self.model.brokers.iter_mut().flat_map(|brokers| &mut brokers.teams);
         pod_groups
             .filter(|pod_group| pod_group.is_apart && pod_group.pods.len() > nodes.len())
@@ -235,6 +238,7 @@ impl Setup {
             !assumptions.is_empty() && assumptions.iter().all(|assumption| assumption.premise == AssumptionKind::Pod);
         assumptions.extend(self.anti_affinity_assumptions(status, failure, &outcome)?);
         assumptions.extend(self.missing_input_assumptions(&outcome));
+        // The proxies' address is irrelevant if only Pods fail.
         let applies =
             |assumption: &&Assumption| !(names_only_pods && assumption.premise == AssumptionKind::ProxyAddress);
         assumptions.extend(self.assumptions.iter().filter(applies).cloned());
@@ -297,6 +301,7 @@ impl Setup {
         ];
         let mut assumptions = Vec::new();
         for (role, premise, pod_groups) in all {
+            // Anti-affinity (`is_apart`) without a `circle` is only preferred.
             let preferred = pod_groups.into_iter().filter(|pod_group| pod_group.is_apart && pod_group.circle.is_none());
             let preferred = preferred.filter(|pod_group| !self.zone_spread_keeps_a_pod(pod_group, failure));
             let Some(assumption) = Assumption::with_subjects(premise, preferred.map(|pod_group| &pod_group.name))
@@ -312,20 +317,20 @@ impl Setup {
 
     /// Returns the assumptions about name servers, controllers and RocketMQ versions that the input does not describe.
     fn missing_input_assumptions(&self, outcome: &Outcome) -> impl Iterator<Item = Assumption> + use<> {
-        let Model { brokers, controllers, registries, .. } = &self.model;
+        let Model { brokers, controllers, registries: name_servers, .. } = &self.model;
         let has_failover = outcome.groups.iter().any(|group| group.reason == Reason::TakenOver);
         let lacks_controllers =
             controllers.is_empty() && brokers.iter().any(|brokers| brokers.has_mode(Mode::Controller));
         let may_have_defect = !outcome.affects_no_broker() && outcome.messages != Messages::Lost;
-        let unknown = brokers.iter().filter(|brokers| {
+        let unversioned = brokers.iter().filter(|brokers| {
             may_have_defect
                 && brokers.version.is_err()
                 && (brokers.has_mode(Mode::Controller) || brokers.has_mode(Mode::Dledger))
         });
         let all = [
-            registries.is_empty().then(|| Assumption::new(AssumptionKind::NameServersElsewhere)),
+            name_servers.is_empty().then(|| Assumption::new(AssumptionKind::NameServersElsewhere)),
             (has_failover && lacks_controllers).then(|| Assumption::new(AssumptionKind::ControllersElsewhere)),
-            Assumption::with_subjects(AssumptionKind::UnknownVersion, unknown.map(|brokers| &brokers.label)),
+            Assumption::with_subjects(AssumptionKind::UnknownVersion, unversioned.map(|brokers| &brokers.label)),
         ];
         all.into_iter().flatten()
     }
@@ -358,7 +363,8 @@ impl Setup {
         state
     }
 
-    /// Returns the failed Pods that stay Pending, because the only nodes that fit them are cordoned.
+    /// Returns the failed Pods that stay Pending, because the only nodes that fit them are cordoned. `names` lists the
+    /// failed nodes and Pods.
     fn pods_left_pending(&self, names: &[String]) -> Vec<String> {
         let mut pending = Vec::new();
         let nodes = self.status.nodes.iter().filter(|node| node.is_ready && !names.contains(&node.name));
@@ -367,12 +373,12 @@ impl Setup {
             return pending;
         }
         let scenario = Scenario::new(&self.model, &self.status, (names, 0), None);
-        let exclusive =
+        let groups_on_distinct_nodes =
             groups_with_required_anti_affinity(&self.model).map(|pod_group| pod_group.name.as_str()).collect_set();
         for pod_group in self.model.pod_groups() {
             let failed: Vec<&str> = scenario.known_failed_pods(pod_group).map(|(pod, _)| pod).collect();
             let mut occupied = BTreeSet::new();
-            if exclusive.contains(pod_group.name.as_str()) {
+            if groups_on_distinct_nodes.contains(pod_group.name.as_str()) {
                 let others = pod_placements(pod_group, &self.status).filter(|(pod, _)| !failed.contains(pod));
                 occupied.extend(others.filter_map(|(_, node)| node));
             }

@@ -63,7 +63,7 @@ impl Setup {
         self.assess_worst_cluster(|cluster| {
             let uses_mode = |mode| cluster.model.brokers.iter().any(|brokers| brokers.has_mode(mode));
             let needs_quorum = uses_mode(Mode::Controller) || uses_mode(Mode::Dledger);
-            let mut all = Vec::new();
+            let mut assessments = Vec::new();
             for zone in candidates.iter().copied() {
                 let nodes = cluster.nodes_in_zone(zone).map(|node| node.name.clone()).collect();
                 let mut assessment = cluster.evaluate_zones(&[zone], nodes, from_nodes.iter().cloned().collect())?;
@@ -72,10 +72,10 @@ impl Setup {
                     worst: (zone != FAILED_NODE && !outcome.is_survived()).then(|| zone.to_owned()),
                     has_two_zones: has_two_zones && needs_quorum && outcome.sending == Sending::Stops,
                 });
-                all.push(assessment);
+                assessments.push(assessment);
             }
             let severity = |next: &Assessment| (!next.outcome.is_survived(), next.outcome.severity_key());
-            all.into_iter().rev().max_by_key(severity).ok_or_else(|| "the input contains no brokers".into())
+            assessments.into_iter().rev().max_by_key(severity).ok_or_else(|| "the input contains no brokers".into())
         })
     }
 
@@ -116,11 +116,15 @@ impl Setup {
     /// Returns the zones that a failure names. Returns none if the zone rules cannot narrow down the failed Pods: if
     /// there are no rules, or if the failure also names a node, which may be in any other zone.
     pub(super) fn named_zones<'a>(&'a self, failure: &'a Failure) -> Vec<&'a str> {
-        let (Failure::Named(names), false) = (failure, self.status.zone_rules.is_empty()) else { return Vec::new() };
+        let Failure::Named(names) = failure else { return Vec::new() };
+        if self.status.zone_rules.is_empty() {
+            return Vec::new();
+        }
         let is_allowed_zone = |name| self.status.zone_rules.values().any(|rule| rule.allowed.contains(name));
         let mut zones = BTreeSet::new();
         for name in names {
             match self.classify_name(name) {
+                // A failed Pod adds no zone.
                 AssumptionKind::Pod => {}
                 AssumptionKind::Zone => zones.extend(self.nodes_in_zone(name).map(|node| node.zone.as_deref())),
                 AssumptionKind::UnknownName if is_allowed_zone(name) => zones.extend([Some(name.as_str())]),
@@ -137,6 +141,7 @@ impl Setup {
         mut names: Vec<String>,
         mut assumptions: Vec<Assumption>,
     ) -> Known<Assessment> {
+        // Place each broker group (`teams`), and then the controllers, name servers (`registries`) and proxies.
         let mut placer = ZonePlacer::new(self, zones);
         let model = &self.model;
         for pod_group in model.brokers.iter().flat_map(|brokers| &brokers.teams) {
@@ -146,6 +151,7 @@ impl Setup {
         placer.place(&model.registries.iter().collect::<Vec<_>>());
         placer.place(&model.proxies.iter().map(|proxies| &proxies.team).collect::<Vec<_>>());
         names.extend(placer.known_node.is_none().then(|| FAILED_NODE.to_owned()));
+        // The node through which clients reach the proxies (`entrance`) fails too, if its zone is unknown.
         let entry_nodes = model.proxies.iter().filter_map(|proxies| proxies.entrance.as_ref());
         names.extend(entry_nodes.filter(|node| !placer.zone_of_node.contains_key(node.as_str())).cloned());
         assumptions.retain(|assumption| assumption.premise != AssumptionKind::UnknownName);
@@ -183,6 +189,7 @@ struct SpreadUsage {
 }
 
 impl<'a> ZonePlacer<'a> {
+    /// Prepares to place the Pods of `setup` for the failure of `failed_zones`.
     fn new(setup: &'a Setup, failed_zones: &'a [&'a str]) -> Self {
         let (input, node_zones) = (&setup.status, setup.node_zones());
         let mut zone_of_node = BTreeMap::new();
@@ -216,7 +223,8 @@ impl<'a> ZonePlacer<'a> {
             for (pod, node) in pod_placements(pod_group, self.input) {
                 let rule = self.input.zone_rules.get(pod);
                 let zone = node.and_then(|node| self.zone_of_node.get(node));
-                let is_failed = zone.map(|zone| self.failed_zones.contains(zone)).or_else(|| self.is_confined(rule?));
+                let is_failed =
+                    zone.map(|zone| self.failed_zones.contains(zone)).or_else(|| self.is_certain_to_fail(rule?));
                 let Some(is_failed) = is_failed else {
                     undecided.push((*pod_group, pod, node, rule));
                     continue;
@@ -251,7 +259,7 @@ impl<'a> ZonePlacer<'a> {
 
     /// Returns `Some(true)` if the rule allows only failed zones, `Some(false)` if it allows only healthy zones, and
     /// `None` if it allows both.
-    fn is_confined(&self, rule: &ZoneRule) -> Option<bool> {
+    fn is_certain_to_fail(&self, rule: &ZoneRule) -> Option<bool> {
         let failed = rule.allowed.iter().filter(|zone| self.failed_zones.contains(&zone.as_str())).count();
         (!rule.allowed.is_empty() && (failed == 0 || failed == rule.allowed.len())).then_some(failed > 0)
     }
@@ -259,6 +267,7 @@ impl<'a> ZonePlacer<'a> {
     /// Returns true if the spread rule allows one more Pod in the failed zones, and counts the Pod in `used`.
     fn fits_failed_zones(&mut self, pod: &'a str, rule: &ZoneRule, spread: ZoneSpread, used: &mut SpreadUsage) -> bool {
         let has_nodes = !self.node_zones.is_empty();
+        // The number of zones that the Pod can be scheduled in.
         let zones = match (rule.allowed.as_slice(), has_nodes) {
             ([], false) if spread.min_domains > 1 => spread.min_domains,
             ([], false) => ASSUMED_ZONE_COUNT,
@@ -268,7 +277,7 @@ impl<'a> ZonePlacer<'a> {
                 saturating_u32(allowed.iter().filter(exists).count())
             }
         };
-        let limit = spread.max_pods_per_zone(zones);
+        let max_per_zone = spread.max_pods_per_zone(zones);
         used.scheduled += 1;
         // With fewer zones than `minDomains`, each zone accepts only `maxSkew` Pods.
         let is_scheduled = self.input.placement.contains_key(pod);
@@ -278,10 +287,10 @@ impl<'a> ZonePlacer<'a> {
             self.status.unready.insert(pod.to_owned());
             return false;
         }
-        if (!has_nodes || rule.has_node_constraint) && limit < spread.max_pods_in_any_cluster() {
+        if (!has_nodes || rule.has_node_constraint) && max_per_zone < spread.max_pods_in_any_cluster() {
             self.assumed_zones = self.assumed_zones.max(Some(zones));
         }
-        let fits = used.in_failed_zones < limit.saturating_mul(saturating_u32(self.failed_zones.len()).into());
+        let fits = used.in_failed_zones < max_per_zone.saturating_mul(saturating_u32(self.failed_zones.len()).into());
         used.in_failed_zones += u64::from(fits);
         self.relies_on_spread |= !fits;
         fits
@@ -293,6 +302,7 @@ impl<'a> ZonePlacer<'a> {
         self.status.placement.insert(pod.to_owned(), node.to_owned());
     }
 
+    /// Returns the assumptions that the placement relies on.
     fn assumptions(&self) -> impl Iterator<Item = Assumption> + use<> {
         let all = [
             Assumption::with_subjects(AssumptionKind::NotSpread, self.not_spread.iter().copied()),

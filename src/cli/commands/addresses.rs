@@ -30,8 +30,8 @@ Examples:
 fn define(command: Command) -> Command {
     let formats = ["table", "csv", "json", "firewalld", "svg"];
     let output = flags::output_format("FORMAT", &formats, "Output format");
-    let from = "Print only the addresses that a client at this location needs, or why it cannot connect";
-    let from = flags::choice("from", "POSITION", Position::NAMES, from);
+    let from_help = "Print only the addresses that a client at this location needs, or why it cannot connect";
+    let from = flags::choice("from", "POSITION", Position::NAMES, from_help);
     inputs::define(command).args([output.hide_default_value(true), from])
 }
 
@@ -41,6 +41,8 @@ fn validate(matches: &ArgMatches) -> Option<Message> {
     matches.contains_id("from").then(|| msg!("`--from` supports only table and json output, not {}", format))
 }
 
+/// Prints the cluster's addresses in the chosen format. With `--from`, prints only what a client at that location
+/// needs.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let format = string_arg(matches, "output").unwrap_or("table");
     if format == "svg" {

@@ -28,19 +28,21 @@ java-grpc, go-grpc, python and node use gRPC, which requires proxy.enabled: true
     ..Subcommand::EMPTY
 };
 
+/// Adds the flags of `rmq client`.
 fn define(command: Command) -> Command {
-    let languages: Vec<&str> = code::ALL.iter().map(|language| language.word).collect();
-    let language = "Programming language; spring is Java with Spring Boot";
-    let from = "Where the client runs, relative to the cluster";
-    let directory = "Write the files to this directory instead of stdout";
+    let language_names: Vec<&str> = code::ALL.iter().map(|language| language.word).collect();
+    let language_help = "Programming language; spring is Java with Spring Boot";
+    let from_help = "Where the client runs, relative to the cluster";
+    let directory_help = "Write the files to this directory instead of stdout";
     inputs::define(command).args([
-        flags::choice("lang", "LANGUAGE", &languages, language).required(true),
-        flags::choice("from", "POSITION", Position::NAMES, from).required(true),
-        paths::mark_output_directory(flags::option("output-dir", "DIR", directory)),
+        flags::choice("lang", "LANGUAGE", &language_names, language_help).required(true),
+        flags::choice("from", "POSITION", Position::NAMES, from_help).required(true),
+        paths::mark_output_directory(flags::option("output-dir", "DIR", directory_help)),
         flags::option("file", "NAME", "Print only this file, e.g. main.go").conflicts_with("output-dir"),
     ])
 }
 
+/// Generates the sample client. Writes it to `--output-dir`, prints the one `--file`, or prints all files with headers.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let connectivity = inputs::load_connectivity(matches, session)?;
     let language = string_arg(matches, "lang").and_then(code::language);

@@ -22,19 +22,20 @@ const DIRECTIVE_DIRECTORIES: &str = ":16\n";
 pub(crate) fn completions(mut definition: Command, args: &[OsString]) -> String {
     definition.build();
     let args: Vec<String> = args.iter().map(|arg| arg.to_string_lossy().into_owned()).collect();
-    let (prefix, before) = args.split_last().map_or(("", &[][..]), |(prefix, before)| (prefix.as_str(), before));
-    let current = before.iter().fold(&definition, |command, arg| command.find_subcommand(arg).unwrap_or(command));
+    let (prefix, preceding_args) = args.split_last().map_or(("", &[][..]), |(last, rest)| (last.as_str(), rest));
+    let subcommand =
+        preceding_args.iter().fold(&definition, |command, arg| command.find_subcommand(arg).unwrap_or(command));
     // For `--flag=value`, complete only the value: cobra's shell scripts prepend `--flag=` to each candidate.
     if prefix.starts_with('-')
         && let Some((flag, prefix)) = prefix.split_once('=')
     {
-        return find_flag(current, flag).map_or(DIRECTIVE_NO_FILES.to_owned(), |arg| complete_values(arg, prefix));
+        return find_flag(subcommand, flag).map_or(DIRECTIVE_NO_FILES.to_owned(), |arg| complete_values(arg, prefix));
     }
-    match before.last().and_then(|flag| find_flag(current, flag)) {
+    match preceding_args.last().and_then(|flag| find_flag(subcommand, flag)) {
         Some(arg) => complete_values(arg, prefix),
-        None if prefix.starts_with('-') => complete_flags(current, prefix),
-        None if current.has_subcommands() => complete_subcommands(current, prefix),
-        None => complete_positional(current, prefix),
+        None if prefix.starts_with('-') => complete_flags(subcommand, prefix),
+        None if subcommand.has_subcommands() => complete_subcommands(subcommand, prefix),
+        None => complete_positional(subcommand, prefix),
     }
 }
 

@@ -35,11 +35,11 @@ const CONFIG_FILES: [(&str, ConfigFile); 4] = [
 
 fn define(command: Command) -> Command {
     let arguments = Arg::new("word").value_name("CODE|KEY|ERROR").num_args(1..).required(true);
-    let version = "RocketMQ version; default: the latest supported version";
+    let version_help = "RocketMQ version; default: the latest supported version";
     command.args([
         arguments
             .help("A code such as RMQ601, a rule name, a client error, or a config key with an optional file name"),
-        flags::option("version", "VERSION", version),
+        flags::option("version", "VERSION", version_help),
     ])
 }
 
@@ -110,25 +110,26 @@ fn explain_key(
     let name = key_name(name);
     let newest = Table::all().last();
     let table = version.map_or(newest, |version| keys::for_version(version).table()).or(newest);
-    let mut out = String::new();
+    let mut descriptions = String::new();
     for (file_name, config_file) in files {
-        let known = table.and_then(|table| table.key(*config_file, name));
+        let in_selected_version = table.and_then(|table| table.key(*config_file, name));
         let in_any_version = || Table::all().filter_map(|table| table.key(*config_file, name)).last();
-        if let Some(key) = known.or_else(in_any_version) {
-            out += &describe_key(file_name, *config_file, &key, known.and(table), language);
+        if let Some(key) = in_selected_version.or_else(in_any_version) {
+            let table_with_key = in_selected_version.and(table);
+            descriptions += &describe_key(file_name, *config_file, &key, table_with_key, language);
             if config_file == &ConfigFile::Broker {
                 break;
             }
         }
     }
-    if !out.is_empty() {
-        return Ok(out);
+    if !descriptions.is_empty() {
+        return Ok(descriptions);
     }
-    let all =
+    let known_keys =
         table.into_iter().flat_map(|table| files.iter().flat_map(move |(_, config_file)| table.keys(*config_file)));
     let error =
         Diagnostic::error(code::INVALID_VALUE, msg!("`{}` is not a known error code or RocketMQ config key", name));
-    let suggestion = nearest(name, all.map(|key| key.name)).or_else(|| lint::nearest_rule_name(name));
+    let suggestion = nearest(name, known_keys.map(|key| key.name)).or_else(|| lint::nearest_rule_name(name));
     Err(error.help(suggestion.map_or_else(usage_help, Message::suggestion)).into())
 }
 

@@ -28,14 +28,14 @@ Run this on each client machine, and again whenever the nodes change:
 
 fn define(command: Command) -> Command {
     let os = flags::choice("os", "OS", Os::NAMES, "Operating system of the client machine");
-    let block = "Wrap the entries in marker comments, so that --apply can replace them later";
-    let apply = "Read this hosts file, or - for stdin, and print it with the broker entries added or updated";
-    let remove = "With --apply: print the hosts file with the broker entries removed";
+    let block_help = "Wrap the entries in marker comments, so that --apply can replace them later";
+    let apply_help = "Read this hosts file, or - for stdin, and print it with the broker entries added or updated";
+    let remove_help = "With --apply: print the hosts file with the broker entries removed";
     inputs::define(command).args([
         os.default_value(Os::Linux.as_str()).conflicts_with("apply"),
-        flags::switch("block", block).conflicts_with("apply"),
-        paths::mark_input_file(flags::option("apply", "FILE", apply)),
-        flags::switch("remove", remove).requires("apply"),
+        flags::switch("block", block_help).conflicts_with("apply"),
+        paths::mark_input_file(flags::option("apply", "FILE", apply_help)),
+        flags::switch("remove", remove_help).requires("apply"),
     ])
 }
 
@@ -46,6 +46,8 @@ fn validate(matches: &ArgMatches) -> Option<Message> {
         .then(|| msg!("`-f -` and `--apply -` both read stdin, which can be read only once"))
 }
 
+/// Prints the hosts entries for the broker names. With `--apply`, prints that hosts file with the entries updated or
+/// removed.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let access = inputs::load_access(matches, session)?;
     let Some(path) = matches.get_one::<PathBuf>("apply") else {

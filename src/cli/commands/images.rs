@@ -25,14 +25,15 @@ Examples:
 };
 
 fn define(command: Command) -> Command {
-    let script = "Print commands that copy the images with this tool";
-    let to = "Registry to copy to; default: image.registry in the values";
+    let script_help = "Print commands that copy the images with this tool";
+    let to_help = "Registry to copy to; default: image.registry in the values";
     inputs::define(command).args([
-        flags::choice("script", "TOOL", CopyTool::NAMES, script),
-        flags::option("to", "REGISTRY", to).requires("script"),
+        flags::choice("script", "TOOL", CopyTool::NAMES, script_help),
+        flags::option("to", "REGISTRY", to_help).requires("script"),
     ])
 }
 
+/// Prints the cluster's images as a table. With `--script`, prints the commands that copy them to another registry.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     inputs::load_values(matches, session)?;
     let cluster = pipeline::cluster_without_notes(
@@ -43,7 +44,9 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let used_images = session.report_to_result(cluster.and_then(|cluster| pipeline::images(&cluster)))?;
     let Some(tool) = string_arg(matches, "script").and_then(CopyTool::parse) else {
         io::write_stdout(&images::table(&used_images, language::translator().text))?;
-        images::pin_hint(&used_images).inspect(|hint| session.print_hint(&language::translate_lines(hint)));
+        if let Some(hint) = &images::pin_hint(&used_images) {
+            session.print_hint(&language::translate_lines(hint));
+        }
         return Ok(());
     };
     let target_registry = string_arg(matches, "to").map(answer::parse_registry).transpose()?;

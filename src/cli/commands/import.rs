@@ -32,15 +32,16 @@ fn define(command: Command) -> Command {
         .num_args(1..)
         .required(true)
         .help("Files from the existing cluster, or - for stdin");
-    let secrets = "Write the passwords to this new file as Secret manifests; they are never printed";
+    let secrets_help = "Write the passwords to this new file as Secret manifests; they are never printed";
     let name = flags::option("name", "NAME", "Name of the new cluster, used as the prefix of its Secret names");
     command.args([
         files,
-        paths::mark_output_file(flags::option("secrets", "FILE", secrets)),
+        paths::mark_output_file(flags::option("secrets", "FILE", secrets_help)),
         name.default_value("rocketmq"),
     ])
 }
 
+/// Prints the values that are imported from the files, and writes the ACL passwords to the `--secrets` file.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let secrets_path = matches.get_one::<PathBuf>("secrets");
     if let Some(path) = secrets_path {

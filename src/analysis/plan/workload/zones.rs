@@ -21,6 +21,7 @@ use crate::k8s::topology::ZONE_LABEL;
 pub(super) const SPREAD_PATH: &str = "topologySpreadConstraints";
 pub(super) const ANTI_AFFINITY_PATH: &str = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution";
 
+/// The page in docs/guides that the effects about zones link to.
 const GUIDE: &str = "zones.md";
 
 /// The `minDomains` that makes a spread constraint with `maxSkew: 1` equivalent to Pod anti-affinity.
@@ -28,6 +29,7 @@ const ONE_POD_PER_ZONE: u32 = u32::MAX;
 
 /// A required topology spread constraint or Pod anti-affinity term whose topology key is the zone.
 pub(super) struct ZoneRule<'a> {
+    /// The constraint or term, as it appears in the manifest.
     fields: &'a Value,
     /// `None` if the rule selects no Pods.
     selector: Option<Selector>,
@@ -61,11 +63,12 @@ impl<'a> ZoneRule<'a> {
         })
     }
 
+    /// Reads the `labelSelector` of a rule; `None` if it has none.
     fn selector(fields: &Value) -> Option<Selector> {
         Some(fields.at("labelSelector")).filter(|selector| selector.is_object()).map(parse_selector)
     }
 
-    fn all_of(resource: &'a ObjectVersion<'_>) -> impl Iterator<Item = Self> {
+    fn all_in_pod_spec(resource: &'a ObjectVersion<'_>) -> impl Iterator<Item = Self> {
         let pod = resource.value.pod_spec();
         let terms = pod.items(ANTI_AFFINITY_PATH).iter().filter_map(Self::from_anti_affinity);
         terms.chain(pod.items(SPREAD_PATH).iter().filter_map(Self::from_spread))
@@ -83,20 +86,21 @@ impl<'a> ZoneRule<'a> {
         !self.fields.at(field).is_null()
     }
 
-    /// Returns true if this rule differs from `old` only in a higher `maxSkew`.
+    /// Returns true if this rule equals `old`, or differs from it only in a higher `maxSkew`.
     fn relaxes(&self, old: &Self) -> bool {
-        let others = |rule: &Self| {
+        let fields_except_max_skew = |rule: &Self| {
             let mut fields = rule.fields.as_object().cloned().unwrap_or_default();
             fields.remove("maxSkew");
             fields
         };
-        self.max_skew >= old.max_skew && others(self) == others(old)
+        self.max_skew >= old.max_skew && fields_except_max_skew(self) == fields_except_max_skew(old)
     }
 
     /// Returns how many of `pods` Pods can share a zone if the nodes span `assumed_zones` zones. If the rule sets
     /// `minDomains`, that number of zones is used instead.
     fn max_pods_per_zone(&self, pods: u32, assumed_zones: u32) -> u64 {
         let zones = u64::from(if self.min_domains > 1 { self.min_domains } else { assumed_zones });
+        // The fullest zone has at most `max_skew` more Pods than each other zone.
         ((u64::from(pods) + (zones - 1) * u64::from(self.max_skew)) / zones).min(pods.into())
     }
 }
@@ -105,18 +109,20 @@ impl<'a> ZoneRule<'a> {
 pub(super) fn assess_new_rule(context: &Context<'_>, rule: &ZoneRule<'_>) -> Verdict {
     let (old, status) = (&context.pair.old, &context.pair.old.side.status);
     // Even a spread constraint that selects no Pods excludes the nodes without a zone label.
-    let needs_labels = !rule.is_anti_affinity() && ZoneRule::all_of(old).all(|rule| rule.is_anti_affinity());
-    if needs_labels && status.has_nodes() && status.zone_by_node.is_empty() {
-        return stall(msg!("The rollout stalls with a Pending Pod: no node has the label `{}`", ZONE_LABEL)).into();
+    let newly_needs_zone_labels =
+        !rule.is_anti_affinity() && ZoneRule::all_in_pod_spec(old).all(|rule| rule.is_anti_affinity());
+    if newly_needs_zone_labels && status.has_nodes() && status.zone_by_node.is_empty() {
+        let message = msg!("The rollout stalls with a Pending Pod: no node has the label `{}`", ZONE_LABEL);
+        return stall_effect(message).into();
     }
     if rule.selector.is_none() {
-        return if needs_labels && !status.are_all_nodes_in_zones() {
+        return if newly_needs_zone_labels && !status.are_all_nodes_in_zones() {
             unknown(msg!("it selects no Pods, but Pods stay Pending unless nodes have the label `{}`", ZONE_LABEL))
         } else {
             Verdict::Harmless("it selects no Pods")
         };
     }
-    if ZoneRule::all_of(old).any(|old| rule.relaxes(&old)) {
+    if ZoneRule::all_in_pod_spec(old).any(|old| rule.relaxes(&old)) {
         return Verdict::Harmless("it allows every placement that the old constraint allows");
     }
     if context.new.volumes.iter().any(|volume| matches!(volume.source, VolumeSource::Claim(_))) {
@@ -130,7 +136,7 @@ pub(super) fn assess_new_rule(context: &Context<'_>, rule: &ZoneRule<'_>) -> Ver
     assess_stateless_pods(context, rule)
 }
 
-fn stall(message: Message) -> Effect {
+fn stall_effect(message: Message) -> Effect {
     Effect::new(Severity::Stop, message).with_guide(GUIDE)
 }
 
@@ -165,25 +171,25 @@ fn assess_live_placement(context: &Context<'_>, rule: &ZoneRule<'_>) -> Option<V
         }
     }
     let own_zones = (0..context.new.pods()).filter_map(|ordinal| zone_of(context.new, ordinal));
-    let (pods, zone) = own_zones.filter_map(|zone| Some((*pods_by_zone.get(zone)?, zone))).max()?;
+    let (most_pods, zone) = own_zones.filter_map(|zone| Some((*pods_by_zone.get(zone)?, zone))).max()?;
     // With fewer zones than `minDomains`, the scheduler compares with an empty zone.
     let has_enough_zones = u32::try_from(pods_by_zone.len()).is_ok_and(|zones| zones >= rule.min_domains);
     let fewest = pods_by_zone.values().copied().min().filter(|_| has_enough_zones).unwrap_or(0);
     let has_empty_zone = status.zone_count() > pods_by_zone.len();
-    let fits = |fewest: u32| pods.saturating_sub(fewest) <= rule.max_skew;
-    if fits(if has_empty_zone { 0 } else { fewest }) {
+    let is_within_skew = |fewest: u32| most_pods.saturating_sub(fewest) <= rule.max_skew;
+    if is_within_skew(if has_empty_zone { 0 } else { fewest }) {
         return Some(Verdict::Harmless("the live Pods are already spread across zones"));
     }
-    if fits(fewest) && may_ignore_nodes(context, rule) {
+    if is_within_skew(fewest) && may_ignore_nodes(context, rule) {
         return None;
     }
     let message = msg!(
         "The rollout stalls with a Pending Pod: {} Pods run in zone `{}`, and existing zonal volumes stay in their \
          zone",
-        pods,
+        most_pods,
         zone
     );
-    Some(stall(message).help(msg!("Move the volumes to different zones first, one replica at a time")).into())
+    Some(stall_effect(message).help(msg!("Move the volumes to different zones first, one replica at a time")).into())
 }
 
 /// Checks whether the nodes span enough zones for Pods that can move to any zone.
@@ -194,26 +200,26 @@ fn assess_stateless_pods(context: &Context<'_>, rule: &ZoneRule<'_>) -> Verdict 
     };
     // A surge Pod counts together with the old Pods, unless `matchLabelKeys` separates the revisions.
     let strategy = Strategy::new(&context.pair.new.value, context.new.count());
-    let surges = matches!(strategy, Strategy::Rolling { unavailable: 0, .. }) && !rule.has_field("matchLabelKeys");
-    let pods = workloads.iter().map(|workload| workload.count()).fold(u32::from(surges), u32::saturating_add);
+    let has_surge = matches!(strategy, Strategy::Rolling { unavailable: 0, .. }) && !rule.has_field("matchLabelKeys");
+    let pods = workloads.iter().map(|workload| workload.count()).fold(u32::from(has_surge), u32::saturating_add);
     // With fewer zones than `minDomains`, each zone accepts only `maxSkew` Pods.
-    let needed = pods.div_ceil(rule.max_skew).min(rule.min_domains).max(1);
-    let has_enough_zones = u32::try_from(status.zone_count()).is_ok_and(|zones| zones >= needed);
+    let needed_zones = pods.div_ceil(rule.max_skew).min(rule.min_domains).max(1);
+    let has_enough_zones = u32::try_from(status.zone_count()).is_ok_and(|zones| zones >= needed_zones);
     if !has_enough_zones && status.are_all_nodes_in_zones() {
         let message = msg!(
             "The rollout stalls with a Pending Pod: these Pods need nodes in {} zones, but the nodes span only {}",
-            needed,
+            needed_zones,
             status.zone_count()
         );
-        return stall(message).into();
+        return stall_effect(message).into();
     }
     if has_enough_zones && !status.has_cordoned_zone() && !may_ignore_nodes(context, rule) {
         return Verdict::Harmless("the nodes span enough zones");
     }
-    if needed == 1 {
+    if needed_zones == 1 {
         return unknown(msg!("Pods stay Pending unless schedulable nodes have the label `{}`", ZONE_LABEL));
     }
-    unknown(msg!("Pods stay Pending unless schedulable nodes span at least {} zones", needed))
+    unknown(msg!("Pods stay Pending unless schedulable nodes span at least {} zones", needed_zones))
 }
 
 /// Reports that more Pods of a workload can share a zone than before.
@@ -221,7 +227,7 @@ pub(super) fn assess_weaker_spread(context: &Context<'_>) -> Option<Verdict> {
     // A single Pod can be spread together with the Pods of other workloads.
     let pods = context.new.count().max(2);
     let limit = |resource, workload, assumed_zones| {
-        let rules = ZoneRule::all_of(resource).filter(|rule| rule.selects(workload));
+        let rules = ZoneRule::all_in_pod_spec(resource).filter(|rule| rule.selects(workload));
         rules.map(|rule| rule.max_pods_per_zone(pods, assumed_zones)).min().unwrap_or(pods.into())
     };
     // Without `minDomains`, the limit depends on the nodes. Check the worst case, and the usual three zones.

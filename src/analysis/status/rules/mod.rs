@@ -17,6 +17,7 @@ use super::outcome::Outcome;
 use super::topology::Topology;
 use crate::diagnostic::Code;
 
+/// Defines `CODES` and `run` from a list of check modules, each of which has a `CODE` and a `check` function.
 macro_rules! rules {
     ($($name:ident)+) => {
         /// The codes of the checks, in ascending order.

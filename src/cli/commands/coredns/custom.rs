@@ -23,18 +23,19 @@ Examples:
 };
 
 fn define(command: Command) -> Command {
-    let distribution = "Your Kubernetes distribution";
-    let node_local = "Also configure NodeLocal DNSCache; use this if your nodes run it";
-    let strategy = "How to add the hostnames: a hosts block, a separate zone, or rewrite rules. Default: \
+    let distribution_help = "Your Kubernetes distribution";
+    let node_local_help = "Also configure NodeLocal DNSCache; use this if your nodes run it";
+    let strategy_help = "How to add the hostnames: a hosts block, a separate zone, or rewrite rules. Default: \
          dns.strategy, or a strategy that the distribution supports";
     let distributions: Vec<&str> = Distribution::names().collect();
     inputs::define(command).args([
-        flags::choice("distribution", "DISTRIBUTION", &distributions, distribution).required(true),
-        flags::switch("nodelocaldns", node_local),
-        super::strategy_flag(strategy),
+        flags::choice("distribution", "DISTRIBUTION", &distributions, distribution_help).required(true),
+        flags::switch("nodelocaldns", node_local_help),
+        super::strategy_flag(strategy_help),
     ])
 }
 
+/// Prints the manifest that extends the CoreDNS config of the chosen distribution, and the next steps as hints.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     // clap has already validated `--distribution`.
     let Some(distribution) = string_arg(matches, "distribution").and_then(Distribution::parse) else { return Ok(()) };

@@ -31,18 +31,18 @@ Examples:
 };
 
 fn define(command: Command) -> Command {
-    let strategy =
+    let strategy_help =
         "How to add the hostnames: the hosts block, a separate zone, or rewrite rules. Default: dns.strategy, or hosts";
-    let node_local = "Edit the Corefile of NodeLocal DNSCache so that it forwards the broker hostnames to CoreDNS";
-    let port = "DNS port that Pods query, if the Corefile serves several ports";
+    let node_local_help = "Edit the Corefile of NodeLocal DNSCache so that it forwards the broker hostnames to CoreDNS";
+    let port_help = "DNS port that Pods query, if the Corefile serves several ports";
     let file = Arg::new("corefile")
         .value_name("FILE")
         .help("Corefile, or manifests that contain its ConfigMap, or - for stdin; a single argument is read as FILE");
     inputs::define(command).args([
         flags::switch("remove", "Remove this cluster's broker hostnames"),
-        super::strategy_flag(strategy).conflicts_with("remove"),
-        flags::switch("nodelocaldns", node_local).conflicts_with_all(["remove", "strategy"]),
-        flags::option("port", "PORT", port).value_parser(clap::value_parser!(u16)),
+        super::strategy_flag(strategy_help).conflicts_with("remove"),
+        flags::switch("nodelocaldns", node_local_help).conflicts_with_all(["remove", "strategy"]),
+        flags::option("port", "PORT", port_help).value_parser(clap::value_parser!(u16)),
         flags::switch("diff", "Print only the changes, as a unified diff"),
         paths::mark_input_file(file),
     ])
@@ -68,6 +68,8 @@ fn name_and_file_args(matches: &ArgMatches) -> Option<(Option<String>, PathBuf)>
     }
 }
 
+/// Prints the Corefile with the broker names added or removed, in its original encoding. With `--diff`, prints only the
+/// changes.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     // `validate` has already rejected a command line without a file.
     let Some((name, path)) = name_and_file_args(matches) else { return Ok(()) };
@@ -77,6 +79,7 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let source = session.sources.add(file.clone(), corefile);
     let action = match (matches.get_flag("remove"), matches.get_flag("nodelocaldns")) {
         (true, _) => Some(MergeAction::Remove),
+        // NodeLocal DNSCache forwards the broker names to CoreDNS.
         (false, true) => Some(MergeAction::AskCoreDns),
         (false, false) => string_arg(matches, "strategy").and_then(Strategy::parse).map(MergeAction::Put),
     };

@@ -46,8 +46,8 @@ Examples:
 };
 
 fn define_with_port(command: Command) -> Command {
-    let port = "Port that your other server blocks listen on; default: 53";
-    inputs::define(command).arg(flags::option("port", "PORT", port).value_parser(value_parser!(u16).range(1..)))
+    let port_help = "Port that your other server blocks listen on; default: 53";
+    inputs::define(command).arg(flags::option("port", "PORT", port_help).value_parser(value_parser!(u16).range(1..)))
 }
 
 fn print_snippet(

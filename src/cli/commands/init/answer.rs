@@ -27,7 +27,8 @@ pub(super) fn parse_name(answer: &str) -> Result<String, InvalidAnswer> {
     validate_format(answer, &NAME)
 }
 
-/// Parses the answer to the prompt about message loss.
+/// Parses the answer to "Is message loss acceptable?": yes selects standalone mode, and no or an empty answer selects
+/// controller mode.
 pub(super) fn parse_mode(answer: &str) -> Result<Mode, InvalidAnswer> {
     match answer.to_ascii_lowercase().as_str() {
         "" | "no" | "n" => Ok(Mode::Controller),
@@ -125,6 +126,8 @@ pub(super) fn parse_is_local(answer: &str) -> Result<bool, InvalidAnswer> {
     }
 }
 
+/// Returns the answer if it has the given format. The help of an error is the format's general one (`Plain`), or is
+/// specific to the fault (`Because`).
 fn validate_format(answer: &str, format: &Format) -> Result<String, InvalidAnswer> {
     match (format.check)(answer) {
         Ok(()) => Ok(answer.to_owned()),

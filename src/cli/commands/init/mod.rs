@@ -38,24 +38,24 @@ Examples:
 };
 
 fn define(command: Command) -> Command {
-    let storage = "Where to store messages: in PVCs (claim) or in directories on the nodes (local)";
-    let mode = "Replication mode, which determines what happens when a broker fails; default: controller";
-    let language = "Language of the comments; default: from $LANG";
-    let node =
+    let storage_help = "Where to store messages: in PVCs (claim) or in directories on the nodes (local)";
+    let mode_help = "Replication mode, which determines what happens when a broker fails; default: controller";
+    let language_help = "Language of the comments; default: from $LANG";
+    let node_help =
         "Node name and the address that clients use to reach it; repeat for each broker, e.g. node1=192.168.1.176";
     let file = Arg::new("file").value_name("FILE").help("File to write; default: stdout");
     command.arg(paths::mark_output_file(file)).args([
         option("name", "NAME", "Name of the cluster").default_value("rocketmq"),
         option("namespace", "NAMESPACE", "Namespace of the cluster").short('n'),
-        choice("mode", "MODE", Mode::NAMES, mode),
-        repeatable_option("node", "NAME=ADDRESS", node),
+        choice("mode", "MODE", Mode::NAMES, mode_help),
+        repeatable_option("node", "NAME=ADDRESS", node_help),
         option("zones", "COUNT", "Number of availability zones to spread the Pods across, e.g. 3; default: none"),
         option("registry", "REGISTRY", "Registry to pull all images from, e.g. registry.example:5000"),
-        choice("storage", "TYPE", &["claim", "local"], storage),
+        choice("storage", "TYPE", &["claim", "local"], storage_help),
         option("storage-class", "CLASS", "StorageClass for the PVCs"),
         option("path", "PATH", "Data directory on the nodes, for --storage local, e.g. /data/rocketmq"),
         option("schema", "FILE|URL", "Location of the JSON Schema for editors; generate it with `rmq schema`"),
-        choice("lang", "LANGUAGE", Language::NAMES, language),
+        choice("lang", "LANGUAGE", Language::NAMES, language_help),
         switch("force", "Overwrite the file if it exists").requires("file"),
     ])
 }
@@ -72,6 +72,7 @@ fn validate(matches: &ArgMatches) -> Option<Message> {
     }
 }
 
+/// Collects the answers, checks that the resulting values render, and writes them to the file or to stdout.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let file = output_file(matches);
     let is_forced = matches.get_flag("force");
@@ -85,13 +86,17 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let text = values::starter_with_zones(&starter, zones);
     check_values_render(&text, &starter, session)?;
     let Some(path) = file else { return io::write_stdout(&text) };
-    if is_forced { io::overwrite_file(path, &text) } else { io::write_new_file(path, &text) }?;
-    let next = format!("{} {}", session.caller.program, starter.render());
-    session.print_hint_message_if_terminal(&msg!("Wrote {}. Next, run: {}", path.display(), next));
+    if is_forced {
+        io::overwrite_file(path, &text)?;
+    } else {
+        io::write_new_file(path, &text)?;
+    }
+    let render_command = format!("{} {}", session.caller.program, starter.render());
+    session.print_hint_message_if_terminal(&msg!("Wrote {}. Next, run: {}", path.display(), render_command));
     Ok(())
 }
 
-/// Returns the output file; `None` for stdout.
+/// Returns the output file; `None` for stdout, which is the default and can also be written as `-`.
 fn output_file(matches: &ArgMatches) -> Option<&PathBuf> {
     matches.get_one("file").filter(|path: &&PathBuf| !inputs::is_stdin(path))
 }
@@ -115,8 +120,8 @@ fn collect_answers(
     mut prompter: Option<&mut dyn Prompter>,
     session: &Session,
 ) -> Result<Starter, Diagnostics> {
-    let owned = |name| string_arg(matches, name).unwrap_or_default().to_owned();
-    let name = answer::parse_name(&owned("name"))?;
+    let arg_or_empty = |name| string_arg(matches, name).unwrap_or_default().to_owned();
+    let name = answer::parse_name(&arg_or_empty("name"))?;
     let namespace = string_arg(matches, "namespace").or(session.caller.helm_namespace.as_deref());
     let namespace = answer::parse_name(namespace.unwrap_or("default"))?;
     let mode = match (string_arg(matches, "mode").and_then(Mode::parse), prompter.as_deref_mut()) {

@@ -40,11 +40,13 @@ impl Prompter for Terminal {
 
 /// Asks whether message loss is acceptable, and returns the matching mode: `standalone` or `controller`.
 pub(super) fn ask_mode(prompter: &mut dyn Prompter) -> Result<Mode, Diagnostics> {
-    let no = msg!("each message is replicated across three brokers, with automatic failover within seconds");
-    let yes = msg!("each message is stored on one broker: cheaper, but its messages are unavailable while it is down");
+    let no_explanation =
+        msg!("each message is replicated across three brokers, with automatic failover within seconds");
+    let yes_explanation =
+        msg!("each message is stored on one broker: cheaper, but its messages are unavailable while it is down");
     prompter.print_message("\n", &msg!("Is message loss acceptable if one node fails?"), "\n");
-    prompter.print_message("  no   ", &no, "\n");
-    prompter.print_message("  yes  ", &yes, "\n");
+    prompter.print_message("  no   ", &no_explanation, "\n");
+    prompter.print_message("  yes  ", &yes_explanation, "\n");
     ask_until_valid(prompter, "", &msg!("no or yes [no]:"), answer::parse_mode)
 }
 

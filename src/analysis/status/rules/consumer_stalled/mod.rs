@@ -19,6 +19,7 @@ const STALL_SECONDS: u64 = 60;
 /// A client's filter expression for each topic.
 type Subscriptions = BTreeMap<String, String>;
 
+/// Reports each consumer group that has a stalled queue, or whose clients have different subscriptions.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for (group, clients) in consumers::assessable(topology, outcome) {
         // `lag-without-consumer` reports a group without clients.
@@ -66,7 +67,8 @@ fn subscription_difference(group: &ConsumerGroup, clients: &[Client]) -> Option<
     let known = clients.iter().filter_map(|client| Some((&client.id, client.subscriptions.as_ref()?)));
     let mut known = known.filter(|(_, subscriptions)| !is_pull || !subscriptions.is_empty());
     let first = known.next()?;
-    let expected = normalize(first.1);
+    let (_, first_subscriptions) = first;
+    let expected = normalize(first_subscriptions);
     let second = known.find(|(_, subscriptions)| normalize(subscriptions) != expected)?;
     Some([first, second].map(|(id, subscriptions)| {
         if subscriptions.is_empty() {
@@ -93,7 +95,8 @@ fn lacks_subscriptions(clients: &[Client]) -> bool {
     all.len() > 1 && known != all
 }
 
-/// Returns the finding for the queue that has been stalled longest, without help. Records unknown queues in `outcome`.
+/// Returns the finding for the queue that has been stalled longest; the caller adds the help text. If the progress of
+/// some queue is unknown, also records that in `outcome`.
 fn stall_finding(
     topology: &Topology<'_>,
     group: &ConsumerGroup,
@@ -104,6 +107,7 @@ fn stall_finding(
     let mut is_unknown = group.lag.is_none_or(|lag| lag > 0 && group.queues.is_empty());
     for queue in group.queues.iter().filter(|queue| queue.lag > 0) {
         match (queue.wait(topology, STALL_SECONDS), queue.has_progressed) {
+            // The backlog is recent, or the consumer offset is moving.
             (Wait::Short, _) | (_, Some(true)) => {}
             (Wait::Long(seconds), Some(false)) => stalled.push((seconds, queue)),
             _ => is_unknown = true,

@@ -10,6 +10,8 @@ use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(super) const CODE: Code = Code { number: 804, name: "controller-quorum" };
 
+/// Checks that each Raft group of controllers has a leader and that all its peers respond. Also records the broker
+/// groups whose controllers are unknown.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     let snapshot = topology.snapshot;
     for peers in raft_groups(snapshot).values() {
@@ -20,11 +22,13 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     }
     // The collector finds the controllers in the brokers' config.
     for group in topology.groups.values().filter(|group| group.sync_state.is_none()) {
-        let config = group.brokers().find(|broker| broker.config.is_some());
-        match config.map(|broker| broker.is_enabled("enableControllerMode")) {
+        let broker_with_config = group.brokers().find(|broker| broker.config.is_some());
+        let uses_controllers = broker_with_config.map(|broker| broker.is_enabled("enableControllerMode"));
+        match uses_controllers {
             Some(false) if snapshot.controllers.is_empty() => {
                 outcome.not_applicable(msg!("the brokers use no controllers"), None);
             }
+            // The controllers were checked above.
             Some(_) if !snapshot.controllers.is_empty() => {}
             _ => outcome.unknown(msg!("the controllers of these broker groups are unknown"), Some(group.name)),
         }
@@ -35,21 +39,25 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
 }
 
 /// Splits the controllers into Raft groups, because clusters that share name servers can have separate controllers.
+/// Controllers that name a common address belong to the same group. The keys of the result are arbitrary IDs.
 fn raft_groups(snapshot: &Snapshot) -> BTreeMap<usize, Vec<&Controller>> {
-    let mut ids: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut group_id_by_address: BTreeMap<&str, usize> = BTreeMap::new();
     for (index, controller) in snapshot.controllers.iter().enumerate().filter(|(_, controller)| controller.responded) {
         let peers = || controller.peers.iter().chain(&controller.leader).chain([&controller.address]);
-        let id = peers().find_map(|peer| ids.get(peer.as_str()).copied()).unwrap_or(index);
-        ids.extend(peers().map(|peer| (peer.as_str(), id)));
+        let group_id = peers().find_map(|peer| group_id_by_address.get(peer.as_str()).copied()).unwrap_or(index);
+        group_id_by_address.extend(peers().map(|peer| (peer.as_str(), group_id)));
     }
     // Silent controllers that no other controller names form one more group.
     let mut groups: BTreeMap<usize, Vec<&Controller>> = BTreeMap::new();
     for controller in &snapshot.controllers {
-        groups.entry(ids.get(controller.address.as_str()).copied().unwrap_or(usize::MAX)).or_default().push(controller);
+        let group_id = group_id_by_address.get(controller.address.as_str()).copied().unwrap_or(usize::MAX);
+        groups.entry(group_id).or_default().push(controller);
     }
     groups
 }
 
+/// Reports an error if the controllers in `peers` have no leader, and a warning if they have one but some do not
+/// respond.
 fn check_raft_group(topology: &Topology<'_>, peers: &[&Controller], outcome: &mut Outcome) {
     let responding = || peers.iter().filter(|peer| peer.responded && peer.is_leader.is_some());
     let silent = peers.iter().filter(|peer| topology.is_silent(&peer.address));

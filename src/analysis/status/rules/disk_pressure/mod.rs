@@ -13,6 +13,7 @@ pub(super) const CODE: Code = Code { number: 806, name: "disk-pressure" };
 /// The check warns this many percentage points before a broker deletes or rejects messages.
 const MARGIN_PERCENT: u64 = 5;
 
+/// Checks the disk usage of every broker, and the effective retention of every master.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     if !topology.require_brokers(outcome) {
         return;
@@ -31,11 +32,12 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     }
 }
 
+/// Reports a broker whose disk usage, `percent`, is near or above the limit at which it deletes or rejects messages.
 fn check_usage(group: &Group<'_>, broker: &Broker, name: &str, percent: u64, outcome: &mut Outcome) {
     // RocketMQ clamps both limits. Version 4.9 has no such keys, and uses the defaults.
     let rejects_above = broker.setting_number("diskSpaceWarningLevelRatio").unwrap_or(90).clamp(35, 90);
     let deletes_above = broker.setting_number("diskSpaceCleanForciblyRatio").unwrap_or(85).clamp(30, 85);
-    let deletes = broker.setting("cleanFileForciblyEnable") != Some("false") && deletes_above < rejects_above;
+    let deletes_first = broker.setting("cleanFileForciblyEnable") != Some("false") && deletes_above < rejects_above;
     let help = msg!("expand the volume, or lower `fileReservedTime` if consumers do not need the old messages");
     if percent > rejects_above {
         let message = msg!("the disk of `{}` is {}% full: the broker rejects new messages", name, percent);
@@ -45,7 +47,7 @@ fn check_usage(group: &Group<'_>, broker: &Broker, name: &str, percent: u64, out
             _ => outcome.report(finding),
         };
     }
-    let (limit, consequence) = if deletes {
+    let (limit, consequence) = if deletes_first {
         (deletes_above, msg!("above {}%, the broker deletes its oldest messages, even unconsumed ones", deletes_above))
     } else {
         (rejects_above, msg!("above {}%, the broker rejects new messages", rejects_above))
@@ -60,6 +62,7 @@ fn check_usage(group: &Group<'_>, broker: &Broker, name: &str, percent: u64, out
     }
 }
 
+/// Warns if the master's oldest message is younger than its retention, which means that it deletes messages early.
 fn check_retention(topology: &Topology<'_>, group: &Group<'_>, master: &Broker, outcome: &mut Outcome) {
     let first_offset = master.stat("commitLogMinOffset");
     // A broker that has never deleted a file keeps every message, however young the oldest one is.

@@ -8,6 +8,7 @@ use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(super) const CODE: Code = Code { number: 809, name: "duplicate-client-id" };
 
+/// Reports each consumer group in which several clients have the same client ID.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for (group, clients) in consumers::assessable(topology, outcome) {
         let Some((id, addresses)) = consumers::duplicate_id(clients) else {

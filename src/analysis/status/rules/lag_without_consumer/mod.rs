@@ -10,9 +10,11 @@ use crate::diagnostic::{Code, Diagnostic, Severity, msg};
 
 pub(super) const CODE: Code = Code { number: 808, name: "lag-without-consumer" };
 
-/// A younger backlog is only an info finding, because the consumers may be restarting.
+/// The backlog age from which lag without a consumer is a warning. A younger backlog is only an info finding, because
+/// the consumers may be restarting.
 const GRACE_SECONDS: u64 = 60;
 
+/// Reports each consumer group that has lag, but no connected client.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for (group, clients) in consumers::assessable(topology, outcome) {
         let name = Some(group.name.as_str());
@@ -29,6 +31,8 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     }
 }
 
+/// Reports the lag of a consumer group without clients: as info if the whole backlog is recent, and otherwise as a
+/// warning.
 fn report(topology: &Topology<'_>, group: &ConsumerGroup, lag: i64, outcome: &mut Outcome) {
     let waits = || group.queues.iter().map(|queue| queue.wait(topology, GRACE_SECONDS));
     let is_recent = !group.queues.is_empty() && waits().all(|wait| wait == Wait::Short);

@@ -7,13 +7,14 @@ use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(super) const CODE: Code = Code { number: 802, name: "multiple-masters" };
 
+/// Reports each broker group with more than one master, and records the brokers whose role is unknown.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     if !topology.require_brokers(outcome) {
         return;
     }
     for group in topology.groups.values() {
         if group.masters.len() > 1 {
-            outcome.report(finding(topology, group));
+            outcome.report(multiple_masters_finding(topology, group));
         }
         for address in group.members.keys() {
             match group.is_master(address) {
@@ -24,7 +25,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     }
 }
 
-fn finding(topology: &Topology<'_>, group: &Group<'_>) -> Diagnostic {
+fn multiple_masters_finding(topology: &Topology<'_>, group: &Group<'_>) -> Diagnostic {
     let names: Vec<String> = group.masters.iter().map(|master| topology.name(&master.address)).collect();
     let masters = list(names.iter().map(String::as_str));
     let message = msg!("broker group `{}` has {} masters: {}", printable(group.name), names.len(), masters);

@@ -17,6 +17,7 @@ const REGISTRATION_SECONDS: u64 = 60;
 /// A broker's registration: its group, its ID and its address.
 type Route<'a> = (&'a str, &'a str, &'a str);
 
+/// Reports each name server that does not respond, or that lacks a route which another name server has.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     let servers = &topology.snapshot.name_servers;
     if !topology.has_routes {
@@ -34,7 +35,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for server in servers {
         let name = topology.name(&server.address);
         match &server.groups {
-            Some(registrations) => compare(topology, &server.address, registrations, &all_routes, outcome),
+            Some(registrations) => check_routes(topology, &server.address, registrations, &all_routes, outcome),
             None if topology.is_silent(&server.address) => {
                 let finding = Diagnostic::warning(CODE, msg!("name server `{}` does not respond", name));
                 outcome.report(finding.help(msg!("check its Pod and its node")));
@@ -49,7 +50,7 @@ fn routes(registration: &Registration) -> impl Iterator<Item = Route<'_>> {
 }
 
 /// Reports the routes that one name server lacks. `all_routes` maps the routes of all name servers to their clusters.
-fn compare(
+fn check_routes(
     topology: &Topology<'_>,
     server: &str,
     registrations: &[Registration],
@@ -59,15 +60,15 @@ fn compare(
     let own_routes = registrations.iter().flat_map(routes).collect_set();
     let own_clusters = registrations.iter().map(|registration| registration.cluster.as_str()).collect_set();
     let all_servers = topology.snapshot.name_servers.iter().map(|other| other.address.as_str()).collect_set();
-    let (mut missing, mut seen) = (BTreeSet::new(), BTreeSet::new());
+    let (mut missing, mut checked_addresses) = (BTreeSet::new(), BTreeSet::new());
     for (route @ (group, _, address), cluster) in all_routes {
-        if own_routes.contains(route) || !seen.insert(address) {
+        if own_routes.contains(route) || !checked_addresses.insert(address) {
             continue;
         }
         let broker = topology.groups.get(group).and_then(|group| group.members.get(address).copied().flatten());
         let uptime = broker.and_then(|broker| topology.stat_age(broker, "bootTimestamp"));
         let is_other_cluster = !own_clusters.is_empty() && !own_clusters.contains(cluster);
-        if is_other_cluster && broker.is_some_and(|broker| uses_only_others(broker, server, &all_servers)) {
+        if is_other_cluster && broker.is_some_and(|broker| uses_only_other_name_servers(broker, server, &all_servers)) {
             outcome.not_applicable(msg!("these clusters use only some of the name servers"), Some(cluster));
         } else if uptime.is_some_and(|seconds| seconds < REGISTRATION_SECONDS) {
             outcome.unknown(
@@ -90,7 +91,7 @@ fn compare(
 }
 
 /// Returns true if the broker's `namesrvAddr` names some of `all_servers`, but not `server`.
-fn uses_only_others(broker: &Broker, server: &str, all_servers: &BTreeSet<&str>) -> bool {
+fn uses_only_other_name_servers(broker: &Broker, server: &str, all_servers: &BTreeSet<&str>) -> bool {
     let configured = || broker.setting("namesrvAddr").unwrap_or_default().split(';').map(str::trim);
     configured().any(|address| all_servers.contains(address)) && configured().all(|address| address != server)
 }

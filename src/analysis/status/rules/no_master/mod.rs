@@ -7,6 +7,7 @@ use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(super) const CODE: Code = Code { number: 801, name: "no-master" };
 
+/// Reports broker groups without a reachable master, and a cluster that has no brokers or only read-only masters.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     if topology.has_routes && topology.groups.is_empty() {
         let finding = Diagnostic::error(CODE, msg!("no broker is registered with the name servers"));
@@ -29,18 +30,20 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     }
 }
 
+/// Reports `group` unless a broker that the name servers list as its master confirms that role.
 fn check_group(topology: &Topology<'_>, group: &Group<'_>, outcome: &mut Outcome) {
-    let (name, registered) = (printable(group.name), || group.registered_masters.iter().copied());
-    if registered().any(|address| group.is_master(address) == Some(true)) {
+    let name = printable(group.name);
+    let registered_masters = || group.registered_masters.iter().copied();
+    if registered_masters().any(|address| group.is_master(address) == Some(true)) {
         return outcome.pass();
     }
-    if registered().any(|address| group.is_master(address).is_none() && !topology.is_broker_down(address)) {
+    if registered_masters().any(|address| group.is_master(address).is_none() && !topology.is_broker_down(address)) {
         return outcome.unknown(msg!("the masters of these broker groups did not report their role"), Some(group.name));
     }
     let message = msg!("broker group `{}` has no master: producers cannot send to it", name);
     let mut finding = Diagnostic::error(CODE, message);
     let elected = group.sync_state.and_then(|state| state.master.as_deref());
-    if let Some(down) = registered().chain(elected).find(|address| topology.is_broker_down(address)) {
+    if let Some(down) = registered_masters().chain(elected).find(|address| topology.is_broker_down(address)) {
         finding = finding.note(msg!("its last master, `{}`, does not respond", topology.name(down)));
     }
     if group.members.is_empty() {

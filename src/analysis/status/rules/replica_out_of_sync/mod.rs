@@ -8,6 +8,7 @@ use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(super) const CODE: Code = Code { number: 803, name: "replica-out-of-sync" };
 
+/// Checks the replicas of each broker group. First records what the snapshot cannot show about the group.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     if !topology.require_brokers(outcome) {
         return;
@@ -39,6 +40,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     }
 }
 
+/// Reports a broker group that has too few in-sync replicas, unregistered brokers, or disconnected replicas.
 fn check_group(group: &Group<'_>, replication: &Replication<'_>, outcome: &mut Outcome) {
     let name = printable(group.name);
     if let Some(required) = replication.required.filter(|_| replication.blocks_producers()) {
@@ -61,6 +63,7 @@ fn check_group(group: &Group<'_>, replication: &Replication<'_>, outcome: &mut O
     }
 }
 
+/// Warns about the replica `name` if its state is known and is not in sync.
 fn check_replica(name: &str, state: ReplicaState, outcome: &mut Outcome) {
     let catch_up = || msg!("check again in a minute; if it is not catching up, read its log and restart it");
     let (message, help) = match state {

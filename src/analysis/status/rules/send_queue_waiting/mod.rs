@@ -9,18 +9,26 @@ use crate::diagnostic::{Code, Diagnostic, msg};
 
 pub(super) const CODE: Code = Code { number: 807, name: "send-queue-waiting" };
 
-/// A measured wait, and the config key and default of the limit at which the broker rejects requests.
-struct Limit {
+/// A wait time above which a broker rejects send requests as "broker busy".
+struct WaitLimit {
+    /// The broker statistic that reports the current wait, in milliseconds.
     statistic: &'static str,
+    /// The config key that sets the limit.
     key: &'static str,
     default_millis: u64,
 }
 
-const QUEUE_WAIT: Limit =
-    Limit { statistic: "sendThreadPoolQueueHeadWaitTimeMills", key: "waitTimeMillsInSendQueue", default_millis: 200 };
-const WRITE_WAIT: Limit =
-    Limit { statistic: "pageCacheLockTimeMills", key: "osPageCacheBusyTimeOutMills", default_millis: 1000 };
+/// How long the oldest request has waited in the send queue. `Mills` is RocketMQ's spelling.
+const QUEUE_WAIT: WaitLimit = WaitLimit {
+    statistic: "sendThreadPoolQueueHeadWaitTimeMills",
+    key: "waitTimeMillsInSendQueue",
+    default_millis: 200,
+};
+/// How long the current write has held the commit log's lock. `Mills` is RocketMQ's spelling.
+const WRITE_WAIT: WaitLimit =
+    WaitLimit { statistic: "pageCacheLockTimeMills", key: "osPageCacheBusyTimeOutMills", default_millis: 1000 };
 
+/// Checks how long send requests wait on the master of each broker group.
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     if !topology.require_brokers(outcome) {
         return;
@@ -33,6 +41,8 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     }
 }
 
+/// Warns if commit log writes or queued send requests wait at least half of their limit. Reports only the first such
+/// wait.
 fn check_master(name: &str, master: &Broker, outcome: &mut Outcome) {
     for limit in [WRITE_WAIT, QUEUE_WAIT] {
         let limit_millis = master.setting_number(limit.key).unwrap_or(limit.default_millis);
