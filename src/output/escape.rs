@@ -12,6 +12,7 @@ pub(crate) fn one_line(text: &str) -> String {
 /// Replaces a character that moves the cursor, ends a line or reorders the text around it.
 pub(super) fn replace_control(character: char) -> char {
     match character {
+        // Unicode's bidirectional controls, and its line and paragraph separators.
         '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => '\u{fffd}',
         control if control.is_control() => '\u{fffd}',
         other => other,
@@ -45,16 +46,17 @@ fn escape_markdown_text(text: &str) -> String {
     let mut escaped = String::new();
     for (index, character) in text.char_indices() {
         let (before, after) = text.split_at(index);
-        if "\\`*_[]<>&~|$#!".contains(character) || index == 0 && matches!(character, '-' | '+') {
+        let is_list_marker = index == 0 && matches!(character, '-' | '+');
+        if "\\`*_[]<>&~|$#!".contains(character) || is_list_marker {
             escaped.push('\\');
         }
         escaped.push(character);
         // GitHub turns mentions, issue references and bare URLs into links, even if they are escaped. Inserting a
         // Unicode word joiner prevents the link.
-        if matches!(character, '@' | '#' | '!') && after.chars().nth(1).is_some_and(|next| next != ' ')
-            || after.starts_with("://")
-            || character == '.' && before.ends_with("www")
-        {
+        let starts_reference =
+            matches!(character, '@' | '#' | '!') && after.chars().nth(1).is_some_and(|next| next != ' ');
+        let is_in_url = after.starts_with("://") || (character == '.' && before.ends_with("www"));
+        if starts_reference || is_in_url {
             escaped.push_str("&#8288;");
         }
     }
@@ -99,6 +101,7 @@ pub(super) fn uri(path: &str) -> String {
     };
     match (path.as_bytes(), path.split_at_checked(2)) {
         ([b'/', ..], _) => format!("file://{}", encode(path)),
+        // An absolute Windows path, such as `C:\a`.
         ([letter, b':', b'/' | b'\\', ..], Some((drive, rest))) if letter.is_ascii_alphabetic() => {
             format!("file:///{drive}{}", encode(rest))
         }

@@ -45,6 +45,7 @@ pub(super) fn fit_in_one_excerpt(source: &Source, first: Span, second: Span) -> 
 
 /// Returns the excerpt that shows these spans, which must be near each other.
 ///
+/// The spans in `secrets` are masked, and so are the ranges that `find_masks` returns.
 /// Returns `None` if the lines are blank, or if one of them is too long.
 pub(super) fn extract(source: &Source, spans: &[Span], secrets: &[Span], find_masks: FindMasks<'_>) -> Option<Excerpt> {
     let located_spans: Vec<LocatedSpan> = spans.iter().map(|span| locate_span(source, *span)).collect();
@@ -90,24 +91,28 @@ fn masked_line(text: &str, start: usize, secrets: &[Span], find_masks: FindMasks
     let indent = line.len() - line.trim_start_matches(' ').len();
     let overlapping = secrets.iter().map(|secret| secret.range()).filter(|secret| secret.start < start + line.len());
     let overlapping = overlapping.filter(|secret| secret.end > start);
+    // A secret that starts in an earlier line is masked from the end of this line's indentation.
     let secret_start = overlapping.map(|secret| secret.start.checked_sub(start).unwrap_or(indent)).min();
     let secret_start = secret_start.filter(|from| line.get(*from..).is_some_and(|secret| !secret.trim().is_empty()));
-    if secret_start.unwrap_or(line.len()) > MAX_LINE_BYTES {
+    let visible_length = secret_start.unwrap_or(line.len());
+    if visible_length > MAX_LINE_BYTES {
         return None;
     }
-    let mut ranges = find_masks(before, line.get(..secret_start.unwrap_or(line.len()))?);
+    let mut ranges = find_masks(before, line.get(..visible_length)?);
     match (ranges.last_mut(), secret_start) {
+        // The last mask ends where the secret starts, so one mask covers both.
         (Some(last), Some(from)) if last.end == from => last.end = line.len(),
         _ => ranges.extend(secret_start.map(|from| from..line.len())),
     }
-    let (mut masked, mut end) = (MaskedLine { text: String::new(), masks: Vec::new() }, 0);
+    let mut masked = MaskedLine { text: String::new(), masks: Vec::new() };
+    let mut copied_up_to = 0;
     for range in ranges {
-        masked.text += line.get(end..range.start)?;
-        end = range.end;
+        masked.text += line.get(copied_up_to..range.start)?;
+        copied_up_to = range.end;
         masked.masks.push((range, masked.text.len()));
         masked.text += MASK;
     }
-    masked.text += line.get(end..)?;
+    masked.text += line.get(copied_up_to..)?;
     Some(masked)
 }
 
@@ -116,11 +121,15 @@ fn masked_line(text: &str, start: usize, secrets: &[Span], find_masks: FindMasks
 fn masked_range(masked: &MaskedLine, start: usize, span: Span) -> Range<usize> {
     let to_masked_offset = |offset: u32, is_end: bool| {
         let offset = (offset as usize).saturating_sub(start);
-        let moved = match masked.masks.iter().rfind(|(range, _)| range.start + usize::from(is_end) <= offset) {
-            Some((range, mask)) if is_end || offset >= range.end => {
-                mask + MASK.len() + offset.saturating_sub(range.end)
+        // The end of a span is exclusive, so a mask that starts exactly there does not affect it.
+        let last_mask_before =
+            masked.masks.iter().rfind(|(hidden, _)| if is_end { hidden.start < offset } else { hidden.start <= offset });
+        let moved = match last_mask_before {
+            Some((hidden, mask_start)) if is_end || offset >= hidden.end => {
+                mask_start + MASK.len() + offset.saturating_sub(hidden.end)
             }
-            Some((_, mask)) => *mask,
+            // The span starts inside the hidden text.
+            Some((_, mask_start)) => *mask_start,
             None => offset,
         };
         masked.text.floor_char_boundary(moved)
@@ -138,6 +147,7 @@ mod tests {
     #[test]
     fn secrets_are_masked_in_every_line_they_touch() {
         let text = "a: one\nb: |\n  two\n  three\nc: 1\n";
+        // The secrets are the values of `a` and `b`.
         let secrets = [Span::new(3, 6), Span::new(10, 26)];
         for (at, expected) in
             [(0, "a: ********"), (7, "b: ********"), (12, "  ********"), (18, "  ********"), (26, "c: 1")]
@@ -159,18 +169,25 @@ mod tests {
 
     #[test]
     fn excerpt_contains_the_lines_of_its_spans() {
+        // Spans are byte ranges. The result is (first line number, excerpt text, highlighted text of each span).
         assert_eq!(
             extract_spans("a: 1\nb: 2\nc: 3\n", &[(10, 11), (5, 6)]),
             (2, "b: 2\nc: 3\n".into(), vec!["c".into(), "b".into()])
         );
+        // A span over several lines shows only its first line.
         assert_eq!(extract_spans("a: |\n  x\n  y\n", &[(0, 12)]), (1, "a: |\n".into(), vec!["a: |".into()]));
     }
 
     #[test]
     fn span_inside_a_secret_highlights_the_whole_mask() {
-        assert_eq!(extract_spans("password: hunter2", &[(12, 14)]).2, ["********"]);
-        assert_eq!(extract_spans("password: hunter2", &[(0, 17)]).2, ["password: ********"]);
-        assert_eq!(extract_spans("password: hunter2", &[(0, 8)]).2, ["password"]);
+        let highlighted_text = |byte_range: (usize, usize)| {
+            let (_, _, highlighted) = extract_spans("password: hunter2", &[byte_range]);
+            highlighted
+        };
+        let (inside_secret, whole_line, key_only) = ((12, 14), (0, 17), (0, 8));
+        assert_eq!(highlighted_text(inside_secret), ["********"]);
+        assert_eq!(highlighted_text(whole_line), ["password: ********"]);
+        assert_eq!(highlighted_text(key_only), ["password"]);
     }
 
     #[test]

@@ -28,6 +28,7 @@ impl<'a> ExcerptMasker<'a> {
     /// Creates the masker for a finding. A word stays visible if the finding quotes it in its message or notes.
     pub(super) fn new(finding: &'a Diagnostic) -> Self {
         let texts = std::iter::once(&finding.message).chain(&finding.notes);
+        // After splitting at backticks, every second piece is quoted text.
         let quoted = texts.flat_map(|text| text.split('`').skip(1).step_by(2)).flat_map(word_texts);
         Self {
             code: finding.code.number,
@@ -39,12 +40,14 @@ impl<'a> ExcerptMasker<'a> {
     pub(super) fn ranges_to_mask(&self, preceding_text: &str, line: &str) -> Vec<Range<usize>> {
         let is_config =
             CONFIG_DIAGNOSTIC_CODES.contains(&self.code) || keys_in_line(line).any(|(key, _)| is_config_key(key));
-        let start = match () {
-            () if DNS_DIAGNOSTIC_CODES.contains(&self.code) => None,
-            () if is_config || is_below_free_text(preceding_text, line) => Some(0),
-            () => free_text_start(line),
+        let mask_from = if DNS_DIAGNOSTIC_CODES.contains(&self.code) {
+            None
+        } else if is_config || is_below_free_text(preceding_text, line) {
+            Some(0)
+        } else {
+            free_text_start(line)
         };
-        start.map(|start| self.masker.ranges_to_mask(line, start)).unwrap_or_default()
+        mask_from.map(|start| self.masker.ranges_to_mask(line, start)).unwrap_or_default()
     }
 }
 
@@ -52,9 +55,10 @@ impl<'a> ExcerptMasker<'a> {
 fn keys_in_line(line: &str) -> impl Iterator<Item = (&str, usize)> {
     word_ranges(line).into_iter().filter_map(move |range| {
         let (word, rest) = (line.get(range.clone())?, line.get(range.end..)?);
-        let property =
+        // A properties key is written as `key=value` or as `key = value`.
+        let properties_key =
             || word.split_once('=').map(|(key, _)| key).or(rest.trim_start().starts_with('=').then_some(word));
-        Some((parse_yaml_key(word, rest).or_else(property)?, range.end))
+        Some((parse_yaml_key(word, rest).or_else(properties_key)?, range.end))
     })
 }
 
@@ -70,17 +74,19 @@ fn is_below_free_text(preceding_text: &str, line: &str) -> bool {
     // A YAML list item may have the same indentation as its parent key, so the item counts as half a level deeper.
     let depth =
         |line: &str| 2 * (line.len() - line.trim_start().len()) + usize::from(line.trim_start().starts_with('-'));
-    let mut current = depth(line);
-    for above in preceding_text.rsplit('\n').filter(|above| !matches!(above.trim_start().as_bytes(), [] | [b'#', ..])) {
+    let is_blank_or_comment = |line: &str| matches!(line.trim_start().as_bytes(), [] | [b'#', ..]);
+    let mut min_depth = depth(line);
+    for above in preceding_text.rsplit('\n').filter(|above| !is_blank_or_comment(above)) {
         let key = above.trim_start_matches([' ', '\t', '-']);
         let key_depth = 2 * (above.len() - key.len());
-        if key_depth < current && free_text_start(above).is_some() {
+        if key_depth < min_depth && free_text_start(above).is_some() {
             return true;
         }
-        if current == 0 || key_depth <= current && key.trim_start_matches('"').starts_with("apiVersion") {
+        let is_object_start = key_depth <= min_depth && key.trim_start_matches('"').starts_with("apiVersion");
+        if min_depth == 0 || is_object_start {
             break;
         }
-        current = current.min(depth(above));
+        min_depth = min_depth.min(depth(above));
     }
     false
 }
@@ -88,7 +94,8 @@ fn is_below_free_text(preceding_text: &str, line: &str) -> bool {
 /// Returns true for a RocketMQ config key. Excludes credential keys, and keys that are also field names in the values.
 fn is_config_key(key: &str) -> bool {
     let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
-    key.contains(|ch: char| ch.is_ascii_uppercase())
+    let is_camel_case = key.contains(|ch: char| ch.is_ascii_uppercase());
+    is_camel_case
         && key != "clusterName"
         && !is_secret_name(key)
         && files.into_iter().any(|file| !versions_with(file, key).is_empty())
@@ -99,7 +106,7 @@ mod tests {
     use super::*;
     use crate::diagnostic::code;
 
-    /// Returns the last line of a text with `*` for each masked range.
+    /// Returns the last line of `text` with `*` for each masked range. `message` is the message of the finding.
     fn masked(text: &str, message: &str) -> String {
         let finding = Diagnostic::error(code::INVALID_VALUE, message);
         let (preceding_text, line) = text.split_at(text.rfind('\n').map_or(0, |newline| newline + 1));

@@ -39,7 +39,10 @@ pub(crate) fn group_findings(findings: &Diagnostics) -> Vec<Group<'_>> {
             None => groups.push(Group { first: finding, others: Vec::new() }),
         }
     }
-    groups.sort_by_key(|Group { first, .. }| (Reverse(first.severity), !matches!(first.code.number / 100, 6 | 7)));
+    groups.sort_by_key(|Group { first, .. }| {
+        let is_storage_or_security = matches!(first.code.number, 600..=799);
+        (Reverse(first.severity), Reverse(is_storage_or_security))
+    });
     groups
 }
 
@@ -50,7 +53,9 @@ pub(crate) fn merge_groups(sources: &Sources, groups: &[Group<'_>], language: La
         .flat_map(|group| [&group.first].into_iter().chain(group.others.iter().take(MAX_LISTED_LOCATIONS)));
     let listed: Diagnostics = listed.map(|finding| (*finding).clone()).collect();
     let listed = if language == Language::Chinese { chinese::translate_diagnostics(&listed) } else { listed };
-    let (positions, mut listed) = (Positions::new(sources, &listed), listed.iter());
+    let positions = Positions::new(sources, &listed);
+    // The findings are in the order of `groups`, so each group takes its own from this iterator.
+    let mut listed = listed.iter();
     let merge = |group: &Group<'_>| {
         let first = listed.next()?;
         // Omit the field path if the source excerpt already shows the field.
@@ -59,6 +64,7 @@ pub(crate) fn merge_groups(sources: &Sources, groups: &[Group<'_>], language: La
         for other in listed.by_ref().take(group.others.len().min(MAX_LISTED_LOCATIONS)) {
             let (name, at) = positions.get(other.location)?;
             let location = format!("{name}:{}:{}", at.line, at.column);
+            // Show only the notes and help that differ from those of the first finding.
             let notes = other.notes.iter().filter(|note| !first.notes.contains(note));
             let distinct: Vec<&str> =
                 notes.chain(other.help.iter().filter(|_| other.help != first.help)).map(String::as_str).collect();

@@ -48,7 +48,7 @@ pub struct Finding<'a> {
 struct MessageEntry<'a> {
     text: &'a str,
     template: &'a str,
-    /// The arguments that fill the template's placeholders.
+    /// The arguments that fill the template's placeholders. The name `gaps` is part of the JSON format.
     gaps: Vec<ArgEntry<'a>>,
 }
 
@@ -109,6 +109,7 @@ pub fn lines(sources: &Sources, diagnostics: &Diagnostics) -> String {
 }
 
 fn to_finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Finding<'a> {
+    let translatable_messages = diagnostic.said.iter();
     Finding {
         code: diagnostic.code.to_string(),
         name: diagnostic.code.name,
@@ -120,14 +121,16 @@ fn to_finding<'a>(positions: &Positions<'a>, diagnostic: &'a Diagnostic) -> Find
         notes: &diagnostic.notes,
         help: diagnostic.help.as_deref(),
         edit: diagnostic.edit(),
-        sentences: diagnostic.said.iter().filter(|message| !message.args().is_empty()).map(message_entry).collect(),
+        sentences: translatable_messages.filter(|message| !message.args().is_empty()).map(message_entry).collect(),
     }
 }
 
+/// Converts a message to its JSON form, in which the template's arguments are called `gaps`.
 fn message_entry(message: &Message) -> MessageEntry<'_> {
     MessageEntry { text: message, template: message.template(), gaps: message.args().iter().map(arg_entry).collect() }
 }
 
+/// Converts a message argument to its JSON form. A nested message (`Sentence`) without arguments becomes plain text.
 fn arg_entry(arg: &MessageArg) -> ArgEntry<'_> {
     match arg {
         MessageArg::Text(text) => ArgEntry::Text(text),

@@ -53,6 +53,7 @@ fn kubectl_name(object: &Rendered) -> String {
 }
 
 fn parse_object(object: &Rendered) -> Result<Node, Diagnostics> {
+    // The parser needs a source ID for its locations, but nothing looks up this source's text.
     let source = Sources::new().add(object.template, String::new());
     let node = yaml::parse(source, &object.text, Span::new(0, object.text.len()), Duplicates::Refuse);
     node.map_err(|errors| errors.iter().map(|error| template_failure(object, error)).collect())
@@ -104,6 +105,7 @@ mod tests {
 
     #[test]
     fn a_list_keeps_the_order_of_the_text() {
+        // The keys are not in alphabetical order, and the JSON `List` must keep their order.
         let mut object = object("v1", "ConfigMap", "a");
         object.text = "kind: ConfigMap\napiVersion: v1\ndata: {b: \"1\", a: \"on\"}\n".into();
         insta::assert_snapshot!(json(&[object]).unwrap());

@@ -21,15 +21,16 @@ impl<'a> Positions<'a> {
             })
             .collect();
         let mut resolved: Vec<(Location, Position)> = Vec::with_capacity(all.len());
-        for location in
-            sorted_indexes(all.iter().map(|location| sort_key(*location))).into_iter().filter_map(|at| all.get(at))
-        {
+        let source_order = sorted_indexes(all.iter().map(|location| sort_key(*location)));
+        for location in source_order.into_iter().filter_map(|index| all.get(index)) {
             let text = sources.text(location.source);
             let offset = |location: &Location| text.floor_char_boundary(location.span.range().start);
             let previous = resolved.last().filter(|(previous, _)| previous.source == location.source);
-            let (from, start) =
-                previous.map_or((0, Position { line: 1, column: 1 }), |(at, start)| (offset(at), *start));
-            let between = text.get(from..offset(location)).unwrap_or_default();
+            let (start_offset, start) = match previous {
+                Some((previous_location, previous_position)) => (offset(previous_location), *previous_position),
+                None => (0, Position { line: 1, column: 1 }),
+            };
+            let between = text.get(start_offset..offset(location)).unwrap_or_default();
             let position = match between.rsplit_once('\n') {
                 Some((_, last)) => {
                     Position { line: start.line + between.matches('\n').count(), column: last.chars().count() + 1 }
@@ -44,9 +45,8 @@ impl<'a> Positions<'a> {
     /// Returns the file name and position of a location, which must belong to one of the diagnostics.
     pub(super) fn get(&self, location: Option<Location>) -> Option<(&'a str, Position)> {
         let location = location?;
-        let (_, position) = self
-            .resolved
-            .get(self.resolved.partition_point(|(resolved, _)| sort_key(*resolved) < sort_key(location)))?;
+        let index = self.resolved.partition_point(|(resolved, _)| sort_key(*resolved) < sort_key(location));
+        let (_, position) = self.resolved.get(index)?;
         Some((&self.sources.get(location.source)?.name, *position))
     }
 }

@@ -14,9 +14,10 @@ pub fn text(reach: &Reach, language: Language) -> String {
 pub fn answer_text(answer: &Answer, language: Language) -> String {
     let separator = Localized(", ", "、").text(language);
     let sources: Vec<String> = answer.only_from.iter().map(|source| source_label(source, language)).collect();
-    let only = Localized("works only from {}", "仅以下来源可以连接：{}")
+    let restriction = Localized("works only from {}", "仅以下来源可以连接：{}")
         .format(language, &[&one_line(&sources.join(separator))]);
-    let mut text = verdict_lines(&answer.reach, Some(only.as_str()).filter(|_| !sources.is_empty()), language);
+    let restriction = (!sources.is_empty()).then_some(restriction.as_str());
+    let mut text = verdict_lines(&answer.reach, restriction, language);
     text.extend(answer.extra_note.map(|extra_note| SENTENCE_TEMPLATE.format(language, &[extra_note.text(language)])));
     if !answer.objects.is_empty() {
         let line = if answer.is_partial {
@@ -103,6 +104,7 @@ fn format_section(title: &str, lines: impl Iterator<Item = String>) -> String {
     if lines.is_empty() { lines } else { format!("\n{title}\n{lines}") }
 }
 
+/// Formats a DNS name as `name -> target`, followed by the resolver that must resolve it.
 fn dns_name_line(name: &Name, language: Language) -> String {
     let template = match name.by {
         Resolver::ClusterDns => {

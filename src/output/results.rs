@@ -67,13 +67,11 @@ fn diagnostic_entry(nodes: &[&Node], diagnostic: &Diagnostic) -> Entry {
     let message = [one_line(&diagnostic.message)].into_iter().chain(details).collect();
     let tags = Some(Tags { code: diagnostic.code.to_string(), name: diagnostic.code.name });
     let entry = Entry { message, severity: diagnostic.severity.as_str(), tags, ..Entry::default() };
-    let contains = |at: Location, inner: Location| {
-        at.source == inner.source && at.span.start <= inner.span.start && inner.span.end <= at.span.end
+    let contains = |(outer, inner): (Location, Location)| {
+        outer.source == inner.source && outer.span.start <= inner.span.start && inner.span.end <= outer.span.end
     };
-    match nodes
-        .iter()
-        .find(|node| node.location.zip(diagnostic.location).is_some_and(|(at, inner)| contains(at, inner)))
-    {
+    let enclosing_object = nodes.iter().find(|node| node.location.zip(diagnostic.location).is_some_and(contains));
+    match enclosing_object {
         Some(node) => entry
             .with_resource(&Identity::from_object(node), Some(node))
             .with_field(diagnostic.path.as_deref().map(object_path)),
@@ -81,16 +79,20 @@ fn diagnostic_entry(nodes: &[&Node], diagnostic: &Diagnostic) -> Entry {
     }
 }
 
+/// Returns the `results` entry that lists the objects into which a `RocketMQCluster` was expanded.
 fn expansion_entry(nodes: &[&Node], expansion: &Expansion) -> Entry {
     let objects = &expansion.objects;
-    let rewrite_note = expansion.anew.map(report::rewrite_note).unwrap_or_default();
+    let reserialize_reason = expansion.anew;
+    let rewrite_note = reserialize_reason.map(report::rewrite_note).unwrap_or_default();
     let message = format!("expanded: {} objects: {}{rewrite_note}", objects.len(), objects.join(", "));
     info_entry(nodes, message, &expansion.identity)
 }
 
+/// Returns the `results` entries of one object: its changed fields, the objects added for it, and its skipped passes.
 fn change_entries(nodes: &[&Node], object: &ChangedObject) -> Vec<Entry> {
     let info = |message| info_entry(nodes, message, &object.identity);
-    let rewrite_note = object.anew.map(report::rewrite_note).unwrap_or_default();
+    let reserialize_reason = object.anew;
+    let rewrite_note = reserialize_reason.map(report::rewrite_note).unwrap_or_default();
     let changes = object.changes.iter().map(|change| {
         let before = report::display_value(change.before.as_deref());
         let after = report::display_value(change.after.as_deref());
@@ -118,9 +120,10 @@ fn info_entry(nodes: &[&Node], message: String, identity: &Identity) -> Entry {
 
 /// Converts a field path in the values to a path in the enclosing object. Adds the prefix `spec.` if necessary.
 fn object_path(path: &str) -> String {
-    let is_field = |known: &&str| path.strip_prefix(known).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'));
-    let is_full = ["apiVersion", "kind", "metadata", "spec", "functionConfig"].iter().any(is_field);
-    if is_full { one_line(path) } else { format!("spec.{}", one_line(path)) }
+    let is_first_segment =
+        |field: &&str| path.strip_prefix(field).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'));
+    let starts_at_root = ["apiVersion", "kind", "metadata", "spec", "functionConfig"].iter().any(is_first_segment);
+    if starts_at_root { one_line(path) } else { format!("spec.{}", one_line(path)) }
 }
 
 impl Entry {

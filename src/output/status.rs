@@ -91,6 +91,7 @@ pub fn coverage(status: &Status, translator: Translator) -> String {
     ])
 }
 
+/// Formats a server's failed requests as `ADDRESS (REQUEST +N): CAUSE`, where `N` counts the further requests.
 fn failure_line(failed: &FailedRequests) -> Message {
     let cause =
         if failed.detail.is_empty() { failed.kind.clone() } else { format!("{}: {}", failed.kind, failed.detail) };
@@ -101,7 +102,8 @@ fn failure_line(failed: &FailedRequests) -> Message {
     format!("{} ({requests}): {cause}", failed.address).trim_start().into()
 }
 
-/// Returns one line for each gap, with the codes of all checks that share it.
+/// Returns one line for each `Gap`, a reason why a check was not made, with the codes of all checks that share it.
+/// `gaps` selects the list of a check to report.
 fn gap_lines(status: &Status, gaps: fn(&Check) -> &Vec<Gap>) -> Vec<Message> {
     let (mut lines, mut positions) = (Vec::<(Vec<String>, &Gap)>::new(), BTreeMap::new());
     for (code, gap) in status.checks.iter().flat_map(|check| gaps(check).iter().map(|gap| (check.code, gap))) {
@@ -124,6 +126,7 @@ fn paragraphs(texts: &[String]) -> String {
     texts.map(|text| format!("{text}\n")).collect::<Vec<_>>().join("\n")
 }
 
+/// The JSON output of `rmq status`.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Document<'a> {
@@ -137,13 +140,16 @@ struct Document<'a> {
     hints: &'a [Message],
 }
 
+/// The result of one health check, in the JSON output.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct CheckEntry<'a> {
     code: String,
     name: &'static str,
     state: CheckState,
+    /// What could not be checked, and why.
     unknown: &'a [Gap],
+    /// What the check does not apply to, and why.
     not_applicable: &'a [Gap],
 }
 

@@ -45,6 +45,7 @@ const GROUP_OUTCOME_TEMPLATE: Localized =
 const OTHER_GROUPS: Localized = Localized("{} and {} other groups", "{} 等 {} 组");
 /// The form of `OTHER_GROUPS` for exactly two broker groups.
 const ONE_OTHER_GROUP: Localized = Localized("{} and {} other group", "{} 等 {} 组");
+/// Names the nodes or the zone whose failure has the worst outcome.
 const WORST_NODES: Localized = Localized("The worst case is the failure of {}.", "最坏的情况是 {} 故障。");
 const TWO_ZONES: Localized = Localized(
     "Two zones cannot both hold a quorum: producers stop if the zone with the majority fails. Use three zones.",
@@ -119,7 +120,8 @@ fn assessment_text(failure: &Failure, assessment: &Assessment, language: Languag
     lines.extend(detail_lines(outcome, language));
     lines.extend(assessment.causes.iter().map(|cause| describe_loss_cause(*cause).text(language).to_owned()));
     lines.extend(with_names(PENDING_PODS, &assessment.pending));
-    if outcome.sending == Sending::GoesOn && outcome.pause > 0 {
+    let resumes_after_pause = outcome.sending == Sending::GoesOn && outcome.pause > 0;
+    if resumes_after_pause {
         lines.push(
             if assessment.is_pause_measured { PAUSE_MEASURED } else { PAUSE_NOT_MEASURED }.text(language).to_owned(),
         );
@@ -145,13 +147,13 @@ fn format_verdict(failure: &Failure, outcome: &Outcome, assessment: Option<&Asse
         Sending::GoesOn => PRODUCERS_RESUME,
     };
     let risks = assessment.map_or_else(Vec::new, risk_codes);
-    let messages = match (outcome.messages, risks.is_empty()) {
-        (Messages::Kept, true) => NO_LOSS,
-        (Messages::Kept, false) if outcome.affects_no_broker() => NO_BROKER_FAILS,
-        (Messages::Kept, false) => MESSAGES_AT_RISK,
-        (Messages::Wait, true) => MESSAGES_UNAVAILABLE,
-        (Messages::Wait, false) => UNAVAILABLE_OR_LOST,
-        (Messages::Lost, _) => MESSAGES_LOST,
+    let messages = match outcome.messages {
+        Messages::Kept if risks.is_empty() => NO_LOSS,
+        Messages::Kept if outcome.affects_no_broker() => NO_BROKER_FAILS,
+        Messages::Kept => MESSAGES_AT_RISK,
+        Messages::Wait if risks.is_empty() => MESSAGES_UNAVAILABLE,
+        Messages::Wait => UNAVAILABLE_OR_LOST,
+        Messages::Lost => MESSAGES_LOST,
     };
     let failure = match failure {
         _ if assessment.is_some_and(|assessment| assessment.any_zone.is_some()) => {
@@ -179,6 +181,7 @@ fn detail_lines(outcome: &Outcome, language: Language) -> impl Iterator<Item = S
     groups.chain(outcome.cut_off.iter().map(move |why| describe_disconnect(*why).text(language).to_owned()))
 }
 
+/// Formats the line for `outcome.count` broker groups with the same outcome. The line names only the first group.
 fn format_group_outcome(outcome: &GroupOutcome, language: Language) -> String {
     let (remaining, brokers) = (outcome.left.to_string(), outcome.brokers.to_string());
     // The English text counts the other groups, and the Chinese text counts all of them.

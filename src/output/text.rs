@@ -98,13 +98,17 @@ fn level(severity: Severity) -> Level<'static> {
 
 /// Returns one excerpt for the primary location and nearby labels, and one for each distant label.
 fn location_elements<'a>(context: Context<'a>, diagnostic: &'a Diagnostic) -> Vec<Element<'a>> {
-    let main = diagnostic.location.map(|location| (location, None));
+    let primary = diagnostic.location.map(|location| (location, None));
     let labels = diagnostic.labels.iter().map(|label| (label.location, Some(label.text.as_str())));
     let mut excerpts: Vec<Vec<LabelledLocation<'a>>> = Vec::new();
-    for labelled in main.into_iter().chain(labels) {
-        match excerpts.first_mut().filter(|excerpt| is_near(context.sources, excerpt[0].0, labelled.0)) {
-            Some(first) => first.push(labelled),
-            None => excerpts.push(vec![labelled]),
+    for (location, text) in primary.into_iter().chain(labels) {
+        let nearby_excerpt = excerpts.first_mut().filter(|excerpt| {
+            let (first_location, _) = excerpt[0];
+            is_near(context.sources, first_location, location)
+        });
+        match nearby_excerpt {
+            Some(excerpt) => excerpt.push((location, text)),
+            None => excerpts.push(vec![(location, text)]),
         }
     }
     excerpts.iter().flat_map(|locations| excerpt_elements(context, locations, diagnostic)).collect()
@@ -210,6 +214,7 @@ mod tests {
 
     #[test]
     fn secrets_are_not_shown() {
+        // A diagnostic that is marked as secret has no excerpt. Otherwise the value of `accessKey` is masked.
         let mut sources = Sources::new();
         let location = add_and_locate(&mut sources, "values.yaml", "acl:\n  accessKey: hunter2 \n", "hunter2");
         let flagged = add_and_locate(&mut sources, "b.yaml", "x: hunter2\n", "hunter2");

@@ -43,6 +43,7 @@ impl Translator {
     }
 
     /// Translates a message, and escapes it for a terminal or a shell comment.
+    /// If the message translator, `self.sentence`, has no translation, the message is translated as a fixed text.
     pub(super) fn message(self, message: &Message) -> String {
         (self.sentence)(message).map_or_else(|| self.translate_text(message), |text| one_line(&text))
     }

@@ -36,7 +36,9 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     let broker_y_ranges = draw_nodes(&mut panel);
     draw_unpinned_pods(&mut panel);
     // Draw the replication line from the first broker box to the last.
-    if let ([first, .., last], true) = (broker_y_ranges.as_flattened(), diagram.groups.is_replicated()) {
+    if diagram.groups.is_replicated()
+        && let [first, .., last] = broker_y_ranges.as_flattened()
+    {
         panel.background.path(&format!("M322 {first}V{last}"), "copies");
     }
     let bottom = panel.y;
@@ -56,6 +58,7 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     Drawing { svg, width: WIDTH, height }
 }
 
+/// Draws the cluster name, the replication summary and the findings. The numbers are pixel positions and sizes.
 fn draw_header(panel: &mut Panel) {
     let (diagram, language) = (panel.diagram, panel.language);
     let name = if diagram.name.is_empty() { diagram.subtitle(language) } else { diagram.name.clone() };
@@ -71,20 +74,24 @@ fn draw_header(panel: &mut Panel) {
     }
 }
 
-/// Draws the nodes, grouped by zone if there are zones. Returns the result of [`draw_node`] for each node with brokers.
+/// Draws the nodes, grouped by zone if there are zones. The numbers are pixel positions and sizes.
+///
+/// For each node with brokers, returns the y coordinates of its first and last broker box.
 fn draw_nodes(panel: &mut Panel) -> Vec<[i32; 2]> {
-    let (diagram, mut brokers) = (panel.diagram, Vec::new());
+    let diagram = panel.diagram;
+    let mut broker_y_ranges = Vec::new();
     let node_count = diagram.node_count().min(MAX_NODES);
     if diagram.zone_count == 0 {
-        brokers.extend((0..node_count).filter_map(|node_index| draw_node(panel, node_index)));
+        broker_y_ranges.extend((0..node_count).filter_map(|node_index| draw_node(panel, node_index)));
     }
     for zone in 0..diagram.zone_count {
         panel.background.path(&format!("M18 {}h324", panel.y), "frame");
         panel.draw_zone_header(zone, (18, 342), (8, 30));
         panel.y += ZONE_HEIGHT;
-        brokers.extend(diagram.nodes_in_zone(zone, node_count).filter_map(|node_index| draw_node(panel, node_index)));
+        let nodes = diagram.nodes_in_zone(zone, node_count);
+        broker_y_ranges.extend(nodes.filter_map(|node_index| draw_node(panel, node_index)));
     }
-    brokers
+    broker_y_ranges
 }
 
 /// Draws a node with its Pods. Returns the y coordinates of its first and last broker box, if it has brokers.
@@ -94,13 +101,16 @@ fn draw_node(panel: &mut Panel, node_index: usize) -> Option<[i32; 2]> {
     if diagram.has_placement {
         draw_node_header(panel, node_index);
     }
-    panel.y += if diagram.has_placement { 34 } else { 14 };
+    let header_height = if diagram.has_placement { 34 } else { 14 };
+    panel.y += header_height;
+    // A row holds the name servers or the controllers. Each Pod is paired with its index in its row or broker group.
     let rows = diagram.rows.iter().flat_map(|row| row.pods.iter().enumerate());
     let groups = diagram.groups.brokers.iter().flat_map(|members| members.iter().enumerate());
     let is_on_node = |member: &(usize, &Pod)| diagram.node_index(*member) == node_index;
     let servers: Vec<&Pod> = rows.filter(is_on_node).map(|(_, pod)| pod).collect();
     let brokers: Vec<&Pod> = groups.filter(is_on_node).map(|(_, pod)| pod).collect();
-    let broker_y_range = [panel.y + 15, panel.y + 15 + (box_count(&brokers) - 1) * LINE_HEIGHT];
+    let first_box_center = panel.y + 15;
+    let broker_y_range = [first_box_center, first_box_center + (box_count(&brokers) - 1) * LINE_HEIGHT];
     draw_column(panel, LEFT_COLUMN, &servers, Some(node_index));
     draw_column(
         panel,
@@ -114,10 +124,12 @@ fn draw_node(panel: &mut Panel, node_index: usize) -> Option<[i32; 2]> {
 
 /// Draws the header of a node: its name, and its address or a note that Kubernetes picks the node.
 fn draw_node_header(panel: &mut Panel, node_index: usize) {
-    let (y, (address, font, classes)) = (panel.y, panel.node_note(node_index, 150, panel.unnamed_node_note()));
+    let y = panel.y;
+    let (max_address_width, total_text_width) = (150, 278);
+    let (address, font, classes) = panel.node_note(node_index, max_address_width, panel.unnamed_node_note());
     let name = truncate(
         &panel.diagram.node_label(node_index, panel.language),
-        278 - width(&address, font),
+        total_text_width - width(&address, font),
         Font::Proportional(13),
     );
     panel.open_node_group(node_index, 18, (324, 32));
@@ -129,13 +141,17 @@ fn draw_node_header(panel: &mut Panel, node_index: usize) {
 /// Draws Pods in a column. If there are too many, the last box represents the rest.
 fn draw_column(panel: &mut Panel, (x, box_width): (i32, i32), pods: &[&Pod], node: Option<usize>) {
     let (individual, rest) = pods.split_at(pods.len().min(MAX_BOXES - 1));
-    for (box_pods, y) in individual.chunks(1).chain([rest]).zip((panel.y..).step_by(LINE_HEIGHT as usize)) {
+    let pods_per_box = individual.chunks(1).chain([rest]);
+    let box_tops = (panel.y..).step_by(LINE_HEIGHT as usize);
+    let has_wide_columns = false;
+    for (box_pods, y) in pods_per_box.zip(box_tops) {
         let Some(first) = box_pods.first() else { continue };
-        panel.draw_pods(box_pods, node, (x, y), box_width, false);
+        panel.draw_pods(box_pods, node, (x, y), box_width, has_wide_columns);
         panel.draw_role_change(first, (x + box_width - 12, y + 30));
     }
 }
 
+/// Draws the Pods that can run on any node, in two columns. The numbers are pixel positions and sizes.
 fn draw_unpinned_pods(panel: &mut Panel) {
     if panel.diagram.unpinned.is_empty() {
         return;
@@ -163,9 +179,10 @@ fn draw_clients(
     clients: &[Client],
     (x, y, width): (i32, i32, i32),
 ) {
-    svg.rect((x, y), (width, 92), 6, "box");
-    svg.path(&format!("M{x} {}h{width}", y + 46), "line");
-    for (entry, top) in clients.iter().zip([y, y + 46]) {
+    let row_height = 46;
+    svg.rect((x, y), (width, 2 * row_height), 6, "box");
+    svg.path(&format!("M{x} {}h{width}", y + row_height), "line");
+    for (entry, top) in clients.iter().zip([y, y + row_height]) {
         svg.open_group(&[("class", client::css_class(entry)), ("data-from", entry.position.as_str())]);
         client::draw_icon(svg, (x + 20, top + 23), client::icon_verdict(entry));
         svg.text((x + 38, top + 19), &client::title(entry, diagram, language), "head");
@@ -178,10 +195,15 @@ fn draw_clients(
 fn draw_connection(svg: &mut SvgWriter, clients: &[Client], from: Point, cluster_edge_y: i32) {
     let with_verdict = |verdict| clients.iter().find(|entry| entry.verdict == verdict);
     let best = with_verdict(Verdict::Works).or_else(|| with_verdict(Verdict::WorksWithNames));
+    // The CSS class `shut` marks a blocked connection.
     svg.open_group(&[("class", best.map_or("shut", client::css_class))]);
     match best {
         Some(best) => client::draw_arrow(svg, from, cluster_edge_y, best.verdict),
-        None => client::draw_blocked(svg, from, if cluster_edge_y > from.1 { 1 } else { -1 }),
+        None => {
+            let (_, from_y) = from;
+            let y_direction = if cluster_edge_y > from_y { 1 } else { -1 };
+            client::draw_blocked(svg, from, y_direction);
+        }
     }
     svg.close_group();
 }

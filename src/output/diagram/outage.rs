@@ -93,7 +93,9 @@ impl Diagram {
                 (_, after) => after,
             };
         }
-        if outcome.groups.iter().all(|group| matches!(group.reason, Reason::TakenOver | Reason::Untouched)) {
+        let all_affected_groups_fail_over =
+            outcome.groups.iter().all(|group| matches!(group.reason, Reason::TakenOver | Reason::Untouched));
+        if all_affected_groups_fail_over {
             self.groups.brokers =
                 self.groups.brokers.iter().map(|brokers_in_group| self.after_failover(brokers_in_group)).collect();
         }
@@ -102,12 +104,12 @@ impl Diagram {
 
     /// Returns a broker group after a failover, assuming the worst case: the failed broker was its master.
     fn after_failover(&self, brokers_in_group: &[Pod]) -> Vec<Pod> {
-        let is_failed = |member: (usize, &Pod)| self.is_failed(member.1, Some(self.node_index(member)));
+        let is_failed = |(index, pod): (usize, &Pod)| self.is_failed(pod, Some(self.node_index((index, pod))));
         let first_index_where =
             |has_failed: bool| brokers_in_group.iter().enumerate().position(|member| is_failed(member) == has_failed);
         let (first_failed, first_running) = (first_index_where(true), first_index_where(false));
-        let change = first_failed.zip(first_running);
-        let role_change = |index| match change? {
+        let demoted_and_promoted = first_failed.zip(first_running);
+        let role_change = |index| match demoted_and_promoted? {
             (demoted, _) if demoted == index => Some(RoleChange::Demoted),
             (_, promoted) => (promoted == index).then_some(RoleChange::Promoted),
         };
@@ -134,11 +136,13 @@ impl Diagram {
 fn client_outage(client: &Client, outcome: &Outcome, median_pause: Option<u32>) -> Option<Outage> {
     let uses_proxy = client.hops.contains(&labels::PROXIES_TO_BROKERS);
     let is_cut_off = outcome.cut_off.iter().any(|cause| match cause {
+        // The failed node's address is the external endpoint of a broker or of the proxies.
         CutOff::AtBrokers | CutOff::AtProxies => !client.position.is_in_cluster(),
         CutOff::NoProxy => uses_proxy,
         CutOff::NoNameServer => true,
     });
-    match (outcome.sending, outcome.pause) {
+    let max_pause_seconds = outcome.pause;
+    match (outcome.sending, max_pause_seconds) {
         (Sending::Stops, _) => Some(Outage::Stops),
         _ if is_cut_off => Some(Outage::CutOff),
         (Sending::GoesOn, 0) => None,

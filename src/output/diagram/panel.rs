@@ -44,13 +44,17 @@ impl<'a> Panel<'a> {
 
     /// Draws the clickable header of a zone. `padding` is the space to the left and to the right of its text.
     pub(super) fn draw_zone_header(&mut self, zone: usize, (left, right): (i32, i32), padding: (i32, i32)) {
-        let (is_failed, size, y) = (self.diagram.is_zone_failed(zone), (right - left, ZONE_HEIGHT), self.y + 19);
+        let (left_padding, right_padding) = padding;
+        let is_failed = self.diagram.is_zone_failed(zone);
+        let size = (right - left, ZONE_HEIGHT);
+        let text_y = self.y + 19;
         self.background.rect((left + 1, self.y + 1), (right - left - 2, ZONE_HEIGHT - 1), 0, "ground");
         self.svg.open_group(&[("class", if is_failed { "gone" } else { "" }), ("data-zone", &zone_name(zone))]);
         self.svg.rect((left, self.y), size, 0, "hit");
-        self.svg.text((left + padding.0, y), &self.diagram.zone_label(zone, self.language), "head");
+        self.svg.text((left + left_padding, text_y), &self.diagram.zone_label(zone, self.language), "head");
         if is_failed {
-            self.svg.text((right - padding.1, y), labels::NODE_FAILED.text(self.language), "head shut sign end");
+            let failed_label = labels::NODE_FAILED.text(self.language);
+            self.svg.text((right - right_padding, text_y), failed_label, "head shut sign end");
         }
         self.svg.close_group();
     }
@@ -98,10 +102,10 @@ impl<'a> Panel<'a> {
     /// Opens the SVG `<g>` element of a Pod. `node` is the index of the Pod's node, if it has one.
     pub(super) fn open_pod_group(&mut self, pod: &Pod, node: Option<usize>) {
         let failed_class = if self.diagram.is_failed(pod, node) { "gone" } else { "" };
-        let at = node.map(|node| node.to_string()).unwrap_or_default();
+        let node_index = node.map(|node| node.to_string()).unwrap_or_default();
         // The servers in a config file are not Pods, so the web UI cannot select them or simulate their failure.
         let name = if self.diagram.has_placement { self.diagram.pod_name(pod) } else { String::new() };
-        self.svg.open_group(&[("class", failed_class), ("data-pod", &name), ("data-at", &at)]);
+        self.svg.open_group(&[("class", failed_class), ("data-pod", &name), ("data-at", &node_index)]);
     }
 
     /// Draws `pods` as one single-line box, labelled with the first Pod's name.
@@ -152,6 +156,7 @@ impl<'a> Panel<'a> {
         let count = findings.len().to_string();
         let badge_width = width(&count, Font::Proportional(11)) + 26;
         let left = x + box_width - 6 - badge_width;
+        // The badge consists of a rounded rectangle, a warning triangle, its exclamation mark, and the count.
         self.overlay.rect((left, y - 9), (badge_width, 16), 8, "sign rim");
         self.overlay.path(&format!("M{} {}l5.5 10h-11z", left + 11, y - 6), "in-open");
         self.overlay.path(&format!("M{} {}v3.5m0 1v1.3", left + 11, y - 3), "way");
@@ -165,6 +170,7 @@ impl<'a> Panel<'a> {
         let rest = if rest.is_empty() { String::new() } else { format!(" +{}", rest.len()) };
         self.svg.open_group(&[("class", css_class(first.severity)), ("data-finding", &first.code.to_string())]);
         self.svg.push_tooltip(&first.message);
+        // A warning triangle, and its exclamation mark.
         self.svg.path(&format!("M{} {}l7 12h-14z", right - 7, y - 10), "sign");
         self.svg.path(&format!("M{} {}v4m0 1.2v1.4", right - 7, y - 6), "cut");
         self.svg.text((right - 20, y), &format!("{} {}{rest}", first.code, first.code.name), "small sign end");
@@ -173,7 +179,8 @@ impl<'a> Panel<'a> {
 
     /// Draws a badge on the lower edge of a box if its broker loses or gains the master role.
     pub(super) fn draw_role_change(&mut self, pod: &Pod, (right, y): Point) {
-        let (label, class) = match (pod.role_change, self.diagram.groups.mode == Some(Mode::Dledger)) {
+        let is_dledger = self.diagram.groups.mode == Some(Mode::Dledger);
+        let (label, class) = match (pod.role_change, is_dledger) {
             (None, _) => return,
             (Some(RoleChange::Demoted), false) => (labels::WAS_MASTER, "shut lost"),
             (Some(RoleChange::Demoted), true) => (labels::WAS_LEADER, "shut lost"),
@@ -186,6 +193,23 @@ impl<'a> Panel<'a> {
         self.overlay.text((right - 8 - box_width / 2, y + 5), label.text(self.language), "small middle in-open");
         self.overlay.close_group();
     }
+}
+
+/// Returns the title of the broker section. `is_collapsed` is true if all broker groups are drawn as one row.
+pub(super) fn brokers_title(panel: &Panel, is_collapsed: bool) -> String {
+    let groups = &panel.diagram.groups;
+    let count = groups.brokers.len().to_string();
+    let label = match groups.mode {
+        _ if groups.brokers.iter().flatten().any(|pod| pod.role_change.is_some()) => labels::WORST_CASE_FAILOVER,
+        Some(Mode::Standalone) if is_collapsed => return labels::STANDALONE_GROUPS.format(panel.language, &[&count]),
+        Some(_) if is_collapsed => return labels::BROKER_GROUP_COUNT.format(panel.language, &[&count]),
+        Some(Mode::Dledger) => labels::MODE_DLEDGER,
+        Some(Mode::Controller) => labels::MODE_CONTROLLER,
+        Some(Mode::Replicated) => labels::MODE_REPLICATED,
+        Some(Mode::Standalone) => labels::MODE_STANDALONE,
+        None => labels::MODE_UNKNOWN,
+    };
+    label.text(panel.language).to_owned()
 }
 
 /// Returns the CSS class that colours a finding: `bad` for an error, and `care` for a warning.

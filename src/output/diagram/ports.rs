@@ -7,18 +7,24 @@ use super::svg_writer::{Point, SvgWriter};
 const CONTAINER_PORT_WIDTH: i32 = 38;
 /// The width in pixels that an external port's badge occupies, including the gap next to it.
 const EXTERNAL_PORT_WIDTH: i32 = 46;
+/// The width in pixels of a badge with one port number.
+const BADGE_WIDTH: i32 = 40;
+/// The width in pixels of a badge with a port range.
+const RANGE_BADGE_WIDTH: i32 = 86;
 
-/// Returns the width that a port occupies in a Pod's box.
+/// Returns the width that a port occupies in a Pod's box. If both port numbers are equal, only the badge is drawn.
 pub(super) fn port_width(port: Port) -> i32 {
     let container = if port.external == Some(port.container) { 0 } else { CONTAINER_PORT_WIDTH };
     container + if port.external.is_some() { EXTERNAL_PORT_WIDTH } else { 0 }
 }
 
-/// Returns the width that remains for the Pod name in a box of this width.
+/// Returns the width that remains for the Pod name in a box of this width, after its ports are drawn.
+/// Unless `has_wide_columns` is true, an exposed port shows only its external number.
 pub(super) fn name_width(width: i32, ports: &[Port], has_wide_columns: bool) -> i32 {
     let occupied =
         |port: &Port| if has_wide_columns || port.external.is_none() { port_width(*port) } else { EXTERNAL_PORT_WIDTH };
-    width - 20 - ports.iter().map(occupied).sum::<i32>()
+    let padding = 20;
+    width - padding - ports.iter().map(occupied).sum::<i32>()
 }
 
 /// Draws the ports of a Pod, right-aligned.
@@ -26,7 +32,7 @@ pub(super) fn name_width(width: i32, ports: &[Port], has_wide_columns: bool) -> 
 pub(super) fn draw_ports(svg: &mut SvgWriter, (mut right, y): Point, ports: &[Port], has_wide_columns: bool) {
     for port in ports.iter().rev() {
         if let Some(external) = port.external {
-            draw_badge(svg, (right, y), &external.to_string(), 40);
+            draw_badge(svg, (right, y), &external.to_string(), BADGE_WIDTH);
             right -= EXTERNAL_PORT_WIDTH;
         }
         if port.external != Some(port.container) && (has_wide_columns || port.external.is_none()) {
@@ -47,7 +53,10 @@ pub(super) fn draw_port_range(svg: &mut SvgWriter, position: Point, first: &Pod,
     let (Some(first), Some(last)) = (first.ports.first(), last.ports.first()) else { return };
     let text = |first: u32, last: u32| if first == last { first.to_string() } else { format!("{first}–{last}") };
     match first.external.zip(last.external) {
-        Some((from, to)) => draw_badge(svg, position, &text(from, to), if from == to { 40 } else { 86 }),
+        Some((from, to)) => {
+            let badge_width = if from == to { BADGE_WIDTH } else { RANGE_BADGE_WIDTH };
+            draw_badge(svg, position, &text(from, to), badge_width);
+        }
         None => svg.text(position, &text(first.container, last.container), "mono small quiet end"),
     }
 }

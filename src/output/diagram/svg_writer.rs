@@ -87,8 +87,9 @@ pub(super) fn width(text: &str, font: Font) -> i32 {
         Font::Proportional(size) => (size, 58),
         Font::Mono(size) => (size, 61),
     };
-    let hundredths: i32 = text.chars().map(|ch| if ch > '\u{2e80}' { 100 } else { em_percent }).sum();
-    (hundredths * size + 99) / 100
+    let is_cjk = |ch: char| ch > '\u{2e80}';
+    let total_em_percent: i32 = text.chars().map(|ch| if is_cjk(ch) { 100 } else { em_percent }).sum();
+    (total_em_percent * size + 99) / 100
 }
 
 /// Truncates a text with an ellipsis if it is wider than `max_width`.

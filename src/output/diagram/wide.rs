@@ -1,12 +1,11 @@
 //! The 800-pixel layout, with one column per node. If there are zones and many nodes, it has one column per zone.
 
 use super::model::{Diagram, Pod, Row, format_bytes};
-use super::panel::{Panel, ZONE_HEIGHT};
+use super::panel::{Panel, ZONE_HEIGHT, brokers_title};
 use super::ports::{draw_port_range, draw_ports, name_width, port_width};
 use super::svg_writer::{Font, SvgWriter, truncate, width};
 use super::{Drawing, client, labels};
 use crate::i18n::Language;
-use crate::values::Mode;
 
 const WIDTH: i32 = 800;
 /// The x coordinate of the cluster panel's left edge.
@@ -75,15 +74,19 @@ fn column_of(panel: &Panel, node: usize) -> usize {
     let column = match diagram.zone_of(node) {
         None => node,
         Some(zone) if has_zone_columns(panel) => zone,
-        Some(zone) => (0..panel.columns).filter(|other| (diagram.zone_of(*other), *other) < (Some(zone), node)).count(),
+        Some(zone) => {
+            // Order the nodes by zone, then by index. `panel.columns` is the number of nodes.
+            let comes_before = |other: &usize| (diagram.zone_of(*other), *other) < (Some(zone), node);
+            (0..panel.columns).filter(comes_before).count()
+        }
     };
     column.min(MAX_COLUMNS - 1)
 }
 
 /// Returns the zone of a column. Returns `None` if there are no zones, or if the column represents several zones.
 fn zone_of_column(panel: &Panel, column: usize) -> Option<usize> {
-    let has_several = column + 1 == MAX_COLUMNS && panel.diagram.zone_count > MAX_COLUMNS;
-    panel.diagram.zone_of(node_index(panel, column)).filter(|_| !has_several)
+    let shows_several_zones = column + 1 == MAX_COLUMNS && panel.diagram.zone_count > MAX_COLUMNS;
+    panel.diagram.zone_of(node_index(panel, column)).filter(|_| !shows_several_zones)
 }
 
 /// Returns the left and right edge of each column.
@@ -96,7 +99,9 @@ fn column_edges(panel: &Panel) -> Vec<(i32, i32)> {
 
 /// Returns the left edge and the width of a Pod's box in each column.
 fn pod_box_bounds(panel: &Panel) -> Vec<(i32, i32)> {
-    column_edges(panel).into_iter().map(|(begin, end)| (begin + 14, (end - begin - 28).min(300))).collect()
+    let (margin, max_width) = (14, 300);
+    let box_bounds = |(left, right): (i32, i32)| (left + margin, (right - left - 2 * margin).min(max_width));
+    column_edges(panel).into_iter().map(box_bounds).collect()
 }
 
 /// Returns true if there are so few columns that a Pod's box has room for details, such as both port numbers.
@@ -106,8 +111,11 @@ fn has_wide_columns(panel: &Panel) -> bool {
 
 /// Returns the Pods of a row or broker group that belong in a column.
 fn pods_in_column<'a>(panel: &Panel, pods: &'a [Pod], column: usize) -> Vec<&'a Pod> {
-    let is_in_column =
-        |(number, pod): &(usize, &Pod)| column_of(panel, pod.column.unwrap_or(*number) % panel.columns) == column;
+    let is_in_column = |(ordinal, pod): &(usize, &Pod)| {
+        // A Pod without an assigned node runs on the node with its ordinal, wrapping around after the last node.
+        let node = pod.column.unwrap_or(*ordinal) % panel.columns;
+        column_of(panel, node) == column
+    };
     pods.iter().enumerate().filter(is_in_column).map(|(_, pod)| pod).collect()
 }
 
@@ -121,9 +129,11 @@ fn node_index(panel: &Panel, column: usize) -> usize {
 /// nodes, and fails only with all of them.
 fn box_node(panel: &Panel, pods: &[&Pod], column: usize) -> usize {
     let nodes = pods.iter().filter_map(|pod| pod.column).filter(|_| has_zone_columns(panel));
+    // `false` sorts first, so this picks a running node if there is one.
     nodes.min_by_key(|node| panel.diagram.is_node_failed(*node)).unwrap_or_else(|| node_index(panel, column))
 }
 
+/// Draws one line with the cluster name, the subtitle and the replication summary. The numbers are pixels.
 fn draw_header(panel: &mut Panel) {
     let (diagram, language) = (panel.diagram, panel.language);
     let name = truncate(&diagram.name, 200, Font::Mono(13));
@@ -175,11 +185,13 @@ fn draw_zones(panel: &mut Panel) {
     }
     let edges = column_edges(panel).into_iter().enumerate();
     let columns: Vec<_> = edges.map(|(column, edges)| (zone_of_column(panel, column), edges)).collect();
-    for adjacent in columns.chunk_by(|left, right| left.0 == right.0) {
-        let (Some(&(zone, (begin, _))), Some(&(_, (_, end)))) = (adjacent.first(), adjacent.last()) else { continue };
+    for zone_columns in columns.chunk_by(|(left_zone, _), (right_zone, _)| left_zone == right_zone) {
+        let Some(&(zone, (begin, _))) = zone_columns.first() else { continue };
+        let Some(&(_, (_, end))) = zone_columns.last() else { continue };
         if let Some(zone) = zone {
             panel.draw_zone_header(zone, (begin, end), (14, 14));
         } else {
+            // The last column represents all zones that have no column of their own.
             let count = (panel.diagram.zone_count + 1 - MAX_COLUMNS).to_string();
             panel.svg.text((begin + 14, panel.y + 19), &labels::MORE_ZONES.format(panel.language, &[&count]), "head");
         }
@@ -240,15 +252,17 @@ fn draw_row(panel: &mut Panel, row: &Row) {
     draw_dividers(panel, top);
 }
 
+/// Draws the broker section on a shaded band: its title, findings and broker groups. The numbers are pixels.
 fn draw_brokers(panel: &mut Panel) {
     let groups = &panel.diagram.groups;
     let start = panel.y;
     let is_collapsed = groups.brokers.len() > MAX_GROUPS;
     panel.svg.text((PANEL_LEFT + 14, panel.y + 18), &brokers_title(panel, is_collapsed), "small");
-    draw_findings(panel, panel.y + 18, &["broker", "external", "mode", "zones"]);
+    let values_sections = ["broker", "external", "mode", "zones"];
+    draw_findings(panel, panel.y + 18, &values_sections);
     panel.y += 26;
-    let drawn = if is_collapsed { 1 } else { groups.brokers.len() };
-    for group_index in 0..drawn {
+    let row_count = if is_collapsed { 1 } else { groups.brokers.len() };
+    for group_index in 0..row_count {
         draw_group(panel, group_index, is_collapsed);
     }
     let groups_bottom = panel.y;
@@ -258,22 +272,6 @@ fn draw_brokers(panel: &mut Panel) {
     let band = format!("M{} {start}h{}v{}h{}z", PANEL_LEFT + 1, PANEL_WIDTH - 2, panel.y - start, 2 - PANEL_WIDTH);
     panel.background.path(&band, "band");
     draw_zone_borders(panel, start + 26, groups_bottom);
-}
-
-fn brokers_title(panel: &Panel, is_collapsed: bool) -> String {
-    let groups = &panel.diagram.groups;
-    let count = groups.brokers.len().to_string();
-    let label = match groups.mode {
-        _ if groups.brokers.iter().flatten().any(|pod| pod.role_change.is_some()) => labels::WORST_CASE_FAILOVER,
-        Some(Mode::Standalone) if is_collapsed => return labels::STANDALONE_GROUPS.format(panel.language, &[&count]),
-        Some(_) if is_collapsed => return labels::BROKER_GROUP_COUNT.format(panel.language, &[&count]),
-        Some(Mode::Dledger) => labels::MODE_DLEDGER,
-        Some(Mode::Controller) => labels::MODE_CONTROLLER,
-        Some(Mode::Replicated) => labels::MODE_REPLICATED,
-        Some(Mode::Standalone) => labels::MODE_STANDALONE,
-        None => labels::MODE_UNKNOWN,
-    };
-    label.text(panel.language).to_owned()
 }
 
 /// Draws the brokers of one group. If `is_collapsed` is true, draws the brokers of all groups as one stack per node.
@@ -287,8 +285,10 @@ fn draw_group(panel: &mut Panel, group_index: usize, is_collapsed: bool) {
     };
     let connected: Vec<_> = boxes.iter().enumerate().filter(|(column, _)| is_connected(*column)).collect();
     // Draw the replication line from the group's first box to its last.
-    if let ([(_, (first, _)), .., (_, (last, _))], true) = (connected.as_slice(), groups.is_replicated()) {
-        panel.svg.path(&format!("M{} {}H{}", first + 40, panel.y + 22, last + 9), "copies");
+    if groups.is_replicated()
+        && let [(_, (first_x, _)), .., (_, (last_x, _))] = connected.as_slice()
+    {
+        panel.svg.path(&format!("M{} {}H{}", first_x + 40, panel.y + 22, last_x + 9), "copies");
     }
     let shown =
         if is_collapsed { &groups.brokers } else { groups.brokers.get(group_index..=group_index).unwrap_or_default() };
@@ -333,8 +333,8 @@ fn draw_broker_stack(panel: &mut Panel, (x, width): (i32, i32), (first, last): (
 fn resources_label(panel: &Panel, count: usize) -> String {
     let groups = &panel.diagram.groups;
     let total = |bytes: u64| format_bytes(bytes.saturating_mul(u64::try_from(count).unwrap_or(1)));
-    let size = |size: Option<u64>| size.map(total).unwrap_or_default();
-    let store = groups.store.map(|(store, bytes)| store.format(panel.language, &[&size(bytes)]));
+    let total_or_empty = |bytes: Option<u64>| bytes.map(total).unwrap_or_default();
+    let store = groups.store.map(|(label, bytes)| label.format(panel.language, &[&total_or_empty(bytes)]));
     let memory = groups.memory.filter(|_| has_wide_columns(panel) && store.is_some());
     let memory = memory.map(|memory| labels::MEMORY.format(panel.language, &[&total(memory)]));
     (store.unwrap_or_default() + &memory.unwrap_or_default()).trim().to_owned()
@@ -344,7 +344,8 @@ fn resources_label(panel: &Panel, count: usize) -> String {
 fn draw_group_squares(panel: &mut Panel, group_count: usize) {
     let groups_per_square = group_count.div_ceil(100);
     let count = i32::try_from(group_count.div_ceil(groups_per_square)).unwrap_or(100);
-    let square_x = |square: i32| PANEL_LEFT + 14 + square / 10 * 70 + square % 10 * 6;
+    let (block_spacing, square_spacing) = (70, 6);
+    let square_x = |square: i32| PANEL_LEFT + 14 + square / 10 * block_spacing + square % 10 * square_spacing;
     let paths: Vec<String> =
         (0..count).map(|square| format!("M{} {}v8h4v-8z", square_x(square), panel.y + 6)).collect();
     panel.svg.path(&paths.concat(), "square");
@@ -373,15 +374,17 @@ fn draw_unpinned_pods(panel: &mut Panel) {
         panel.svg.rect((TEXT_RIGHT - 22, panel.y + 8), (22, 12), 3, "open");
     }
     panel.y += 26;
+    let shows_both_ports = true;
     let mut x = PANEL_LEFT + 14;
     for pod in &diagram.unpinned {
-        let width =
-            width(&pod.label(), Font::Mono(12)) + 24 + pod.ports.iter().map(|port| port_width(*port)).sum::<i32>();
-        if x + width > TEXT_RIGHT {
+        let ports_width: i32 = pod.ports.iter().map(|port| port_width(*port)).sum();
+        let box_width = width(&pod.label(), Font::Mono(12)) + 24 + ports_width;
+        if x + box_width > TEXT_RIGHT {
+            // Wrap to the next line.
             (x, panel.y) = (PANEL_LEFT + 14, panel.y + 38);
         }
-        panel.draw_pods(&[pod], None, (x, panel.y), width, true);
-        x += width + 12;
+        panel.draw_pods(&[pod], None, (x, panel.y), box_width, shows_both_ports);
+        x += box_width + 12;
     }
     panel.y += if diagram.unpinned.is_empty() { 4 } else { 42 };
 }

@@ -18,9 +18,11 @@ impl Diagram {
         self.zone_count = usize::try_from(zones.value).unwrap_or(0);
         self.may_share_node = false;
         let model = Model::from(cluster);
-        let mut pinned = BTreeMap::new();
+        let mut pinned_node_by_pod = BTreeMap::new();
         for (pod, node) in model.pod_groups().flat_map(|group| group.pods.iter().zip(&group.nodes)) {
-            pinned.extend(self.nodes.iter().position(|known| known.name == *node).map(|column| (pod.as_str(), column)));
+            if let Some(node_index) = self.nodes.iter().position(|candidate| candidate.name == *node) {
+                pinned_node_by_pod.insert(pod.as_str(), node_index);
+            }
         }
         let is_replicated = self.groups.is_replicated();
         let servers = self.rows.iter_mut().flat_map(|row| row.pods.iter_mut().enumerate());
@@ -29,9 +31,10 @@ impl Diagram {
         let brokers = brokers.map(|(overall, (in_group, pod))| (if is_replicated { in_group } else { overall }, pod));
         self.zoned_node_count = self.zone_count;
         for (index, pod) in servers.chain(brokers) {
-            let column = pinned.get(format!("{}-{}", self.name, pod.name).as_str()).copied().unwrap_or(index);
-            pod.column = Some(column);
-            self.zoned_node_count = self.zoned_node_count.max(column + 1);
+            let pod_name = format!("{}-{}", self.name, pod.name);
+            let node_index = pinned_node_by_pod.get(pod_name.as_str()).copied().unwrap_or(index);
+            pod.column = Some(node_index);
+            self.zoned_node_count = self.zoned_node_count.max(node_index + 1);
         }
         self
     }
@@ -41,12 +44,12 @@ impl Diagram {
         (0..self.node_count()).filter_map(|node| Some((self.node_name(node), zone_name(self.zone_of(node)?)))).collect()
     }
 
-    /// Returns the index of a node's zone, or `None` if the diagram has no zones.
+    /// Returns the index of a node's zone, or `None` if the diagram has no zones. Nodes are assigned round-robin.
     pub(super) fn zone_of(&self, node_index: usize) -> Option<usize> {
         node_index.checked_rem(self.zone_count)
     }
 
-    /// Returns the nodes of a zone, among the first `node_count` nodes.
+    /// Returns the nodes of a zone, among the first `node_count` nodes. Nodes are assigned to zones round-robin.
     pub(super) fn nodes_in_zone(&self, zone: usize, node_count: usize) -> impl Iterator<Item = usize> + use<> {
         (zone..node_count).step_by(self.zone_count.max(1))
     }

@@ -25,7 +25,8 @@ pub(super) fn push_components(out: &mut ReportWriter, sources: &Sources, invento
             None => out.push("found {}: {}{}, because {}", &[component.role.as_str(), &label, &container, &why]),
         }
     }
-    for unclassified in &inventory.unsure {
+    let unclassified_containers = &inventory.unsure;
+    for unclassified in unclassified_containers {
         let label = label_with_template(&unclassified.identity, unclassified.template.as_deref());
         let (container, why) =
             (one_line(&unclassified.container), evidence_text(out.translator, &positions, &unclassified.evidence));
@@ -46,16 +47,21 @@ fn role_message_template(role: Role) -> Option<&'static str> {
 
 /// Returns each discovered component with the workload that runs it.
 pub(super) fn components(inventory: &Inventory) -> impl Iterator<Item = (&DiscoveredComponent, &Workload)> {
-    inventory.parts.iter().filter_map(|component| Some((component, inventory.workload(component)?)))
+    let discovered = &inventory.parts;
+    discovered.iter().filter_map(|component| Some((component, inventory.workload(component)?)))
 }
 
-/// Looks up the line and column of the evidence that identified a component. All evidence is in the same source.
+/// Looks up the line and column of the evidence that identified a component.
+///
+/// Holds the source that contains all evidence, with its line index. Holds `None` if no evidence has a location.
 pub(super) struct EvidencePositions<'a>(Option<(SourceId, LineIndex<'a>)>);
 
 impl<'a> EvidencePositions<'a> {
+    /// Indexes the lines of the source that contains the first piece of evidence with a location.
     pub(super) fn new(sources: &'a Sources, inventory: &Inventory) -> Self {
-        let evidence = inventory.parts.iter().flat_map(|component| &component.evidence);
-        let mut evidence = evidence.chain(inventory.unsure.iter().flat_map(|unclassified| &unclassified.evidence));
+        let (components, unclassified) = (&inventory.parts, &inventory.unsure);
+        let evidence = components.iter().flat_map(|component| &component.evidence);
+        let mut evidence = evidence.chain(unclassified.iter().flat_map(|container| &container.evidence));
         let source_id = evidence.find_map(|item| item.location).map(|location| location.source);
         Self(source_id.and_then(|source_id| Some((source_id, LineIndex::new(sources.get(source_id)?)))))
     }
@@ -77,7 +83,9 @@ pub(super) fn evidence_text(
         let line = positions.get(item).map(|position| translator.format(" (line {})", &[&position.line.to_string()]));
         translator.message(&item.text) + &line.unwrap_or_default()
     };
-    evidence.iter().map(reason).collect::<Vec<_>>().join(&translator.format(", {}", &[]))
+    // Without an argument the `{}` is dropped, which leaves the translated comma.
+    let separator = translator.format(", {}", &[]);
+    evidence.iter().map(reason).collect::<Vec<_>>().join(&separator)
 }
 
 /// A discovered component, or a RocketMQ container whose role is unknown.
@@ -97,6 +105,7 @@ pub(super) struct ComponentEntry<'a> {
 /// One piece of evidence for a component's role, in the JSON report.
 #[derive(Serialize)]
 struct EvidenceEntry<'a> {
+    /// The kind of evidence. The name `sign` is part of the JSON format.
     sign: EvidenceKind,
     text: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -129,10 +138,10 @@ pub(super) fn json_entries<'a>(
 }
 
 fn evidence_entries<'a>(positions: &EvidencePositions<'_>, evidence: &'a [Evidence]) -> Vec<EvidenceEntry<'a>> {
-    let reason = |item: &'a Evidence| {
+    let to_entry = |item: &'a Evidence| {
         let position = positions.get(item);
         let (line, column) = (position.map(|position| position.line), position.map(|position| position.column));
         EvidenceEntry { sign: item.sign, text: &item.text, line, column }
     };
-    evidence.iter().map(reason).collect()
+    evidence.iter().map(to_entry).collect()
 }

@@ -75,7 +75,8 @@ impl ReportWriter {
     /// Appends a diagnostic with its notes and help, which Helm 4 users cannot see anywhere else.
     fn push_finding(&mut self, positions: &Positions<'_>, diagnostic: &Diagnostic) {
         let translate = |text: &String| {
-            let message = diagnostic.said.iter().find(|message| message.as_str() == text);
+            let translatable_messages = &diagnostic.said;
+            let message = translatable_messages.iter().find(|message| message.as_str() == text);
             message.map_or_else(|| self.translator.translate_text(text), |message| self.translator.message(message))
         };
         let mut lines = concise::format_line(positions, diagnostic, &translate(&diagnostic.message));
@@ -90,7 +91,8 @@ impl ReportWriter {
     /// Lists the workloads that were skipped because a restart would lose messages. The report starts with this list.
     fn push_skipped_restarts(&mut self, output: &PostRendered) {
         for object in &output.objects {
-            if let Some(skipped) = object.left.iter().find(|skipped| skipped.why.starts_with(DATA_LOSS_PREFIX)) {
+            let skipped_passes = &object.left;
+            if let Some(skipped) = skipped_passes.iter().find(|skipped| skipped.why.starts_with(DATA_LOSS_PREFIX)) {
                 self.push(
                     "not restarted: {}: {}",
                     &[&object_label(&object.identity, &object.origin), &self.translator.message(&skipped.why)],
@@ -103,7 +105,9 @@ impl ReportWriter {
         let objects = &expansion.objects;
         let label = object_label(&expansion.identity, &expansion.origin);
         self.push("expanded {}: {} objects: {}", &[&label, &objects.len().to_string(), &objects.join(", ")]);
-        self.push_rewrite_note(&self.translator.translate_text("the list"), expansion.anew);
+        // "The list" is the `ResourceList` that contains the `RocketMQCluster`, if there is one.
+        let reserialize_reason = expansion.anew;
+        self.push_rewrite_note(&self.translator.translate_text("the list"), reserialize_reason);
     }
 
     /// Appends a line saying that `subject` was reformatted and lost its comments. Does nothing if `reason` is `None`.
@@ -116,6 +120,7 @@ impl ReportWriter {
         }
     }
 
+    /// Appends one line for each changed field of an object, each object added for it, and each reason to skip a pass.
     fn push_object(&mut self, object: &ChangedObject) {
         let (label, translator) = (object_label(&object.identity, &object.origin), self.translator);
         for change in &object.changes {
@@ -133,7 +138,8 @@ impl ReportWriter {
                 (one_line(&added.identity.to_string()), translator.translate_text(describe_effect(added.effect)));
             self.push("added {} for {} ({}; {})", &[&new, &label, added.pass, &effect]);
         }
-        self.push_rewrite_note(&label, object.anew);
+        let reserialize_reason = object.anew;
+        self.push_rewrite_note(&label, reserialize_reason);
         for (why, passes) in skip_reasons(object) {
             self.push("skipped {}: {} ({})", &[&label, &self.translator.message(why), &passes]);
         }
@@ -144,7 +150,8 @@ impl ReportWriter {
 /// Each reason is paired with the comma-separated names of the post-render passes that gave it.
 pub(super) fn skip_reasons(object: &ChangedObject) -> Vec<(&Message, String)> {
     let mut reasons: Vec<(&Message, String)> = Vec::new();
-    for skipped in &object.left {
+    let skipped_passes = &object.left;
+    for skipped in skipped_passes {
         match reasons.iter_mut().find(|(known, _)| known.as_str() == skipped.why.as_str()) {
             Some((_, passes)) => {
                 let _ = write!(passes, ", {}", skipped.pass);
@@ -189,7 +196,8 @@ pub fn json(sources: &Sources, output: &Report<PostRendered>) -> String {
     let result = output.value.as_ref();
     let lint = result.map(|output| output.lint(sources)).unwrap_or_default();
     let objects = result.map_or(&[][..], |output| &output.objects);
-    let (found, unsure) = result.map(|output| components::json_entries(sources, &output.found)).unwrap_or_default();
+    let (discovered, unclassified) =
+        result.map(|output| components::json_entries(sources, &output.found)).unwrap_or_default();
     let edit = |(range, new): &Edit| ByteEdit { start: range.start, end: range.end, inserted_bytes: new.len() };
     let expansions = result.iter().flat_map(|output| &output.expanded);
     let expanded = expansions.map(|expansion| ExpandedEntry {
@@ -199,9 +207,9 @@ pub fn json(sources: &Sources, output: &Report<PostRendered>) -> String {
     let report = JsonReport {
         ok: result.is_some(),
         findings: json::findings(sources, &output.diagnostics),
-        found,
+        found: discovered,
         lint: json::findings(sources, &lint),
-        unsure,
+        unsure: unclassified,
         expanded: expanded.collect(),
         added: objects.iter().flat_map(added_entries).collect(),
         changed: objects.iter().flat_map(changed_entries).collect(),
@@ -293,13 +301,15 @@ fn object_entry<'a>(identity: &'a Identity, origin: &'a Origin) -> ObjectEntry<'
 }
 
 fn changed_entries(object: &ChangedObject) -> impl Iterator<Item = ChangedEntry<'_>> {
-    object.changes.iter().map(|change| ChangedEntry {
+    let is_reserialized = object.anew.is_some();
+    object.changes.iter().map(move |change| ChangedEntry {
         object: object_entry(&object.identity, &object.origin),
         change,
-        written_anew: object.anew.is_some(),
+        written_anew: is_reserialized,
     })
 }
 
+/// Returns a JSON entry for each object that a pass added for `object`. The field `beside` refers back to `object`.
 fn added_entries(object: &ChangedObject) -> impl Iterator<Item = AddedEntry<'_>> {
     object.added.iter().map(|added| AddedEntry {
         pass: added.pass,
@@ -310,5 +320,6 @@ fn added_entries(object: &ChangedObject) -> impl Iterator<Item = AddedEntry<'_>>
 }
 
 fn skipped_entries(object: &ChangedObject) -> impl Iterator<Item = SkippedEntry<'_>> {
-    object.left.iter().map(|skipped| SkippedEntry { object: object_entry(&object.identity, &object.origin), skipped })
+    let skipped_passes = object.left.iter();
+    skipped_passes.map(|skipped| SkippedEntry { object: object_entry(&object.identity, &object.origin), skipped })
 }

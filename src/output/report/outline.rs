@@ -71,15 +71,16 @@ struct SkippedPasses {
 /// Returns one section for each object in the report. The sections contain no findings.
 /// Objects come first if they were skipped because a restart would lose messages.
 pub fn outline(sources: &Sources, output: &PostRendered, translator: Translator) -> Vec<Section> {
-    let positions = EvidencePositions::new(sources, &output.found);
+    let inventory = &output.found;
+    let positions = EvidencePositions::new(sources, inventory);
     let mut sections = Sections::default();
-    for (component, workload) in components(&output.found) {
+    for (component, workload) in components(inventory) {
         let container = component.container.as_ref().map(|container| one_line(&container.name));
         let because = evidence_text(translator, &positions, &component.evidence);
         let entry = RecognisedComponent { role: Some(component.role.as_str()), container, because };
         sections.update(&workload.identity, workload.template.as_deref(), |section| section.recognised.push(entry));
     }
-    for unclassified in &output.found.unsure {
+    for unclassified in &inventory.unsure {
         let because = evidence_text(translator, &positions, &unclassified.evidence);
         let entry = RecognisedComponent { role: None, container: Some(one_line(&unclassified.container)), because };
         sections
@@ -88,7 +89,8 @@ pub fn outline(sources: &Sources, output: &PostRendered, translator: Translator)
     for expansion in &output.expanded {
         sections.update(&expansion.identity, expansion.origin.template(), |section| {
             section.expanded.clone_from(&expansion.objects);
-            section.is_rewritten |= expansion.anew.is_some();
+            let reserialize_reason = expansion.anew;
+            section.is_rewritten |= reserialize_reason.is_some();
         });
     }
     for object in &output.objects {
@@ -143,6 +145,7 @@ impl Section {
             passes,
             risks_loss: why.starts_with(DATA_LOSS_PREFIX),
         }));
-        self.is_rewritten |= object.anew.is_some();
+        let reserialize_reason = object.anew;
+        self.is_rewritten |= reserialize_reason.is_some();
     }
 }

@@ -13,17 +13,18 @@ use crate::post_render;
 pub(crate) fn hardening_summary(output: &PostRendered, report: Option<&str>) -> Message {
     let is_hardening = |name: &str| post_render::ALL.iter().any(|pass| pass.name == name && pass.extent.is_hardening());
     let recognised = output.found.workloads.iter().map(|workload| &workload.identity);
+    let unclassified = output.found.unsure.iter().map(|container| &container.identity);
+    // Starts with all RocketMQ workloads. The loop removes those that a hardening pass changed.
     let mut unchanged = BTreeSet::new();
-    unchanged.extend(
-        recognised.chain(output.found.unsure.iter().map(|unclassified| &unclassified.identity)).map(Identity::key),
-    );
+    unchanged.extend(recognised.chain(unclassified).map(Identity::key));
     let (mut changed, mut partly_changed) = (0_usize, 0_usize);
     for object in &output.objects {
         let mut passes =
             object.changes.iter().map(|change| change.pass).chain(object.added.iter().map(|added| added.pass));
         if passes.any(is_hardening) && unchanged.remove(&object.identity.key()) {
             changed += 1;
-            partly_changed += usize::from(object.left.iter().any(|skipped| is_hardening(skipped.pass)));
+            let has_skipped_pass = object.left.iter().any(|skipped| is_hardening(skipped.pass));
+            partly_changed += usize::from(has_skipped_pass);
         }
     }
     let details =

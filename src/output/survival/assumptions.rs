@@ -32,6 +32,7 @@ pub(super) fn condition_clause(assumption: &Assumption, language: Language) -> O
             Localized("your settings ({}) do not affect the result", "你的设置（{}）不影响结果")
         }
         AssumptionKind::ZoneCount => Localized("the Pods can run in {} zones", "Pod 可以在 {} 个可用区中运行"),
+        // The other kinds are not conditions of the verdict.
         _ => return None,
     };
     Some(clause.format(language, &[&join_names(&assumption.subjects, language)]))
