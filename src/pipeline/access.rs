@@ -75,10 +75,10 @@ pub fn connectivity(sources: &Sources, inputs: &[Input], release: &RequestedRele
     // documents.
     let (mut inventory, trees) = loaded.into_discovered().unwrap_or_else(|| discover(sources, &files));
     let selection = select_cluster(&mut inventory, &trees, release);
-    let brokers_without_ports = inventory
-        .parts
-        .iter()
-        .filter(|component| component.role == Role::Broker && inventory.listen_ports(component, 0).is_none());
+    let (components, first_ordinal) = (&inventory.parts, 0);
+    let brokers_without_ports = components.iter().filter(|component| {
+        component.role == Role::Broker && inventory.listen_ports(component, first_ordinal).is_none()
+    });
     let omitted =
         brokers_without_ports.filter_map(|component| unknown_address_warning(&inventory, component)).collect();
     let connectivity =
@@ -115,6 +115,7 @@ fn select_cluster(inventory: &mut Inventory, trees: &[Node], release: &Requested
 }
 
 /// Computes the connectivity of a cluster that values describe, from the manifests that it renders.
+/// If the values have patches, the unpatched manifests are analysed too, to show which addresses the patches change.
 fn from_values(cluster: &Cluster) -> Report<Connectivity> {
     let namespace = Some(cluster.release.namespace.as_str());
     let Report { value: objects, diagnostics } = super::render_patched(cluster, &[]);

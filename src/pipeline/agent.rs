@@ -49,11 +49,14 @@ pub(super) fn restore_in_pod_spec(original: &Node, patched: &mut Node) {
 fn restore_jvm_option(original: &Node, patched: &mut Node) {
     let is_option = |argument: &&Node| argument.as_str().and_then(agent::jvm_option).is_some();
     let Some(option) = original.items("args").iter().find(is_option) else { return };
-    if !patched.items("command").iter().map(Node::as_str).eq([Some("java")]) {
+    let runs_java = patched.items("command").iter().map(Node::as_str).eq([Some("java")]);
+    if !runs_java {
         return;
     }
     let Some(arguments) = items_mut(patched, "args") else { return };
-    if arguments.iter().take(LEGACY_PROXY_ARGS.len()).map(Node::as_str).eq(LEGACY_PROXY_ARGS.map(Some)) {
+    let starts_with_legacy_args =
+        arguments.iter().take(LEGACY_PROXY_ARGS.len()).map(Node::as_str).eq(LEGACY_PROXY_ARGS.map(Some));
+    if starts_with_legacy_args {
         arguments.drain(..LEGACY_PROXY_ARGS.len());
     }
     if !arguments.iter().any(|argument| is_option(&argument)) {

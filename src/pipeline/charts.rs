@@ -15,6 +15,7 @@ use crate::yaml::{Node, Value};
 pub fn add_chart_origins(sources: &Sources, findings: &Diagnostics, templates: &[SourceId]) -> Diagnostics {
     let origins = templates_by_offset(sources, findings);
     let note = |location: Location| {
+        // The finding is in the last document that starts at or before its location.
         let ((source, _), template) = origins.range(..=(location.source, location.span.range().start)).next_back()?;
         let template = template.as_deref().filter(|_| *source == location.source)?;
         let name = template.escape_debug();
@@ -23,10 +24,11 @@ pub fn add_chart_origins(sources: &Sources, findings: &Diagnostics, templates: &
             None => msg!("{} comes from {}", msg!("the object"), name),
         })
     };
-    findings
-        .iter()
-        .map(|finding| finding.location.and_then(note).into_iter().fold(finding.clone(), Diagnostic::note))
-        .collect()
+    let with_note = |finding: &Diagnostic| match finding.location.and_then(note) {
+        Some(text) => finding.clone().note(text),
+        None => finding.clone(),
+    };
+    findings.iter().map(with_note).collect()
 }
 
 /// Maps each document in the files with findings to the Helm template that produced it.
@@ -36,10 +38,9 @@ fn templates_by_offset(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(S
     let mut origins = BTreeMap::new();
     for file in files.into_iter().filter(|file| sources.text(*file).contains("# Source: ")) {
         for document in documents::split(file, sources.text(file)).iter().flatten() {
-            origins.insert(
-                (file, document.span().range().start),
-                Origin::from_document(document, &Node::generated(Value::Null)).source,
-            );
+            // Only the `# Source:` comment is needed, so a null node replaces the parsed document.
+            let template = Origin::from_document(document, &Node::generated(Value::Null)).source;
+            origins.insert((file, document.span().range().start), template);
         }
     }
     origins
@@ -49,7 +50,8 @@ fn templates_by_offset(sources: &Sources, findings: &Diagnostics) -> BTreeMap<(S
 ///
 /// Returns `None` unless `file` holds the Helm template named `template`, and the match is unambiguous.
 fn find_source_values(sources: &Sources, file: SourceId, template: &str, location: Location) -> Option<String> {
-    let (source, (_, relative_path)) = (sources.get(file)?, template.rsplit_once("/templates/")?);
+    let source = sources.get(file)?;
+    let (_, relative_path) = template.rsplit_once("/templates/")?;
     // Continue only if the file's path ends in `templates/` and the template's relative path.
     source.name.replace('\\', "/").strip_suffix(relative_path)?.strip_suffix("templates/")?;
     let rendered = sources.text(location.source);

@@ -76,6 +76,7 @@ pub fn merge_corefile(
         merged.and_then(|corefile| {
             let mut diagnostics = Diagnostics::new();
             if let MergeAction::Put(strategy) = action {
+                // Report what can defeat the added entries: a tool that manages the Corefile, or NodeLocal DNSCache.
                 diagnostics.extend(input.managed().into_iter().collect());
                 diagnostics.extend(remarks::with_node_local(access, strategy));
             }
@@ -86,7 +87,8 @@ pub fn merge_corefile(
 
 /// Puts the merged `corefile` back into the input that contained the old one.
 fn merge_result(input: &merge::CorefileInput<'_>, corefile: String) -> Result<MergedCorefile, Diagnostics> {
-    let (before, text) = (input.with(&input.corefile)?, input.with(&corefile)?);
-    let compared = if input.is_quoted() { (input.corefile.clone(), corefile) } else { (before, text.clone()) };
-    Ok(MergedCorefile { text, compared })
+    let (old_input, new_input) = (input.with(&input.corefile)?, input.with(&corefile)?);
+    // A quoted Corefile is one long line in its manifest, so the diff compares only the Corefiles.
+    let compared = if input.is_quoted() { (input.corefile.clone(), corefile) } else { (old_input, new_input.clone()) };
+    Ok(MergedCorefile { text: new_input, compared })
 }

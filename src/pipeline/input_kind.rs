@@ -31,11 +31,10 @@ pub(super) fn classify_inputs(
     if clusters.iter().any(is_requested) {
         clusters.retain(is_requested);
     }
-    Ok(match (clusters.is_empty(), files.is_empty()) {
-        (false, _) => InputKind::Clusters(clusters),
-        (true, true) => InputKind::Values(inputs.to_vec()),
-        (true, false) => InputKind::Manifests(files),
-    })
+    if !clusters.is_empty() {
+        return Ok(InputKind::Clusters(clusters));
+    }
+    Ok(if files.is_empty() { InputKind::Values(inputs.to_vec()) } else { InputKind::Manifests(files) })
 }
 
 /// Returns each `RocketMQCluster` in a file, with the input that loads it as values.
@@ -49,6 +48,7 @@ fn cluster_objects(sources: &Sources, file: SourceId) -> Vec<(Identity, Input)> 
             continue;
         };
         for object in documents::objects(&node).into_iter().filter(|object| object.identity.kind == values::KIND) {
+            // The object is either the whole document or an item of a `List`.
             let is_root = std::ptr::eq(object.node, &raw const node);
             let input =
                 if is_root { document_input.clone() } else { Input::Item { source: file, node: object.node.clone() } };

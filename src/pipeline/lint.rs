@@ -31,15 +31,15 @@ const MIN_UNRELATED_KEYS: usize = 3;
 pub struct LintReport {
     /// The findings, sorted by location.
     pub findings: Diagnostics,
-    /// The number of checked values files, config files and RocketMQ components. If it is 0, nothing was linted.
+    /// The checked count: the number of values files, config files and RocketMQ components that were linted.
     pub seen: usize,
-    /// The objects whose config keys could not be checked, each with the reason.
+    /// The unchecked objects: those whose config keys could not be checked, each with the reason.
     pub unseen: Vec<String>,
-    /// The same entries as `unseen`, in translatable form.
+    /// The unchecked objects of `unseen`, as translatable messages.
     pub unseen_said: Vec<Message>,
     /// The skipped files, such as unrendered Helm templates, each with the reason.
     pub left: Vec<(SourceId, SkippedFile)>,
-    /// True if two files define the same workload, so the files are not meant to be deployed together.
+    /// True if there are duplicates: two files define the same workload, so they are not meant to be deployed together.
     pub has_twins: bool,
 }
 
@@ -72,9 +72,12 @@ pub(crate) fn lint_unless_duplicates(sources: &Sources, files: &[SourceId]) -> O
         let keys: BTreeSet<String> = inventory.workloads.iter().map(|workload| workload.identity.key()).collect_set();
         keys.into_iter().all(|key| defined.insert(key))
     };
-    (files.len() == 1 || files.iter().all(defines_only_new_workloads))
-        .then(|| lint(sources, files))
-        .filter(|linted| !linted.has_twins)
+    if files.len() != 1 && !files.iter().all(defines_only_new_workloads) {
+        return None;
+    }
+    let report = lint(sources, files);
+    let has_duplicate_workloads = report.has_twins;
+    (!has_duplicate_workloads).then_some(report)
 }
 
 /// Lints files that are already loaded.
@@ -88,7 +91,9 @@ pub(super) fn lint_loaded(sources: &Sources, loaded: &mut LoadedInput<'_>) -> Li
     let definitions: BTreeSet<(String, SourceId)> =
         definitions.filter_map(|workload| Some((workload.identity.key(), workload.location?.source))).collect_set();
     let names: BTreeSet<&String> = definitions.iter().map(|(name, _)| name).collect_set();
-    result.has_twins = names.len() < definitions.len();
+    let has_duplicate_workloads = names.len() < definitions.len();
+    result.has_twins = has_duplicate_workloads;
+    // `seen` counts what was checked. `unseen` and `unseen_said` list what could not be checked, as text and messages.
     if result.seen == 0 {
         for unclassified in &inventory.unsure {
             let reason = msg!("cannot determine what container `{}` runs", unclassified.container);
@@ -144,6 +149,7 @@ pub(super) fn load_survival_setup(sources: &Sources, files: &[SourceId]) -> Repo
 }
 
 /// Runs the checks that need only one file or document, in input order.
+/// In the result, `seen` counts the checked files and components, and `left` lists the skipped files.
 fn check_items(sources: &Sources, loaded: &LoadedInput<'_>) -> LintReport {
     let mut result = LintReport { seen: loaded.inventory.parts.len(), ..LintReport::default() };
     let mut missing_versions = Diagnostics::new();
@@ -173,13 +179,14 @@ fn check_items(sources: &Sources, loaded: &LoadedInput<'_>) -> LintReport {
     result
 }
 
-/// Lints a values file into `result`. If the file appears to belong to another chart, records it as skipped instead.
+/// Lints a values file into `result`, and counts it as checked (`seen`).
+/// If the file appears to belong to another chart, records it as skipped (`left`) instead.
 fn check_values(sources: &Sources, file: SourceId, trees: &[Node], result: &mut LintReport) {
     let only_tree = if let [tree] = trees { Some(tree) } else { None };
     let findings = values::lint_values(sources, Input::File(file), only_tree);
     let is_rmq_values = trees.iter().filter_map(Node::as_mapping).any(lint::has_rmq_specific_key);
-    let is_unrelated_key =
-        |finding: &&Diagnostic| finding.code == code::UNKNOWN_KEY && !finding.said.iter().any(Message::is_suggestion);
+    let suggests_correction = |finding: &Diagnostic| finding.said.iter().any(Message::is_suggestion);
+    let is_unrelated_key = |finding: &&Diagnostic| finding.code == code::UNKNOWN_KEY && !suggests_correction(finding);
     if !is_rmq_values && findings.iter().filter(is_unrelated_key).count() >= MIN_UNRELATED_KEYS {
         return result.left.push((file, SkippedFile::ChartValues));
     }
@@ -188,6 +195,7 @@ fn check_values(sources: &Sources, file: SourceId, trees: &[Node], result: &mut 
 }
 
 /// Checks the objects of one document. Findings about a missing `apiVersion` go to `missing_versions`, not `result`.
+/// In `result`, `seen` counts the checked objects, and `unseen_said` lists those that cannot be checked.
 fn check_document(
     sources: &Sources,
     document: &Document<'_>,

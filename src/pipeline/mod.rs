@@ -121,6 +121,7 @@ pub fn render(sources: &Sources, inputs: &[Input], release: &RequestedRelease, o
 /// assert!(images[0].reference.starts_with("registry.example/"));
 /// ```
 pub fn images(cluster: &Cluster) -> Report<Vec<ImageUse>> {
+    // Only patches can add images that the cluster does not list. They can also target the smoke test.
     let patched = match cluster.patches.as_slice() {
         [] => Report::ok(Vec::new()),
         _ => render_patched(cluster, &["smoke-test".to_owned()]),

@@ -7,16 +7,17 @@ use crate::render::Rendered;
 use crate::yaml::{Node, Value};
 
 /// The default of etcd's `--max-request-bytes`: 1.5 MiB.
-const ETCD_LIMIT_BYTES: usize = 3 << 19;
+const ETCD_LIMIT_BYTES: usize = 1536 * 1024;
 
 /// The API server's limit for the data of one ConfigMap.
-const CONFIG_MAP_LIMIT_BYTES: usize = 1 << 20;
+const CONFIG_MAP_LIMIT_BYTES: usize = 1024 * 1024;
 
 /// Checks the size of the rendered objects, after the user's patches are applied.
 ///
 /// # Diagnostics
 /// RMQ023: an error for an object that is certainly too large, and a warning for one that is too large only as YAML.
 pub(super) fn check(objects: &[Rendered]) -> Diagnostics {
+    // An object whose YAML is below the smaller limit always fits, so it is not parsed.
     objects.iter().filter(|object| object.text.len() > CONFIG_MAP_LIMIT_BYTES).filter_map(check_object_size).collect()
 }
 

@@ -50,7 +50,8 @@ pub(super) fn apply(cluster: &Cluster, objects: &mut [Rendered]) -> Diagnostics 
         cluster.processes().filter(|process| agent::uses_former_name(&process.workload.extra_volumes, &former_names));
     let stale_roles: Vec<_> = stale.map(|process| Some(process.role)).collect();
     for (object, tree) in objects.iter_mut().zip(trees) {
-        let is_stale = stale_roles.contains(&object.component.role()) && object.text.contains("\n      volumes:\n");
+        let has_pod_volumes = || object.text.contains("\n      volumes:\n");
+        let is_stale = stale_roles.contains(&object.component.role()) && has_pod_volumes();
         let unpatched = || parse_without_locations(is_stale.then_some(&object.text)?).map(|node| (node.clone(), node));
         let Some((before, mut after)) = tree.or_else(unpatched) else { continue };
         agent::restore_in_pod_spec(&before, &mut after);
@@ -145,6 +146,7 @@ fn did_you_mean(target: &Target, objects: &[Rendered]) -> Option<Message> {
 /// Returns a pair of component name and image reference for each container in an object.
 pub(super) fn images(object: &Rendered) -> Vec<(String, String)> {
     let mut images = Vec::new();
+    // Descend through `spec` and `template`, because the depth of the Pod spec depends on the kind.
     let mut pending: Vec<Node> = parse_without_locations(&object.text).into_iter().collect();
     while let Some(node) = pending.pop() {
         let references = PodSpec::new(&node).all_containers().filter_map(Container::image);

@@ -113,11 +113,8 @@ fn find_release(sources: &Sources, file: SourceId, requested: &RequestedRelease)
     let matches_request =
         |requested: &Option<String>, actual: &Option<String>| requested.is_none() || requested == actual;
     let mut first_match = None;
-    for document in documents::split(file, sources.text(file))
-        .ok()?
-        .iter()
-        .filter(|document| document.content().contains("StatefulSet"))
-    {
+    let all_documents = documents::split(file, sources.text(file)).ok()?;
+    for document in all_documents.iter().filter(|document| document.content().contains("StatefulSet")) {
         let Ok(node) = document.read() else { continue };
         for object in documents::objects(&node).into_iter().filter(|object| object.identity.kind == "StatefulSet") {
             let name = object

@@ -31,18 +31,19 @@ pub struct Survey {
 pub fn survey(sources: &Sources, files: &[SourceId]) -> Report<Survey> {
     let mut loaded = load(sources, files);
     let findings = lint_loaded(sources, &mut loaded).findings;
-    if loaded.inventory.parts.is_empty() {
+    let components = &loaded.inventory.parts;
+    if components.is_empty() {
         let message = "these manifests contain no RocketMQ components";
         return Report::failed(Diagnostic::error(code::NOT_THERE, message));
     }
     let model = Model::from_manifests(&loaded.inventory, sources);
     let access = client_access(&loaded, &model);
-    let faults = findings.iter().map(|finding| WorkloadFinding {
+    let workload_findings = findings.iter().map(|finding| WorkloadFinding {
         line: finding.location.map_or(1, |location| line_number(sources, location)),
         workloads: finding.location.map(|location| affected_workloads(&loaded, location)).unwrap_or_default(),
         finding: finding.clone(),
     });
-    Report::ok(Survey { model, access, faults: faults.collect() })
+    Report::ok(Survey { model, access, faults: workload_findings.collect() })
 }
 
 fn line_number(sources: &Sources, location: Location) -> usize {
@@ -51,8 +52,8 @@ fn line_number(sources: &Sources, location: Location) -> usize {
 
 /// Returns the endpoints for clients. Returns `None` if the input has no Service, or if a broker's config is unknown.
 fn client_access(LoadedInput { inventory, trees, .. }: &LoadedInput<'_>, model: &Model) -> Option<Access> {
-    let is_known = model.brokers.iter().all(|brokers| brokers.config.is_ok()) && !inventory.services.is_empty();
-    if !is_known {
+    let has_unknown_config = model.brokers.iter().any(|brokers| brokers.config.is_err());
+    if has_unknown_config || inventory.services.is_empty() {
         return None;
     }
     let access = connectivity::access(inventory, trees, None)?;

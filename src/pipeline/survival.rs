@@ -47,7 +47,8 @@ pub fn assessments(
     release: &RequestedRelease,
     failures: &[Failure],
 ) -> Report<Vec<Assessment>> {
-    load_worst_affected_cluster(sources, inputs, release, failures.first(), |_| false)
+    let is_zone_failure = |_: &Setup| false;
+    load_worst_affected_cluster(sources, inputs, release, failures.first(), is_zone_failure)
         .try_map(|setup| failures.iter().map(|failure| assess(&setup, failure)).collect())
 }
 
@@ -92,7 +93,21 @@ pub(crate) fn default_assessments(
 /// For manifests, reports `INVALID_YAML`.
 #[doc(hidden)]
 pub fn setup(sources: &Sources, inputs: &[Input], release: &RequestedRelease) -> Report<Setup> {
-    load_worst_affected_cluster(sources, inputs, release, Some(&Failure::OneNode), |_| false)
+    let is_zone_failure = |_: &Setup| false;
+    load_worst_affected_cluster(sources, inputs, release, Some(&Failure::OneNode), is_zone_failure)
+}
+
+/// How a failure affects one of several clusters in the input. The cluster with the lowest rank is reported.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum ClusterRank {
+    InvalidValues,
+    Fails,
+    Survives,
+    /// The cluster has none of the named nodes or Pods, and fails if they are assumed to be its nodes.
+    UnrelatedAndFails,
+    /// The cluster has none of the named nodes or Pods, and survives.
+    UnrelatedAndSurvives,
+    CannotBeAssessed,
 }
 
 /// Loads the cluster to assess, like [`setup`].
@@ -121,18 +136,19 @@ fn load_worst_affected_cluster(
             assess(setup, failure)
         }
     };
-    // The cluster with the lowest rank is selected. From lowest to highest: its values are invalid, it does not
-    // survive, it survives, it has none of the named nodes or Pods, it cannot be assessed.
     let rank = |report: &Report<Setup>| match (&report.value, failure) {
-        (None, _) => 0,
+        (None, _) => ClusterRank::InvalidValues,
         (Some(setup), Some(failure)) if clusters.len() > 1 => match (assess_cluster(setup, failure), failure) {
-            (Err(_), _) => 5,
+            (Err(_), _) => ClusterRank::CannotBeAssessed,
             (Ok(assessment), Failure::Named(names)) if !names.iter().any(|name| setup.is_known_name(name)) => {
-                3 + u8::from(assessment.outcome().is_survived())
+                let survives = assessment.outcome().is_survived();
+                if survives { ClusterRank::UnrelatedAndSurvives } else { ClusterRank::UnrelatedAndFails }
             }
-            (Ok(assessment), _) => 1 + u8::from(assessment.outcome().is_survived()),
+            (Ok(assessment), _) if assessment.outcome().is_survived() => ClusterRank::Survives,
+            (Ok(_), _) => ClusterRank::Fails,
         },
-        _ => 2,
+        // With a single cluster or no failure, there is nothing to compare.
+        _ => ClusterRank::Survives,
     };
     let reports = clusters.iter().map(|(identity, input)| {
         for_values(std::slice::from_ref(input)).prepend(several_clusters_warning(&clusters, identity))
@@ -173,7 +189,8 @@ fn may_be_node_or_pod(setup: &Setup, name: &str) -> bool {
         name.rsplit_once('-').filter(|(_, number)| number.parse::<u32>().is_ok()).map(|(workload, _)| workload);
     let is_known_workload =
         |workload| model.names().any(|pod| pod.rsplit_once('-').is_some_and(|(other, _)| other == workload));
-    setup.is_known_name(name) || model.nodes.is_empty() && !name.is_empty() && !workload.is_some_and(is_known_workload)
+    let may_be_unlisted_node = model.nodes.is_empty() && !name.is_empty() && !workload.is_some_and(is_known_workload);
+    setup.is_known_name(name) || may_be_unlisted_node
 }
 
 fn unknown_name_error(setup: &Setup, name: &str) -> Diagnostic {
@@ -197,6 +214,7 @@ mod tests {
     use super::*;
     use crate::analysis::survival::{CutOff, Messages, Reason, Sending};
 
+    /// Returns the outcome of `failure` for the cluster that the values in `text` describe.
     fn outcome(text: &str, failure: &Failure) -> Outcome {
         let mut sources = Sources::default();
         let file = sources.add("values.yaml", text);
@@ -212,7 +230,9 @@ mod tests {
         use Reason::{HeirGone, MasterLeft, NoElection, NoHeir, NoNameServer, TakenOver, TooFewLeft, Untouched};
         let named = |names: &[&str]| Failure::Named(names.iter().map(|name| (*name).to_owned()).collect());
         let pod = |name: &str| named(&[&format!("rocketmq-{name}")]);
-        // Columns: the values, what fails, the expected fate of stored messages, and the reason for the outcome.
+        // Columns: the values, what fails, the expected effect on stored messages, and the reason for the outcome.
+        // `Wait`: unavailable until recovery. `TakenOver`: failover succeeds. `MasterLeft`: the master keeps running.
+        // `NoHeir`: no automatic failover. `HeirGone`: a failed broker may be elected. `TooFewLeft`: too few replicas.
         for (values, failure, messages, reason) in [
             ("", Failure::OneNode, Kept, TakenOver),
             ("", Failure::TwoNodes, Kept, TooFewLeft),
@@ -252,6 +272,7 @@ mod tests {
     fn producers_use_the_remaining_groups() {
         let failure = Failure::Named(vec!["rocketmq-broker-0".to_owned()]);
         let outcome = outcome("{mode: standalone, broker: {groups: 3}}", &failure);
+        // Producers continue, and the failed group's messages are unavailable until it recovers.
         assert_eq!((outcome.sending, outcome.messages), (Sending::GoesOn, Messages::Wait));
         // Groups with the same outcome share an entry: one group has failed, and two are unaffected.
         let counts: Vec<usize> = outcome.groups.iter().map(|group| group.count).collect();
@@ -261,6 +282,7 @@ mod tests {
     #[test]
     fn node_failure_cuts_off_node_port_clients_unless_the_broker_is_pinned() {
         let nodes = "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
+        // Local storage pins each broker to its node.
         for (extra_values, cuts_off) in [("", true), (", broker: {persistence: {type: local}}", false)] {
             let values = format!("{{{nodes}, external: {{type: nodePort, advertise: name}}{extra_values}}}");
             let outcome = outcome(&values, &Failure::Named(vec!["b".to_owned()]));
@@ -274,6 +296,8 @@ mod tests {
     fn proxy_clients_need_a_running_proxy_and_a_reachable_endpoint() {
         use CutOff::{AtProxies, NoProxy};
         let nodes = "nodes: [{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
+        // By default, a `NodePort` proxy advertises the address of the first node, `a`.
+        // `AtProxies` means that this address has failed, and `NoProxy` that no proxy remains.
         for (proxy, failure, expected) in [
             ("", "a", &[][..]),
             (", replicas: 1", "a", &[NoProxy]),

@@ -15,19 +15,19 @@ pub(super) const PASS: Pass = Pass {
     name: "advertise",
     about: "Sets missing brokerIP1 and brokerIP2 to the Pod's DNS name in its headless Service",
     extent: Trigger::Hardening,
-    run,
+    run: add_broker_addresses,
 };
 
 const BROKER_ADDRESS_KEYS: [&str; 2] = ["brokerIP1", "brokerIP2"];
 
 /// Adds the missing `brokerIP1` and `brokerIP2` to each broker config file in a ConfigMap. Ignores other objects.
-fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
+fn add_broker_addresses(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let object_path = ObjectPath { document: context.document, path: object.path.clone() };
     let inventory = context.found;
-    let Some((map, files)) = inventory.config_map_at(&object_path) else { return };
+    let Some((map_index, config_map)) = inventory.config_map_at(&object_path) else { return };
     let is_immutable = object.node.get("immutable").is_some_and(|flag| flag.value == Value::Bool(true));
     let effect = if is_immutable { Effect::Immutable } else { Effect::RollingRestart };
-    for file in (0..files.entries.len()).map(|entry| FileId { map, entry }) {
+    for file in (0..config_map.entries.len()).map(|entry| FileId { map: map_index, entry }) {
         let Some(key) = inventory.file(file).map(|file| file.key.clone()) else { continue };
         let path = FieldPath::from(["data"]).key(key.as_str());
         let Some(text) = object.node.at(&path).and_then(Node::as_str) else { continue };
@@ -95,6 +95,7 @@ fn sole_reader_ordinal(component: &DiscoveredComponent, workload: &Workload, fil
         return Err(msg!("Pods of a {} have no stable names", workload.identity.kind));
     }
     let Config::Files(files) = &component.config else { return Err("no Pod is known to read the file".into()) };
+    // `files` holds one config file per ordinal, or a single file that all Pods share.
     let is_shared = files.len() == 1 && workload.count() > 1;
     let mut ordinals = files.iter().enumerate().filter(|(_, id)| **id == file);
     match (ordinals.next(), ordinals.next()) {

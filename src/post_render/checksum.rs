@@ -14,15 +14,19 @@ use crate::k8s::documents::{Identity, Object};
 use crate::k8s::view::{Container, WorkloadKind};
 use crate::yaml::{Entry, FieldPath, Mapping, Node, mapping};
 
-pub(super) const PASS: Pass =
-    Pass { name: "checksum", about: "Restarts Pods when a mounted ConfigMap changes", extent: Trigger::Hardening, run };
+pub(super) const PASS: Pass = Pass {
+    name: "checksum",
+    about: "Restarts Pods when a mounted ConfigMap changes",
+    extent: Trigger::Hardening,
+    run: add_checksum_annotation,
+};
 
 /// The annotation that carries the hash.
 const CHECKSUM_ANNOTATION: &str = "rmq.dev/mounted-config-checksum";
 
 /// Annotates a workload's Pod template with the hash of its mounted ConfigMaps.
 /// Ignores a bare Pod, which has no template and is not recreated.
-fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
+fn add_checksum_annotation(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let Some(target) = TargetWorkload::new(context, object) else { return };
     let workload = target.workload;
     if workload.kind() == Some(WorkloadKind::Pod) {
@@ -43,6 +47,7 @@ fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
         return;
     }
     let Checksum { hash, is_changed } = checksum(context, config_maps);
+    // Go up from the Pod spec to the Pod template.
     let mut path = target.path.clone();
     path.pop();
     let annotations = path.key("metadata").key("annotations");
@@ -108,6 +113,7 @@ fn mounted_config_maps<'a>(workload: &'a Workload, mounts: &[Mount]) -> BTreeMap
             let keys = names.entry(&source.name).or_insert_with(|| Some(BTreeSet::new()));
             match (keys.as_mut(), source.exposed_keys(mount)) {
                 (Some(keys), Some(exposed)) => keys.extend(exposed.into_iter().map(str::to_owned)),
+                // If any mount exposes all keys, the whole ConfigMap counts as mounted.
                 _ => *keys = None,
             }
         }
@@ -139,11 +145,12 @@ struct ConfigMapFile {
 
 impl ConfigMapFiles {
     fn get_or_load(context: &Context<'_>, map: &ConfigMap) -> Rc<Self> {
-        if let Some(cached) = context.checksums.files.borrow().get(&map.place) {
+        let object_path = &map.place;
+        if let Some(cached) = context.checksums.files.borrow().get(object_path) {
             return Rc::clone(cached);
         }
         let files = Rc::new(Self::new(context, map));
-        context.checksums.files.borrow_mut().insert(map.place.clone(), Rc::clone(&files));
+        context.checksums.files.borrow_mut().insert(object_path.clone(), Rc::clone(&files));
         files
     }
 

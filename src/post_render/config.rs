@@ -105,8 +105,9 @@ const PASS_NAME_FORMAT: Format = Format {
          `config-keys` or `checksum`",
     pattern: Some("^[a-z-]+$"),
     check: |text| {
-        let is_pass = super::ALL.iter().any(|pass| pass.name == text && pass.extent.is_hardening());
-        if is_pass { Ok(()) } else { Err(FormatError::Plain) }
+        let is_hardening_pass = super::ALL.iter().any(|pass| pass.name == text && pass.extent.is_hardening());
+        // A `Plain` error has no reason of its own, and is reported with `expected` and `help`.
+        if is_hardening_pass { Ok(()) } else { Err(FormatError::Plain) }
     },
 };
 
@@ -115,7 +116,9 @@ const DIGEST_FORMAT: Format = Format {
     help: "use `sha256:` followed by 64 hexadecimal digits",
     pattern: Some("^sha256:[a-f0-9]{64}$"),
     check: |text| {
+        // The image tag format also accepts a digest, and validates its hexadecimal digits.
         let is_digest = text.starts_with("sha256:") && (format::TAG.check)(text).is_ok();
+        // A `Plain` error has no reason of its own, and is reported with `expected` and `help`.
         if is_digest { Ok(()) } else { Err(FormatError::Plain) }
     },
 };

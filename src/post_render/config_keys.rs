@@ -20,7 +20,7 @@ pub(super) const PASS: Pass = Pass {
     name: "config-keys",
     about: "Removes config keys that the RocketMQ version ignores, and corrects values that it misreads",
     extent: Trigger::Hardening,
-    run,
+    run: correct_config_map,
 };
 
 /// The keys for a broker's identity, store and addresses. A correction must not change their effective values.
@@ -51,16 +51,17 @@ const IDENTITY_KEYS: [&str; 20] = [
 const RETENTION_KEYS: [&str; 3] = ["deleteWhen", "diskMaxUsedSpaceRatio", "fileReservedTime"];
 
 /// Corrects each config file in a ConfigMap that a known RocketMQ server reads. Ignores other objects.
-fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
+fn correct_config_map(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let object_path = ObjectPath { document: context.document, path: object.path.clone() };
-    let Some((map, files)) = context.found.config_map_at(&object_path) else { return };
+    let inventory = context.found;
+    let Some((map_index, config_map)) = inventory.config_map_at(&object_path) else { return };
     let is_immutable = object.node.get("immutable").is_some_and(|flag| flag.value == Value::Bool(true));
-    for entry in 0..files.entries.len() {
-        let file = FileId { map, entry };
-        let Some(key) = context.found.file(file).map(|file| file.key.clone()) else { continue };
+    for entry in 0..config_map.entries.len() {
+        let file = FileId { map: map_index, entry };
+        let Some(key) = inventory.file(file).map(|file| file.key.clone()) else { continue };
         let path = FieldPath::from(["data"]).key(key.as_str());
         let Some(text) = object.node.at(&path).and_then(Node::as_str) else { continue };
-        match identify_reader(context.found, file) {
+        match identify_reader(inventory, file) {
             // The file is not a RocketMQ server config, so there is nothing to correct or report.
             FileReader::NoServer => {}
             FileReader::Unknown(reason) => steps.skip(msg!("`{}` is unchanged: {}", key, reason)),
@@ -92,6 +93,7 @@ enum FileReader {
     Known(ConfigFile, Version),
 }
 
+/// Determines which RocketMQ server and version reads a config file.
 fn identify_reader(inventory: &Inventory, file: FileId) -> FileReader {
     let mut readers = inventory.readers(file);
     let Some(first) = readers.next() else { return classify_file_without_reader(inventory, file) };
@@ -144,6 +146,7 @@ struct CorrectedFile {
 }
 
 impl CorrectedFile {
+    /// Returns the corrections in line order, as `line N: reason, line M: reason`.
     fn describe_corrections(&self) -> Message {
         let mut corrections = self.corrections.iter().rev();
         let first = corrections.next().map(|(line, reason)| msg!("line {}: {}", line, reason)).unwrap_or_default();
@@ -181,7 +184,8 @@ fn correct_file(text: &str, kind: ConfigFile, version: Version) -> Option<Correc
                 out.corrections.push((entry.line, reason));
             }
             EntryAction::Replace(value, reason, effect) => {
-                out.text.replace_range(entry.written.clone(), &value);
+                let value_range = entry.written.clone();
+                out.text.replace_range(value_range, &value);
                 out.corrections.push((entry.line, reason));
                 out.effect = out.effect.max(effect);
             }
@@ -259,7 +263,8 @@ fn trim_whitespace(key: &Key, trimmed: &str, version: Version) -> EntryAction {
             Effect::None,
         );
     }
-    if IDENTITY_KEYS.contains(&name) || is_text && name.starts_with("storePath") {
+    let is_store_path = is_text && name.starts_with("storePath");
+    if IDENTITY_KEYS.contains(&name) || is_store_path {
         let current_state =
             if is_text { "it is currently part of the value" } else { "it currently makes RocketMQ ignore the value" };
         return EntryAction::Skip(msg!(

@@ -14,7 +14,7 @@ pub(super) const PASS: Pass = Pass {
     name: "disruption-budget",
     about: "Lets a node drain evict only one replica of a broker group, or one name server, at a time",
     extent: Trigger::Hardening,
-    run,
+    run: add_pdb,
 };
 
 /// Returns true if Kubernetes knows the replica count of this workload kind. `maxUnavailable` requires that count.
@@ -23,16 +23,18 @@ fn has_scale_subresource(kind: WorkloadKind) -> bool {
     matches!(kind, Deployment | StatefulSet | ReplicaSet | ReplicationController)
 }
 
-fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
+/// Adds a PodDisruptionBudget for a name server, broker or controller workload that has none.
+fn add_pdb(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let Some(target) = TargetWorkload::new(context, object).filter(|target| target.runs_any_role(&ANTI_AFFINITY_ROLES))
     else {
         return;
     };
     let workload = target.workload;
-    if context.found.has_budget(workload) {
+    let inventory = context.found;
+    if inventory.has_budget(workload) {
         return;
     }
-    match pdb_selector(context.found, workload) {
+    match pdb_selector(inventory, workload) {
         Ok(Some(selector)) => steps.add(build_pdb(object, selector), Effect::None),
         // An earlier workload gets the PodDisruptionBudget that covers these Pods.
         Ok(None) => {}
@@ -61,8 +63,8 @@ fn pdb_selector<'a>(inventory: &'a Inventory, workload: &'a Workload) -> Result<
     if let Some(existing) = inventory.budget_with_same_name(workload) {
         return Err(msg!("{} already exists", existing.identity));
     }
-    let is_first = selected.first.is_some_and(|first| first.place == workload.place);
-    Ok(is_first.then_some(selector))
+    let is_first_selected_workload = selected.first.is_some_and(|first| first.place == workload.place);
+    Ok(is_first_selected_workload.then_some(selector))
 }
 
 /// Returns a PodDisruptionBudget with `maxUnavailable: 1`, and the name, namespace and labels of the workload `object`.

@@ -20,14 +20,14 @@ pub(super) const PASS: Pass = Pass {
     name: "graceful-stop",
     about: "Delivers SIGTERM to the JVM, and allows time to close the store",
     extent: Trigger::Hardening,
-    run,
+    run: make_stop_graceful,
 };
 
 /// Environment variables that change what the image's start scripts run.
 const SCRIPT_VARIABLES: [&str; 4] = ["BASE_DIR", "CLASSPATH", "JAVA", "JAVA_HOME"];
 
 /// Makes SIGTERM reach the JVM in each server container of a workload, then raises the Pod's grace period if needed.
-fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
+fn make_stop_graceful(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let Some(target) = TargetWorkload::new(context, object) else { return };
     let mut longest_grace_period: Option<GracePeriod> = None;
     for (component, container, container_spec) in target.containers(object) {
@@ -138,6 +138,7 @@ fn plan_command_change(
     if program.call == LaunchMethod::Wrapped {
         return Err("a wrapper program starts the server".into());
     }
+    // `line` is the `sh -c` script, if the container is started through one.
     match &start.line {
         None if program.call == LaunchMethod::Java => Ok(None),
         None => {
@@ -164,7 +165,8 @@ fn plan_script_change(
     if program.call == LaunchMethod::Java && program.is_exec {
         return Ok(None);
     }
-    if !line.is_plain {
+    let is_simple_script = line.is_plain;
+    if !is_simple_script {
         return Err("the shell script is too complex to rewrite".into());
     }
     if !program.is_last {
@@ -176,12 +178,13 @@ fn plan_script_change(
     let slice = |range: std::ops::Range<usize>| line.text.get(range).unwrap_or_default();
     let (before, after) = (slice(0..program.range.start), slice(program.range.end..line.text.len()));
     let command = match program.call {
-        LaunchMethod::Java if program.has_assignments => return Err("variable assignments precede the command".into()),
-        LaunchMethod::Java => format!("exec {}", slice(program.range.clone())),
         _ if program.has_assignments => return Err("variable assignments precede the command".into()),
+        LaunchMethod::Java => format!("exec {}", slice(program.range.clone())),
+        // Replace the image's start script with the equivalent `java` command.
         _ => {
             let java = java_command(container, container_spec, program)?;
-            let arguments = slice(program.behind..program.range.end);
+            let arguments_start = program.behind;
+            let arguments = slice(arguments_start..program.range.end);
             if !survives_word_splitting(arguments, container_spec) {
                 return Err(SPLIT_ARGUMENT_SKIP_REASON.into());
             }

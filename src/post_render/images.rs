@@ -10,8 +10,9 @@ use crate::yaml::{FieldPath, Node, mapping, write};
 pub(super) const PASS: Pass = Pass {
     name: "images",
     about: "Pulls every image from a mirror registry, by digest, with pull Secrets",
+    // The pass applies to every document that contains the word `containers`.
     extent: Trigger::Configured(is_enabled, "containers"),
-    run,
+    run: rewrite_pod_images,
 };
 
 /// The placeholder image that Istio's injector replaces.
@@ -22,7 +23,8 @@ fn is_enabled(config: &Config) -> bool {
     !images.registry.is_empty() || !images.pull_secrets.is_empty() || !images.digests.is_empty()
 }
 
-fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
+/// Rewrites the image references in an object's Pod spec, and adds the configured pull Secrets.
+fn rewrite_pod_images(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let Some((path, spec)) = PodSpec::find(object.node) else { return };
     let kind = WorkloadKind::from_name(&object.identity.kind);
     let effect = image_change_effect(kind);

@@ -85,7 +85,8 @@ impl<'a> Context<'a> {
     /// `object` is the workload itself, or a `ConfigMap` that workloads mount.
     fn restart_risk(&self, object: &Object<'_>) -> Option<Message> {
         if let Some(component) = self.components(object).next() {
-            return self.found.workload(component)?.loss.clone();
+            let data_loss_risk = &self.found.workload(component)?.loss;
+            return data_loss_risk.clone();
         }
         self.mounting_workloads(object)
             .find_map(|workload| Some(msg!("{} mounts it, and {}", workload.identity, workload.loss.as_ref()?)))
@@ -120,7 +121,8 @@ pub fn enabled(config: &Config) -> Vec<&'static Pass> {
     ALL.iter().copied().filter(|pass| pass.is_enabled(config)).collect()
 }
 
-/// Returns true if these passes may change a document that is unrelated to RocketMQ.
+/// Returns true if these passes may change a document that is unrelated to RocketMQ. Only a configured pass, such as
+/// `images`, can do that, and only if the document contains the keyword of the pass's trigger.
 pub fn may_change(passes: &[&'static Pass], document: &str) -> bool {
     let has_keyword = |pass: &&'static Pass| match pass.extent {
         Trigger::Configured(_, keyword) => memmem::find(document.as_bytes(), keyword.as_bytes()).is_some(),

@@ -21,11 +21,11 @@ pub(super) fn find_anti_affinity_conflict(
     is_pass_requested: bool,
 ) -> Option<Message> {
     let workload = target.workload;
-    let is_large = inventory.large_group(workload).is_some();
-    let group = if is_large { vec![workload] } else { inventory.replica_workloads(workload).ok()? };
+    let is_large_group = inventory.large_group(workload).is_some();
+    let group = if is_large_group { vec![workload] } else { inventory.replica_workloads(workload).ok()? };
     // The workloads of a very large broker group are not compared, so every pinned Pod is a possible conflict.
     let large_group_conflict = || {
-        let node = pinned_nodes(inventory, workload).next().filter(|_| is_large)?;
+        let node = pinned_nodes(inventory, workload).next().filter(|_| is_large_group)?;
         Some(msg!("its Pod is pinned to node `{}`, which other replicas in its group may also use", node))
     };
     let possible_conflict = || {
@@ -65,6 +65,7 @@ fn shared_pvc_conflict(group: &[&Workload]) -> Option<Message> {
                 _ => None,
             })
             .collect_set();
+        // A PVC is shared if this workload has several Pods, or if an earlier workload also uses it.
         pvcs.into_iter().find(|pvc| workload.count() > 1 || !seen.insert(*pvc))
     })?;
     Some(msg!("Pods of its group share the PVC `{}`, which can bind them to one node", pvc))
@@ -75,7 +76,8 @@ fn node_count_conflict(inventory: &Inventory, workload: &Workload) -> Option<Mes
     let pod_count = usize::try_from(workload.count()).ok()?;
     let node_count = inventory.allowed_nodes(workload).len();
     // An empty list means that the node affinity names no nodes, which is no conflict.
-    (1..pod_count).contains(&node_count).then(|| {
+    let has_too_few_nodes = node_count > 0 && node_count < pod_count;
+    has_too_few_nodes.then(|| {
         msg!("its node affinity allows fewer nodes than it has Pods, so required anti-affinity would leave one Pending")
     })
 }

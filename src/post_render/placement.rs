@@ -16,7 +16,7 @@ pub(super) const PASS: Pass = Pass {
     name: "placement",
     about: "Schedules the replicas of a broker group, and the name servers, on different nodes",
     extent: Trigger::Hardening,
-    run,
+    run: add_anti_affinity,
 };
 
 /// The roles whose replicas must survive a node failure.
@@ -24,7 +24,7 @@ pub(super) const ANTI_AFFINITY_ROLES: [Role; 3] = [Role::NameServer, Role::Broke
 
 /// Adds the required anti-affinity terms that a name server, broker or controller workload lacks.
 /// Ignores a `DaemonSet`, which already runs one Pod per node.
-fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
+fn add_anti_affinity(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let Some(target) = TargetWorkload::new(context, object).filter(|target| target.runs_any_role(&ANTI_AFFINITY_ROLES))
     else {
         return;
@@ -62,7 +62,8 @@ const HAS_PDB_SKIP_REASON: &str = "the chart has its own PodDisruptionBudget, so
 /// Returns true if the chart has its own PodDisruptionBudget and the user has not requested this pass by name.
 /// The chart's placement is then kept, because required anti-affinity leaves Pods Pending on a single node.
 fn keeps_chart_placement(context: &Context<'_>, workload: &Workload) -> bool {
-    !is_pass_requested(context) && context.found.has_budget(workload)
+    let inventory = context.found;
+    !is_pass_requested(context) && inventory.has_budget(workload)
 }
 
 /// Returns true if the configuration lists this pass by name.
@@ -73,15 +74,18 @@ fn is_pass_requested(context: &Context<'_>) -> bool {
 /// Returns the Pod selectors for which the target still needs an anti-affinity term. An error is the skip reason.
 /// Together with the existing terms, they cover all workloads in the target's replica group.
 fn missing_selectors<'a>(context: &Context<'a>, target: &TargetWorkload<'a>) -> Result<Vec<&'a Selector>, Message> {
-    if let Some(large_group) = context.found.large_group(target.workload) {
+    let inventory = context.found;
+    // A broker group with very many workloads gets one shared selector, instead of one for each workload.
+    if let Some(large_group) = inventory.large_group(target.workload) {
         let selector = large_group.selector.as_ref().ok_or_else(|| {
             let count = large_group.workloads;
             msg!("its broker group spans {} workloads; add a label that only their Pods have", count)
         })?;
-        let is_covered = target.workload.apart.iter().any(|rule| rule.covers(selector));
+        let anti_affinity_selectors = &target.workload.apart;
+        let is_covered = anti_affinity_selectors.iter().any(|existing| existing.covers(selector));
         return Ok(if is_covered { Vec::new() } else { vec![selector] });
     }
-    let group = context.found.replica_workloads(target.workload)?;
+    let group = inventory.replica_workloads(target.workload)?;
     if group.iter().map(|member| member.count()).sum::<u32>() < 2 {
         return Err("a single replica needs no anti-affinity".into());
     }
@@ -89,7 +93,7 @@ fn missing_selectors<'a>(context: &Context<'a>, target: &TargetWorkload<'a>) -> 
     for member in &group {
         let selector = pod_selector(member)?;
         let is_in_group = |other: &Workload| group.iter().any(|member| member.identity == other.identity);
-        if let Some(other) = context.found.workloads_of(member, selector).find(|other| !is_in_group(other)) {
+        if let Some(other) = inventory.workloads_of(member, selector).find(|other| !is_in_group(other)) {
             return Err(msg!("its selector also matches Pods of {}, which are outside its group", other.identity));
         }
         if !target.workload.has_anti_affinity(member) && !selectors.contains(&selector) {

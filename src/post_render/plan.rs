@@ -161,7 +161,8 @@ impl ObjectPlan {
         let mut steps = Steps::default();
         let current = Object { node: self.changed.as_ref().unwrap_or(object.node), ..object.clone() };
         run(&current, &mut steps);
-        self.left.extend(steps.skip_reasons.into_iter().map(|reason| Skipped { pass, why: reason }));
+        let skipped_changes = &mut self.left;
+        skipped_changes.extend(steps.skip_reasons.into_iter().map(|reason| Skipped { pass, why: reason }));
         for (change, effect, reason) in steps.changes {
             self.apply(pass, object.node, change, effect, reason);
         }
@@ -214,7 +215,8 @@ impl ObjectPlan {
 
     /// Returns true if nothing was changed, added or skipped.
     pub fn is_empty(&self) -> bool {
-        self.planned.is_empty() && self.left.is_empty() && self.added.is_empty()
+        let Self { planned, left: skipped, added, .. } = self;
+        planned.is_empty() && skipped.is_empty() && added.is_empty()
     }
 
     /// Returns the object with all changes applied; `None` if there are none.
@@ -238,18 +240,17 @@ const MAX_VALUE_CHARS: usize = 200;
 
 /// Formats a value on one line, with its secrets masked. `original` is the user's previous value of the field.
 fn format_masked_value(path: &FieldPath, node: &Node, original: Option<&Node>) -> String {
-    let names = || path.steps().iter().filter_map(|step| if let Step::Key(name) = step { Some(&**name) } else { None });
-    if names().any(is_secret_name) {
+    let path_keys = || path.steps().iter().filter_map(|step| if let Step::Key(name) = step { Some(&**name) } else { None });
+    if path_keys().any(is_secret_name) {
         return MASK.to_owned();
     }
     if let Some(text) = node.as_str().filter(|text| text.contains('\n')) {
         return format!("text with {} lines", text.lines().count());
     }
-    let mut text = write::flow(&without_secrets(names().next_back().unwrap_or_default(), node));
+    let mut text = write::flow(&without_secrets(path_keys().next_back().unwrap_or_default(), node));
     // Commands and environment variables can hold secrets. Mask everything except the tokens that the pass added.
-    if let Some(original) =
-        original.filter(|_| names().any(|name| matches!(name, "args" | "command" | "env" | "lifecycle")))
-    {
+    let is_free_text = path_keys().any(|name| matches!(name, "args" | "command" | "env" | "lifecycle"));
+    if is_free_text && let Some(original) = original {
         let original = write::flow(original);
         let public_words = word_texts(&text).filter(|word| !original.contains(word) && !word.contains(MASK)).collect();
         text = FreeTextMasker { public_words, is_public_config_key: |_| false }.mask_text(&text);

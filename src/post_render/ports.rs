@@ -17,18 +17,20 @@ pub(super) const PASS: Pass = Pass {
     name: "ports",
     about: "Aligns node ports with the ports that brokers advertise, and removes internal or unused ports",
     extent: Trigger::Hardening,
-    run,
+    run: correct_ports,
 };
 
 /// JVM options that open additional ports.
 const PORT_OPENING_OPTIONS: [&str; 3] = ["-javaagent", "jmxremote", "jdwp"];
 
-fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
+/// Corrects the ports of a Service, or removes the unused container ports of a workload. Ignores other objects.
+fn correct_ports(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let object_path = ObjectPath { document: context.document, path: object.path.clone() };
-    if let Some(service) = context.found.service_at(&object_path) {
-        correct_service(context.found, service, object, steps);
+    let inventory = context.found;
+    if let Some(service) = inventory.service_at(&object_path) {
+        correct_service(inventory, service, object, steps);
     } else if let Some(target) = TargetWorkload::new(context, object) {
-        remove_stale_container_ports(context.found, &target, object, steps);
+        remove_stale_container_ports(inventory, &target, object, steps);
     }
 }
 
@@ -96,9 +98,10 @@ impl ExternalService<'_> {
         let listen_ports = listen_ports.ok_or_else(|| self.broker.why_ports_are_unknown())?;
         let listener_of =
             |pod: &ListenPorts| pod.iter().find(|(_, port)| *port == container_port).map(|(listener, _)| *listener);
-        let mut all = listen_ports.iter().map(listener_of);
-        let first = all.next().flatten();
-        Ok(first.filter(|_| all.all(|other| other == first)))
+        let mut listeners = listen_ports.iter().map(listener_of);
+        let first = listeners.next().flatten();
+        let all_pods_agree = listeners.all(|other| other == first);
+        Ok(if all_pods_agree { first } else { None })
     }
 
     /// Checks that a replication or Raft port can be removed from the Service.
@@ -106,6 +109,7 @@ impl ExternalService<'_> {
     fn check_port_removable(&self, listener: Listener) -> Result<(), Message> {
         let key = if listener == Listener::Raft { "dLegerPeers" } else { "brokerIP2" };
         let Config::Files(files) = &self.broker.config else { return Err("its config file is unknown".into()) };
+        // A DLedger peer is written as `ID-HOST:PORT`.
         let host = |peer: &str| {
             let without_id = peer.split_once('-').map_or(peer, |(_, rest)| rest);
             let address = if listener == Listener::Raft { without_id } else { peer };
@@ -130,8 +134,9 @@ impl ExternalService<'_> {
         let name = &self.service.identity.name;
         match host.split_once('.') {
             None => host == name,
-            Some((first, rest)) => {
-                first == name && !self.inventory.has_headless(rest.split('.').next().unwrap_or_default())
+            Some((first_label, rest)) => {
+                let second_label = rest.split('.').next().unwrap_or_default();
+                first_label == name && !self.inventory.has_headless(second_label)
             }
         }
     }

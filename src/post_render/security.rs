@@ -16,7 +16,7 @@ pub(super) const PASS: Pass = Pass {
     name: "security",
     about: "Runs official images as the image's non-root user, without privileges",
     extent: Trigger::Hardening,
-    run,
+    run: harden_containers,
 };
 
 /// The UID and GID of the official image's user.
@@ -24,7 +24,7 @@ const IMAGE_UID: i64 = 3000;
 const IMAGE_HOME_DIR: &str = "/home/rocketmq";
 
 /// Hardens the `securityContext` of each RocketMQ container in a workload, and sets `fsGroup` if needed.
-fn run(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
+fn harden_containers(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
     let Some(target) = TargetWorkload::new(context, object) else { return };
     let mut seen_paths: Vec<&FieldPath> = Vec::new();
     let mut runs_as_image_user = false;

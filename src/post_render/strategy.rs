@@ -43,6 +43,7 @@ fn allows_unavailable(rolling_update: &Node, replicas: u32) -> bool {
         Some(Value::Int(amount)) => *amount > 0,
         Some(Value::String(text)) => {
             let percent = text.strip_suffix('%').and_then(|text| text.parse::<u32>().ok());
+            // Kubernetes rounds the percentage down, so it must amount to at least one whole Pod.
             percent.is_some_and(|percent| u64::from(replicas) * u64::from(percent) >= 100)
         }
         // The default is 25%, rounded down.
@@ -61,9 +62,10 @@ pub(super) fn disable_surge(steps: &mut Steps, reason: &str) {
 /// If the pass restarts the Pod, the Deployment is changed to stop the old Pod first.
 /// If the manifest explicitly starts the new Pod first, the pass's changes are skipped instead.
 pub(super) fn prevent_concurrent_store_use(context: &Context<'_>, object: &Object<'_>, steps: &mut Steps) {
-    let stateful = context.components(object).find(|component| context.found.needs_persistent_store(component));
+    let inventory = context.found;
+    let stateful = context.components(object).find(|component| inventory.needs_persistent_store(component));
     let workload =
-        stateful.and_then(|component| context.found.workload(component)).filter(|workload| workload.count() == 1);
+        stateful.and_then(|component| inventory.workload(component)).filter(|workload| workload.count() == 1);
     let Some(workload) = workload else { return };
     if !steps.restarts_pods(object.node) {
         return;

@@ -47,8 +47,9 @@ impl Groups {
         // `forbiddenTable` maps a group to topics, each with a bit mask. A non-zero mask forbids access.
         for (name, topics) in document.take_mapping("forbiddenTable").into_iter().filter(|(_, item)| !item.is_empty()) {
             let topics = match &topics.content {
-                Content::Map(bans) => {
-                    bans.iter().filter(|(_, bits)| bits.as_non_negative_int() != Some(0)).map(|ban| &*ban.0).collect()
+                Content::Map(masks) => {
+                    let forbidden = masks.iter().filter(|(_, mask)| mask.as_non_negative_int() != Some(0));
+                    forbidden.map(|(topic, _)| topic.as_str()).collect()
                 }
                 _ => vec![topics.display_value()],
             };
@@ -88,7 +89,8 @@ impl Groups {
             fields.report(Reason::GroupSetting, "subscriptionDataSet");
         }
         let is_ordered = fields.take_bool("consumeMessageOrderly", Reason::GroupSetting);
-        if *self.is_ordered_by_group.entry(name.to_owned()).or_insert(is_ordered) != is_ordered {
+        let is_ordered_on_first_broker = *self.is_ordered_by_group.entry(name.to_owned()).or_insert(is_ordered);
+        if is_ordered != is_ordered_on_first_broker {
             fields.report(Reason::BrokersDiffer, "consumeMessageOrderly");
         }
     }

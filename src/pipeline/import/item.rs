@@ -68,11 +68,12 @@ impl Item {
 
     /// Parses the item as a boolean. Only spellings that all of RocketMQ's loaders accept are recognised.
     pub(super) fn as_bool(&self) -> Option<bool> {
-        let is_plain = matches!(self.content, Content::Plain(_));
+        let is_unquoted = matches!(self.content, Content::Plain(_));
         match self.text()? {
             text if text.eq_ignore_ascii_case("true") => Some(true),
             text if text.eq_ignore_ascii_case("false") => Some(false),
-            text if is_plain && text.len() > 1 => crate::yaml::parse_bool(text),
+            // `yes`, `no`, `on` and `off` are booleans if they are unquoted, but `y` and `n` are not.
+            text if is_unquoted && text.len() > 1 => crate::yaml::parse_bool(text),
             _ => None,
         }
     }

@@ -107,6 +107,7 @@ impl<'a> Importer<'a> {
         }
         for (document, text) in documents.into_iter().filter(|(document, _)| !document.is_null()) {
             let location = document.location.clone();
+            // Ignore the document separator when comparing the text with that of earlier documents.
             let text = text.trim().trim_start_matches("---").trim_start();
             if has_key(&document, "topicConfigTable") && !self.seen_documents.insert(text) {
                 warnings.add(Reason::RepeatedInput, &location.to_string());

@@ -63,31 +63,32 @@ pub(super) fn is_system_group(name: &str) -> bool {
 /// A broker also creates topics named after its cluster and itself. The file does not state these names, so they are
 /// inferred from the other system topics. An ambiguous topic counts as a user topic.
 pub(super) fn find_system_topics(table: &BTreeMap<String, Item>) -> BTreeSet<String> {
-    let is_fixed = |name: &&String| {
+    let is_known_system_topic = |name: &&String| {
         SYSTEM_TOPICS.contains(&name.as_str())
             || name.starts_with(REVIVE_TOPIC_PREFIX)
             || name.starts_with(BROKER_MEMBER_TOPIC_PREFIX)
     };
-    let mut system: BTreeSet<String> = table.keys().filter(is_fixed).cloned().collect_set();
+    let mut system: BTreeSet<String> = table.keys().filter(is_known_system_topic).cloned().collect_set();
     // `mqadmin exportMetadata` removes all system topics, including those named after the cluster and the broker.
-    let is_unfiltered = !system.is_empty();
-    let inherits = |name: &str, topic| {
+    let includes_system_topics = !system.is_empty();
+    let has_inherit_bit = |name: &str, topic| {
         !system.contains(name) && int_field(topic, "perm").is_some_and(|perm| perm & PERM_INHERIT != 0)
     };
     // The topics that are named after the cluster or the broker have the inherit bit.
     let candidates: Vec<&str> =
-        table.iter().filter(|(name, topic)| inherits(name, topic)).map(|(name, _)| &**name).collect();
+        table.iter().filter(|(name, topic)| has_inherit_bit(name, topic)).map(|(name, _)| &**name).collect();
     let has_topic = |prefix: &str, name: &str| table.contains_key(&format!("{prefix}{name}"));
     let has_one_queue = |name: &str| table.get(name).and_then(|topic| int_field(topic, "writeQueueNums")) == Some(1);
+    // The reply topic of a cluster has one write queue, and so has the topic that is named after a broker.
     let clusters = select_certain_or_likely(
         &candidates,
         |name| name == DEFAULT_CLUSTER || has_topic(REVIVE_TOPIC_PREFIX, name),
-        |name| is_unfiltered && has_one_queue(&format!("{name}{REPLY_TOPIC_SUFFIX}")),
+        |name| includes_system_topics && has_one_queue(&format!("{name}{REPLY_TOPIC_SUFFIX}")),
     );
     let brokers = select_certain_or_likely(
         &candidates,
         |name| has_topic(BROKER_MEMBER_TOPIC_PREFIX, name),
-        |name| is_unfiltered && !clusters.is_empty() && has_one_queue(name),
+        |name| includes_system_topics && !clusters.is_empty() && has_one_queue(name),
     );
     system.extend(clusters.iter().map(|name| format!("{name}{REPLY_TOPIC_SUFFIX}")));
     system.extend(clusters.into_iter().chain(brokers).map(str::to_owned));
@@ -109,5 +110,7 @@ fn select_certain_or_likely<'a>(
 
 fn int_field(topic: &Item, key: &str) -> Option<i64> {
     let Content::Map(entries) = &topic.content else { return None };
-    entries.iter().rfind(|(name, _)| name == key)?.1.as_non_negative_int()
+    // If the key is duplicated, the last entry wins.
+    let (_, value) = entries.iter().rfind(|(name, _)| name == key)?;
+    value.as_non_negative_int()
 }

@@ -34,7 +34,7 @@ pub(super) struct Topics(BTreeMap<String, Vec<Topic>>);
 struct Topic {
     read_queues: Option<i64>,
     write_queues: Option<i64>,
-    /// The bits `READ` and `WRITE` of `perm`.
+    /// The `PERM_READ` and `PERM_WRITE` bits of the topic's `perm` field.
     permission: i64,
     message_type: MessageType,
 }

@@ -17,10 +17,12 @@ const MAX_TEXT_CHARS: usize = 160;
 pub(super) struct Warnings(BTreeMap<Reason, BTreeSet<String>>);
 
 impl Warnings {
+    /// Records that `reason` applies to the topic, consumer group, account or field called `name`.
     pub(super) fn add(&mut self, reason: Reason, name: &str) {
         self.0.entry(reason).or_default().insert(format!("`{}`", escape_and_truncate(name)));
     }
 
+    /// Records that `reason` applies to `name`, as the entry `` `name` (detail) ``.
     pub(super) fn add_with_detail(&mut self, reason: Reason, name: &str, detail: &str) {
         self.0.entry(reason).or_default().insert(format!(
             "`{}` ({})",

@@ -24,6 +24,7 @@ struct BlockedTraffic {
 }
 
 impl BlockedTraffic {
+    /// Records a blocked port, with a note that says which connection needs it.
     fn add(&mut self, port: u16, note: Message) {
         self.ports.insert(port);
         if self.notes.len() < MAX_LISTED_PER_FINDING && !self.notes.contains(&note) {

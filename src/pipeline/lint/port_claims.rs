@@ -94,7 +94,10 @@ fn manifest_claims(inventory: &Inventory, trees: &[Node]) -> Vec<PortClaim> {
     if inventory.node_ports.is_empty() && !inventory.parts.iter().any(occupies_host_ports) {
         return Vec::new();
     }
-    let (clusters, mut claims, mut cluster_by_service) = (cluster_keys(inventory, trees), Vec::new(), BTreeMap::new());
+    let clusters = cluster_keys(inventory, trees);
+    let mut claims = Vec::new();
+    // The key is the Service's `place`, its path in the input.
+    let mut cluster_by_service = BTreeMap::new();
     for (workload, cluster) in inventory.workloads.iter().zip(&clusters) {
         cluster_by_service.extend(inventory.services_of(workload).map(|service| (&service.place, cluster)));
     }
@@ -114,7 +117,8 @@ fn manifest_claims(inventory: &Inventory, trees: &[Node]) -> Vec<PortClaim> {
         let Some(workload) = inventory.workload(component) else { continue };
         let unpinned = unpinned_placement(workload, component, trees);
         // Only the Pods of a StatefulSet can differ from each other. For other workloads, one Pod stands for all.
-        for ordinal in 0..if workload.is_stateful() { workload.pods() } else { workload.pods().min(1) } {
+        let distinct_pod_count = if workload.is_stateful() { workload.pods() } else { workload.pods().min(1) };
+        for ordinal in 0..distinct_pod_count {
             let node = inventory.node_of(workload, ordinal);
             claims.extend(host_ports(inventory, workload, component, ordinal).into_iter().map(|port| PortClaim {
                 port,
@@ -144,7 +148,7 @@ fn host_ports(inventory: &Inventory, workload: &Workload, component: &Discovered
 
 /// Returns the placement to use for those Pods of a workload that are not pinned to a single node.
 fn unpinned_placement(workload: &Workload, component: &DiscoveredComponent, trees: &[Node]) -> Placement {
-    let constraints = || {
+    let constraints_as_yaml = || {
         let mut path = component.container.as_ref()?.path.clone();
         // Go up from `containers[N]` to the Pod spec.
         path.pop().and(path.pop())?;
@@ -152,10 +156,11 @@ fn unpinned_placement(workload: &Workload, component: &DiscoveredComponent, tree
         let fields = [pod.get("nodeSelector"), pod.at(&FieldPath::from(["affinity", "nodeAffinity"]))];
         Some(fields.into_iter().flatten().map(write::document).collect::<String>()).filter(|text| !text.is_empty())
     };
-    (workload.nodes == NodeConstraint::Chosen)
-        .then(constraints)
-        .flatten()
-        .map_or(Placement::AnyNode, Placement::Matching)
+    let has_node_constraints = workload.nodes == NodeConstraint::Chosen;
+    if !has_node_constraints {
+        return Placement::AnyNode;
+    }
+    constraints_as_yaml().map_or(Placement::AnyNode, Placement::Matching)
 }
 
 /// Returns one key per workload. Workloads with the same key belong to the same RocketMQ cluster.
@@ -163,9 +168,9 @@ fn unpinned_placement(workload: &Workload, component: &DiscoveredComponent, tree
 /// The key is the release name if `rmq` rendered the workload. Otherwise it identifies the workloads that share name
 /// servers. The last fallback is `brokerClusterName`.
 fn cluster_keys(inventory: &Inventory, trees: &[Node]) -> Vec<String> {
-    let mut connected = BTreeMap::new();
+    let mut cluster_number_by_workload = BTreeMap::new();
     for (number, workloads) in connectivity::clusters(inventory, trees).into_iter().enumerate() {
-        connected.extend(workloads.into_iter().map(|index| (index, number)));
+        cluster_number_by_workload.extend(workloads.into_iter().map(|index| (index, number)));
     }
     let key = |(index, workload): (usize, &Workload)| {
         let namespace = workload.identity.namespace.as_deref();
@@ -173,7 +178,7 @@ fn cluster_keys(inventory: &Inventory, trees: &[Node]) -> Vec<String> {
         let release =
             workload.labels.get("app.kubernetes.io/instance").filter(|_| object.is_some_and(is_rendered_by_rmq));
         let mut brokers = inventory.components_of(workload).filter(|component| component.role == Role::Broker);
-        match (release, connected.get(&index)) {
+        match (release, cluster_number_by_workload.get(&index)) {
             (Some(release), _) => release_key(namespace, release),
             (None, Some(number)) => number.to_string(),
             (None, None) => {

@@ -20,7 +20,6 @@ pub(super) fn report_clashes(
     claims: &[PortClaim],
     existing_findings: &Diagnostics,
 ) -> Diagnostics {
-    let [_, node_port_clash] = code_sets::REJECTED_NODE_PORT_CODES;
     let mut reported = BTreeSet::new();
     for finding in
         existing_findings.iter().filter(|finding| code_sets::REJECTED_NODE_PORT_CODES.contains(&finding.code))
@@ -33,15 +32,17 @@ pub(super) fn report_clashes(
     // For each pair of clusters and kind of conflict: the first two conflicting uses, and all conflicting ports.
     let mut clashes: BTreeMap<String, (&PortClaim, &PortClaim, BTreeSet<u16>)> = BTreeMap::new();
     for claim in claims {
+        // A claim that applies to any node overlaps with every placement, so it is also compared with the `None` list.
         let is_anywhere = matches!(claim.placement, Placement::Service | Placement::AnyNode);
         let overlapping = [&claim.placement, &Placement::Service, &Placement::AnyNode].map(Some);
-        let lists = overlapping.into_iter().chain(is_anywhere.then_some(None));
-        let mut candidates = lists.filter_map(|placement| earlier.get(&(claim.port, placement))).flatten();
+        let placement_keys = overlapping.into_iter().chain(is_anywhere.then_some(None));
+        let mut candidates = placement_keys.filter_map(|placement| earlier.get(&(claim.port, placement))).flatten();
         let is_reported = claim.owner == claim.object && reported.contains(&claim.location);
         if let Some(other) = candidates.find(|other| !is_reported && is_clash(inventory, claim, other)) {
             let [ours, theirs] = [claim, other].map(|claim| claim.cluster.clone().unwrap_or_else(|| claim.owner.key()));
             let key = format!("{ours}\n{theirs}\n{}", are_both_node_ports(claim, other));
-            clashes.entry(key).or_insert_with(|| (claim, other, BTreeSet::new())).2.insert(claim.port);
+            let (_, _, ports) = clashes.entry(key).or_insert_with(|| (claim, other, BTreeSet::new()));
+            ports.insert(claim.port);
         }
         for placement in [Some(&claim.placement), None] {
             let list = earlier.entry((claim.port, placement)).or_default();
@@ -50,26 +51,29 @@ pub(super) fn report_clashes(
             }
         }
     }
-    let finding = |(claim, other, ports): (&PortClaim, &PortClaim, BTreeSet<u16>)| {
-        let mut listed: Vec<String> = ports.iter().take(MAX_LISTED_PORTS).map(u16::to_string).collect();
-        listed.extend((ports.len() > MAX_LISTED_PORTS).then(|| "…".to_owned()));
-        let diagnostic = if are_both_node_ports(claim, other) {
-            // A conflict between two files is only a warning, because they may target different Kubernetes clusters.
-            let is_one_file = claim.location.map(|at| at.source) == other.location.map(|at| at.source);
-            let message = msg!("the API server rejects node ports that are already in use: {}", listed.join(", "));
-            Diagnostic::new(if is_one_file { Severity::Error } else { Severity::Warning }, node_port_clash, message)
-                .help("choose other node ports for one of the two")
-        } else {
-            let message = msg!(
-                "these ports conflict with those of another workload or Service on the same node: {}",
-                listed.join(", ")
-            );
-            Diagnostic::warning(rules::host_port_clash::CODE, message)
-                .help("choose other ports or other nodes for one of the two")
-        };
-        diagnostic.at(claim.location).label(other.location, msg!("first used by {}", other.owner))
+    clashes.into_values().map(|(claim, other, ports)| clash_finding(claim, other, &ports)).collect()
+}
+
+/// Returns the finding for `claim`, which conflicts with the earlier use `other`. It lists all conflicting `ports`.
+fn clash_finding(claim: &PortClaim, other: &PortClaim, ports: &BTreeSet<u16>) -> Diagnostic {
+    let [_, node_port_clash] = code_sets::REJECTED_NODE_PORT_CODES;
+    let mut listed: Vec<String> = ports.iter().take(MAX_LISTED_PORTS).map(u16::to_string).collect();
+    listed.extend((ports.len() > MAX_LISTED_PORTS).then(|| "…".to_owned()));
+    let diagnostic = if are_both_node_ports(claim, other) {
+        // A conflict between two files is only a warning, because they may target different Kubernetes clusters.
+        let is_one_file = claim.location.map(|at| at.source) == other.location.map(|at| at.source);
+        let message = msg!("the API server rejects node ports that are already in use: {}", listed.join(", "));
+        Diagnostic::new(if is_one_file { Severity::Error } else { Severity::Warning }, node_port_clash, message)
+            .help("choose other node ports for one of the two")
+    } else {
+        let message = msg!(
+            "these ports conflict with those of another workload or Service on the same node: {}",
+            listed.join(", ")
+        );
+        Diagnostic::warning(rules::host_port_clash::CODE, message)
+            .help("choose other ports or other nodes for one of the two")
     };
-    clashes.into_values().map(finding).collect()
+    diagnostic.at(claim.location).label(other.location, msg!("first used by {}", other.owner))
 }
 
 fn are_both_node_ports(claim: &PortClaim, other: &PortClaim) -> bool {
@@ -92,8 +96,10 @@ fn is_clash(inventory: &Inventory, claim: &PortClaim, other: &PortClaim) -> bool
     {
         return true;
     }
-    let has_anti_affinity =
-        |from: &Workload, to: &Workload| from.apart.iter().any(|selector| selector.matches(&to.labels));
+    let has_anti_affinity = |from: &Workload, to: &Workload| {
+        let anti_affinity_selectors = &from.apart;
+        anti_affinity_selectors.iter().any(|selector| selector.matches(&to.labels))
+    };
     let [ours, theirs] = [claim, other].map(|claim| inventory.workloads.get(claim.workload?));
     let on_distinct_nodes = ours
         .zip(theirs)

@@ -21,8 +21,8 @@ pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) 
     let Some(Manifests { objects, cluster }) = value else { return findings };
     let patched = RenderedFindings::new(&objects);
     let unpatched = (!cluster.patches.is_empty()).then(|| render::render(&cluster, &[]).ok()).flatten();
-    let unpatched = unpatched.map(|objects| RenderedFindings::new(&objects).keys());
-    if let Some(before) = &unpatched {
+    let unpatched_keys = unpatched.map(|objects| RenderedFindings::new(&objects).keys());
+    if let Some(before) = &unpatched_keys {
         let before: BTreeSet<u16> = before.iter().map(|(code, ..)| *code).collect_set();
         let after: BTreeSet<u16> = patched.findings.iter().map(|finding| finding.code.number).collect_set();
         // Drop a finding about the values if a user patch fixes the problem in the rendered manifests.
@@ -35,7 +35,8 @@ pub(super) fn lint_values(sources: &Sources, input: Input, tree: Option<&Node>) 
         let object = finding.location.and_then(|location| objects.get(patched.yaml.object_at(location)));
         let text = finding.location.and_then(|location| patched.yaml.sources.slice(location));
         // Attribute the finding to a patch, a config key or another field. Skip it if the values already report it.
-        let origin = if unpatched.as_ref().is_some_and(|before| !before.contains(&patched.key(finding))) {
+        let is_caused_by_patch = unpatched_keys.as_ref().is_some_and(|keys| !keys.contains(&patched.key(finding)));
+        let origin = if is_caused_by_patch {
             origins.locate_patch(object)
         } else if let Some((origin, value)) = text.and_then(|line| origins.locate_config_key(line)) {
             if [origin.location, value].iter().any(|location| locations.contains(&(finding.code.number, *location))) {
@@ -92,10 +93,15 @@ struct Origin {
 /// Errors become warnings, because values that render successfully must also pass lint.
 fn move_to_origin(finding: &Diagnostic, Origin { location, path }: Origin, object: Option<&Rendered>) -> Diagnostic {
     let severity = finding.severity.min(Severity::Warning);
-    let relocated = Diagnostic { severity, location, path: None, labels: Vec::new(), ..finding.clone() };
-    let relocated = path.into_iter().fold(relocated, Diagnostic::path);
-    let name = object.map(|object| format!("{}/{}", object.kind, object.name));
-    name.into_iter().fold(relocated, |relocated, name| relocated.note(msg!("found in the rendered {}", name)))
+    let mut relocated = Diagnostic { severity, location, path: None, labels: Vec::new(), ..finding.clone() };
+    if let Some(path) = path {
+        relocated = relocated.path(path);
+    }
+    if let Some(object) = object {
+        let name = format!("{}/{}", object.kind, object.name);
+        relocated = relocated.note(msg!("found in the rendered {}", name));
+    }
+    relocated
 }
 
 /// Finds the field of the values that causes a finding in a rendered manifest. `tree` is the parsed values.
@@ -151,8 +157,9 @@ fn find_scalar(node: &Node, text: &str) -> Option<Location> {
         Value::Mapping(mapping) => mapping.iter().find_map(|entry| find_scalar(&entry.value, text)),
         Value::Sequence(items) => items.iter().find_map(|item| find_scalar(item, text)),
         _ => {
-            let rest = text.strip_suffix(node.as_str().filter(|value| !value.is_empty())?)?;
-            node.location.filter(|_| rest.is_empty() || rest.ends_with(':'))
+            let value = node.as_str().filter(|value| !value.is_empty())?;
+            let prefix = text.strip_suffix(value)?;
+            node.location.filter(|_| prefix.is_empty() || prefix.ends_with(':'))
         }
     }
 }

@@ -16,8 +16,8 @@ pub(super) fn with_template_note(diagnostic: Diagnostic, subject: &str, origin: 
 
 /// Lowers a syntax error to a warning if the document is unrelated to RocketMQ. Kubernetes will report the error later.
 ///
-/// The error is kept if a pass may change the document. Otherwise the pass could silently miss an image reference, and
-/// the image pull would fail in an air-gapped cluster.
+/// The error is kept if `may_change` is true, which means that a pass may change the document. Otherwise the pass could
+/// silently miss an image reference, and the image pull would fail in an air-gapped cluster.
 pub(super) fn downgrade_if_unrelated(document: &Document<'_>, diagnostic: &Diagnostic, may_change: bool) -> Diagnostic {
     let diagnostic = diagnostic.clone().secret();
     if may_change {

@@ -28,6 +28,7 @@ use crate::yaml::{self, Entry, FieldPath, Mapping, Node, Value};
 #[doc(hidden)]
 pub fn post_render_config(sources: &Sources, input: SourceId, file: Option<SourceId>) -> Report<Config> {
     let mut diagnostics = Diagnostics::new();
+    // For each source of configuration, the outer `None` means that it is absent, and the inner one that it is invalid.
     let from_file = file.map(|file| (file, config::load(sources, file).take(&mut diagnostics)));
     let (location, function_config) = read_function_config(sources, input);
     let function_config = function_config.map(|report| report.take(&mut diagnostics));
@@ -52,16 +53,17 @@ fn read_function_config(sources: &Sources, input: SourceId) -> (Option<Location>
     let identity = Identity::from_object(node);
     let report = match (identity.api_version.as_str(), identity.kind.as_str()) {
         (config::API_VERSION, config::KIND) => Some(config::read(node, sources)),
+        // A `RocketMQCluster` is a cluster to render, and holds no post-render configuration.
         (values::API_VERSION, values::KIND) => None,
         // kustomize passes an empty ConfigMap if a function has no configuration.
-        ("v1", "ConfigMap") if is_empty(node.get("data")) => None,
+        ("v1", "ConfigMap") if has_no_data(node.get("data")) => None,
         _ => Some(Report::failed(wrong_config_kind_error(node, &identity))),
     };
     (node.location, report)
 }
 
 /// Returns true if a ConfigMap's `data` is missing, null or an empty mapping.
-fn is_empty(data: Option<&Node>) -> bool {
+fn has_no_data(data: Option<&Node>) -> bool {
     data.is_none_or(|data| match &data.value {
         Value::Null => true,
         Value::Mapping(mapping) => mapping.is_empty(),
@@ -147,6 +149,7 @@ impl PostRenderer<'_> {
 
     /// Returns which `rmq` resource an item is; `None` for any other item.
     fn classify_item(&mut self, item: &Node) -> Option<RmqResource> {
+        // The post-render configuration is in the API group of `rmq`, but must not be reported as an unknown kind.
         if Identity::from_object(item).kind == config::KIND && documents::is_local_config(item) {
             return None;
         }
@@ -154,6 +157,7 @@ impl PostRenderer<'_> {
             match expand::classify(&object) {
                 Err(error) => self.diagnostics.extend(error),
                 Ok(None) => {}
+                // A non-empty path means that the object is nested in a `List`.
                 Ok(Some(_)) if !object.path.steps().is_empty() => self.diagnostics.push(nested_in_list_error(&object)),
                 Ok(Some(resource)) => return Some(resource),
             }
@@ -167,9 +171,9 @@ impl PostRenderer<'_> {
     /// The objects normally replace the cluster's item. If the item is marked as local config, they follow it.
     /// The objects of a `functionConfig` go at the end of the list.
     fn expand_item(&mut self, list: &ResourceList<'_>, index: Option<usize>, node: &Node, items: &mut ItemChanges) {
-        let expanded =
-            expand::expand(self.sources, to_values_input(list, node), self.release, false).take(&mut self.diagnostics);
-        let expanded = expanded.unwrap_or_default();
+        let add_test_hook = false;
+        let expanded = expand::expand(self.sources, to_values_input(list, node), self.release, add_test_hook);
+        let expanded = expanded.take(&mut self.diagnostics).unwrap_or_default();
         let (identity, origin) = (Identity::from_object(node), Origin::default());
         self.diagnostics.extend(self.used_names_and_ports.register(node, &origin, &expanded));
         self.result.expanded.push(Expansion {
@@ -181,13 +185,13 @@ impl PostRenderer<'_> {
         let trees = expanded.objects.iter().filter_map(|object| patch::parse_without_locations(&object.text));
         let mut objects: Vec<Node> = self
             .without_hardening(|renderer| trees.flat_map(|object| renderer.apply_passes_to_object(object)).collect());
-        let is_kept = index.is_none() || documents::is_local_config(node);
-        if is_kept {
+        let keeps_cluster_item = index.is_none() || documents::is_local_config(node);
+        if keeps_cluster_item {
             objects.retain(|object| !update_existing_item(list, object, items));
         }
         let Some(index) = index else { return items.appended.append(&mut objects) };
         let path = ResourceList::item_path(index);
-        let change = match is_kept {
+        let change = match keeps_cluster_item {
             true if objects.is_empty() => None,
             true => Some(Change::Follow(path, objects)),
             false => Some(Change::Replace(path, objects)),
@@ -224,10 +228,11 @@ impl PostRenderer<'_> {
         let mut changes: Vec<Change> = plans.iter().flat_map(|(path, _, plan)| plan.in_document(path)).collect();
         // Apply changes in descending index order, so that the remaining indices stay valid.
         let count = list.items().len();
-        match count.checked_sub(1) {
+        let last_index = count.checked_sub(1);
+        match last_index {
             _ if appended.is_empty() => {}
-            Some(end) if replaced.get(&end).is_none_or(Option::is_none) => {
-                changes.push(Change::Follow(ResourceList::item_path(end), appended));
+            Some(last) if replaced.get(&last).is_none_or(Option::is_none) => {
+                changes.push(Change::Follow(ResourceList::item_path(last), appended));
             }
             // The last item is itself changed or removed, so insert at the end of the list instead of after that item.
             Some(_) => {

@@ -134,6 +134,7 @@ fn broker_group_can_span_stateful_sets_in_any_order() {
         brokers("m", "brokerName=a brokerRole=SYNC_MASTER brokerId=0 inSyncReplicas=2"),
         brokers("r", "brokerName=a brokerRole=SLAVE brokerId=1"),
     );
+    // Each result is the effect on producers, the effect on messages, and the group's `(remaining, total)` brokers.
     for manifests in [format!("{master}{replica}"), format!("{replica}{master}")] {
         assert_eq!(outcome_of(&manifests, &named_failure(&["m-0"])), Ok((Stops, Kept, vec![(1, 2)])), "{manifests}");
         assert_eq!(outcome_of(&manifests, &Failure::OneNode), Ok((Stops, Kept, vec![(1, 2)])), "{manifests}");
@@ -175,7 +176,8 @@ fn brokers_named_by_a_script_are_grouped_by_broker_id() {
         script_named_brokers_yaml("m", count, &env(0, "ASYNC_MASTER"))
             + &script_named_brokers_yaml("r", count, &env(1, "SLAVE"))
     };
-    // The last item lists the `(remaining, total)` brokers of each group outcome.
+    // Each result says whether producers continue, that messages are unavailable until recovery (`Wait`), and lists the
+    // `(remaining, total)` brokers of each group outcome.
     assert_eq!(outcome_of(&masters_and_slaves("1"), &named_failure(&["m-0"])), Ok((Stops, Wait, vec![(1, 2)])));
     assert_eq!(
         outcome_of(&masters_and_slaves("2"), &named_failure(&["m-0"])),
@@ -215,6 +217,7 @@ fn messages_are_lost_if_store_is_not_on_a_volume() {
     let messages_after_failure =
         |manifests: &str| outcome_of(manifests, &named_failure(&["b-0"])).map(|(_, messages, _)| messages);
     let misplaced = on_volume.replace("mountPath: /home/rocketmq/store", "mountPath: /data");
+    // `Wait` means that the messages are unavailable until the Pod recovers, but are not lost.
     assert_eq!(messages_after_failure(&on_volume), Ok(Messages::Wait));
     assert_eq!(messages_after_failure(&misplaced), Ok(Messages::Lost));
     // This command does not read the mounted config file, so the broker does not store its messages in /data.

@@ -44,9 +44,8 @@ struct Account {
 impl Accounts {
     /// Reads and removes the ACL entries from the top level of a document.
     pub(super) fn read(&mut self, document: &mut MappingReader<'_>) {
-        for address in
-            self.take_list_field(document, "globalWhiteRemoteAddresses").iter().filter(|item| !item.is_empty())
-        {
+        let allowed_addresses = self.take_list_field(document, "globalWhiteRemoteAddresses");
+        for address in allowed_addresses.iter().filter(|item| !item.is_empty()) {
             document.warnings.add(Reason::GlobalAllowlist, &scalars::ip_pattern_or_location(address));
         }
         for item in self.take_list_field(document, "accounts") {
@@ -90,7 +89,9 @@ impl Accounts {
             let name = account.name.as_str();
             let is_superuser = account.is_admin && account.permissions.is_unrestricted();
             let is_primary_admin = is_superuser && !has_admin;
-            if !format::USER_NAME.accepts(name) || !is_primary_admin && secrets::is_invalid_mount_name(name) {
+            let has_invalid_name =
+                !format::USER_NAME.accepts(name) || (!is_primary_admin && secrets::is_invalid_mount_name(name));
+            if has_invalid_name {
                 warnings.add_with_detail(Reason::InvalidAccountName, &first_word(name), &account.location.to_string());
             } else if !secrets::is_valid_password(&account.password) {
                 warnings.add(Reason::InvalidPassword, name);
@@ -122,10 +123,9 @@ impl Account {
         let mut fields = MappingReader::open(item, "accounts", warnings)?;
         let [name, password] = ["accessKey", "secretKey"].map(|key| fields.take(key));
         let text = |item: Option<&Item>| item.and_then(Item::text).unwrap_or_default().to_owned();
-        let (is_name_typed, is_password_typed) = (
-            name.as_ref().is_some_and(scalars::is_implicitly_typed),
-            password.as_ref().is_some_and(scalars::is_implicitly_typed),
-        );
+        // RocketMQ may read an unquoted credential as a number, a boolean or a date, which changes its text.
+        let is_name_typed = name.as_ref().is_some_and(scalars::is_implicitly_typed);
+        let is_password_typed = password.as_ref().is_some_and(scalars::is_implicitly_typed);
         let (name, password) = (text(name.as_ref()), text(password.as_ref()));
         if name.is_empty() {
             fields.report(Reason::InvalidAccountName, &location.to_string());

@@ -67,7 +67,7 @@ impl Permissions {
         let [name, permission] = parts[..] else { return self.report_malformed(key, rule, fields) };
         let name = trim_like_java(name);
         let detail = || format!("{key}: {}, {}", first_word(name), rule.location);
-        let actions = parse(permission).unwrap_or_else(|| {
+        let actions = parse_permission(permission).unwrap_or_else(|| {
             fields.report(Reason::UnknownPermission, &detail());
             DENY
         });
@@ -87,6 +87,7 @@ impl Permissions {
     /// Reports a malformed rule, and sets the default permission to `DENY`.
     /// The rule may have been a restriction, so keeping the default could grant too much.
     fn report_malformed(&mut self, key: &str, rule: &Item, fields: &mut MappingReader<'_>) {
+        // Show only the first word of the rule, because the rest may be a password.
         let start = match &rule.content {
             Content::Map(entries) => entries.first().map(|(name, _)| name.as_str()),
             _ => rule.text(),
@@ -98,6 +99,7 @@ impl Permissions {
 
     /// Returns true if the account may use every topic and every consumer group.
     pub(super) fn is_unrestricted(&self) -> bool {
+        // RocketMQ checks only `SUB` for a consumer group.
         self.topics.allowed_everywhere() == PUB_SUB && self.groups.allowed_everywhere() & SUB != 0
     }
 
@@ -137,14 +139,14 @@ impl ResourcePermissions {
 
 fn take_default_permission(fields: &mut MappingReader<'_>, key: &str) -> Actions {
     let Some(item) = fields.take_non_empty(key) else { return DENY };
-    item.text().and_then(parse).unwrap_or_else(|| {
+    item.text().and_then(parse_permission).unwrap_or_else(|| {
         fields.report(Reason::UnknownPermission, &format!("{key}, {}", item.location));
         DENY
     })
 }
 
 /// Parses a permission. Returns `None` for an unknown word, such as `ANY` or `pub`, which RocketMQ treats as `DENY`.
-fn parse(permission: &str) -> Option<Actions> {
+fn parse_permission(permission: &str) -> Option<Actions> {
     match trim_like_java(permission) {
         "DENY" => Some(DENY),
         "PUB" => Some(PUB),

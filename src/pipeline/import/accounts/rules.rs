@@ -14,7 +14,7 @@ use crate::yaml::{Value, mapping};
 ///
 /// The rules are stored in the brokers' ConfigMap, which is limited to 1 MiB.
 /// Without this limit, the output would grow with the number of accounts times the number of topics.
-const MAX_ADDED_RULE_BYTES: usize = 128 << 10;
+const MAX_ADDED_RULE_BYTES: usize = 128 * 1024;
 /// The size of one rule in the brokers' ConfigMap, in bytes, without the resource name.
 const RULE_OVERHEAD_BYTES: usize = 16;
 
@@ -39,6 +39,7 @@ pub(super) struct RuleConverter<'a> {
 }
 
 impl<'a> RuleConverter<'a> {
+    /// Creates a converter from the names of the imported topics and the names of the imported consumer groups.
     pub(super) fn new([topics, groups]: [Vec<&'a str>; 2]) -> Self {
         let kind = |values_key, acl_v1_key, checked_actions, imported_names: Vec<&'a str>| {
             let total_rule_bytes = imported_names.iter().map(|name| name.len() + RULE_OVERHEAD_BYTES).sum();
@@ -63,11 +64,12 @@ impl<'a> RuleConverter<'a> {
                 |(_, actions): &(&String, &Actions)| kind.grants_more_than(resources.default, **actions);
             let mut restrictions = resources.by_name.iter().filter(is_restriction).peekable();
             let mut reason = Reason::DefaultPermissionReduced;
-            if restrictions.peek().is_some() && (1..=self.bytes_left).contains(&kind.total_rule_bytes) {
+            let can_expand_default = kind.total_rule_bytes > 0 && kind.total_rule_bytes <= self.bytes_left;
+            if restrictions.peek().is_some() && can_expand_default {
                 self.bytes_left -= kind.total_rule_bytes;
                 reason = Reason::DefaultPermissionExpanded;
-                let unnamed = kind.imported_names.iter().filter(|name| !resources.by_name.contains_key(**name));
-                rules.extend(unnamed.filter_map(|name| kind.build_rule(name, resources.default)));
+                let names_without_rule = kind.imported_names.iter().filter(|name| !resources.by_name.contains_key(**name));
+                rules.extend(names_without_rule.filter_map(|name| kind.build_rule(name, resources.default)));
             }
             for (name, actions) in restrictions {
                 warnings.add_with_detail(reason, account, &kind.format_old_rule(name, *actions));

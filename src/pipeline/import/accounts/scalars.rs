@@ -12,9 +12,11 @@ use crate::yaml;
 pub(super) fn is_implicitly_typed(item: &Item) -> bool {
     let Content::Plain(text) = &item.content else { return false };
     let digits = text.strip_prefix('-').unwrap_or(text);
-    let is_decimal = text == "0" || !digits.starts_with('0') && consists_of(digits, "0123456789");
-    let is_bool = text.len() > 1 && yaml::parse_bool(text).is_some() && !matches!(text.as_str(), "true" | "false");
-    !is_decimal && (is_bool || is_number(text) || is_date(text))
+    // A canonical integer, `true` and `false` convert back to the same text. `SnakeYAML` reads `y` and `n` as strings.
+    let is_canonical_integer = text == "0" || (!digits.starts_with('0') && consists_of(digits, "0123456789"));
+    let is_bool_alias =
+        text.len() > 1 && yaml::parse_bool(text).is_some() && !matches!(text.as_str(), "true" | "false");
+    !is_canonical_integer && (is_bool_alias || is_number(text) || is_date(text))
 }
 
 fn consists_of(text: &str, chars: &str) -> bool {

@@ -51,6 +51,7 @@ impl<'a> Secrets<'a> {
         name
     }
 
+    /// Adds the manifest of a Secret. `data` holds the keys and values of its `stringData`.
     fn add(&mut self, name: &str, data: &[(&str, &str)]) {
         let manifest = [
             ("apiVersion", "v1".into()),

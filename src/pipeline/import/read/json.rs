@@ -64,6 +64,7 @@ impl<'a> JsonParser<'a> {
 
     /// Parses a JSON array or object whose closing bracket is `end`. Calls `member` to parse each element.
     fn parse_members<T>(&mut self, end: char, member: impl Fn(&mut Self) -> Option<T>) -> Option<Vec<T>> {
+        // Skip the opening bracket.
         self.advance(1)?;
         let mut members = Vec::new();
         while self.consume_delimiter(end).is_none() {
@@ -75,6 +76,7 @@ impl<'a> JsonParser<'a> {
         Some(members)
     }
 
+    /// Parses one `key: value` member of an object. The returned item has the location of the key.
     fn parse_entry(&mut self, depth: usize) -> Option<(String, Item)> {
         let key = if self.peek()? == '"' { self.parse_string()? } else { self.parse_bare_token()?.to_owned() };
         let location = self.location.clone();
@@ -90,7 +92,7 @@ impl<'a> JsonParser<'a> {
 
     /// Consumes an unquoted key or scalar, such as `0`, `true` or `null`. Returns `None` if there is none.
     fn parse_bare_token(&mut self) -> Option<&'a str> {
-        let length = self.rest.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || b"_.+-".contains(byte));
-        self.advance(length.count()).filter(|word| !word.is_empty())
+        let token = self.rest.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || b"_.+-".contains(byte));
+        self.advance(token.count()).filter(|word| !word.is_empty())
     }
 }

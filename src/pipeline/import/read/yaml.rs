@@ -9,6 +9,9 @@ use granit_parser::{Event, Parser, ScalarStyle, Tag};
 
 use crate::pipeline::import::item::{Content, FileLine, Item};
 
+/// The anchor ID that the parser gives to a node without an anchor.
+const NO_ANCHOR: usize = 0;
+
 /// Parses a YAML document. `crate::yaml` must have accepted it first, which bounds its nesting and aliases.
 ///
 /// `crate::yaml` stops checking at a `...` line, so any content after that line is returned as an opaque item.
@@ -54,8 +57,9 @@ impl TreeBuilder {
             Event::MappingEnd => self.close_collection(build_mapping),
             Event::Alias(anchor) => {
                 let content = self.anchors.get(&anchor).map_or(Content::Opaque, |item| item.content.clone());
-                self.add(0, location, content);
+                self.add(NO_ANCHOR, location, content);
             }
+            // The other events, such as the start and end of the document, add no node.
             _ => {}
         }
         true
@@ -68,10 +72,10 @@ impl TreeBuilder {
         }
     }
 
-    /// Adds a finished item to the innermost open collection, or makes it the root. An `anchor` of 0 means no anchor.
+    /// Adds a finished item to the innermost open collection, or makes it the root.
     fn add(&mut self, anchor: usize, location: FileLine, content: Content) {
         let item = Item { location, content };
-        if anchor != 0 {
+        if anchor != NO_ANCHOR {
             self.anchors.insert(anchor, item.clone());
         }
         match self.open_collections.last_mut() {
@@ -110,6 +114,7 @@ fn build_mapping(children: Vec<Item>) -> Content {
         }
     }
     let mut defined_keys = BTreeSet::new();
+    // The number of leading `entries` whose keys are already in `defined_keys`.
     let mut recorded_count = 0;
     for content in merged {
         let Content::Map(inherited) = content else { return Content::Opaque };
