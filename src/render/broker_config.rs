@@ -18,6 +18,7 @@ pub(super) fn generate(cluster: &Cluster, group: &BrokerGroup, member: &Member) 
     let required_replicas = WriteQuorum::from(cluster).needs;
     let (replication_port, min_replicas) = (group.copy_port.to_string(), required_replicas.to_string());
     let name_servers = &cluster.name_servers;
+    // During a migration, brokers also register with the name servers of the other cluster.
     let other_cluster = name_servers.joined.iter().map(|address| address.as_str());
     let namesrv_addr = [&*name_servers.address_list].into_iter().chain(other_cluster).collect::<Vec<_>>().join(";");
     let mut derived = vec![

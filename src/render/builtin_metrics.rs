@@ -39,7 +39,8 @@ impl BuiltinMetrics {
                 ("metricsPromExporterPort", port.to_string()),
             ]
         };
-        self.0.map(settings).into_iter().flatten()
+        let Self(port) = self;
+        port.map(settings).into_iter().flatten()
     }
 
     /// Returns the name and number of the container port.

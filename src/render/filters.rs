@@ -41,11 +41,11 @@ pub(super) fn write_block_scalar(text: &str, key: &str, indent: usize) -> Value 
 /// A block scalar would put line breaks into the value. The API server would remove them, and Argo CD would then report
 /// a diff.
 pub(super) fn write_wrapped_base64(text: &str, key: &str, indent: usize) -> Value {
-    const WIDTH: usize = 112;
+    const CHARS_PER_LINE: usize = 112;
     write_on_new_line(|out| {
         let margin = " ".repeat(indent);
         out.extend([&margin, &*yaml::write::scalar(key), ": \""]);
-        for line in text.as_bytes().chunks(WIDTH) {
+        for line in text.as_bytes().chunks(CHARS_PER_LINE) {
             out.extend(["\\\n  ", &margin, str::from_utf8(line).unwrap_or_default()]);
         }
         out.push('"');

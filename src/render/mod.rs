@@ -98,7 +98,7 @@ pub struct Rendered {
     pub text: String,
 }
 
-/// The start of every document that `rmq` writes, up to the template name.
+/// The document separator and `# Source:` comment that start a document, as Helm writes them. A template name follows.
 pub const SOURCE_PREFIX: &str = "---\n# Source: ";
 /// The start of every document that `rmq` renders from one of its own templates.
 pub const TEMPLATE_SOURCE_PREFIX: &str = "---\n# Source: rmq/templates/";

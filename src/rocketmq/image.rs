@@ -44,7 +44,7 @@ impl Image {
         let (version, variant) = tag.split_once('-').map_or((tag, None), |(version, rest)| (version, Some(rest)));
         let is_known = |variant: &str| TAG_VARIANT_SUFFIXES.iter().any(|known| variant.starts_with(known));
         let version = version.strip_prefix('v').unwrap_or(version);
-        variant.is_none_or(is_known).then(|| Version::parse(version)).flatten()
+        if variant.is_none_or(is_known) { Version::parse(version) } else { None }
     }
 
     /// Infers the RocketMQ version from the image. Only 4.x and 5.x tags are trusted, because private images may use

@@ -68,8 +68,8 @@ fn load_balancer_services(cluster: &Cluster) -> Vec<String> {
 ///
 /// Brokers must know these addresses, but Kubernetes assigns them only after the first apply.
 pub(super) fn load_balancer_address_step(cluster: &Cluster) -> Option<Step> {
-    let is_known = |service: &String| cluster.external.load_balancer_at(service).is_some();
-    if load_balancer_services(cluster).iter().all(is_known) {
+    let has_address = |service: &String| cluster.external.load_balancer_at(service).is_some();
+    if load_balancer_services(cluster).iter().all(has_address) {
         return None;
     }
     let description = Localized(

@@ -110,8 +110,8 @@ fn storage_class_step(cluster: &Cluster) -> Option<Step> {
         "确认有一个存储类标为 (default)；否则 Broker 会一直处于 Pending",
     );
     let persistence = &cluster.brokers.persistence;
-    let is_default = persistence.r#type == PersistenceType::Claim && persistence.storage_class.is_empty();
-    is_default.then(|| prerequisite_step(description, &[], "kubectl get storageclass"))
+    let uses_default_class = persistence.r#type == PersistenceType::Claim && persistence.storage_class.is_empty();
+    uses_default_class.then(|| prerequisite_step(description, &[], "kubectl get storageclass"))
 }
 
 /// Returns the step that creates the store directories on the nodes, for `local` and `hostPath` persistence.
@@ -121,6 +121,7 @@ fn store_directories_step(cluster: &Cluster) -> Option<Step> {
     if !is_pinned && persistence.r#type != PersistenceType::HostPath {
         return None;
     }
+    // Both iterators yield the UID, the name and the node index of each Pod.
     let brokers = cluster
         .groups
         .iter()
@@ -155,8 +156,9 @@ fn acl_secrets_step(cluster: &Cluster) -> Option<Step> {
         "创建各 ACL 用户的 Secret（若尚不存在）；缺少它们时 Pod 无法启动",
     );
     let command = |name: &str, is_admin| secret_command(&cluster.release.namespace, name, is_admin);
-    let users = acl.users.iter().map(|user| command(&user.secret, false));
-    let lines: Vec<String> = std::iter::once(command(&acl.admin_secret, true)).chain(users).collect();
+    let admin_command = command(&acl.admin_secret, true);
+    let user_commands = acl.users.iter().map(|user| command(&user.secret, false));
+    let lines: Vec<String> = std::iter::once(admin_command).chain(user_commands).collect();
     Some(prerequisite_step(description, &[], lines.join("\n")))
 }
 

@@ -76,7 +76,7 @@ pub fn install_methods(cluster: &Cluster) -> Vec<InstallMethod> {
         ("helm4", "Helm 4", tools::helm4_steps(release)),
         ("argocd", "Argo CD", tools::argocd_steps(release)),
     ];
-    let method = |(word, title, tool_steps): (&'static str, &'static str, Vec<Step>)| {
+    let method = |(id, title, tool_steps): (&'static str, &'static str, Vec<Step>)| {
         let mut steps = before::prerequisite_steps(cluster);
         let (apply, verify): (Vec<Step>, Vec<Step>) =
             tool_steps.into_iter().partition(|step| step.phase == Phase::Apply);
@@ -87,7 +87,7 @@ pub fn install_methods(cluster: &Cluster) -> Vec<InstallMethod> {
                 .chain(verify)
                 .chain(after::first_use_steps(cluster)),
         );
-        InstallMethod { word, title, steps }
+        InstallMethod { word: id, title, steps }
     };
     methods.map(method).into()
 }

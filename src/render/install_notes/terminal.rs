@@ -71,16 +71,17 @@ fn cluster_summary(cluster: &Cluster, language: Language) -> String {
     };
     let brokers = description.format(language, &[&brokers, &cluster.groups.len().to_string()]);
     let servers = cluster.name_servers.replicas.to_string();
-    let all = Localized(
+    let summary = Localized(
         "RocketMQ {}: {}, {} name server(s), Kubernetes namespace {}\n",
         "RocketMQ {}：{}，{} 个 NameServer，命名空间 {}\n",
     );
-    all.format(language, &[&cluster.version.to_string(), &brokers, &servers, &cluster.release.namespace])
+    summary.format(language, &[&cluster.version.to_string(), &brokers, &servers, &cluster.release.namespace])
 }
 
 /// Returns the line with the gRPC endpoints, if there are any.
 fn grpc_address_line(access: &Access, language: Language) -> Option<String> {
     let [inside, outside] = [Position::SameNamespace, Position::Outside].map(|from| access.reach_by_grpc(from));
+    // For gRPC clients, the field `name_servers` holds the proxy endpoints.
     let inside = inside.name_servers.first()?;
     let outside = outside.name_servers.first();
     let outside = outside.map(|server| Localized(", external: {}", "，集群外：{}").format(language, &[server]));

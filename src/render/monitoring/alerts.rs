@@ -55,6 +55,7 @@ fn not_scraped_alert(cluster: &Cluster, queries: &QueryBuilder) -> Alert {
     }
 }
 
+/// Alerts when a broker group has no master. The `and on ()` clause silences the alert if nothing is scraped at all.
 fn no_master_alert(cluster: &Cluster, queries: &QueryBuilder, group: &BrokerGroup) -> Alert {
     let name = group.broker_name.as_str();
     let masters = queries.masters_query(&format!("node_id=\"{name}\""));
@@ -245,6 +246,7 @@ fn proxies_failing_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Al
     })
 }
 
+/// Alerts when a controller is down. The `and on ()` clause silences the alert if nothing is scraped at all.
 fn controllers_missing_alert(cluster: &Cluster, queries: &QueryBuilder) -> Option<Alert> {
     let replicas = *cluster.controllers.as_ref()?.replicas;
     let running = queries.count_up(&format!("container=\"{}\"", controller_container(cluster)));

@@ -49,11 +49,18 @@ pub(in crate::render) fn to_json(cluster: &Cluster) -> String {
 
 /// Returns the JSON of the panel at `index`. The grid has one row of four stat panels, then two graphs per row.
 fn panel_json(index: usize, panel: &Panel) -> Value {
+    const STAT_COUNT: usize = 4;
+    const STAT_WIDTH: usize = GRID_COLUMNS / STAT_COUNT;
+    const STAT_HEIGHT: usize = 4;
+    const GRAPHS_PER_ROW: usize = 2;
+    const GRAPH_WIDTH: usize = GRID_COLUMNS / GRAPHS_PER_ROW;
+    const GRAPH_HEIGHT: usize = 8;
     let (kind, width, height, x, y) = match panel.kind {
-        PanelKind::Stat => ("stat", GRID_COLUMNS / 4, 4, index % 4 * (GRID_COLUMNS / 4), 0),
+        PanelKind::Stat => ("stat", STAT_WIDTH, STAT_HEIGHT, index % STAT_COUNT * STAT_WIDTH, 0),
         PanelKind::TimeSeries => {
-            let index = index.saturating_sub(4);
-            ("timeseries", GRID_COLUMNS / 2, 8, index % 2 * (GRID_COLUMNS / 2), 4 + index / 2 * 8)
+            let graph_index = index.saturating_sub(STAT_COUNT);
+            let (row, column) = (graph_index / GRAPHS_PER_ROW, graph_index % GRAPHS_PER_ROW);
+            ("timeseries", GRAPH_WIDTH, GRAPH_HEIGHT, column * GRAPH_WIDTH, STAT_HEIGHT + row * GRAPH_HEIGHT)
         }
     };
     json!({

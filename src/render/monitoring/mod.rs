@@ -54,6 +54,8 @@ impl QueryBuilder {
 
     /// Returns a query that has one series for each broker that was master within the rate window.
     /// One failed scrape does not change the result.
+    ///
+    /// No metric identifies the master, so the query uses the POP buffer scan counter, which increases only there.
     fn masters_query(&self, matchers: &str) -> String {
         format!("{} > 0", self.rate("rocketmq_pop_buffer_scan_time_consume_milliseconds_count", matchers))
     }

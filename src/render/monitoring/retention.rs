@@ -37,8 +37,10 @@ pub(super) fn alerts(cluster: &Cluster, queries: &QueryBuilder) -> [Alert; 2] {
 fn unconsumed_near_deletion_alert(cluster: &Cluster, queries: &QueryBuilder, oldest: &str, is_deleting: &str) -> Alert {
     let retention = Retention::new(cluster);
     let retention_ms = retention.seconds() * 1000;
-    // The alert fires at four fifths of the age from which messages are deleted.
-    let percent = ((100 - retention.batch_percent()) * 4 / 5).max(10);
+    // One deletion batch removes the oldest part of the store. The alert fires at four fifths of the age from which
+    // messages are deleted. Both are percentages of the oldest message's age.
+    let deletion_age_percent = 100 - retention.batch_percent();
+    let percent = (deletion_age_percent * 4 / 5).max(10);
     let lag = queries.select("rocketmq_consumer_lag_latency_milliseconds", "is_retry=\"false\", is_system=\"false\"");
     Alert {
         name: "RocketMQUnconsumedNearDeletion",

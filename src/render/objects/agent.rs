@@ -30,6 +30,7 @@ pub(super) const LARGE_HEAP_MIB: u64 = 256;
 static JAR_BASE64: LazyLock<String> = LazyLock::new(|| yaml::to_base64(JAR));
 static JAR_SHA256: LazyLock<String> = LazyLock::new(|| digest::sha256(JAR));
 
+/// Renders the ConfigMap with the Java agent's jar and scripts, if any Pod mounts it.
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     if !Role::ALL.iter().any(|role| cluster.mounts_agent(*role)) {
         return Ok(());

@@ -46,6 +46,7 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
     Ok(())
 }
 
+/// Renders one broker group: its ConfigMap, Services, local PVs, StatefulSet and PodDisruptionBudget.
 fn render_group(
     cluster: &Cluster,
     group: &BrokerGroup,
@@ -87,8 +88,9 @@ fn render_group(
     }
     let size = &cluster.brokers.persistence.size;
     for member in &group.members {
-        store::local_volume(cluster, component, (&member.pod, member.node), size)
-            .map_or(Ok(()), |volume| renderer.emit(volume))?;
+        if let Some(volume) = store::local_volume(cluster, component, (&member.pod, member.node), size) {
+            renderer.emit(volume)?;
+        }
     }
     renderer.emit(stateful_set(cluster, group, checksum))?;
     renderer.emit(disruption_budget::build(cluster, component, name.clone()))
@@ -97,6 +99,7 @@ fn render_group(
 /// Returns the ConfigMap name. Each replication mode has its own ConfigMap, because a broker cannot change its mode.
 fn config_map_name(cluster: &Cluster, stateful_set: &str) -> String {
     let suffix = if *cluster.mode == Mode::Dledger { "" } else { cluster.mode.as_str() };
+    // With the Java agent, the ConfigMap has other contents than in earlier `rmq` releases, so it has a new name.
     if cluster.has_broker_agent() {
         naming::config_map_v2(stateful_set, suffix)
     } else {
@@ -137,6 +140,7 @@ fn replication_port(group: &BrokerGroup) -> Option<Port> {
     Some((if listener == Listener::Raft { "raft" } else { "replication" }.to_owned(), port))
 }
 
+/// Returns a broker group's StatefulSet. `checksum` is the Pod annotation that restarts brokers on a config change.
 fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: StringMap) -> Object {
     let (component, name) = (Component::Broker(group.index), group.stateful_set.clone());
     let process = &cluster.brokers.process;
@@ -163,6 +167,7 @@ fn stateful_set(cluster: &Cluster, group: &BrokerGroup, checksum: StringMap) -> 
     workload_object("broker-statefulset.yaml.j2", cluster, name, settings, container(cluster, group), extra_context)
 }
 
+/// Returns the settings of the broker container.
 fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerSettings {
     let (process, acl_option) = (&cluster.brokers.process, credentials::acl_file_option(cluster));
     let args = java::arguments(cluster, process, acl_option, "org.apache.rocketmq.broker.BrokerStartup");
@@ -175,6 +180,7 @@ fn container(cluster: &Cluster, group: &BrokerGroup) -> ContainerSettings {
             probe_handlers(cluster, group),
             if cluster.has_coordinator() { &COORDINATOR_PROBE_TIMINGS } else { &PROBE_TIMINGS },
         )),
+        // In controller mode, a master hands its role over to a replica before it stops.
         pre_stop: if matches!(group.replication, Replication::Controller) {
             agent::probe_command(cluster, Role::Broker, "hand-over")
         } else {
@@ -216,12 +222,13 @@ fn container_ports(group: &BrokerGroup) -> Vec<Port> {
 /// A broker opens the Raft port just before its main port, after store recovery. The replication port is unsuitable:
 /// RocketMQ treats every connection to it as a slave, and logs an error if the connection sends no data.
 fn probe_handlers(cluster: &Cluster, group: &BrokerGroup) -> ProbeHandlers {
-    let port = if group.has_one_port() { group.members.first().map(|member| member.port) } else { None };
+    let shared_port = if group.has_one_port() { group.members.first().map(|member| member.port) } else { None };
     if !cluster.has_broker_agent() {
-        return ProbeHandlers::tcp(port.unwrap_or(group.copy_port));
+        let raft_port = group.copy_port;
+        return ProbeHandlers::tcp(shared_port.unwrap_or(raft_port));
     }
-    let check = |name| ProbeHandler::Command(agent::probe_command(cluster, Role::Broker, name));
-    let startup = port.map_or_else(|| check("alive"), ProbeHandler::Port);
-    let liveness = if cluster.has_coordinator() { check("live") } else { startup.clone() };
-    ProbeHandlers { startup, liveness, readiness: check("in-sync") }
+    let agent_probe = |name| ProbeHandler::Command(agent::probe_command(cluster, Role::Broker, name));
+    let startup = shared_port.map_or_else(|| agent_probe("alive"), ProbeHandler::Port);
+    let liveness = if cluster.has_coordinator() { agent_probe("live") } else { startup.clone() };
+    ProbeHandlers { startup, liveness, readiness: agent_probe("in-sync") }
 }

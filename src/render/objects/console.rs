@@ -95,6 +95,7 @@ fn users_volume(secret: &str) -> yaml::Value {
 /// password, and the dump contains the administrator's password.
 fn container(cluster: &Cluster, console: &Console) -> ContainerSettings {
     let (servers, port) = (&cluster.name_servers.address_list, u32::from(console.port));
+    let is_login_required = console.login != Login::Nobody;
     let mut env = Env::default()
         .set("JAVA_TOOL_OPTIONS", &format!("-Duser.home=/tmp -Duser.timezone={}", cluster.timezone))
         .set("SERVER_PORT", &console.port.to_string())
@@ -104,7 +105,7 @@ fn container(cluster: &Cluster, console: &Console) -> ContainerSettings {
         .set("MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_EXCLUDE", "*")
         .set("ROCKETMQ_CONFIG_ISVIPCHANNEL", "false")
         .set("ROCKETMQ_CONFIG_DATAPATH", DATA_PATH)
-        .set("ROCKETMQ_CONFIG_LOGINREQUIRED", &(console.login != Login::Nobody).to_string());
+        .set("ROCKETMQ_CONFIG_LOGINREQUIRED", &is_login_required.to_string());
     if console.ingress.is_some() {
         // The Dashboard rejects logins that appear to be cross-site. Behind an Ingress, it must read the browser's host
         // from the forwarded headers.

@@ -28,6 +28,7 @@ pub(super) const PROBE_TIMINGS: ProbeTimings = ProbeTimings {
 };
 
 /// The liveness probe command. It fails after the controller logs the error that indicates wrong master epochs.
+/// The controller's Logback config writes that logger's errors to `/tmp/miscounted`.
 ///
 /// Each controller derives epochs by counting the elections in the Raft log. If a controller is asked to apply an entry
 /// that it does not have yet, it replays the whole log. It then counts every election twice (dledger 0.3.2, in RocketMQ
@@ -55,6 +56,7 @@ pub(super) fn probe_handlers(port: u32) -> ProbeHandlers {
 
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(controllers) = &cluster.controllers else { return Ok(()) };
+    // Controllers without their own process are embedded in the name servers, and are rendered with them.
     let Some(process) = &controllers.process else { return Ok(()) };
     let name = &controllers.stateful_set;
     let mut files = config_files(cluster, controllers, &[]);
@@ -113,6 +115,7 @@ pub(super) fn local_volumes(cluster: &Cluster, component: Component, controllers
     (0..*controllers.replicas).filter_map(volume).collect()
 }
 
+/// Returns the controllers' StatefulSet. `checksum` is the Pod annotation that restarts them on a config change.
 fn stateful_set(cluster: &Cluster, controllers: &Controllers, process: &Process, checksum: StringMap) -> Object {
     let name = &controllers.stateful_set;
     let settings = PodSettings {

@@ -40,10 +40,11 @@ pub(super) fn container(cluster: &Cluster, group: &BrokerGroup) -> Option<yaml::
     let env = env.set_from_field("POD_NAMESPACE", "metadata.namespace").set_from_field("POD_IP", "status.podIP");
     // If the values define their own container named `coordinator`, this sidecar uses a different name.
     let workload = &cluster.brokers.process.workload;
-    let mut names =
-        workload.init_containers.iter().chain(&workload.sidecars).filter_map(|other| other.get("name")?.as_str());
+    let user_containers = workload.init_containers.iter().chain(&workload.sidecars);
+    let is_name_taken =
+        user_containers.filter_map(|other| other.get("name")?.as_str()).any(|name| name == "coordinator");
     let container = HelperContainer {
-        name: if names.any(|name| name == "coordinator") { "rmq-coordinator" } else { "coordinator" },
+        name: if is_name_taken { "rmq-coordinator" } else { "coordinator" },
         command: agent::command(cluster, Role::Broker),
         args: ["watch".to_owned(), disabled_tasks.join(" ")].into_iter().chain(copy_offsets).collect(),
         env: tls::with_tls_env(cluster, env),

@@ -38,7 +38,8 @@ pub(super) struct Credentials {
 fn merges_config_with_secret(cluster: &Cluster, role: Role) -> bool {
     match role {
         Role::Broker => cluster.acl.is_some() || !cluster.brokers.config_secret.is_empty(),
-        _ => cluster.acl.is_some() && role == Role::Proxy,
+        Role::Proxy => cluster.acl.is_some(),
+        _ => false,
     }
 }
 
@@ -52,6 +53,7 @@ pub(super) fn mount(cluster: &Cluster, role: Role) -> Option<yaml::Value> {
     if merges_config_with_secret(cluster, role) {
         return Some(pod::read_only_mount(CREDENTIALS_VOLUME, MERGED_CONFIG_DIR));
     }
+    // Without ACL, no other Pod has credentials to mount.
     cluster.acl.as_ref()?;
     match role {
         Role::Broker | Role::Proxy | Role::Topics => Some(pod::read_only_mount(CREDENTIALS_VOLUME, MERGED_CONFIG_DIR)),
@@ -153,6 +155,7 @@ fn write_permissions(
 
 /// Returns the JVM option with the path of the ACL file, which RocketMQ resolves relative to `ROCKETMQ_HOME`.
 pub(super) fn acl_file_option(cluster: &Cluster) -> Option<String> {
+    // Climb from `ROCKETMQ_HOME` to `/`, with one `../` per path segment.
     let to_root = "../".repeat(cluster.image.home.split('/').filter(|segment| !segment.is_empty()).count());
     cluster.acl.as_ref().map(|_| {
         format!("-Drocketmq.acl.plain.file={to_root}{}/{USERS_FILE}", MERGED_CONFIG_DIR.trim_start_matches('/'))

@@ -22,8 +22,10 @@ pub(super) fn arguments(
     let options = jvm.map_or(&[][..], |jvm| &jvm.options);
     let mut arguments = Vec::new();
     if let Some(Jvm { heap, direct, .. }) = jvm {
-        arguments.extend(["-Xms", "-Xmx"].map(|option| format!("{option}{}m", **heap >> 20)));
-        arguments.extend(direct.as_ref().map(|direct| format!("-XX:MaxDirectMemorySize={}m", **direct >> 20)));
+        let heap_mib = **heap >> 20;
+        let direct_mib = direct.as_ref().map(|bytes| **bytes >> 20);
+        arguments.extend(["-Xms", "-Xmx"].map(|option| format!("{option}{heap_mib}m")));
+        arguments.extend(direct_mib.map(|mib| format!("-XX:MaxDirectMemorySize={mib}m")));
     }
     let has_collector = options.iter().any(|option| option.starts_with("-XX:+Use") && option.ends_with("GC"));
     arguments.extend((!has_collector).then(|| "-XX:+UseG1GC".to_owned()));

@@ -54,8 +54,8 @@ impl Metadata {
 
     /// Returns the metadata of a workload. Argo CD must ask for confirmation before it prunes a broker StatefulSet.
     pub(super) fn for_workload(cluster: &Cluster, component: Component, name: String) -> Self {
-        let confirm =
-            matches!(component, Component::Broker(_)).then(|| (CONFIRM_PRUNE.0.to_owned(), CONFIRM_PRUNE.1.to_owned()));
+        let (key, value) = CONFIRM_PRUNE;
+        let confirm = matches!(component, Component::Broker(_)).then(|| (key.to_owned(), value.to_owned()));
         Self::with_annotations(
             cluster,
             component,
@@ -165,5 +165,8 @@ pub(super) fn string_map_subtree<K: Into<String>>(pairs: impl IntoIterator<Item 
 
 /// Converts labels or annotations to a YAML mapping.
 pub(super) fn string_map_yaml<K: Into<String>>(pairs: impl IntoIterator<Item = (K, K)>) -> yaml::Value {
-    mapping(pairs.into_iter().map(|(name, value)| (name, value.into().into())))
+    mapping(pairs.into_iter().map(|(name, value)| {
+        let text: String = value.into();
+        (name, text.into())
+    }))
 }

@@ -16,6 +16,7 @@ const COMPONENT: Component = Component::Part(Role::Exporter);
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     match &cluster.metrics {
         Metrics::None => Ok(()),
+        // The brokers serve their built-in metrics, so the Service selects them.
         Metrics::Brokers(port) => {
             renderer.emit(service(cluster, *port, &selector(cluster, Component::Part(Role::Broker))))
         }

@@ -34,9 +34,10 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
         files,
     )?)?;
     renderer.emit(network::headless_service(cluster, COMPONENT, naming::headless(&name), ports(cluster)))?;
-    if let Some(first) = &cluster.name_servers.first_node_port {
+    // Each name server gets its own NodePort Service, with consecutive node ports.
+    if let Some(first_node_port) = &cluster.name_servers.first_node_port {
         for ordinal in 0..*cluster.name_servers.replicas {
-            let node_port = Some(u32::from(**first) + ordinal);
+            let node_port = Some(u32::from(**first_node_port) + ordinal);
             let ports = vec![ServicePort { name: "namesrv", port: u32::from(*cluster.name_servers.port), node_port }];
             renderer.emit(network::pod_service(
                 cluster,
@@ -109,6 +110,7 @@ fn config_files(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<Vec<
     Ok(files)
 }
 
+/// Returns the name servers' StatefulSet. `checksum` is the Pod annotation that restarts them on a config change.
 fn stateful_set(cluster: &Cluster, name: String, checksum: StringMap) -> Object {
     let process = &cluster.name_servers.process;
     let settings = PodSettings {

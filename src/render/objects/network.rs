@@ -50,6 +50,7 @@ pub(super) fn pod_service(
     let mut selector = selector(cluster, component);
     selector.insert("statefulset.kubernetes.io/pod-name".to_owned(), pod.to_owned());
     let port = |ServicePort { name, port, node_port }: ServicePort| {
+        // The template writes `on_nodes` as `nodePort`.
         context! { name, port, on_nodes => subtree(port_or_null(node_port)) }
     };
     let ports: Vec<Value> = ports.into_iter().map(port).collect();

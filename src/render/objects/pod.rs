@@ -136,6 +136,7 @@ pub(super) struct ContainerSettings {
 pub(super) fn container_context(cluster: &Cluster, process: &Process, settings: ContainerSettings) -> Value {
     let workload = &process.workload;
     let overrides = workload.probes.as_ref();
+    // `timing` and `handler` select one of the three probes.
     let build_probe = |timing: fn(&ProbeTimings) -> ProbeTiming,
                        handler: fn(&ProbeHandlers) -> &ProbeHandler,
                        overrides: Option<&Node>| {
@@ -236,6 +237,7 @@ fn escape_dollars(text: &str) -> String {
     while let Some((before, after)) = rest.find("$$").and_then(|start| rest.split_at_checked(start)) {
         let next = after.trim_start_matches('$');
         let dollars = after.strip_suffix(next).unwrap_or_default();
+        // Double the run of dollar signs, unless it starts a variable reference.
         out.extend([before, dollars, if next.starts_with('(') { "" } else { dollars }]);
         rest = next;
     }
@@ -306,6 +308,7 @@ pub(super) struct HelperContainer<'a> {
 
 pub(super) fn helper_container(cluster: &Cluster, container: HelperContainer<'_>) -> yaml::Value {
     let [request, limit] = container.memory;
+    let Env(env_variables) = container.env;
     let requests = mapping([("cpu", container.cpu.into()), ("memory", request.into())]);
     let security = mapping([
         ("allowPrivilegeEscalation", false.into()),
@@ -318,7 +321,7 @@ pub(super) fn helper_container(cluster: &Cluster, container: HelperContainer<'_>
         ("imagePullPolicy", cluster.image.pull_policy.as_str().into()),
         ("command", sequence(container.command.into_iter().map(yaml::Value::from))),
         ("args", sequence(container.args.iter().map(|arg| escape_dollars(arg).into()))),
-        ("env", sequence(container.env.0)),
+        ("env", sequence(env_variables)),
         ("resources", mapping([("requests", requests), ("limits", mapping([("memory", limit.into())]))])),
         ("securityContext", security),
         ("volumeMounts", sequence(container.mounts)),
@@ -342,6 +345,7 @@ mod tests {
 
     #[test]
     fn escaped_text_survives_variable_expansion() {
+        // Each text is escaped, then expanded as the kubelet does with `A=1`. Only variable references may change.
         for (text, expected) in [
             ("-Dpassword=a$$b", "-Dpassword=a$$b"),
             ("a$$$b$$", "a$$$b$$"),

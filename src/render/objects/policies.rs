@@ -101,13 +101,15 @@ fn broker_ports(cluster: &Cluster, group: &BrokerGroup) -> AllowedPorts {
     let same_group = IngressPeer::BrokerGroup(group.index);
     // Traffic through a node port or a load balancer has a node's source address, even if a broker sent it.
     let vip_peer = if cluster.external.brokers_use_external_addresses() { IngressPeer::Anywhere } else { same_group };
-    let members = group.members.iter().take(if group.has_one_port() { 1 } else { group.members.len() });
+    let distinct_port_count = if group.has_one_port() { 1 } else { group.members.len() };
+    let members = group.members.iter().take(distinct_port_count);
     let member_ports = |member: &Member| {
         let vip_rule = group.vip_port(member).map(|port| (port, vip_peer));
         [(member.port, IngressPeer::Anywhere)].into_iter().chain(vip_rule)
     };
     let mut ports: AllowedPorts = members.flat_map(member_ports).collect();
-    ports.extend(group.copy_port().map(|(_, port)| (port, same_group)));
+    let replication_port = group.copy_port().map(|(_, port)| port);
+    ports.extend(replication_port.map(|port| (port, same_group)));
     ports.extend(cluster.metrics_port(group).map(|port| (port, IngressPeer::AllPods)));
     ports
 }

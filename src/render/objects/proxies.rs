@@ -78,6 +78,7 @@ fn config_json(cluster: &Cluster, proxies: &Proxies) -> String {
         );
     }
     for (key, value) in BuiltinMetrics::new(cluster).settings() {
+        // The port must be a JSON number; the other settings stay strings.
         settings[key] = value.parse::<u16>().map_or_else(|_| value.clone().into(), Into::into);
     }
     format!("{settings:#}\n")
@@ -104,12 +105,14 @@ fn service(cluster: &Cluster, proxies: &Proxies) -> Object {
         grpc => ports::PROXY_GRPC,
         grpc_on_nodes => node_port(proxies.node_port.as_ref().map(|port| **port)),
         remoting => *proxies.remoting_port,
+        // The `_on_nodes` values are node ports. The remoting node port equals the listen port.
         remoting_on_nodes => node_port(proxies.node_port.as_ref().map(|_| *proxies.remoting_port)),
     };
     let meta = Metadata::new(cluster, COMPONENT, naming::proxies(&cluster.release.name));
     network::service(cluster, "proxy-service.yaml.j2", meta, *proxies.service, extra_context)
 }
 
+/// Returns the proxies' Deployment. `checksum` is the Pod annotation that restarts them on a config change.
 fn deployment(cluster: &Cluster, proxies: &Proxies, checksum: StringMap) -> Object {
     let name = naming::proxies(&cluster.release.name);
     let settings = PodSettings {

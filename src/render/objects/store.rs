@@ -24,7 +24,9 @@ pub(super) fn no_store_context() -> Value {
 pub(super) fn store_context(cluster: &Cluster, mount_path: &str, size: &Quantity) -> Value {
     let persistence = &cluster.brokers.persistence;
     let storage_class = match (persistence.r#type, persistence.storage_class.as_str()) {
+        // An empty class disables dynamic provisioning, so that the PVC binds to its local PV.
         (PersistenceType::Local, _) => "".into(),
+        // Omitting the field selects the default storage class.
         (_, "") => yaml::Value::Null,
         (_, class) => class.into(),
     };

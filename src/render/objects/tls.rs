@@ -25,6 +25,7 @@ const MOUNT_DIR: &str = "/run/tls";
 const CERTIFICATE_FILE: &str = "/run/tls/tls.crt";
 const KEY_FILE: &str = "/run/tls/tls.key";
 
+/// Renders the cert-manager Certificate for the cluster's host names and IP addresses, if the values name an issuer.
 pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result<(), Diagnostics> {
     let Some(tls) = cluster.tls.as_ref().filter(|tls| !tls.issuer.is_empty()) else { return Ok(()) };
     let hosts = Access::from(cluster).hosts();

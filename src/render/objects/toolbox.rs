@@ -23,7 +23,9 @@ pub(super) fn render(cluster: &Cluster, renderer: &mut ObjectRenderer) -> Result
         env: joined::with_joined_env(cluster, java::with_tool_options(cluster, env)),
         ..ContainerSettings::default()
     };
-    joined::script_config_map(cluster, COMPONENT).map_or(Ok(()), |config| renderer.emit(config?))?;
+    if let Some(config_map) = joined::script_config_map(cluster, COMPONENT) {
+        renderer.emit(config_map?)?;
+    }
     let name = naming::toolbox(&cluster.release.name);
     renderer.emit(workload_object("toolbox-deployment.yaml.j2", cluster, name, settings, container, context! {}))
 }

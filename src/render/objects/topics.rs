@@ -31,8 +31,8 @@ fn permission(access: TopicAccess) -> &'static str {
 /// Sizes the Java agent's heap to fit the Job's memory limit, unless the user sets `RMQ_AGENT_HEAP`.
 fn with_agent_heap(topics: &Topics, env: Env) -> Env {
     let process = &topics.process;
-    let limit = process.memory.resources.limits.get("memory").map_or(u64::MAX, |limit| limit.units() >> 20);
-    let heap = limit.saturating_sub(JVM_OVERHEAD_MIB).clamp(MIN_HEAP_MIB, agent::LARGE_HEAP_MIB);
+    let limit_mib = process.memory.resources.limits.get("memory").map_or(u64::MAX, |limit| limit.units() >> 20);
+    let heap = limit_mib.saturating_sub(JVM_OVERHEAD_MIB).clamp(MIN_HEAP_MIB, agent::LARGE_HEAP_MIB);
     env.set_default("RMQ_AGENT_HEAP", &format!("{heap}m"), &process.workload.extra_env)
 }
 
@@ -45,6 +45,7 @@ fn container(cluster: &Cluster, topics: &Topics) -> ContainerSettings {
     let topic_argument = |topic: &Topic| {
         let kind = if has_types { topic.r#type.as_str().to_ascii_uppercase() } else { "-".to_owned() };
         let line = format!("topic {} {} {kind} {}", topic.name, topic.queues, permission(topic.allow));
+        // Omit the trailing fields that are empty or `-`.
         line.trim_end_matches([' ', '-']).to_owned()
     };
     let group_argument = |group: &ConsumerGroup| {

@@ -19,8 +19,8 @@ pub(super) fn init_container(cluster: &Cluster, component: Component) -> Option<
     let group = cluster.groups.iter().find(|group| group.index == index)?;
     let is_dns_name = |external: &ExternalAddress| external.address.parse::<Ipv4Addr>().is_err();
     let uses_load_balancers = *cluster.external.exposure == Exposure::LoadBalancer;
-    let advertises_dns_name =
-        uses_load_balancers && group.members.iter().filter_map(|member| member.entrance.as_ref()).any(is_dns_name);
+    let mut external_addresses = group.members.iter().filter_map(|member| member.entrance.as_ref());
+    let advertises_dns_name = uses_load_balancers && external_addresses.any(is_dns_name);
 
     advertises_dns_name.then(|| {
         pod::script_container(

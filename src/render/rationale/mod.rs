@@ -16,7 +16,7 @@ use crate::yaml::{self, Duplicates, FieldPath, Node, Step};
 #[derive(Clone, Copy, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Reason {
-    /// The manifest field or line that the text explains.
+    /// The anchor: the manifest field or line that the text explains.
     pub at: Anchor,
     /// The English text.
     pub text: &'static str,
@@ -67,10 +67,10 @@ static ENTRIES: LazyLock<Vec<ReasonEntry>> = LazyLock::new(|| {
         let Some(position) = line.strip_prefix("at ") else { continue };
         let (position, rule) =
             position.split_once(' ').map_or((position, None), |(position, rule)| (position, Some(rule)));
-        let at = if position.ends_with('=') { Anchor::Line(position) } else { Anchor::Field(position) };
+        let anchor = if position.ends_with('=') { Anchor::Line(position) } else { Anchor::Field(position) };
         let [text, text_zh] = [lines.next(), lines.next()].map(Option::unwrap_or_default);
         let is_raft_only = templates.ends_with(" raft");
-        entries.push(ReasonEntry { templates, is_raft_only, reason: Reason { at, text, text_zh, rule } });
+        entries.push(ReasonEntry { templates, is_raft_only, reason: Reason { at: anchor, text, text_zh, rule } });
     }
     entries
 });
@@ -113,14 +113,14 @@ pub fn annotate(object: &Rendered) -> Vec<Annotation> {
 fn key_range(tree: &Node, field: &str) -> Option<Range<usize>> {
     let (mut path, mut rest) = (FieldPath::root(), field);
     while !rest.is_empty() {
+        // The next step is either `[INDEX]`, `[KEY]`, or a key up to the next `.` or `[`.
         let bracketed = rest.strip_prefix('[').and_then(|inside| inside.split_once(']'));
         let (step, after) = bracketed.unwrap_or_else(|| rest.split_at(rest.find(['.', '[']).unwrap_or(rest.len())));
         match step.parse() {
             Ok(index) if bracketed.is_some() => path.push_index(index),
             _ => path.push_key(step),
         }
-        rest = after;
-        rest = rest.strip_prefix('.').unwrap_or(rest);
+        rest = after.strip_prefix('.').unwrap_or(after);
     }
     let node = tree.at(&path)?;
     let key = match path.pop()? {

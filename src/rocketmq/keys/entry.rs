@@ -149,6 +149,7 @@ impl VersionRange {
         self.first.is_none_or(|first| first <= version) && self.last.is_none_or(|last| version <= last)
     }
 
+    /// Parses `FIRST..LAST`, where either end may be empty, or a single version.
     fn parse(text: &str) -> Self {
         let (first, last) = text.split_once("..").unwrap_or((text, text));
         Self { first: Version::parse(first), last: Version::parse(last) }
@@ -203,6 +204,7 @@ fn parse_type(field: &'static str) -> KeyType {
     }
 }
 
+/// Parses the default column of a data file: `=TEXT` for a fixed value, `computed`, or `null`.
 fn parse_default(field: &'static str) -> DefaultValue {
     match field.strip_prefix('=') {
         Some(text) => DefaultValue::Value(text),

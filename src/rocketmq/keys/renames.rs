@@ -60,8 +60,9 @@ mod tests {
         for KeyRename { file, old, new, since } in RENAMED_KEYS {
             let before = Table::all().filter(|table| table.version() < since).last().unwrap();
             let after = Table::all().find(|table| table.version() == since).unwrap();
-            let has_old_and_new = |table: Table| [old, new].map(|key| table.key(file, key).is_some());
-            assert_eq!([has_old_and_new(before), has_old_and_new(after)], [[true, false], [false, true]], "{old}");
+            let has_key = |table: Table, key: &str| table.key(file, key).is_some();
+            assert!(has_key(before, old) && !has_key(before, new), "{old}");
+            assert!(has_key(after, new) && !has_key(after, old), "{old}");
         }
     }
 }

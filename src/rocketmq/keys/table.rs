@@ -89,8 +89,8 @@ impl Table {
         file.config_classes(self.version).iter().flat_map(move |class| {
             let lines =
                 KeyDataLine::parse_all(class.key_data_text()).filter(move |line| line.versions.contains(self.version));
-            let is_first = move |key: &Key| self.key(file, key.name).is_some_and(|first| first.class == *class);
-            lines.map(|line| line.to_key(*class)).filter(is_first)
+            let is_first_definition = move |key: &Key| self.key(file, key.name).is_some_and(|first| first.class == *class);
+            lines.map(|line| line.to_key(*class)).filter(is_first_definition)
         })
     }
 
@@ -112,7 +112,8 @@ impl Table {
         }
         let added_in = ranges.iter().filter_map(|range| range.first).find(|first| *first > self.version);
         let last_supported = || ranges.iter().filter_map(|range| range.last).filter(|last| *last < self.version).max();
-        added_in.map(Absence::Until).or_else(|| Some(Absence::Since(next_table_version(last_supported()?)?)))
+        let removed_in = || next_table_version(last_supported()?);
+        added_in.map(Absence::Until).or_else(|| removed_in().map(Absence::Since))
     }
 }
 

@@ -70,7 +70,8 @@ pub fn check_value(key: &Key, text: &str) -> Result<(), ValueProblem> {
         KeyType::String => Ok(()),
         KeyType::Bool => check_bool(text),
         KeyType::Int => match text.parse::<i32>() {
-            Ok(number) => require(key.name != "fileReservedTime" || number > 0, ValueProblem::KeepsNothing),
+            Ok(hours) if key.name == "fileReservedTime" && hours <= 0 => Err(ValueProblem::KeepsNothing),
+            Ok(_) => Ok(()),
             Err(_) => Err(ValueProblem::NotInt),
         },
         KeyType::Long => require(text.parse::<i64>().is_ok(), ValueProblem::NotLong),
