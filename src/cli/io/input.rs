@@ -4,7 +4,7 @@ use std::fs::{File, Metadata};
 use std::io::{self, BufRead, IsTerminal, Read};
 use std::path::Path;
 
-use super::{describe_io_error, io_error, io_error_help, no_file_access_for};
+use super::{buffer, describe_io_error, io_error, io_error_help, no_file_access_for};
 use crate::diagnostic::{Diagnostic, Diagnostics, code, msg};
 use crate::k8s::documents;
 use crate::sys::closed::{Stream, is_closed};
@@ -67,7 +67,7 @@ pub(crate) fn read(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>
     if io::stdin().is_terminal() {
         return Err(io_error(limits.terminal_error.0, limits.terminal_error.1));
     }
-    read_limited(STDIN_NAME.to_owned(), io::stdin().lock(), 0, limits)
+    read_limited(STDIN_NAME.to_owned(), io::stdin().lock(), None, limits)
 }
 
 /// Reads a UTF-8 file. `-` is an ordinary file name here.
@@ -99,23 +99,24 @@ fn read_path(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>), Dia
     if metadata.as_ref().is_some_and(Metadata::is_dir) {
         return Err(io_error(msg!("cannot read `{}`: it is a directory", name), "specify a file in that directory"));
     }
-    read_limited(name, file, metadata.map_or(0, |metadata| metadata.len()), limits)
+    let size = metadata.filter(Metadata::is_file).map(|metadata| metadata.len());
+    read_limited(name, file, size, limits)
 }
 
 /// Reads `input` up to the size limit, and returns `name` with the bytes. `size_hint` only sets the buffer's capacity.
 fn read_limited(
     name: String,
     input: impl Read,
-    size_hint: u64,
+    size_hint: Option<u64>,
     limits: &InputLimits,
 ) -> Result<(String, Vec<u8>), Diagnostics> {
-    // Reserve one extra byte, so that `read_to_end` can detect EOF without growing the buffer.
-    let mut bytes = Vec::with_capacity(usize::try_from(size_hint.min(limits.max_bytes) + 1).unwrap_or(0));
+    let mut bytes = buffer::allocate(size_hint, limits.max_bytes);
     input.take(limits.max_bytes + 1).read_to_end(&mut bytes).map_err(|error| file_read_error(&name, &error))?;
     if bytes.len() as u64 > limits.max_bytes {
         let message = msg!("`{}` is larger than {} MiB", name, limits.max_bytes >> 20);
         return Err(Diagnostic::error(code::INPUT_TOO_LARGE, message).help(limits.too_large_help).into());
     }
+    bytes.shrink_to_fit();
     Ok((name, bytes))
 }
 

@@ -2,6 +2,7 @@
 //!
 //! The code must also run under WASI, so it uses no subprocesses, no signals, and no terminal API except `is_terminal`.
 
+mod buffer;
 mod directory;
 mod file;
 mod input;

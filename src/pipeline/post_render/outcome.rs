@@ -48,8 +48,8 @@ impl PostRendered {
 pub(super) enum OutputSegment {
     /// Bytes of the input.
     Unchanged(Span),
-    /// New text.
-    Generated(String),
+    /// New text. A `String` would make every segment half as large again, and each edit adds two segments.
+    Generated(Box<str>),
 }
 
 /// A `RocketMQCluster` document and the objects that were rendered from it.

@@ -379,7 +379,7 @@ impl PostRenderer<'_> {
 
     fn append(&mut self, text: String) {
         if !text.is_empty() {
-            self.result.segments.push(OutputSegment::Generated(text));
+            self.result.segments.push(OutputSegment::Generated(text.into()));
         }
     }
 
