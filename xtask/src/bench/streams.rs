@@ -1,5 +1,6 @@
 //! Compares `rmq post-render` with `cat` and kustomize on 5 MB of multi-document YAML.
 
+use std::ffi::OsString;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -90,14 +91,19 @@ impl Case {
         out
     }
 
-    /// Returns the `rmq post-render` command for the input in `dir`.
-    /// It rewrites images only in the cases that are compared with kustomize. The other cases edit nothing.
+    /// Returns the arguments that make `rmq` rewrite images, in the cases that are compared with kustomize.
+    /// The other cases edit nothing, and need no arguments.
+    fn config_args(&self, dir: &Path) -> Vec<OsString> {
+        match self.budget {
+            Budget::MinKustomizeRatio(_) => vec!["--config".into(), dir.join("config.yaml").into()],
+            Budget::MaxRatioToCat(_) => Vec::new(),
+        }
+    }
+
+    /// Returns the `rmq post-render` command for the input file in `dir`.
     fn post_render_command(&self, rmq: &Path, dir: &Path) -> Command {
         let mut command = Command::new(rmq);
-        command.arg("post-render").arg(dir.join("in.yaml"));
-        if matches!(self.budget, Budget::MinKustomizeRatio(_)) {
-            command.arg("--config").arg(dir.join("config.yaml"));
-        }
+        command.arg("post-render").arg(dir.join("in.yaml")).args(self.config_args(dir));
         command
     }
 
@@ -131,16 +137,31 @@ impl Case {
         Ok(within_budget)
     }
 
-    /// Prints the peak memory of `rmq` per byte of input, and returns whether the budget is met.
+    /// Returns a shell command that pipes the input in `dir` into `rmq post-render`, as Helm does.
+    fn piped_command(&self, rmq: &Path, dir: &Path) -> Command {
+        let mut shell = Command::new("sh");
+        shell.args(["-c", r#"cat "$0" | "$@""#]).arg(dir.join("in.yaml")).arg(rmq).arg("post-render");
+        shell.args(self.config_args(dir));
+        shell
+    }
+
+    /// Prints the peak memory of `rmq` per byte of input, for a file and for a pipe. Returns whether both meet the
+    /// budget.
     fn benchmark_memory(&self, rmq: &Path, empty_program: &Path, dir: &Path) -> Result<bool> {
         let size = std::fs::metadata(dir.join("in.yaml"))?.len();
-        let rmq_bytes = measure::measure_peak_memory(&self.post_render_command(rmq, dir))?;
         let empty_process_bytes = measure::measure_peak_memory(&Command::new(empty_program))?;
-        #[expect(clippy::cast_precision_loss, reason = "megabytes")]
-        let ratio = rmq_bytes.saturating_sub(empty_process_bytes) as f64 / size as f64;
-        let within_budget = ratio <= MAX_MEMORY_RATIO;
-        let status = if within_budget { "met" } else { "MISSED" };
-        println!("{:<30} {:>9} {:>9} {ratio:>9.2}  {:>8} {status:>7}", "  memory / input", "", "", "<= 2");
+        let mut within_budget = true;
+        for (label, command) in [
+            ("  memory / input, file", self.post_render_command(rmq, dir)),
+            ("  memory / input, pipe", self.piped_command(rmq, dir)),
+        ] {
+            let rmq_bytes = measure::measure_peak_memory(&command)?;
+            #[expect(clippy::cast_precision_loss, reason = "megabytes")]
+            let ratio = rmq_bytes.saturating_sub(empty_process_bytes) as f64 / size as f64;
+            let status = if ratio <= MAX_MEMORY_RATIO { "met" } else { "MISSED" };
+            println!("{label:<30} {:>9} {:>9} {ratio:>9.2}  {:>8} {status:>7}", "", "", "<= 2");
+            within_budget &= ratio <= MAX_MEMORY_RATIO;
+        }
         Ok(within_budget)
     }
 }
@@ -149,7 +170,7 @@ impl Case {
 fn benchmark_subject(command: &Command) -> BenchmarkSubject {
     let arguments: Vec<_> = std::iter::once(command.get_program()).chain(command.get_args()).map(Into::into).collect();
     let make_command = move || -> Command {
-        let arguments: &[std::ffi::OsString] = &arguments;
+        let arguments: &[OsString] = &arguments;
         let mut command = Command::new(&arguments[0]);
         command.args(&arguments[1..]);
         command
