@@ -109,7 +109,11 @@ fn name_servers_are_given_by_name_inside_and_by_address_outside() {
         (ADVERTISE_ADDRESS_VALUES, Outside, "10.0.0.1:30001"),
     ] {
         let reach = analyze_reachability(values, position);
-        assert_eq!((reach.name_servers.len(), reach.name_servers[0].as_str()), (3, first_address), "{values}{position:?}");
+        assert_eq!(
+            (reach.name_servers.len(), reach.name_servers[0].as_str()),
+            (3, first_address),
+            "{values}{position:?}"
+        );
     }
     assert!(analyze_reachability(IN_CLUSTER_VALUES, Outside).name_servers.is_empty());
 }

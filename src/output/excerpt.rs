@@ -122,8 +122,10 @@ fn masked_range(masked: &MaskedLine, start: usize, span: Span) -> Range<usize> {
     let to_masked_offset = |offset: u32, is_end: bool| {
         let offset = (offset as usize).saturating_sub(start);
         // The end of a span is exclusive, so a mask that starts exactly there does not affect it.
-        let last_mask_before =
-            masked.masks.iter().rfind(|(hidden, _)| if is_end { hidden.start < offset } else { hidden.start <= offset });
+        let last_mask_before = masked
+            .masks
+            .iter()
+            .rfind(|(hidden, _)| if is_end { hidden.start < offset } else { hidden.start <= offset });
         let moved = match last_mask_before {
             Some((hidden, mask_start)) if is_end || offset >= hidden.end => {
                 mask_start + MASK.len() + offset.saturating_sub(hidden.end)

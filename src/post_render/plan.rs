@@ -240,7 +240,8 @@ const MAX_VALUE_CHARS: usize = 200;
 
 /// Formats a value on one line, with its secrets masked. `original` is the user's previous value of the field.
 fn format_masked_value(path: &FieldPath, node: &Node, original: Option<&Node>) -> String {
-    let path_keys = || path.steps().iter().filter_map(|step| if let Step::Key(name) = step { Some(&**name) } else { None });
+    let path_keys =
+        || path.steps().iter().filter_map(|step| if let Step::Key(name) = step { Some(&**name) } else { None });
     if path_keys().any(is_secret_name) {
         return MASK.to_owned();
     }

@@ -168,8 +168,7 @@ fn has_key(line: &str) -> bool {
 fn detect_unspaced_dash(line: &str) -> Option<ParseError> {
     let start = line.len() - line.trim_start().len();
     let lacks_space_after_dash = missing_space_help(line) == Some(DASH_HELP);
-    lacks_space_after_dash
-        .then(|| ParseError::new(start..start + 1, "missing space after this dash", DASH_HELP))
+    lacks_space_after_dash.then(|| ParseError::new(start..start + 1, "missing space after this dash", DASH_HELP))
 }
 
 /// Reports a key that lacks its colon, or the space after the colon.

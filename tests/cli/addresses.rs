@@ -59,7 +59,8 @@ fn csv_and_json_list_the_same_addresses() {
     assert_eq!(csv.lines().count(), addresses.len() + 1);
     for (line, address) in csv.lines().skip(1).zip(addresses) {
         // `inside` is the in-cluster address, and `test` is the command that tests the connection.
-        let first_columns = [&address["component"], &address["name"], &address["inside"]].map(|field| field.as_str().unwrap());
+        let first_columns =
+            [&address["component"], &address["name"], &address["inside"]].map(|field| field.as_str().unwrap());
         assert!(line.starts_with(&first_columns.join(",")), "{line}");
         assert!(line.ends_with(address["test"].as_str().unwrap()), "{line}");
     }

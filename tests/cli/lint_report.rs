@@ -10,14 +10,16 @@ fn config_maps_with_findings(count: usize) -> String {
              broker.conf: |\n    brokerClusterName=c\n    brokerName={name}\n    {line}\n"
         )
     };
-    let infos: String = (0..count).map(|number| config_map(&format!("b{number}"), "autoCreateTopicEnable=true")).collect();
+    let infos: String =
+        (0..count).map(|number| config_map(&format!("b{number}"), "autoCreateTopicEnable=true")).collect();
     infos + &config_map("last", "brokerIP1=127.0.0.1")
 }
 
 #[test]
 fn findings_are_grouped_by_cause_and_sorted_by_severity() {
     let output = rmq(["lint", "-"]).stdin(config_maps_with_findings(4)).run();
-    let titles: Vec<&str> = output.stdout.lines().filter_map(|line| line.split_once("]: ")).map(|(title, _)| title).collect();
+    let titles: Vec<&str> =
+        output.stdout.lines().filter_map(|line| line.split_once("]: ")).map(|(title, _)| title).collect();
     assert_eq!(titles, ["error[RMQ510", "info[RMQ333"], "{}", output.stdout);
     // Each ConfigMap has 10 lines, and its finding is on the last. The first is shown in full, the rest as notes.
     for line in [20, 30, 40] {

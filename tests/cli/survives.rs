@@ -66,9 +66,7 @@ const DATA_LOSS_VERDICT: &str = "producers cannot send until recovery, and ackno
 #[test]
 fn a_verdict_that_depends_on_preferred_anti_affinity_states_the_condition() {
     assert_eq!(survives_verdict("{}", ""), (0, format!("{RESUME_VERDICT}{SPREAD_CONDITION}")));
-    assert!(
-        node_failure_verdict("proxy: {enabled: true}").ends_with("nodes and the proxies run on different nodes.")
-    );
+    assert!(node_failure_verdict("proxy: {enabled: true}").ends_with("nodes and the proxies run on different nodes."));
     let required = "namesrv: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: \
                     kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/component: namesrv}}}]}}}";
     assert_eq!(survives_verdict(required, ""), (0, RESUME_VERDICT.to_owned()));

@@ -119,7 +119,12 @@ fn stateful_set_status_is_used_if_its_pods_are_not_listed() {
             &[OUTAGE_VERDICT, "status of rocketmq-broker"],
         );
     }
-    assert_report(&with_status("{observedGeneration: 1, replicas: 3}"), "rocketmq-namesrv-0", FAILS, &["0 of 3 brokers"]);
+    assert_report(
+        &with_status("{observedGeneration: 1, replicas: 3}"),
+        "rocketmq-namesrv-0",
+        FAILS,
+        &["0 of 3 brokers"],
+    );
     assert_report(&with_status("{replicas: 3, readyReplicas: 3}"), ANY_NODE, SURVIVES, &[RESUME_VERDICT]);
     // `kubectl create --dry-run` writes a status with zero replicas, which does not mean that Pods are down.
     assert_report(&with_status("{replicas: 0, availableReplicas: 0}"), ANY_NODE, SURVIVES, &[RESUME_VERDICT]);
@@ -138,7 +143,12 @@ fn node_objects_provide_zones_and_cordons() {
     let live = append_list(MINIMAL_MANIFESTS, &[pod_items(["abc", "abc", "abc"]), nodes.concat()]);
     assert_report(&live, "z1", FAILS, &[OUTAGE_VERDICT, "these nodes: node-a and node-b."]);
     assert_report(&live, "z2", SURVIVES, &[&format!("{RESUME_VERDICT}\n")]);
-    assert_report(&live, "rocketmq-broker-2", SURVIVES, &["stay Pending until a node is uncordoned: rocketmq-broker-2."]);
+    assert_report(
+        &live,
+        "rocketmq-broker-2",
+        SURVIVES,
+        &["stay Pending until a node is uncordoned: rocketmq-broker-2."],
+    );
     // A Pod can be rescheduled if its own node is not cordoned, or if a spare node exists.
     let (_, report) = run_survives(&live, "rocketmq-broker-0");
     assert!(!report.contains("stay Pending"));

@@ -81,7 +81,12 @@ fn only_a_required_constraint_that_selects_the_pods_spreads_them() {
         SURVIVES,
         &[&format!("{RESUME_VERDICT}\n")],
     );
-    assert_report(&manifests_with_constraint(&json!({})), &["--zone"], SURVIVES, &["only if the Pods can run in 3 zones"]);
+    assert_report(
+        &manifests_with_constraint(&json!({})),
+        &["--zone"],
+        SURVIVES,
+        &["only if the Pods can run in 3 zones"],
+    );
     for overrides in [
         json!({"whenUnsatisfiable": "ScheduleAnyway"}),
         json!({"labelSelector": null}),
@@ -111,7 +116,12 @@ fn anti_affinity_across_zones_spreads_the_pods() {
 #[test]
 fn a_node_selector_confines_the_pods_to_its_zone() {
     let manifests = render(&json!({"broker": {"nodeSelector": {ZONE_LABEL: "zone-a"}}}));
-    assert_report(&manifests, &["--zone"], FAILS, &["The worst case is the failure of zone-a.", "0 of 3 brokers remain"]);
+    assert_report(
+        &manifests,
+        &["--zone"],
+        FAILS,
+        &["The worst case is the failure of zone-a.", "0 of 3 brokers remain"],
+    );
     assert_report(&manifests, &["--without", "zone-a"], FAILS, &["0 of 3 brokers remain"]);
 }
 
@@ -128,7 +138,12 @@ fn node_labels_determine_the_zones() {
     assert_report(&(unspread.clone() + &nodes_in_zones("abc")), &["--zone"], SURVIVES, &[RESUME_VERDICT]);
     assert_report(&(unspread.clone() + &nodes_in_zones("abbc")), &["--zone"], FAILS, &["the failure of zone-b."]);
     // Without `--zone`, the zone failure is shown, but only a node failure determines the exit code.
-    assert_report(&(unspread + &nodes_in_zones("abbc")), &[], SURVIVES, &[&format!("If any one zone fails: {OUTAGE_VERDICT}")]);
+    assert_report(
+        &(unspread + &nodes_in_zones("abbc")),
+        &[],
+        SURVIVES,
+        &[&format!("If any one zone fails: {OUTAGE_VERDICT}")],
+    );
 }
 
 #[test]

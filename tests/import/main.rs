@@ -118,8 +118,8 @@ fn utf16_and_crlf_files_give_the_same_values() {
     importer.write("utf16.json", utf16);
     importer.write("crlf.json", format!("\u{feff}{}", text.replace('\n', "\r\n")));
     for name in ["utf16.json", "crlf.json"] {
-        let (imported, _) = importer.run_ok(&format!("import {name} plain_acl.yml"));
-        assert_eq!(imported, values, "{name}");
+        let (actual, _) = importer.run_ok(&format!("import {name} plain_acl.yml"));
+        assert_eq!(actual, values, "{name}");
     }
 }
 

@@ -18,7 +18,8 @@ fn code_blocks<'a>(text: &'a str, fence: &str) -> Vec<&'a str> {
 
 /// Returns the last YAML example in a Markdown text. A code block that begins with `---` continues the previous block.
 fn last_yaml_example(text: &str) -> String {
-    let continue_or_restart = |stream: String, block: &str| if block.starts_with("---") { stream + block } else { block.to_owned() };
+    let continue_or_restart =
+        |stream: String, block: &str| if block.starts_with("---") { stream + block } else { block.to_owned() };
     code_blocks(text, "```yaml\n").into_iter().fold(String::new(), continue_or_restart)
 }
 

@@ -305,7 +305,9 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
         assert!(!hardened.text.contains("podAntiAffinity") && hardened.report.contains(reason), "{}", hardened.report);
         assert!(run_pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
-    for stream in [with_pod_field("nodeSelector: {pool: mq}"), unpinned + &local_volume(0, "n1") + &local_volume(1, "n2")] {
+    for stream in
+        [with_pod_field("nodeSelector: {pool: mq}"), unpinned + &local_volume(0, "n1") + &local_volume(1, "n2")]
+    {
         assert!(run_pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
 }

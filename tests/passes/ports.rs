@@ -118,7 +118,8 @@ fn a_node_port_that_cannot_be_set_safely_is_unchanged() {
     let several_brokers = stream_with("listenPort=30911", "{port: 30911, nodePort: 31000}")
         .replace(", statefulset.kubernetes.io/pod-name: b-0", "")
         .replace("spec:\n  selector: {matchLabels", "spec:\n  replicas: 2\n  selector: {matchLabels");
-    let unknown_config = stream_with("listenPort=30911", "{port: 30911, nodePort: 31000}").replace("-c, /etc", "-c, /tmp");
+    let unknown_config =
+        stream_with("listenPort=30911", "{port: 30911, nodePort: 31000}").replace("-c, /etc", "-c, /tmp");
     check_pass(
         "ports",
         vec![

@@ -200,7 +200,9 @@ fn the_store_path_depends_on_the_version_and_the_user() {
     );
     assert!(!harden_report(old_image, "\nstorePathCommitLog=/data/log", "").contains(loss_warning));
     assert!(!harden_report(new_image, "", "").contains(loss_warning));
-    assert!(harden_report(new_image, "\nstorePathCommitLog=/data/log,/x/log", "").contains("/x/log is not on a volume"));
+    assert!(
+        harden_report(new_image, "\nstorePathCommitLog=/data/log,/x/log", "").contains("/x/log is not on a volume")
+    );
 }
 
 /// The volume `share` is NFS, `node` is a hostPath, and `disk` is a PVC.

@@ -29,8 +29,16 @@ fn a_shorter_effective_retention_is_reported_with_both_durations() {
         (base.clone(), "traffic: {perSecond: 100, size: 4Ki}".to_owned(), "about 35 hours to about 10 hours"),
         (traffic_values(200, "groups: 2"), traffic_values(200, ""), "about 35 hours to about 17 hours"),
         (render("broker: {groups: 2}"), traffic_values(200, ""), "about 35 hours to about 17 hours"),
-        (base.clone(), traffic_values(100, "config: {diskSpaceCleanForciblyRatio: 50}"), "about 35 hours to about 18 hours"),
-        (render_as_live("", ""), traffic_values(100, "config: {deleteFileBatchMax: 10}"), "about 35 hours to about 16 hours"),
+        (
+            base.clone(),
+            traffic_values(100, "config: {diskSpaceCleanForciblyRatio: 50}"),
+            "about 35 hours to about 18 hours",
+        ),
+        (
+            render_as_live("", ""),
+            traffic_values(100, "config: {deleteFileBatchMax: 10}"),
+            "about 35 hours to about 16 hours",
+        ),
     ] {
         let result = assess(&old, &new);
         let text = plan_text(&result);
@@ -60,8 +68,9 @@ fn an_equal_or_longer_effective_retention_is_not_reported() {
 
 #[test]
 fn more_traffic_on_a_volume_of_unknown_size_is_not_assessed() {
-    let [old, new] = [10, 1000]
-        .map(|rate| traffic_values(rate, "persistence: {type: emptyDir}").replacen('{', "{acceptKnownDataLoss: true, ", 1));
+    let [old, new] = [10, 1000].map(|rate| {
+        traffic_values(rate, "persistence: {type: emptyDir}").replacen('{', "{acceptKnownDataLoss: true, ", 1)
+    });
     let text = plan_text(&assess(&old, &new));
     assert!(text.starts_with("1 change is not assessed") && text.contains("depends on the volume size"), "{text}");
 }
@@ -69,7 +78,8 @@ fn more_traffic_on_a_volume_of_unknown_size_is_not_assessed() {
 #[test]
 fn a_longer_retention_is_harmless_only_if_the_volume_holds_it() {
     for (per_second, is_reached) in [(10, true), (40, false), (1000, false)] {
-        let result = assess(&traffic_values(per_second, ""), &traffic_values(per_second, "config: {fileReservedTime: 168}"));
+        let result =
+            assess(&traffic_values(per_second, ""), &traffic_values(per_second, "config: {fileReservedTime: 168}"));
         let text = plan_text(&result);
         assert_eq!(result.harmless.iter().any(|note| note.change.starts_with("fileReservedTime")), is_reached);
         assert_eq!(text.lines().next().unwrap().contains("168 hours is not reached"), !is_reached, "{text}");
@@ -113,7 +123,8 @@ fn adding_the_derived_deletion_batch_size_restarts_no_broker() {
 #[test]
 fn a_larger_volume_size_is_rejected_with_a_link_to_the_guide() {
     for size in ["50Gi", "200Gi"] {
-        let result = assess(&traffic_values(1000, ""), &traffic_values(1000, &format!("persistence: {{size: {size}}}")));
+        let result =
+            assess(&traffic_values(1000, ""), &traffic_values(1000, &format!("persistence: {{size: {size}}}")));
         let text = plan_text(&result);
         let effects: Vec<_> = result.plan.effects.iter().map(|effect| (effect.severity, effect.guide)).collect();
         assert_eq!(effects, [(Severity::Refused, Some("grow-volume.md"))], "{text}");

@@ -27,7 +27,8 @@ fn changes_match_the_case_file() {
             assert!(!chinese.contains(effect.message.as_str()), "{title}: {chinese}");
             assert!(effect.commands.is_empty() && !plan_text(&result).contains("kubectl delete"), "{title}");
         }
-        write!(regenerated, "\n== {title}\n- {old}\n+ {new}\n> {}\n", plan_text(&result).lines().next().unwrap()).unwrap();
+        write!(regenerated, "\n== {title}\n- {old}\n+ {new}\n> {}\n", plan_text(&result).lines().next().unwrap())
+            .unwrap();
         for effect in &result.plan.effects {
             writeln!(regenerated, "{} | {}", effect.severity.as_str(), effect.objects.join(", ")).unwrap();
         }

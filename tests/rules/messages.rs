@@ -120,7 +120,8 @@ fn findings_in_an_acl_file_point_at_their_own_line() {
     assert!(lint_findings(&[("acl.yml", with_tab)]).concat().contains("tab"));
     let short_name = "accounts:\n- accessKey: operator\n  secretKey: long-enough\n  admin: true\n- accessKey: admin\n  secretKey: long-enough\n";
     assert_findings("acl.yml", short_name, &["5 error[RMQ706]"]);
-    let config_map = format!("apiVersion: v1\nkind: ConfigMap\ndata:\n  acl.yml: |\n    {}", short_name.replace('\n', "\n    "));
+    let config_map =
+        format!("apiVersion: v1\nkind: ConfigMap\ndata:\n  acl.yml: |\n    {}", short_name.replace('\n', "\n    "));
     assert_findings("mq.yaml", &config_map, &["4 warning[RMQ702]", "9 error[RMQ706]"]);
 }
 

@@ -23,7 +23,8 @@ fn colliding_values_items(pod: &Node) -> Vec<(&'static str, String)> {
     items.extend(variables.map(|name| ("extraEnv", json_item(name, ""))));
     items.extend(item_fields(pod, "volumes", "name").into_iter().map(|name| ("extraVolumes", json_item(name, ""))));
     // Skip the mounts in the RocketMQ directory, whose path depends on the version.
-    let mounts = item_fields(container, "volumeMounts", "mountPath").into_iter().filter(|path| !path.contains("/rocketmq-"));
+    let mounts =
+        item_fields(container, "volumeMounts", "mountPath").into_iter().filter(|path| !path.contains("/rocketmq-"));
     let mount = |path| format!("{{\"name\": \"tmp\", \"mountPath\": \"{path}\"}}");
     items.extend(mounts.map(|path| ("extraVolumeMounts", mount(path))));
     // The agent's volume and heap variable are not reserved: the user may reuse their names. See `tests/agent.rs`.

@@ -5,8 +5,8 @@ use rmq::Health;
 use serde_json::{Value, json};
 
 use crate::{
-    MASTER, MASTER_ADDRESS, REPLICA, REPLICA_ADDRESS, assert_check, assess, fail_broker, healthy, remove, report,
-    seconds_ago, set_stat, mutated,
+    MASTER, MASTER_ADDRESS, REPLICA, REPLICA_ADDRESS, assert_check, assess, fail_broker, healthy, mutated, remove,
+    report, seconds_ago, set_stat,
 };
 
 // The numbers of the checks, as in their `RMQ` codes.
@@ -44,7 +44,8 @@ fn a_dead_unregistered_or_read_only_master_is_reported() {
         mutated(&healthy(), |snapshot| remove(&mut snapshot["nameServers"][0]["groups"][0]["brokers"], "0"));
     assert_check(&unregistered, NO_MASTER, Failed, "no name server lists it");
     // Permission 4 allows only reads.
-    let read_only = mutated(&healthy(), |snapshot| snapshot["brokers"][MASTER]["config"]["brokerPermission"] = "4".into());
+    let read_only =
+        mutated(&healthy(), |snapshot| snapshot["brokers"][MASTER]["config"]["brokerPermission"] = "4".into());
     assert_check(&read_only, NO_MASTER, Failed, "(read-only)");
     let denied = mutated(&healthy(), |snapshot| fail_broker(snapshot, MASTER, "denied"));
     assert_check(&denied, NO_MASTER, Unknown, "did not report their role");
@@ -52,7 +53,12 @@ fn a_dead_unregistered_or_read_only_master_is_reported() {
 
 #[test]
 fn an_expected_group_without_brokers_has_no_master() {
-    assert_check(&healthy(), NO_MASTER, Passed, "a fully stopped broker group is detected only with `RMQ_BROKER_GROUPS`");
+    assert_check(
+        &healthy(),
+        NO_MASTER,
+        Passed,
+        "a fully stopped broker group is detected only with `RMQ_BROKER_GROUPS`",
+    );
     let complete = mutated(&healthy(), |snapshot| snapshot["expectedGroups"] = json!({"rocketmq-broker": 2}));
     assert_eq!(assess(&complete).health, Health::Healthy);
     assert!(!report(&complete).contains("RMQ_BROKER_GROUPS"));
@@ -65,9 +71,15 @@ fn an_expected_group_without_brokers_has_no_master() {
 
 #[test]
 fn a_stopped_slave_is_detected_by_the_expected_group_size() {
-    assert_check(&with_fixed_roles(), REPLICA_OUT_OF_SYNC, Passed, "a stopped slave in these groups is detected only with");
-    let expecting =
-        |size: u16| mutated(&with_fixed_roles(), |snapshot| snapshot["expectedGroups"] = json!({"rocketmq-broker": size}));
+    assert_check(
+        &with_fixed_roles(),
+        REPLICA_OUT_OF_SYNC,
+        Passed,
+        "a stopped slave in these groups is detected only with",
+    );
+    let expecting = |size: u16| {
+        mutated(&with_fixed_roles(), |snapshot| snapshot["expectedGroups"] = json!({"rocketmq-broker": size}))
+    };
     assert!(!report(&expecting(2)).contains("RMQ_BROKER_GROUPS"));
     assert_check(&expecting(3), REPLICA_OUT_OF_SYNC, Failed, "has only 2 of 3 brokers registered");
 }
@@ -94,7 +106,12 @@ fn a_second_master_in_a_group_is_reported() {
     // The ID 0 marks a second master. The ID -1 marks a DLedger candidate, which is not a master.
     assert_check(&with_id("0"), MULTIPLE_MASTERS, Failed, "the controllers elected `127.0.0.1:29911`");
     assert_check(&with_id("-1"), MULTIPLE_MASTERS, Passed, "");
-    assert_check(&mutated(&healthy(), |snapshot| fail_broker(snapshot, REPLICA, "timeout")), MULTIPLE_MASTERS, Unknown, "RMQ802");
+    assert_check(
+        &mutated(&healthy(), |snapshot| fail_broker(snapshot, REPLICA, "timeout")),
+        MULTIPLE_MASTERS,
+        Unknown,
+        "RMQ802",
+    );
 }
 
 #[test]
@@ -109,7 +126,12 @@ fn a_replica_outside_the_sync_state_set_is_reported() {
     assert_check(&behind, REPLICA_OUT_OF_SYNC, Failed, "is 1.2 GiB behind its master");
     let blocked = mutated(&behind, |snapshot| snapshot["brokers"][MASTER]["config"]["minInSyncReplicas"] = "2".into());
     assert_check(&blocked, REPLICA_OUT_OF_SYNC, Failed, "Unavailable: producers cannot send.");
-    assert_check(&mutated(&healthy(), |snapshot| snapshot["syncStates"] = json!([])), REPLICA_OUT_OF_SYNC, Unknown, "did not report on");
+    assert_check(
+        &mutated(&healthy(), |snapshot| snapshot["syncStates"] = json!([])),
+        REPLICA_OUT_OF_SYNC,
+        Unknown,
+        "did not report on",
+    );
 }
 
 #[test]
@@ -121,7 +143,8 @@ fn a_stuck_or_disconnected_replica_is_reported_without_controllers() {
     assert_check(&stuck, REPLICA_OUT_OF_SYNC, Failed, "is 3.9 KiB behind");
     let one_sample = mutated(&with_fixed_roles(), |snapshot| remove(&mut snapshot["brokers"][REPLICA], "laterStats"));
     assert_check(&one_sample, REPLICA_OUT_OF_SYNC, Unknown, "? of 2");
-    let disconnected = mutated(&with_fixed_roles(), |snapshot| snapshot["brokers"][MASTER]["ha"]["replicas"] = json!([]));
+    let disconnected =
+        mutated(&with_fixed_roles(), |snapshot| snapshot["brokers"][MASTER]["ha"]["replicas"] = json!([]));
     assert_check(&disconnected, REPLICA_OUT_OF_SYNC, Failed, "not connected to the master");
     let alone = mutated(&with_fixed_roles(), unregister_replica);
     assert_check(&alone, REPLICA_OUT_OF_SYNC, NotApplicable, "have no registered replica");

@@ -4,7 +4,7 @@ use rmq::CheckState::{Failed, NotApplicable, Passed, Unknown};
 use rmq::Health;
 use serde_json::{Value, json};
 
-use crate::{MASTER, assert_check, assess, healthy, push, remove, report, seconds_ago, mutated};
+use crate::{MASTER, assert_check, assess, healthy, mutated, push, remove, report, seconds_ago};
 
 // The numbers of the checks, as in their `RMQ` codes.
 const LAG_WITHOUT_CONSUMER: u16 = 808;
@@ -36,8 +36,18 @@ fn old_lag_without_a_connected_consumer_is_reported() {
     assert_check(&abandoned, LAG_WITHOUT_CONSUMER, Failed, "the oldest unconsumed message is 41 min old");
     assert_check(&stalled_for_seconds(2460), LAG_WITHOUT_CONSUMER, Passed, "");
     assert_check(&without_clients(&stalled_for_seconds(20)), LAG_WITHOUT_CONSUMER, Passed, "info[RMQ808]");
-    assert_check(&without_clients(&healthy()), LAG_WITHOUT_CONSUMER, NotApplicable, "without a connection to the brokers");
-    assert_check(&with_changed_group(&abandoned, |group| remove(group, "lag")), LAG_WITHOUT_CONSUMER, Unknown, "`shipping`");
+    assert_check(
+        &without_clients(&healthy()),
+        LAG_WITHOUT_CONSUMER,
+        NotApplicable,
+        "without a connection to the brokers",
+    );
+    assert_check(
+        &with_changed_group(&abandoned, |group| remove(group, "lag")),
+        LAG_WITHOUT_CONSUMER,
+        Unknown,
+        "`shipping`",
+    );
 }
 
 #[test]
@@ -45,7 +55,8 @@ fn a_duplicate_client_id_on_one_broker_group_is_reported() {
     // Give the second client the ID of the first.
     let same_id = with_changed_group(&healthy(), |group| group["clients"][1]["id"] = "127.0.0.1@ship-1".into());
     assert_check(&same_id, DUPLICATE_CLIENT_ID, Failed, "2 clients with the ID `127.0.0.1@ship-1`");
-    let stalled = with_changed_group(&stalled_for_seconds(600), |group| group["clients"][1]["id"] = "127.0.0.1@ship-1".into());
+    let stalled =
+        with_changed_group(&stalled_for_seconds(600), |group| group["clients"][1]["id"] = "127.0.0.1@ship-1".into());
     assert_check(&stalled, CONSUMER_STALLED, Failed, "help: first give each client of this group its own ID");
     let on_two_groups = with_changed_group(&same_id, |group| group["clients"][1]["brokerGroup"] = "other".into());
     assert_check(&on_two_groups, DUPLICATE_CLIENT_ID, Passed, "");
@@ -53,17 +64,28 @@ fn a_duplicate_client_id_on_one_broker_group_is_reported() {
 
 #[test]
 fn a_queue_is_stalled_if_its_messages_are_old_and_its_offset_does_not_move() {
-    assert_check(&stalled_for_seconds(2460), CONSUMER_STALLED, Failed, "queue 0 of topic `orders` on `rocketmq-broker` has waited 41 min");
+    assert_check(
+        &stalled_for_seconds(2460),
+        CONSUMER_STALLED,
+        Failed,
+        "queue 0 of topic `orders` on `rocketmq-broker` has waited 41 min",
+    );
     assert_check(&stalled_for_seconds(2460), CONSUMER_STALLED, Failed, "assigned to client `127.0.0.1@ship-1`");
     assert_check(&stalled_for_seconds(5), CONSUMER_STALLED, Passed, "Healthy");
     // The broker's clock is an hour ahead.
     assert_check(&stalled_for_seconds(-3600), CONSUMER_STALLED, Passed, "Healthy");
     // A consumer that works through a backlog looks the same as a broker whose clock is behind.
-    let progressing = with_changed_group(&stalled_for_seconds(3600), |group| group["queues"][0]["hasProgressed"] = true.into());
+    let progressing =
+        with_changed_group(&stalled_for_seconds(3600), |group| group["queues"][0]["hasProgressed"] = true.into());
     assert_check(&progressing, CONSUMER_STALLED, Passed, "Healthy");
     for key in ["oldestUnconsumed", "hasProgressed"] {
         let missing = with_changed_group(&stalled_for_seconds(3600), |group| remove(&mut group["queues"][0], key));
-        assert_check(&missing, CONSUMER_STALLED, Unknown, "the progress of these consumer groups is unknown: `shipping`");
+        assert_check(
+            &missing,
+            CONSUMER_STALLED,
+            Unknown,
+            "the progress of these consumer groups is unknown: `shipping`",
+        );
     }
 }
 
@@ -75,7 +97,12 @@ fn different_subscriptions_within_a_consumer_group_are_reported() {
             group["clients"][1]["subscriptions"]["orders"] = second.into();
         })
     };
-    assert_check(&filters("*", "paid"), CONSUMER_STALLED, Failed, "client `127.0.0.1@ship-2` subscribes to `orders (paid)`");
+    assert_check(
+        &filters("*", "paid"),
+        CONSUMER_STALLED,
+        Failed,
+        "client `127.0.0.1@ship-2` subscribes to `orders (paid)`",
+    );
     assert_check(&filters("paid || sent", "sent||paid"), CONSUMER_STALLED, Passed, "");
     let silent = with_changed_group(&healthy(), |group| remove(&mut group["clients"][0], "subscriptions"));
     assert_check(&silent, CONSUMER_STALLED, Unknown, "did not report their subscriptions");
@@ -99,7 +126,8 @@ fn broadcasting_pop_and_grpc_consumers_do_not_affect_the_verdict() {
 
 #[test]
 fn missing_consumer_facts_are_unknown_but_do_not_hide_a_problem() {
-    let incomplete = |snapshot| mutated(snapshot, |changed| changed["brokers"][MASTER]["hasConsumerStats"] = false.into());
+    let incomplete =
+        |snapshot| mutated(snapshot, |changed| changed["brokers"][MASTER]["hasConsumerStats"] = false.into());
     let (healthy, stalled) = (healthy(), stalled_for_seconds(3600));
     let no_clients = with_changed_group(&healthy, |group| remove(group, "clients"));
     for snapshot in [incomplete(&healthy), no_clients, mutated(&healthy, |changed| remove(changed, "consumerGroups"))] {

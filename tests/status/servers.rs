@@ -4,7 +4,7 @@ use rmq::CheckState::{Failed, NotApplicable, Passed, Unknown};
 use rmq::Health;
 use serde_json::{Value, json};
 
-use crate::{REPLICA, add_failure, assert_check, assess, healthy, push, remove, seconds_ago, set_stat, mutated};
+use crate::{REPLICA, add_failure, assert_check, assess, healthy, mutated, push, remove, seconds_ago, set_stat};
 
 // The numbers of the checks, as in their `RMQ` codes.
 const CONTROLLER_QUORUM: u16 = 804;
@@ -40,11 +40,21 @@ fn missing_controllers_are_a_warning_and_a_lost_quorum_is_an_error() {
     assert_check(&with_controllers(3, Some(1)), CONTROLLER_QUORUM, Passed, "Healthy");
     assert_check(&with_controllers(2, Some(1)), CONTROLLER_QUORUM, Failed, "warning[RMQ804]");
     assert_check(&with_controllers(1, None), CONTROLLER_QUORUM, Failed, "error[RMQ804]");
-    assert_check(&with_controllers(1, None), CONTROLLER_QUORUM, Failed, "no response from `controller-1`, `controller-2`");
+    assert_check(
+        &with_controllers(1, None),
+        CONTROLLER_QUORUM,
+        Failed,
+        "no response from `controller-1`, `controller-2`",
+    );
     // The leader may be hidden only from the collector.
     assert_check(&with_controllers(1, Some(2)), CONTROLLER_QUORUM, Unknown, "RMQ804");
     assert_check(&with_controllers(0, None), CONTROLLER_QUORUM, Unknown, "RMQ804");
-    assert_check(&mutated(&healthy(), |snapshot| snapshot["controllers"] = json!([])), CONTROLLER_QUORUM, Unknown, "RMQ804");
+    assert_check(
+        &mutated(&healthy(), |snapshot| snapshot["controllers"] = json!([])),
+        CONTROLLER_QUORUM,
+        Unknown,
+        "RMQ804",
+    );
 }
 
 #[test]
@@ -70,8 +80,18 @@ fn a_name_server_with_missing_routes_or_no_response_is_reported() {
     assert_check(&with_second_name_server(|_| ()), NAME_SERVERS_DISAGREE, Passed, "Healthy");
     // The second name server lacks the replica, which has the broker ID 2.
     let lacking = with_second_name_server(|server| remove(&mut server["groups"][0]["brokers"], "2"));
-    assert_check(&lacking, NAME_SERVERS_DISAGREE, Failed, "`namesrv-1` has a missing or outdated route for `127.0.0.1:29901`");
-    assert_check(&with_second_name_server(|server| server["groups"] = json!([])), NAME_SERVERS_DISAGREE, Failed, "`namesrv-1`");
+    assert_check(
+        &lacking,
+        NAME_SERVERS_DISAGREE,
+        Failed,
+        "`namesrv-1` has a missing or outdated route for `127.0.0.1:29901`",
+    );
+    assert_check(
+        &with_second_name_server(|server| server["groups"] = json!([])),
+        NAME_SERVERS_DISAGREE,
+        Failed,
+        "`namesrv-1`",
+    );
     let starting = mutated(&lacking, |snapshot| {
         let time = seconds_ago(snapshot, 10).to_string();
         set_stat(snapshot, REPLICA, "bootTimestamp", &time);

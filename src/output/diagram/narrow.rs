@@ -197,13 +197,12 @@ fn draw_connection(svg: &mut SvgWriter, clients: &[Client], from: Point, cluster
     let best = with_verdict(Verdict::Works).or_else(|| with_verdict(Verdict::WorksWithNames));
     // The CSS class `shut` marks a blocked connection.
     svg.open_group(&[("class", best.map_or("shut", client::css_class))]);
-    match best {
-        Some(best) => client::draw_arrow(svg, from, cluster_edge_y, best.verdict),
-        None => {
-            let (_, from_y) = from;
-            let y_direction = if cluster_edge_y > from_y { 1 } else { -1 };
-            client::draw_blocked(svg, from, y_direction);
-        }
+    if let Some(best) = best {
+        client::draw_arrow(svg, from, cluster_edge_y, best.verdict);
+    } else {
+        let (_, from_y) = from;
+        let y_direction = if cluster_edge_y > from_y { 1 } else { -1 };
+        client::draw_blocked(svg, from, y_direction);
     }
     svg.close_group();
 }

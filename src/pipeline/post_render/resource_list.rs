@@ -231,8 +231,8 @@ impl PostRenderer<'_> {
         let last_index = count.checked_sub(1);
         match last_index {
             _ if appended.is_empty() => {}
-            Some(last) if replaced.get(&last).is_none_or(Option::is_none) => {
-                changes.push(Change::Follow(ResourceList::item_path(last), appended));
+            Some(index) if replaced.get(&index).is_none_or(Option::is_none) => {
+                changes.push(Change::Follow(ResourceList::item_path(index), appended));
             }
             // The last item is itself changed or removed, so insert at the end of the list instead of after that item.
             Some(_) => {

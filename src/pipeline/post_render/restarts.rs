@@ -17,7 +17,8 @@ const MAX_LISTED_WORKLOADS: usize = 6;
 pub(super) fn check_restarts(inventory: &Inventory, objects: &mut [ChangedObject]) -> Diagnostics {
     let is_restart = |change: &PlannedChange| matches!(change.effect, Effect::RollingRestart | Effect::FullRestart);
     let restarted = objects_with_change(objects, is_restart);
-    let gained_anti_affinity = objects_with_change(objects, |change| change.pass == post_render::PLACEMENT && is_restart(change));
+    let gained_anti_affinity =
+        objects_with_change(objects, |change| change.pass == post_render::PLACEMENT && is_restart(change));
     // A split group is a broker group whose replicas run in several workloads.
     let split_groups = inventory.split_groups(|workload| restarted.contains(&workload.identity.key()));
     let mut warnings = Diagnostics::new();
@@ -25,7 +26,9 @@ pub(super) fn check_restarts(inventory: &Inventory, objects: &mut [ChangedObject
         warnings.push(simultaneous_restart_warning(group));
     }
     warnings.extend(
-        node_count_warning(inventory, |workload| gained_anti_affinity.contains(&workload.identity.key())).into_iter().collect(),
+        node_count_warning(inventory, |workload| gained_anti_affinity.contains(&workload.identity.key()))
+            .into_iter()
+            .collect(),
     );
     let mut group_workloads = BTreeSet::new();
     group_workloads
@@ -118,8 +121,10 @@ fn node_count_warning(inventory: &Inventory, gains_anti_affinity: impl Fn(&Workl
     };
     let affected_workloads = inventory.workloads.iter().filter(|workload| gains_anti_affinity(workload));
     // If several workloads need the same number of nodes, the first one is reported.
-    let (needed, workload) =
-        affected_workloads.rev().map(|workload| (needed_nodes(&workload), workload)).max_by_key(|(needed, _)| *needed)?;
+    let (needed, workload) = affected_workloads
+        .rev()
+        .map(|workload| (needed_nodes(&workload), workload))
+        .max_by_key(|(needed, _)| *needed)?;
     let group_workloads = inventory.replica_workloads(workload).unwrap_or_default();
     let names: Vec<String> = group_workloads.iter().map(|member| member.identity.to_string()).collect();
     let names = if let [name] = names.as_slice() { name.into() } else { join_names(&names) };

@@ -67,7 +67,10 @@ pub(super) fn argocd_steps(release: &Release) -> Vec<Step> {
         "创建 Argo CD Application：填入仓库地址，存为 application.yaml 并部署",
     );
     let copy_commands = "mkdir -p manifests\ncp manifests.yaml manifests/\ngit add values.yaml manifests";
-    vec![step(Phase::Apply, repository, &[], copy_commands), step(Phase::Apply, register, &[], argocd_application(release))]
+    vec![
+        step(Phase::Apply, repository, &[], copy_commands),
+        step(Phase::Apply, register, &[], argocd_application(release)),
+    ]
 }
 
 fn argocd_application(release: &Release) -> String {

@@ -89,7 +89,8 @@ impl Table {
         file.config_classes(self.version).iter().flat_map(move |class| {
             let lines =
                 KeyDataLine::parse_all(class.key_data_text()).filter(move |line| line.versions.contains(self.version));
-            let is_first_definition = move |key: &Key| self.key(file, key.name).is_some_and(|first| first.class == *class);
+            let is_first_definition =
+                move |key: &Key| self.key(file, key.name).is_some_and(|first| first.class == *class);
             lines.map(|line| line.to_key(*class)).filter(is_first_definition)
         })
     }

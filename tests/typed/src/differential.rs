@@ -36,7 +36,10 @@ fn for_each_mutation(root: &Value, pointer: &str, check: &mut impl FnMut(&str, V
 
 fn find_validator(object: &Value) -> Option<Validate> {
     let has_field = |field: &str, value: &str| object[field] == *value;
-    KINDS.iter().find(|kind| has_field("apiVersion", kind.api_version) && has_field("kind", kind.kind)).map(|kind| kind.validate)
+    KINDS
+        .iter()
+        .find(|kind| has_field("apiVersion", kind.api_version) && has_field("kind", kind.kind))
+        .map(|kind| kind.validate)
 }
 
 /// Returns every object of the golden files, as JSON.

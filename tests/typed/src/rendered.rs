@@ -20,7 +20,8 @@ fn every_rendered_field_exists_in_its_kubernetes_type() {
         for document in text.split("\n---\n").filter(|document| document.lines().any(|line| !line.starts_with('#'))) {
             let object: Value = serde_yaml::from_str(document).unwrap_or_else(|error| panic!("{error}\n{document}"));
             let has_field = |field: &str, value: &str| object[field] == *value;
-            let Some(kind) = KINDS.iter().find(|kind| has_field("apiVersion", kind.api_version) && has_field("kind", kind.kind))
+            let Some(kind) =
+                KINDS.iter().find(|kind| has_field("apiVersion", kind.api_version) && has_field("kind", kind.kind))
             else {
                 skipped.insert(object["kind"].as_str().unwrap_or_default().to_owned());
                 continue;

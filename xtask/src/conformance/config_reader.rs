@@ -229,7 +229,8 @@ fn config_files(config_map: &serde_json::Value) -> Result<ConfigFiles> {
 fn referenced_config_files(stateful_set: &serde_json::Value) -> Result<Vec<String>> {
     let arguments = stateful_set["spec"]["template"]["spec"]["containers"][0]["args"].as_array();
     // The last argument of the container is the path of its config file.
-    let file_name = arguments.and_then(|arguments| arguments.last()?.as_str()?.rsplit('/').next()).context("no file")?;
+    let file_name =
+        arguments.and_then(|arguments| arguments.last()?.as_str()?.rsplit('/').next()).context("no file")?;
     if !file_name.contains("$(POD_NAME)") {
         return Ok(vec![file_name.to_owned()]);
     }

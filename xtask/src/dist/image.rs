@@ -79,7 +79,8 @@ fn add_platform(layout: &mut OciLayout, platform: Platform, layer: Vec<u8>) -> R
     });
     let config = layout.add_blob(CONFIG_MEDIA_TYPE, config.to_string().into());
     let layer = layout.add_blob(LAYER_MEDIA_TYPE, layer);
-    let blob_path = |descriptor: &Value| descriptor["digest"].as_str().unwrap_or_default().replace("sha256:", "blobs/sha256/");
+    let blob_path =
+        |descriptor: &Value| descriptor["digest"].as_str().unwrap_or_default().replace("sha256:", "blobs/sha256/");
     let name = format!("rmq:{VERSION}-{}", platform.arch);
     let docker = json!({"Config": blob_path(&config), "RepoTags": [name], "Layers": [blob_path(&layer)]});
     let manifest = json!({"schemaVersion": 2, "mediaType": MANIFEST_MEDIA_TYPE, "config": config, "layers": [layer]});

@@ -229,7 +229,11 @@ mod tests {
             (None, Some(too_old), InstallDecision::Unavailable),
             (None, None, InstallDecision::Unavailable),
         ] {
-            assert_eq!(decide_install(detected, required, || offered), expected, "found {detected:?}, offered {offered:?}");
+            assert_eq!(
+                decide_install(detected, required, || offered),
+                expected,
+                "found {detected:?}, offered {offered:?}"
+            );
         }
     }
 

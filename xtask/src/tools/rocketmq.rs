@@ -192,7 +192,8 @@ pub fn read_configs(version: &str, role: &str, files: &[PathBuf]) -> Result<Vec<
     std::fs::write(&injected, INJECTED_FAULTS)?;
     let all_results = run_config_reader(version, role, files, &injected);
     std::fs::remove_file(&injected)?;
-    let (injected_results, results) = all_results?.into_iter().partition(|result: &KeyReadResult| result.file == injected);
+    let (injected_results, results) =
+        all_results?.into_iter().partition(|result: &KeyReadResult| result.file == injected);
     check_injected_faults_detected(injected_results)
         .with_context(|| format!("the config reader of {version} misses injected faults"))?;
     for file in files {

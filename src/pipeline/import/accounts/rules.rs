@@ -68,7 +68,8 @@ impl<'a> RuleConverter<'a> {
             if restrictions.peek().is_some() && can_expand_default {
                 self.bytes_left -= kind.total_rule_bytes;
                 reason = Reason::DefaultPermissionExpanded;
-                let names_without_rule = kind.imported_names.iter().filter(|name| !resources.by_name.contains_key(**name));
+                let names_without_rule =
+                    kind.imported_names.iter().filter(|name| !resources.by_name.contains_key(**name));
                 rules.extend(names_without_rule.filter_map(|name| kind.build_rule(name, resources.default)));
             }
             for (name, actions) in restrictions {

@@ -35,7 +35,7 @@ assertions! {
     /// Every Pod becomes ready in time.
     Ready = "ready",
     /// Each broker group has one master, and all of its brokers are registered.
-    OneLeader = "one-leader",
+    OneMaster = "one-leader",
     /// Every Pod is created and scheduled without waiting for another Pod.
     Started = "started",
     /// Each per-Pod Service selects only the Pod of the same name.
@@ -45,13 +45,13 @@ assertions! {
     /// A topic that is created on the master is replicated to every broker of its group.
     TopicSynced = "topic-synced",
     /// An in-cluster client can produce messages.
-    InsideSends = "inside-sends",
+    InClusterSends = "inside-sends",
     /// Every acknowledged message can be read.
     NothingLost = "nothing-lost",
     /// No queue offset is acknowledged for two messages, and each message is stored at its acknowledged offset.
-    PositionsOnce = "positions-once",
+    UniqueOffsets = "positions-once",
     /// An idle consumer group keeps its consumer offset.
-    PositionsKept = "positions-kept",
+    ConsumerOffsetsKept = "positions-kept",
     /// The producer never goes longer than the allowed time without an acknowledged message.
     Gap = "gap",
     /// Between injected faults, producer throughput stays above a minimum.
@@ -67,7 +67,7 @@ assertions! {
     /// A Pod accepts only the connections that its NetworkPolicy allows.
     NetworkPolicy = "network-policy",
     /// An external client can produce messages.
-    OutsideSends = "outside-sends",
+    ExternalSends = "outside-sends",
     /// RocketMQ applies every config key as written.
     ConfigKeys = "config-keys",
     /// Every name resolves to the correct Pod.
@@ -113,7 +113,7 @@ impl Assertion {
     }
 
     /// Converts an error into a failure of this assertion. An error that already names an assertion is unchanged.
-    pub fn attribute_error<T>(self, result: Result<T>) -> Result<T> {
+    pub fn label_error<T>(self, result: Result<T>) -> Result<T> {
         result.map_err(|error| match AssertionFailure::assertion_of(&error) {
             Some(_) => error,
             None => AssertionFailure { assertion: self, detail: format!("{error:#}") }.into(),

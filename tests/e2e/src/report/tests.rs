@@ -21,7 +21,7 @@ fn added_context_preserves_the_failed_assertion() {
     let lost = Assertion::NothingLost.check(false, || "3 of 5".to_owned());
     let error = lost.context("after the second kill").unwrap_err();
     assert_eq!(AssertionFailure::assertion_of(&error), Some(Assertion::NothingLost));
-    let wrapped = Assertion::Gap.attribute_error::<()>(Err(error)).unwrap_err();
+    let wrapped = Assertion::Gap.label_error::<()>(Err(error)).unwrap_err();
     assert_eq!(AssertionFailure::assertion_of(&wrapped), Some(Assertion::NothingLost));
     assert_eq!(format!("{wrapped:#}"), "after the second kill: nothing-lost: 3 of 5");
 }
@@ -29,8 +29,8 @@ fn added_context_preserves_the_failed_assertion() {
 #[test]
 fn a_plain_error_is_attributed_to_the_assertion() {
     let result: Result<()> = Err(anyhow::anyhow!("refused").context("the leader"));
-    let error = Assertion::OneLeader.attribute_error(result).unwrap_err();
-    assert_eq!(AssertionFailure::assertion_of(&error), Some(Assertion::OneLeader));
+    let error = Assertion::OneMaster.label_error(result).unwrap_err();
+    assert_eq!(AssertionFailure::assertion_of(&error), Some(Assertion::OneMaster));
     assert_eq!(error.to_string(), "one-leader: the leader: refused");
 }
 

@@ -76,7 +76,7 @@ pub(super) fn install(
     ] {
         release.add_secret(name, &secret_data)?;
     }
-    Assertion::ApiServer.attribute_error(release.apply(&release.objects))?;
+    Assertion::ApiServer.label_error(release.apply(&release.objects))?;
     await_cluster_ready(&release, measured)?;
     Ok((release, authority))
 }
@@ -99,17 +99,17 @@ pub(super) fn install_and_check_access(
         (valid_password, "java", topic_without_rule),
         (wrong_password, "java-grpc", TOPIC),
     ] {
-        Assertion::Accounts.attribute_error(with_password(password).expect_rejection(language, topic))?;
+        Assertion::Accounts.label_error(with_password(password).expect_rejection(language, topic))?;
     }
-    Assertion::Accounts.attribute_error(check_anonymous_rejected(&release))?;
-    Assertion::NetworkPolicy.attribute_error(check_exposed_ports(&release))?;
+    Assertion::Accounts.label_error(check_anonymous_rejected(&release))?;
+    Assertion::NetworkPolicy.label_error(check_exposed_ports(&release))?;
     let other_ca = CertificateAuthority::new(&harness.testbed.scratch, "foreign")?;
     let wrong_ca = SampleClientRun { run_name: "fooled", authority: Some(&other_ca), ..with_password(valid_password) };
     let rejected = parallel::try_map(["java", "python"], |language| wrong_ca.expect_rejection(language, TOPIC));
-    Assertion::Tls.attribute_error(rejected.map(drop))?;
-    Assertion::Tls.attribute_error(check_certificate_renewal(&release, &authority.sign(&certificate)?))?;
+    Assertion::Tls.label_error(rejected.map(drop))?;
+    Assertion::Tls.label_error(check_certificate_renewal(&release, &authority.sign(&certificate)?))?;
     run_clients(&release, &authority, "orders-renewed", ORDERS_PASSWORD)?;
-    Assertion::PositionsKept.attribute_error(await_offset_replication(&release))?;
+    Assertion::ConsumerOffsetsKept.label_error(await_offset_replication(&release))?;
     Ok((release, authority))
 }
 
@@ -169,7 +169,7 @@ fn run_clients(
     let samples = new_sample_run(release, authority, run_name, password);
     let results =
         parallel::try_map(languages, |language| samples.expect_success(language, Location::OtherNamespace, TOPIC));
-    Assertion::InsideSends.attribute_error(results.map(drop))
+    Assertion::InClusterSends.label_error(results.map(drop))
 }
 
 /// Checks that the master rejects the harness's own unauthenticated request.
@@ -287,8 +287,9 @@ fn check_acl_changes(release: &Release, authority: &CertificateAuthority) -> Res
         run_in_toolbox(release, command)?;
     }
     // The commands have changed the password, so the old one must be rejected and the new one must work.
-    let rejected = SampleClientRun { run_name: "orders-old", ..new_sample_run(release, authority, "", ORDERS_PASSWORD) }
-        .expect_rejection("java", TOPIC);
-    Assertion::Accounts.attribute_error(rejected)?;
+    let rejected =
+        SampleClientRun { run_name: "orders-old", ..new_sample_run(release, authority, "", ORDERS_PASSWORD) }
+            .expect_rejection("java", TOPIC);
+    Assertion::Accounts.label_error(rejected)?;
     run_clients(release, authority, "orders-third", "NEW-PASSWORD")
 }

@@ -40,7 +40,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     release.testbed.power_off_node(advertised_node)?;
     in_cluster.await_acknowledgements()?;
     let sent = external.acknowledged_during(OUTAGE_TIME)?;
-    Assertion::OutsideSends.check(sent == 0, || format!("{sent} messages came through: RMQ501 warns of nothing"))?;
+    Assertion::ExternalSends.check(sent == 0, || format!("{sent} messages came through: RMQ501 warns of nothing"))?;
     release.testbed.power_on_node(advertised_node)?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     external.await_acknowledgements()?;

@@ -32,7 +32,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let traffic = Traffic::connect(release, BROKER_GROUP, &ClientKind::InCluster)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
     measured.rate = Some(sent.rate());
-    Assertion::OneLeader.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || {
+    Assertion::OneMaster.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || {
         format!("{} of {MESSAGE_COUNT} were acknowledged; met: {}", sent.acknowledged, sent.summary())
     })?;
     let audit = audit_topic(traffic.driver(), traffic.topic(), &[sent.file], Duration::from_secs(30))?;

@@ -109,11 +109,11 @@ fn run_with_host_names(harness: &mut Harness, measured: &mut Measurements) -> Re
         credentials: None,
         authority: None,
     };
-    Assertion::OutsideSends.attribute_error(check_address_diagram(release, "works once 3 names resolve"))?;
+    Assertion::ExternalSends.label_error(check_address_diagram(release, "works once 3 names resolve"))?;
     // Without hosts entries or a merged Corefile, the brokers' names do not resolve, so the clients must fail.
     let unconfigured = clients("", "bare");
     let rejections = parallel::try_map(CLIENT_LOCATIONS, |location| unconfigured.expect_failure("go", location));
-    Assertion::DnsName.attribute_error(rejections)?;
+    Assertion::DnsName.label_error(rejections)?;
     let hosts = run_rmq(release, "hosts", &[], "")?;
     let before = current_corefile(release)?;
     merge_and_load_corefile(release, &before, &["--strategy", "hosts"])?;
@@ -144,7 +144,7 @@ fn run_with_node_addresses(harness: &mut Harness, measured: &mut Measurements) -
         credentials: None,
         authority: None,
     };
-    Assertion::OutsideSends.attribute_error(check_address_diagram(&release, "works;"))?;
+    Assertion::ExternalSends.label_error(check_address_diagram(&release, "works;"))?;
     run_all_clients(&clients("first"))?;
     let pod = faults::kill_master(&release, BROKER_GROUP)?;
     run_all_clients(&clients("second"))?;
@@ -158,7 +158,7 @@ fn run_in_each_mode(harness: &mut Harness, measured: &mut Measurements) -> Resul
     for (mode, broker_count) in BROKERS_PER_MODE {
         let setting = format!("mode={mode},version=5.5.0,metrics.exporter=null");
         let arguments = [THREE_NODES_ARGS, &["--set", &setting]].concat();
-        let release = Assertion::ApiServer.attribute_error(Release::install(&harness.testbed, "mq", &arguments))?;
+        let release = Assertion::ApiServer.label_error(Release::install(&harness.testbed, "mq", &arguments))?;
         await_groups(&release, &[BROKER_GROUP], broker_count, measured)?;
         check_smoke_test(&release)?;
         let toolbox = release.pods("toolbox");
@@ -210,9 +210,8 @@ fn current_corefile(release: &Release) -> Result<String> {
 fn merge_and_load_corefile(release: &Release, corefile: &str, extra_args: &[&str]) -> Result<String> {
     let extra_args: Vec<&str> = extra_args.iter().copied().chain(["-"]).collect();
     let merged = run_rmq(release, "coredns merge", &extra_args, corefile)?;
-    Assertion::DnsName.attribute_error(
-        release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).replace_corefile(&merged),
-    )?;
+    Assertion::DnsName
+        .label_error(release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).replace_corefile(&merged))?;
     Ok(merged)
 }
 
@@ -221,8 +220,9 @@ fn run_all_clients(clients: &SampleClientRun) -> Result<()> {
     let topic = create_topic(clients.release, BROKER_GROUP, TOPIC_TIMEOUT)?;
     let runs = CLIENT_LOCATIONS.into_iter().flat_map(|location| LANGUAGES.map(|language| (language, location)));
     let results = parallel::try_map(runs, |(language, location)| {
-        let assertion = if location == Location::External { Assertion::OutsideSends } else { Assertion::InsideSends };
-        assertion.attribute_error(clients.expect_success(language, location, &topic))
+        let assertion =
+            if location == Location::External { Assertion::ExternalSends } else { Assertion::InClusterSends };
+        assertion.label_error(clients.expect_success(language, location, &topic))
     });
     results.map(drop)
 }
@@ -246,7 +246,7 @@ fn check_wrong_port_fails(clients: &SampleClientRun) -> Result<()> {
     let check_result = clients.expect_failure("go", Location::External);
     // Restore the original node ports before reporting the result.
     client.patch(&service, "", &shift_node_ports(0)?)?;
-    Assertion::OutsideSends.attribute_error(check_result)
+    Assertion::ExternalSends.label_error(check_result)
 }
 
 /// Returns true if the client exited with code 1, as opposed to being missing or killed.

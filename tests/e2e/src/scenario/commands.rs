@@ -65,7 +65,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for method in &instructions.ways {
         let start = Instant::now();
         let test = InstallTest::new(&harness.testbed, &dir, &instructions, method)?;
-        Assertion::Commands.attribute_error(test.run().context(method.word.clone()))?;
+        Assertion::Commands.label_error(test.run().context(method.word.clone()))?;
         harness.testbed.drain_namespace(&method.namespace)?;
         measured.notes.push(format!(
             "{}: {} steps, {:.0} s",

@@ -59,7 +59,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     empty_directory(emptied.snapshot().volumes.get("store").context("a controller without a store")?)?;
     emptied.allow_restart();
     let ready = wait_for("the emptied controller", ELECTION_TIMEOUT, || Ok(emptied.snapshot().is_ready.then_some(())));
-    Assertion::Ready.attribute_error(ready)?;
+    Assertion::Ready.label_error(ready)?;
     traffic.await_acknowledgements()?;
     // Kill the leader controller too, so that the controller with the emptied store is needed for the quorum.
     let (_, next_leader) = leader_controller(release)?;
@@ -113,7 +113,7 @@ fn run_with_stale_epoch(harness: &mut Harness, measured: &mut Measurements) -> R
     std::fs::write(&error_log, "Unable to load data from snapshot into state machine\n")?;
     std::thread::sleep(LIVENESS_WINDOW);
     let has_not_restarted = controller.snapshot().restarts == restarts;
-    Assertion::OneLeader
+    Assertion::OneMaster
         .check(has_not_restarted, || "a controller ends because of a snapshot that is never there".to_owned())?;
     std::fs::write(&error_log, "Apply task exception\n")?;
     wait_for("the controller that has counted wrong", ELECTION_TIMEOUT, || {
@@ -151,7 +151,7 @@ pub fn leader_controller(release: &Release) -> Result<(SocketAddr, Arc<PodHandle
         // Only the leader answers this query successfully.
         Ok(addressed.into_iter().find(|(address, _)| replica_state(*address, BROKER_GROUP).is_ok()))
     });
-    Assertion::OneLeader.attribute_error(result)
+    Assertion::OneMaster.label_error(result)
 }
 
 /// Returns a broker group's replica state from the leader controller.
@@ -163,7 +163,7 @@ pub fn group_state(release: &Release, group: &str) -> Result<ReplicaState> {
 /// Fails if an election has changed the master epoch from `epoch`. `context` is appended to the error message.
 pub fn ensure_no_election(release: &Release, epoch: u64, context: &str) -> Result<()> {
     let now = group_state(release, BROKER_GROUP)?.master_epoch;
-    Assertion::OneLeader.check(now == epoch, || format!("the master epoch went from {epoch} to {now} {context}"))
+    Assertion::OneMaster.check(now == epoch, || format!("the master epoch went from {epoch} to {now} {context}"))
 }
 
 /// Returns the addresses of the group's brokers by broker ID, according to the controllers.

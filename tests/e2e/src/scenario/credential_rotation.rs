@@ -84,7 +84,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let rejected = wait_for("refusal of the old account", TIMEOUT, || {
         Ok(send_one(&late_client)?.summary().contains("User:orders is not found").then_some(()))
     });
-    Assertion::Accounts.attribute_error(rejected)?;
+    Assertion::Accounts.label_error(rejected)?;
     new_traffic.verify(measured)?;
     harness.delete_release(&release)
 }
@@ -141,7 +141,7 @@ impl GuideRunner<'_> {
         release.add_secret("rocketmq-admin", &json!({"username": "admin", "password": "admin-12345"}))?;
         let [_, old_password] = OLD_CREDENTIALS;
         release.add_secret("orders-account", &json!({"password": old_password}))?;
-        Assertion::ApiServer.attribute_error(release.apply(&release.objects))?;
+        Assertion::ApiServer.label_error(release.apply(&release.objects))?;
         await_cluster_ready(&release, measured)?;
         topics::await_topics_created(&release)?;
         Ok(release)
@@ -154,6 +154,6 @@ impl GuideRunner<'_> {
         self.guide.run_steps(&["certificate"])?;
         install_certificate(release, &data)?;
         let is_shown = || Ok(self.guide.step_output("dates")?.contains("Issuer: CN=successor").then_some(()));
-        Assertion::Tls.attribute_error(wait_for("renewed certificate", TIMEOUT, is_shown))
+        Assertion::Tls.label_error(wait_for("renewed certificate", TIMEOUT, is_shown))
     }
 }

@@ -133,5 +133,5 @@ fn await_more_acknowledgements(journal: &Path) -> Result<()> {
             MAX_UNTUNED_SEND_GAP,
             || Ok((journal.metadata()?.len() >= expected).then_some(())),
         );
-    Assertion::Gap.attribute_error(grown)
+    Assertion::Gap.label_error(grown)
 }

@@ -104,7 +104,7 @@ fn run_documented_commands(
         ensure!(!commands.is_empty(), "{page} has no block behind {RUN_MARKER}");
         for command in &commands {
             let result = run_command(&harness.testbed, &shell, command).with_context(|| format!("{page}: {command}"));
-            Assertion::Commands.attribute_error(result)?;
+            Assertion::Commands.label_error(result)?;
         }
         measured.notes.push(format!("{page}: {} commands", commands.len()));
     }

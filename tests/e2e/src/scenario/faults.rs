@@ -28,7 +28,7 @@ const REJOIN_TIMEOUT: Duration = Duration::from_mins(3);
 /// Waits until all name servers agree on the master of a broker group. Returns its advertised address and its Pod.
 pub fn await_master(release: &Release, group: &str) -> Result<(String, Arc<PodHandle>)> {
     let result = release.with_admin_client(|cluster| cluster.wait_for_master(group, None, ELECTION_TIMEOUT));
-    let master_address = Assertion::OneLeader.attribute_error(result)?;
+    let master_address = Assertion::OneMaster.label_error(result)?;
     let pod = release.pod_advertising(&master_address)?;
     Ok((master_address, pod))
 }
@@ -37,7 +37,7 @@ pub fn await_master(release: &Release, group: &str) -> Result<(String, Arc<PodHa
 pub fn await_failover(release: &Release, group: &str, former_master: &str) -> Result<String> {
     let result =
         release.with_admin_client(|cluster| cluster.wait_for_master(group, Some(former_master), ELECTION_TIMEOUT));
-    let master_address = Assertion::OneLeader.attribute_error(result)?;
+    let master_address = Assertion::OneMaster.label_error(result)?;
     log_progress(&format!("{master_address} leads after {former_master}"));
     Ok(master_address)
 }
@@ -55,7 +55,7 @@ pub fn kill_master(release: &Release, group: &str) -> Result<Arc<PodHandle>> {
 /// Waits until `broker_count` brokers are registered and one is master. In controller mode, all must also be in sync.
 pub fn await_healthy(release: &Release, group: &str, broker_count: usize) -> Result<()> {
     let outcome = release.with_admin_client(|cluster| cluster.wait_for_brokers(group, broker_count, REJOIN_TIMEOUT));
-    Assertion::OneLeader.attribute_error(outcome)?;
+    Assertion::OneMaster.label_error(outcome)?;
     if release.pods("controller").is_empty() {
         return Ok(());
     }
@@ -63,7 +63,7 @@ pub fn await_healthy(release: &Release, group: &str, broker_count: usize) -> Res
         let state = group_state(release, group).unwrap_or_default();
         Ok((state.in_sync_replicas.len() >= broker_count).then_some(()))
     });
-    Assertion::OneLeader.attribute_error(in_sync)
+    Assertion::OneMaster.label_error(in_sync)
 }
 
 /// Waits until all three brokers of a group have reached the master's current commit log offset.
@@ -82,7 +82,7 @@ pub fn await_catch_up(release: &Release, group: &str) -> Result<()> {
             Ok(offsets.iter().all(|offset| *offset >= master_offset).then_some(()))
         })
     });
-    Assertion::OneLeader.attribute_error(result)
+    Assertion::OneMaster.label_error(result)
 }
 
 /// Returns the UID and restart count of every server Pod.

@@ -51,7 +51,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         read_only_at_start,
         check_brokers_read_only(&release).context("after a switchover"),
         check_stale_switchover_ignored(&release, &former_master),
-        Assertion::Restart.attribute_error(check_frozen_broker_restarts(&release, &replica, measured)),
+        Assertion::Restart.label_error(check_frozen_broker_restarts(&release, &replica, measured)),
     ])?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     harness.delete_release(&release)

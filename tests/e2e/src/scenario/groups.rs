@@ -74,7 +74,7 @@ fn values_with_groups(testbed: &Testbed, groups: u32) -> Result<String> {
 
 fn check_declared_topic_exists(release: &Release) -> Result<()> {
     let queues = release.with_admin_client(|cluster| topics::write_queue_counts(cluster, SECOND_GROUP, "orders"));
-    Assertion::TopicSynced.attribute_error(queues).map(drop)
+    Assertion::TopicSynced.label_error(queues).map(drop)
 }
 
 /// Returns how many of the client's messages the second group has acknowledged. Fails unless the count exceeds
@@ -83,7 +83,7 @@ fn count_new_group_acks(traffic: &Traffic, before: usize) -> Result<usize> {
     let sent = traffic.driver().status()?.producing.remove(traffic.topic()).context("nobody sends")?;
     let all = ledger::parse_acked_messages(&sent.file)?;
     let acknowledged = all.iter().filter(|message| message.position.broker == SECOND_GROUP).count();
-    Assertion::InsideSends
+    Assertion::InClusterSends
         .check(acknowledged > before, || format!("{} took {acknowledged} messages, as before", BROKER_GROUPS[1]))?;
     Ok(acknowledged)
 }

@@ -41,7 +41,7 @@ impl<'a> GuideSession<'a> {
     pub fn install_cluster(&self, values: &str) -> Result<Release> {
         self.testbed.create_namespace(NAMESPACE)?;
         let release = self.write_values(values)?;
-        Assertion::ApiServer.attribute_error(self.shell.run(APPLY_COMMAND, EXIT_SUCCESS))?;
+        Assertion::ApiServer.label_error(self.shell.run(APPLY_COMMAND, EXIT_SUCCESS))?;
         Ok(release)
     }
 
@@ -66,7 +66,7 @@ impl<'a> GuideSession<'a> {
         for step in steps {
             self.install_kubectl_wrapper()?;
             let result = self.shell.run_step(self.page, &format!("step: {step}"));
-            Assertion::Kubelet.attribute_error(self.testbed.kubelet.ensure_no_failures())?;
+            Assertion::Kubelet.label_error(self.testbed.kubelet.ensure_no_failures())?;
             result?;
         }
         Ok(())

@@ -62,8 +62,7 @@ impl Harness {
         if is_new {
             let extra_args: &[&str] = if has_controllers { &CONTROLLER_MODE_ARGS } else { &[] };
             let release = Release::install(&self.testbed, "mq", &[THREE_NODES_ARGS, extra_args].concat());
-            self.shared =
-                Some(SharedCluster { release: Assertion::ApiServer.attribute_error(release)?, has_controllers });
+            self.shared = Some(SharedCluster { release: Assertion::ApiServer.label_error(release)?, has_controllers });
         }
         let release = &self.shared.as_ref().context("no shared cluster")?.release;
         if is_new {
@@ -82,7 +81,7 @@ impl Harness {
         measured: &mut Measurements,
     ) -> Result<Release> {
         self.delete_shared_cluster()?;
-        let release = Assertion::ApiServer.attribute_error(Release::install(&self.testbed, namespace, arguments))?;
+        let release = Assertion::ApiServer.label_error(Release::install(&self.testbed, namespace, arguments))?;
         await_cluster_ready(&release, measured)?;
         Ok(release)
     }
@@ -102,7 +101,7 @@ impl Harness {
 
     /// Fails if a component of the testbed has failed.
     pub fn check_testbed_health(&self) -> Result<()> {
-        Assertion::Kubelet.attribute_error(self.testbed.ensure_healthy())
+        Assertion::Kubelet.label_error(self.testbed.ensure_healthy())
     }
 
     /// Records the kubelet's events and each Pod's peak memory for a scenario. The kubelet measures in KiB, and the
@@ -156,12 +155,12 @@ pub fn await_groups(
         let up = |component: &str| release.pods(component).iter().filter(|pod| pod.snapshot().is_running).count();
         Ok((up("namesrv") > 0 && up("broker") >= brokers).then_some(()))
     });
-    Assertion::Boot.attribute_error(running)?;
+    Assertion::Boot.label_error(running)?;
     for group in groups {
         let result = release.with_admin_client(|cluster| {
             cluster.wait_for_brokers(group, broker_count, remaining_boot_time(release.applied))
         });
-        Assertion::OneLeader.attribute_error(result)?;
+        Assertion::OneMaster.label_error(result)?;
     }
     // Record the time until every group has its master (`one_leader`), and below until all Pods are ready (`boot`).
     measured.one_leader = Some(Seconds::from(release.applied.elapsed()));
@@ -171,8 +170,8 @@ pub fn await_groups(
             ["namesrv", "controller", "broker"].iter().flat_map(|component| release.pods(component)).collect();
         Ok(pods.iter().all(|pod| pod.snapshot().is_ready).then_some(()))
     });
-    Assertion::Ready.attribute_error(ready)?;
-    Assertion::Services.attribute_error(services::check_pod_services(release))?;
+    Assertion::Ready.label_error(ready)?;
+    Assertion::Services.label_error(services::check_pod_services(release))?;
     measured.boot = Some(Seconds::from(release.applied.elapsed()));
     Ok(())
 }

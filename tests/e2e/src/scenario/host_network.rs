@@ -26,7 +26,7 @@ pub const SCENARIO: Scenario = Scenario {
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let values = ["-f", "examples/host-network.yaml", "--set", "broker.groups=2"];
-    let release = Assertion::ApiServer.attribute_error(Release::install(&harness.testbed, "mq", &values))?;
+    let release = Assertion::ApiServer.label_error(Release::install(&harness.testbed, "mq", &values))?;
     await_groups(&release, &[BROKER_GROUP, "rocketmq-broker-g1"], BROKERS_PER_GROUP, measured)?;
     run_clients(&release, "first")?;
     let master = faults::kill_master(&release, BROKER_GROUP)?;
@@ -48,5 +48,5 @@ fn run_clients(release: &Release, run_name: &'static str) -> Result<()> {
     };
     let runs = [("java", Location::External), ("java", Location::OtherNamespace)];
     let results = parallel::try_map(runs, |(language, location)| samples.expect_success(language, location, &topic));
-    Assertion::OutsideSends.attribute_error(results.map(drop))
+    Assertion::ExternalSends.label_error(results.map(drop))
 }

@@ -85,7 +85,7 @@ fn expect_message_loss(result: Result<()>) -> Result<()> {
         });
     };
     match AssertionFailure::assertion_of(&error) {
-        Some(Assertion::NothingLost | Assertion::PositionsOnce) => {
+        Some(Assertion::NothingLost | Assertion::UniqueOffsets) => {
             log_progress(&format!("as known: {error:#}"));
             Ok(())
         }

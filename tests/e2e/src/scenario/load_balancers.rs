@@ -42,9 +42,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let [no_addresses, assigned] = [no_addresses, assigned].map(|path| path.display().to_string());
     let initial =
         Release::install(&harness.testbed, "mq", &["-f", "examples/load-balancers.yaml", "-f", &no_addresses]);
-    let initial = Assertion::ApiServer.attribute_error(initial)?;
-    Assertion::Commands.attribute_error(run_printed_address_command(&initial, &dir))?;
-    let release = Assertion::ApiServer.attribute_error(initial.upgrade(&["-f", &assigned]))?;
+    let initial = Assertion::ApiServer.label_error(initial)?;
+    Assertion::Commands.label_error(run_printed_address_command(&initial, &dir))?;
+    let release = Assertion::ApiServer.label_error(initial.upgrade(&["-f", &assigned]))?;
     await_cluster_ready(&release, measured)?;
     run_clients(&release, "first")?;
     let master = faults::kill_master(&release, BROKER_GROUP)?;
@@ -89,5 +89,5 @@ fn run_clients(release: &Release, run_name: &'static str) -> Result<()> {
     };
     let runs = [("java", Location::External), ("java", Location::OtherNamespace), ("java-grpc", Location::External)];
     let results = parallel::try_map(runs, |(language, location)| samples.expect_success(language, location, &topic));
-    Assertion::OutsideSends.attribute_error(results.map(drop))
+    Assertion::ExternalSends.label_error(results.map(drop))
 }

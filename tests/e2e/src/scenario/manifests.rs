@@ -28,7 +28,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         let mut kubectl = control_plane.kubectl(bin_dir);
         kubectl.args(["apply", "--server-side", "--validate=strict", "--warnings-as-errors", "-o", "name", "-f"]);
         let applied = process::capture_stdout(kubectl.arg(file)).with_context(|| file.display().to_string());
-        let applied = String::from_utf8(Assertion::ApiServer.attribute_error(applied)?)?;
+        let applied = String::from_utf8(Assertion::ApiServer.label_error(applied)?)?;
         Assertion::ApiServer.check(applied.lines().count() > 1, || format!("{}: {applied}", file.display()))?;
         measured.notes.push(format!("{}: {} objects", file.display(), applied.lines().count()));
         // Remove each PersistentVolume's finalizer, because this control plane has no controller to do so.

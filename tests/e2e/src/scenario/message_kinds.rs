@@ -60,7 +60,7 @@ pub(super) fn start_mixed_traffic<'a>(release: &'a Release, kinds: &[&str]) -> R
     let created = release.with_admin_client(|cluster| {
         topics::create_and_await_sync(cluster, BROKER_GROUP, &new_topics, Duration::from_mins(1))
     });
-    Assertion::TopicSynced.attribute_error(created)?;
+    Assertion::TopicSynced.label_error(created)?;
     let clients = Traffic::connect_to_topic(release, kinds[0], &ClientKind::InCluster)?;
     clients.driver().start_mixed_workload(kinds)?;
     Ok(clients)

@@ -189,7 +189,7 @@ fn create_topics(old: &Release, groups: &[&str]) -> Result<()> {
         let created = old.with_admin_client(|cluster| {
             topics::create_and_await_sync(cluster, group, &entries, Duration::from_mins(1))
         });
-        Assertion::TopicSynced.attribute_error(created)?;
+        Assertion::TopicSynced.label_error(created)?;
     }
     Ok(())
 }
@@ -231,11 +231,11 @@ impl<'a> Migration<'a> {
             ensure!(stats.acknowledged > 1000, "only {} {kind} messages were sent", stats.acknowledged);
             Assertion::NothingLost.check(stats.lost == 0, text)?;
             if guarantee == DeliveryGuarantee::ExactlyOnce {
-                Assertion::PositionsOnce.check(stats.twice == 0, text)?;
+                Assertion::UniqueOffsets.check(stats.twice == 0, text)?;
             }
             Assertion::Gap.check(stats.longest_ms <= MAX_GAP_MS, text)?;
             if guarantee == DeliveryGuarantee::ExactlyOnce && kind == "ordered" {
-                Assertion::PositionsOnce.check(stats.disordered == 0, text)?;
+                Assertion::UniqueOffsets.check(stats.disordered == 0, text)?;
             }
         }
         self.guide.shell.testbed.delete_namespace(NAMESPACE)

@@ -58,7 +58,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     killed.allow_restart();
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
-    await_replication(&release, &revive_offsets.into_iter().chain(large_table).collect()).context("after the failover")?;
+    await_replication(&release, &revive_offsets.into_iter().chain(large_table).collect())
+        .context("after the failover")?;
     traffic.verify(measured)?;
     harness.delete_release(&release)
 }
@@ -149,5 +150,5 @@ fn await_replication(release: &Release, expected: &ConsumerOffsets) -> Result<()
         }
         Ok(())
     });
-    Assertion::PositionsKept.attribute_error(reached)
+    Assertion::ConsumerOffsetsKept.label_error(reached)
 }

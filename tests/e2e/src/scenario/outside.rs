@@ -141,9 +141,9 @@ fn fail_nodes_under_load(
     if !release.pods("controller").is_empty() {
         colocate_master_with_controller(release)?;
     }
-    let mut traffic = Assertion::OutsideSends.attribute_error(Traffic::start(release, BROKER_GROUP, client_kind))?;
+    let mut traffic = Assertion::ExternalSends.label_error(Traffic::start(release, BROKER_GROUP, client_kind))?;
     traffic.max_send_gap = MAX_EXTERNAL_SEND_GAP;
-    Assertion::OutsideSends.attribute_error(traffic.await_acknowledgements())?;
+    Assertion::ExternalSends.label_error(traffic.await_acknowledgements())?;
     let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
     traffic.record_fault(&format!("{}, the leader's node, disappears", pod.node))?;
     fail(release, &pod.node)?;

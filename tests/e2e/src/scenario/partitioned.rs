@@ -107,7 +107,8 @@ fn partition_until_failover(harness: &mut Harness, measured: &mut Measurements) 
         clients.inject_under_load("the master is cut off until the failover", measured, |master| {
             let initial_epoch = epoch()?;
             let await_failover = || wait_for("failover", MAX_SEND_GAP, || Ok((epoch()? > initial_epoch).then_some(())));
-            clients.with_pods_isolated(|pod| pod.uid == master.uid, || Assertion::OneLeader.attribute_error(await_failover()))
+            clients
+                .with_pods_isolated(|pod| pod.uid == master.uid, || Assertion::OneMaster.label_error(await_failover()))
         })?;
     }
     Ok(())
@@ -149,7 +150,7 @@ impl<'a> PartitionClients<'a> {
             loads.iter().try_for_each(|(client, topics)| {
                 let progress =
                     client.driver().wait_for_acknowledged(&topics[0], SystemTime::now(), MIN_MESSAGES, MAX_SEND_GAP);
-                Assertion::Gap.attribute_error(progress).map(drop)
+                Assertion::Gap.label_error(progress).map(drop)
             })
         };
         await_acknowledgements()?;

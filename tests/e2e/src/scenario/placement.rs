@@ -46,14 +46,15 @@ fn check_excess_brokers_pending(harness: &mut Harness, _: &mut Measurements) -> 
     let values = ["-f", "tests/e2e/values/five-members.yaml"];
     let warned = manifest::render_findings(&harness.testbed.tools, &values)?;
     // RMQ310 is the warning about Pods that cannot be scheduled.
-    let warns_of_both_pods = warned.contains("RMQ310") && ["broker-3", "broker-4"].iter().all(|name| warned.contains(name));
+    let warns_of_both_pods =
+        warned.contains("RMQ310") && ["broker-3", "broker-4"].iter().all(|name| warned.contains(name));
     Assertion::Placement.check(warns_of_both_pods, || format!("rmq does not warn of both Pods:\n{warned}"))?;
     let release = Release::install(&harness.testbed, "five", &values)?;
     let reasons = wait_for("three running brokers and two that wait", Duration::from_mins(1), || {
         let reasons = pending_reasons(&release)?;
         Ok((release.pods("broker").len() == 3 && reasons.len() == 2).then_some(reasons))
     });
-    for reason in Assertion::Placement.attribute_error(reasons)? {
+    for reason in Assertion::Placement.label_error(reasons)? {
         let is_expected = reason.contains("3 node(s) didn't match pod anti-affinity rules");
         Assertion::Placement.check(is_expected, || format!("the scheduler says: {reason}"))?;
     }
@@ -90,7 +91,7 @@ pub fn drain_nodes(release: &Release, traffic: &mut Traffic<'_>) -> Result<()> {
     let first = master.node.as_str();
     let (second, _) = NODES.into_iter().find(|(node, _)| *node != first).context("only one node")?;
     traffic.record_fault(&format!("drain of {first}, which has the master"))?;
-    Assertion::Placement.attribute_error(kubectl_drain(testbed, first, "120s"))?;
+    Assertion::Placement.label_error(kubectl_drain(testbed, first, "120s"))?;
     traffic.await_acknowledgements()?;
     let error_text = kubectl_drain(testbed, second, "10s").err().map(|error| format!("{error:#}")).unwrap_or_default();
     let is_blocked_by_pdb = error_text.contains("would violate the pod's disruption budget");

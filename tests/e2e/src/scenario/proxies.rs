@@ -55,7 +55,7 @@ pub(super) fn await_ready(release: &Release) -> Result<()> {
         let ready_count = release.pods("proxy").iter().filter(|pod| pod.snapshot().is_ready).count();
         Ok((ready_count == 2).then_some(()))
     });
-    Assertion::Ready.attribute_error(result)
+    Assertion::Ready.label_error(result)
 }
 
 /// Runs the sample client of each language from each of `CLIENT_LOCATIONS`. Every run must succeed.
@@ -73,6 +73,6 @@ fn run_clients(release: &Release, run_name: &'static str, languages: &[&str]) ->
         let runs =
             CLIENT_LOCATIONS.into_iter().flat_map(|location| batch.iter().map(move |language| (*language, location)));
         let results = parallel::try_map(runs, |(language, location)| samples.expect_success(language, location, TOPIC));
-        Assertion::OutsideSends.attribute_error(results.map(drop))
+        Assertion::ExternalSends.label_error(results.map(drop))
     })
 }

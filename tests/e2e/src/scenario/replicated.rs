@@ -35,7 +35,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let traffic = Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
     measured.rate = Some(sent.rate());
-    Assertion::OneLeader.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
+    Assertion::OneMaster.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
     let master = release.pod(&format!("{BROKER_GROUP}-0"))?;
     master.block_restart();
     master.kill();
@@ -52,7 +52,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     }
     master.allow_restart();
     let ready = wait_for("master", Duration::from_mins(2), || Ok(master.snapshot().is_ready.then_some(())));
-    Assertion::Ready.attribute_error(ready)?;
+    Assertion::Ready.label_error(ready)?;
     let without_replicas = traffic.driver().send(traffic.topic(), 3, Duration::ZERO, Duration::from_mins(1))?;
     let has_only_errors = without_replicas.acknowledged == 0 && without_replicas.other_statuses.is_empty();
     Assertion::Quorum

@@ -96,10 +96,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // The cluster has one broker. Make its volume a small tmpfs before the Pod starts.
     let (_, store) = broker_volume_dirs(&release, 1)?.remove(0);
     mount_tmpfs(&store, TMPFS_OPTIONS)?;
-    Assertion::ApiServer.attribute_error(release.apply(&release.objects))?;
+    Assertion::ApiServer.label_error(release.apply(&release.objects))?;
     release.applied = Instant::now();
     await_groups(&release, &[BROKER_GROUP], 1, measured)?;
-    let prometheus = Assertion::Alerts.attribute_error(Prometheus::start(&release))?;
+    let prometheus = Assertion::Alerts.label_error(Prometheus::start(&release))?;
     let traffic = Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     let (driver, topic) = (traffic.driver(), traffic.topic());
     traffic.await_first_message()?;
@@ -113,7 +113,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     measured.notes.push(format!("{}; peak disk usage {:.1} %", sent.summary(), observed.peak_usage * 100.0));
     let has_headroom = sent.acknowledged == sent.tried && observed.peak_usage < MAX_USAGE;
     combine_checks([
-        Assertion::InsideSends
+        Assertion::InClusterSends
             .check(has_headroom, || format!("{}, at a disk usage of up to {}", sent.summary(), observed.peak_usage)),
         check_deletions(&release, &observed.deletions, measured),
         check_alerts(&observed, measured),
@@ -146,7 +146,8 @@ fn observe(release: &Release, traffic: &Traffic, prometheus: &Prometheus, store:
             let stats = runtime_stats(release, &address)?;
             let stat = |key: &str| -> Result<u64> { Ok(stats.get(key).with_context(|| format!("no {key}"))?.parse()?) };
             let oldest_message_time = SystemTime::UNIX_EPOCH + Duration::from_millis(stat("earliestMessageTimeStamp")?);
-            let retained_count = traffic.driver().acknowledged_since(traffic.topic(), oldest_message_time)?.acknowledged;
+            let retained_count =
+                traffic.driver().acknowledged_since(traffic.topic(), oldest_message_time)?.acknowledged;
             observed.deletions.push(Deletion {
                 started,
                 bytes: offset - settled_offset,
@@ -213,7 +214,8 @@ fn check_deletions(release: &Release, deletions: &[Deletion], measured: &mut Mea
         );
         measured.notes.push(note.clone());
         combine_checks([
-            Assertion::ConfigKeys.check(files == batch_files && DELETED_PERCENT_RANGE.contains(&percent), || note.clone()),
+            Assertion::ConfigKeys
+                .check(files == batch_files && DELETED_PERCENT_RANGE.contains(&percent), || note.clone()),
             Assertion::Commands.check(relative_error.abs() <= RETENTION_TOLERANCE, || note),
         ])
     }))
@@ -224,7 +226,7 @@ fn check_alerts(observed: &Observations, measured: &mut Measurements) -> Result<
     let first_deletion = observed.deletions.first().context("the broker has deleted nothing")?.started;
     combine_checks(ALERTS.map(|name| {
         let fired = observed.alerts.get(name).with_context(|| format!("{name} did not fire"));
-        let (fired_at, usage) = *Assertion::Alerts.attribute_error(fired)?;
+        let (fired_at, usage) = *Assertion::Alerts.label_error(fired)?;
         let lead = first_deletion.saturating_duration_since(fired_at);
         let note = format!("{name} fired at {:.0} % disk usage, {lead:.0?} before the first deletion", usage * 100.0);
         measured.notes.push(note.clone());

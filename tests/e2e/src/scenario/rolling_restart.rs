@@ -64,9 +64,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for uid in &old_uids {
         let termination = testbed.kubelet.last_termination(uid);
         // A JVM that stops on SIGTERM exits with 143 (128 + 15).
-        let is_clean = termination
-            .as_ref()
-            .is_some_and(|termination| termination.exit_code == 143 && (allows_abort_file || !termination.has_abort_file));
+        let is_clean = termination.as_ref().is_some_and(|termination| {
+            termination.exit_code == 143 && (allows_abort_file || !termination.has_abort_file)
+        });
         Assertion::CleanStop.check(is_clean, || format!("a broker ended like this: {termination:?}"))?;
     }
     traffic.verify(measured)
@@ -78,7 +78,7 @@ fn check_down_broker_blocks_rollout(release: &Release, traffic: &mut Traffic) ->
     traffic.record_fault(&format!("{} is down, and a restart waits for it", down_broker.name))?;
     down_broker.block_restart();
     down_broker.kill();
-    Assertion::Rollout.attribute_error(faults::ensure_rollout_blocks(release, "broker"))?;
+    Assertion::Rollout.label_error(faults::ensure_rollout_blocks(release, "broker"))?;
     traffic.await_acknowledgements()?;
     down_broker.allow_restart();
     Ok(())

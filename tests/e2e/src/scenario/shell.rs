@@ -57,7 +57,7 @@ impl<'a> Shell<'a> {
         let expected_code = i32::from(commands.contains("kubectl diff"));
         // `set -e` stops at the first failing command, as a user would. Programs in the working directory come first.
         let printed = self.run(&format!("set -e\nPATH=$PWD:$PATH\n{commands}"), expected_code).context(guide);
-        Assertion::Commands.attribute_error(printed)
+        Assertion::Commands.label_error(printed)
     }
 
     /// Returns the code block after a marker in a guide.

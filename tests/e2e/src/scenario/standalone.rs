@@ -51,7 +51,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let traffic = Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
     measured.rate = Some(sent.rate());
-    Assertion::InsideSends.check(sent.acknowledged >= MIN_MESSAGES, || sent.summary())?;
+    Assertion::InClusterSends.check(sent.acknowledged >= MIN_MESSAGES, || sent.summary())?;
     traffic.driver().start_producing(traffic.topic(), SLOW_SEND_INTERVAL, None)?;
     std::thread::sleep(SLOW_SEND_TIME);
     let broker = release.pod(&format!("{BROKER_GROUP}-0"))?;

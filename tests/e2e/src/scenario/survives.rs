@@ -179,7 +179,7 @@ impl FailureCase {
     /// Installs the cluster. Also returns the arguments that describe it to `rmq survives`.
     fn install(&self, testbed: &Arc<Testbed>, namespace: &str) -> Result<(Release, Vec<String>)> {
         if let Rmq(arguments) = self.source {
-            let release = Assertion::ApiServer.attribute_error(Release::install(testbed, namespace, arguments))?;
+            let release = Assertion::ApiServer.label_error(Release::install(testbed, namespace, arguments))?;
             let input_arguments = release.render_arguments().to_vec();
             return Ok((release, input_arguments));
         }
@@ -193,7 +193,7 @@ impl FailureCase {
         testbed.create_privileged_namespace(namespace)?;
         let file = testbed.scratch.path("chart.yaml");
         std::fs::write(&file, &manifests)?;
-        Assertion::ApiServer.attribute_error(stream::apply(testbed, &manifests))?;
+        Assertion::ApiServer.label_error(stream::apply(testbed, &manifests))?;
         let release = Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &manifests)?);
         Ok((release, vec!["-f".to_owned(), file.display().to_string()]))
     }
@@ -301,7 +301,11 @@ impl Outage {
 }
 
 /// Runs `rmq survives`. It exits with 1 if it predicts an outage, so the exit code is ignored.
-pub fn run_rmq_survives(testbed: &Testbed, input_arguments: &[String], failure_args: &[&str]) -> Result<SurvivesPrediction> {
+pub fn run_rmq_survives(
+    testbed: &Testbed,
+    input_arguments: &[String],
+    failure_args: &[&str],
+) -> Result<SurvivesPrediction> {
     let mut rmq = Command::new(&testbed.tools.rmq);
     rmq.current_dir(&testbed.tools.project).args(["survives", "-q", "-o", "json"]).args(failure_args);
     let response = rmq.args(input_arguments).output().context("rmq does not start")?;

@@ -77,7 +77,7 @@ fn create_backlog(guide: &GuideSession, release: &Release) -> Result<u64> {
 /// Sends `count` messages to the guide's topic, and checks that all are acknowledged.
 fn send(driver: &Driver, count: u32) -> Result<()> {
     let sent = driver.send(TOPIC, count, Duration::ZERO, TIMEOUT)?;
-    Assertion::InsideSends.check(sent.acknowledged == u64::from(count), || sent.summary())
+    Assertion::InClusterSends.check(sent.acknowledged == u64::from(count), || sent.summary())
 }
 
 /// Checks the lag before and after each offset reset in the guide.

@@ -23,7 +23,8 @@ pub const SCENARIO: Scenario = Scenario {
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("mq", &["-f", "examples/minimal.yaml"], measured)?;
-    let secret_data = CertificateAuthority::new(&harness.testbed.scratch, "company")?.sign(&render_certificate(&release)?)?;
+    let secret_data =
+        CertificateAuthority::new(&harness.testbed.scratch, "company")?.sign(&render_certificate(&release)?)?;
     release.add_secret(TLS_SECRET_NAME, &secret_data)?;
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
@@ -41,7 +42,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 /// Applies a TLS mode and waits for the rollouts.
 fn switch_tls_mode(release: &Release, mode: &str) -> Result<Release> {
     let setting = format!("tls.enabled=true,tls.secret={TLS_SECRET_NAME},tls.mode={mode}");
-    let changed = Assertion::ApiServer.attribute_error(release.upgrade(&["--set", &setting]))?;
+    let changed = Assertion::ApiServer.label_error(release.upgrade(&["--set", &setting]))?;
     for component in ["namesrv", "controller", "broker"] {
         faults::await_rollout(release, component)?;
     }

@@ -44,7 +44,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // While a replica is down, lower the queue count of `orders` and add the topic `late`.
     let upgraded = initial.upgrade(&["--set-json", r#"topics=[{"name":"orders","queues":4},{"name":"late"}]"#])?;
     let is_created = || Ok(upgraded.pod_logs(upgraded.topics_job_name()?).contains("created topic late").then_some(()));
-    Assertion::TopicSynced.attribute_error(wait_for("a topic that the master knows", TIMEOUT, is_created))?;
+    Assertion::TopicSynced.label_error(wait_for("a topic that the master knows", TIMEOUT, is_created))?;
     let master = faults::kill_master(&upgraded, BROKER_GROUP)?;
     let is_done = upgraded.pod_logs(upgraded.topics_job_name()?).contains("exist on every broker");
     Assertion::TopicSynced.check(!is_done, || "the Job ended while a broker was away".to_owned())?;
@@ -63,7 +63,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Waits until the topics Job has created the declared topics on every broker.
 pub(super) fn await_topics_created(release: &Release) -> Result<()> {
-    let (succeeded, log) = Assertion::TopicSynced.attribute_error(release.await_topics_job())?;
+    let (succeeded, log) = Assertion::TopicSynced.label_error(release.await_topics_job())?;
     log.lines().for_each(log_progress);
     Assertion::TopicSynced.check(succeeded, || log)
 }
@@ -71,7 +71,7 @@ pub(super) fn await_topics_created(release: &Release) -> Result<()> {
 /// Checks that the topic has `expected` write queues on each of the group's three brokers.
 fn check_queue_count(release: &Release, topic: &str, expected: u64) -> Result<()> {
     let actual = release.with_admin_client(|cluster| topics::write_queue_counts(cluster, BROKER_GROUP, topic));
-    let actual = Assertion::TopicSynced.attribute_error(actual)?;
+    let actual = Assertion::TopicSynced.label_error(actual)?;
     Assertion::TopicSynced.check(actual == [expected; 3], || format!("{topic} has {actual:?} queues, not {expected}"))
 }
 
@@ -80,5 +80,5 @@ fn check_both_groups_writable(release: &Release) -> Result<()> {
     let sent = traffic.driver().send("orders", 200, Duration::ZERO, TIMEOUT)?;
     let accepting: BTreeSet<String> =
         ledger::parse_acked_messages(&sent.file)?.into_iter().map(|message| message.position.broker).collect();
-    Assertion::InsideSends.check(accepting.iter().eq(BROKER_GROUPS), || format!("only {accepting:?} took messages"))
+    Assertion::InClusterSends.check(accepting.iter().eq(BROKER_GROUPS), || format!("only {accepting:?} took messages"))
 }

@@ -129,9 +129,9 @@ impl<'a> Traffic<'a> {
     pub fn await_acknowledgements_within(&self, timeout: Duration) -> Result<()> {
         let now = SystemTime::now();
         let first_ack = self.driver.wait_for_acknowledged(&self.topic, now, 1, timeout);
-        Assertion::Gap.attribute_error(first_ack)?;
+        Assertion::Gap.label_error(first_ack)?;
         let enough_acks = self.driver.wait_for_acknowledged(&self.topic, now, MIN_MESSAGES, PROGRESS_TIMEOUT);
-        Assertion::Rate.attribute_error(enough_acks).map(drop)
+        Assertion::Rate.label_error(enough_acks).map(drop)
     }
 
     /// Waits until every broker of the group has the client's topic. Also waits for the idle consumer group's offset,
@@ -142,7 +142,7 @@ impl<'a> Traffic<'a> {
             let synced = self
                 .release
                 .with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, entries, TOPIC_TIMEOUT));
-            Assertion::PositionsKept.attribute_error(synced)?;
+            Assertion::ConsumerOffsetsKept.label_error(synced)?;
         }
         create_topics(self.release, group, slice::from_ref(&self.topic), TOPIC_TIMEOUT)
     }
@@ -159,14 +159,14 @@ impl<'a> Traffic<'a> {
             .release
             .with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &entries, TOPIC_TIMEOUT));
         self.idle_consumer_offset = Some((group.to_owned(), offset));
-        Assertion::PositionsKept.attribute_error(synced)
+        Assertion::ConsumerOffsetsKept.label_error(synced)
     }
 
     /// Starts a consumer and waits until it has received `count` messages.
     pub fn await_consumed(&self, count: u32) -> Result<()> {
         let group = consumer_group(&self.topic);
         self.driver.start_consuming(&self.topic, &group)?;
-        Assertion::NothingLost.attribute_error(self.driver.wait_for_received(
+        Assertion::NothingLost.label_error(self.driver.wait_for_received(
             &self.topic,
             &group,
             count.into(),
@@ -231,8 +231,7 @@ impl<'a> Traffic<'a> {
     pub fn verify(self, measured: &mut Measurements) -> Result<()> {
         let sent = self.driver.stop_producing(&self.topic)?;
         measured.rate = Some(sent.rate());
-        let ack_times: Vec<u64> =
-            ledger::parse_acked_messages(&sent.file)?.iter().map(|message| message.at).collect();
+        let ack_times: Vec<u64> = ledger::parse_acked_messages(&sent.file)?.iter().map(|message| message.at).collect();
         let gap = find_longest_gap(&ack_times, sent.started_ms, sent.ended_ms).length();
         measured.longest_gap = Some(Seconds::from(gap));
         for (fault, gap) in
@@ -245,9 +244,9 @@ impl<'a> Traffic<'a> {
         if let Some((group, offset)) = &self.idle_consumer_offset {
             let exists = self.release.with_admin_client(|cluster| offset.exists(cluster, group));
             let lost = || "consumers that rested would begin anew".to_owned();
-            Assertion::PositionsKept
-                .attribute_error(exists)
-                .and_then(|is_kept| Assertion::PositionsKept.check(is_kept, lost))?;
+            Assertion::ConsumerOffsetsKept
+                .label_error(exists)
+                .and_then(|is_kept| Assertion::ConsumerOffsetsKept.check(is_kept, lost))?;
         }
         Assertion::Gap.check(gap <= self.max_send_gap, || format!("nothing was acknowledged for {gap:.1?}"))?;
         self.release.testbed.kubelet.ensure_no_failures()?;
@@ -265,11 +264,12 @@ impl<'a> Traffic<'a> {
         // A position is a queue offset. Each must be acknowledged once, and must hold the acknowledged message.
         let has_valid_positions = audit.reconciliation.duplicate_positions.len() <= self.max_lost
             && audit.reconciliation.misplaced.is_empty();
-        Assertion::PositionsOnce.check(has_valid_positions, || audit.reconciliation.describe_positions())?;
+        Assertion::UniqueOffsets.check(has_valid_positions, || audit.reconciliation.describe_positions())?;
         let acknowledged = ledger::parse_acked_messages(&sent.file)?;
         let min_received = u64::try_from(acknowledged.len().saturating_sub(self.max_lost))?;
-        let delivered = self.driver.wait_for_received(&self.topic, &consumer_group(&self.topic), min_received, READ_TIMEOUT);
-        Assertion::NothingLost.attribute_error(delivered)?;
+        let delivered =
+            self.driver.wait_for_received(&self.topic, &consumer_group(&self.topic), min_received, READ_TIMEOUT);
+        Assertion::NothingLost.label_error(delivered)?;
         let received = self.driver.stop_consuming(&self.topic, &consumer_group(&self.topic))?;
         // Record the number of redeliveries: all deliveries minus the distinct messages.
         measured.given_again = Some(received.all.saturating_sub(received.distinct));
@@ -298,7 +298,7 @@ fn create_topics(release: &Release, group: &str, topics: &[String], timeout: Dur
             [MetadataEntry::topic(topic, QUEUES_PER_TOPIC), MetadataEntry::consumer_group(&consumer_group(topic))]
         })
         .collect();
-    Assertion::TopicSynced.attribute_error(
+    Assertion::TopicSynced.label_error(
         release.with_admin_client(|cluster| topics::create_and_await_sync(cluster, group, &entries, timeout)),
     )
 }

@@ -87,18 +87,18 @@ fn run(
     let release = Release::prepare(testbed, NAMESPACE, arguments, |_| Ok(()))?;
     let old = fs::read_to_string(testbed.tools.project.join(RELEASED_MANIFESTS_DIR).join(file))?;
     match helm {
-        Some(helm) => Assertion::Helm.attribute_error(install(helm, &release, &old))?,
-        None => Assertion::ApiServer.attribute_error(release.apply(&parse_objects(testbed, NAMESPACE, &old)?))?,
+        Some(helm) => Assertion::Helm.label_error(install(helm, &release, &old))?,
+        None => Assertion::ApiServer.label_error(release.apply(&parse_objects(testbed, NAMESPACE, &old)?))?,
     }
     await_cluster_ready(&release, measured)?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     apply_under_load(&release, "the manifests of today are applied", measured, || {
         let brokers = release.pods("broker").into_iter().map(OldBroker::new).collect();
         match helm {
-            Some(helm) => Assertion::Helm.attribute_error(upgrade(helm, &release))?,
-            None => Assertion::ApiServer.attribute_error(release.apply(&release.objects))?,
+            Some(helm) => Assertion::Helm.label_error(upgrade(helm, &release))?,
+            None => Assertion::ApiServer.label_error(release.apply(&release.objects))?,
         }
-        Assertion::Rollout.attribute_error(await_brokers_replaced(brokers))
+        Assertion::Rollout.label_error(await_brokers_replaced(brokers))
     })?;
     if release.topics_job_name().is_ok() {
         let (succeeded, log) = release.await_topics_job()?;

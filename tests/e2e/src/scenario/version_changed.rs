@@ -57,7 +57,7 @@ fn change_rocketmq_version(
     let shown = format!("V{}", after.replace('.', "_"));
     let poll_all_brokers_changed =
         || Ok((guide.step_output("versions")?.matches(&shown).count() == BROKERS_PER_GROUP).then_some(()));
-    Assertion::Rollout.attribute_error(wait_for(
+    Assertion::Rollout.label_error(wait_for(
         &format!("three brokers with {shown}"),
         VERSION_TIMEOUT,
         poll_all_brokers_changed,

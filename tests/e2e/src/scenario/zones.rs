@@ -176,7 +176,7 @@ fn await_placement(release: &Release, zones: &BTreeMap<&str, &str>, scheduled: u
     });
     let settled =
         settled.with_context(|| format!("{}: scheduled {placement:?}, Pending {reasons:?}", release.namespace));
-    Assertion::Placement.attribute_error(settled)?;
+    Assertion::Placement.label_error(settled)?;
     Ok(placement)
 }
 

@@ -38,7 +38,11 @@ pub fn check(fixture: &Fixture) -> Result<()> {
 fn check_helm_3_install(fixture: &Fixture) -> Result<()> {
     let helm = Helm::new(HelmVersion::Three, "archives")?;
     let archive = fixture.artifacts.archive_path("rmq")?;
-    helm.install_plugin(&archive, &[])?.expect_exit_code(1, "expected plugin to be a folder", "an archive in Helm 3")?;
+    helm.install_plugin(&archive, &[])?.expect_exit_code(
+        1,
+        "expected plugin to be a folder",
+        "an archive in Helm 3",
+    )?;
     let unpacked = unpack_archive(&archive, "unpacked-rmq")?;
     helm.install_plugin(&unpacked.join("rmq"), &[])?.expect_success("the unpacked archive in Helm 3")?;
     helm.run(&["rmq", "render"])?.expect_success("helm rmq render").map(drop)

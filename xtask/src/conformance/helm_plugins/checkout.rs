@@ -83,8 +83,12 @@ impl<'a> GitRepository<'a> {
         for line in cargo_commands {
             process::timed_step(line, || self.check_cargo_install(line))?;
         }
-        let helm_commands: Vec<&str> = lines().filter(|line| line.starts_with("helm plugin install \"$RMQ_URL\"")).collect();
-        ensure!(helm_commands.len() == HELM_VERSIONS.len(), "expected one command for each Helm, found {helm_commands:?}");
+        let helm_commands: Vec<&str> =
+            lines().filter(|line| line.starts_with("helm plugin install \"$RMQ_URL\"")).collect();
+        ensure!(
+            helm_commands.len() == HELM_VERSIONS.len(),
+            "expected one command for each Helm, found {helm_commands:?}"
+        );
         HELM_VERSIONS
             .into_iter()
             .zip(helm_commands)

@@ -64,7 +64,13 @@ fn check_same_output(fixture: &Fixture, helm: &Helm) -> Result<()> {
         ensure_matches_native(fixture, helm, &["render", "mq", "-f", "-", "-o", "json"], Some(example), success_code)?;
     }
     ensure_matches_native(fixture, helm, &["render", "--set", "broker.replicas=1"], None, error_code)?;
-    ensure_matches_native(fixture, helm, &["render", "-f", "nowhere.yaml", "--message-format", "json"], None, error_code)?;
+    ensure_matches_native(
+        fixture,
+        helm,
+        &["render", "-f", "nowhere.yaml", "--message-format", "json"],
+        None,
+        error_code,
+    )?;
     ensure_matches_native(fixture, helm, &["version"], None, success_code)?;
     let text = helm.run(&["rmq", "render", "--help"])?.expect_success("helm rmq render --help")?;
     ensure!(text.contains("Usage: helm rmq render"), "the help names another program:\n{text}");

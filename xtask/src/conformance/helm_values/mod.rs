@@ -65,7 +65,8 @@ fn check_all(programs: &Programs, cases: &[Case], dir: &Path) -> Result<Vec<Stri
         let threads: Vec<_> = (0..cores).map(|first| scope.spawn(move || check_shard(first))).collect();
         threads.into_iter().map(|thread| thread.join().map_err(|_| anyhow!("a worker thread panicked"))).collect()
     });
-    let failures_by_shard_and_case: Vec<Vec<Vec<String>>> = shards.into_iter().map(|joined| joined?).collect::<Result<_>>()?;
+    let failures_by_shard_and_case: Vec<Vec<Vec<String>>> =
+        shards.into_iter().map(|joined| joined?).collect::<Result<_>>()?;
     Ok(failures_by_shard_and_case.concat().concat())
 }
 

@@ -75,7 +75,12 @@ fn write_archive(directory: &Path, jdk: &Path, jars: &Path) -> Result<()> {
     let sandbox = json!({"User": "65535:65535", "Entrypoint": ["/usr/bin/sleep", "infinity"]});
     // The kubelet looks images up by fully qualified name. The image is preloaded, so docker.io is never contacted.
     let manifests = [
-        add_image(&layout, &format!("docker.io/apache/rocketmq:{ROCKETMQ_VERSION}"), &rocketmq, &[&system_layer, &application_layer])?,
+        add_image(
+            &layout,
+            &format!("docker.io/apache/rocketmq:{ROCKETMQ_VERSION}"),
+            &rocketmq,
+            &[&system_layer, &application_layer],
+        )?,
         add_image(&layout, SANDBOX_IMAGE, &sandbox, &[&system_layer])?,
     ];
     fs::write(layout.join("index.json"), json!({"schemaVersion": 2, "manifests": manifests}).to_string())?;

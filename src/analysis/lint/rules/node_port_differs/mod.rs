@@ -29,13 +29,13 @@ pub(super) fn check_exposed_port(
             "external clients cannot reach the broker: it advertises port {}, but the nodes expose {}",
             listen_port,
             exposed_text
-            )
+        )
     } else {
         msg!(
             "external clients cannot reach the broker: it advertises port {}, but this Service exposes {}",
             listen_port,
             exposed_text
-            )
+        )
     };
     let location = context.port_location(service, port, if is_node_port { "nodePort" } else { "port" });
     let help = "set `listenPort`, `port`, `targetPort` and `nodePort` to the same value";

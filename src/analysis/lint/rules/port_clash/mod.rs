@@ -156,9 +156,7 @@ fn check_services(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
         // Skip Services that `rmq` rendered: the values may configure another node port range, and are validated
         // separately.
         let is_rendered = context.object(&service.place).is_some_and(is_rendered_by_rmq);
-        !is_rendered
-            && (rocketmq_services.contains(&service.place)
-                || (has_rocketmq_port && !components.is_empty()))
+        !is_rendered && (rocketmq_services.contains(&service.place) || (has_rocketmq_port && !components.is_empty()))
     };
     for service in context.inventory.services.iter().filter(is_relevant) {
         let mut seen_node_ports = BTreeSet::new();

@@ -64,14 +64,12 @@ pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mut release = Release::prepare(&harness.testbed, "alerts", &MONITORED_VALUES_ARGS, |_| Ok(()))?;
     let disks = broker_volume_dirs(&release, BROKERS_PER_GROUP)?;
     disks.iter().try_for_each(|(_, dir)| mount_tmpfs(dir, DISK_TMPFS_OPTIONS))?;
-    Assertion::ApiServer.attribute_error(release.apply(&release.objects))?;
+    Assertion::ApiServer.label_error(release.apply(&release.objects))?;
     release.applied = Instant::now();
     await_cluster_ready(&release, measured)?;
     proxies::await_ready(&release)?;
-    let mut watcher = AlertWatcher {
-        prometheus: Assertion::Alerts.attribute_error(Prometheus::start(&release))?,
-        allowed: Vec::new(),
-    };
+    let mut watcher =
+        AlertWatcher { prometheus: Assertion::Alerts.label_error(Prometheus::start(&release))?, allowed: Vec::new() };
     let traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     let (driver, topic) = (traffic.driver(), create_topic(&release, BROKER_GROUP, TOPIC_TIMEOUT)?);
     driver.start_producing(&topic, Duration::from_millis(20), None)?;
@@ -194,6 +192,6 @@ impl AlertWatcher {
             });
             Ok(missing.is_empty().then_some(()))
         });
-        Assertion::Alerts.attribute_error(fired.with_context(|| format!("missing: {missing:?}")))
+        Assertion::Alerts.label_error(fired.with_context(|| format!("missing: {missing:?}")))
     }
 }

@@ -48,9 +48,9 @@ const SCRAPE_TIMEOUT: Duration = Duration::from_secs(30);
 fn run_series_scenario(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let arguments = [&MONITORED_VALUES_ARGS[..], &["--set", SMALL_CLUSTER_VALUES]].concat();
-    let release = Assertion::ApiServer.attribute_error(Release::install(&harness.testbed, "series", &arguments))?;
+    let release = Assertion::ApiServer.label_error(Release::install(&harness.testbed, "series", &arguments))?;
     await_groups(&release, &[BROKER_GROUP], 1, measured)?;
-    let prometheus = Assertion::Alerts.attribute_error(Prometheus::start(&release))?;
+    let prometheus = Assertion::Alerts.label_error(Prometheus::start(&release))?;
     let traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     // Render controller mode too: it has additional alert rules, which query the same series as standalone mode.
     let controller_mode_objects = release.render(&["--set", "mode=controller,broker.replicas=3"])?;
@@ -83,13 +83,13 @@ fn await_all_series(prometheus: &Prometheus, queries: &[String], timeout: Durati
         missing.retain(|name| !has_samples(name));
         Ok(missing.is_empty().then_some(()))
     });
-    Assertion::Series.attribute_error(result.with_context(|| format!("missing: {missing:?}")))
+    Assertion::Series.label_error(result.with_context(|| format!("missing: {missing:?}")))
 }
 
 fn await_panel_data(prometheus: &Prometheus, panels: &[String]) -> Result<()> {
     for panel in panels {
         let data = wait_for("data", SCRAPE_TIMEOUT, || Ok((!prometheus.query(panel)?.is_empty()).then_some(())));
-        Assertion::Series.attribute_error(data.with_context(|| panel.clone()))?;
+        Assertion::Series.label_error(data.with_context(|| panel.clone()))?;
     }
     Ok(())
 }

@@ -62,12 +62,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements, sample_interval: usiz
             accepted = accepted
                 .and_then(|()| apply_to_used_namespace(testbed, example, &format!("used-{sample_interval}-{stem}")));
         }
-        Assertion::ApiServer.attribute_error(accepted.with_context(|| example.clone()))?;
+        Assertion::ApiServer.label_error(accepted.with_context(|| example.clone()))?;
     }
     measured.notes.push(format!("{} examples", examples.len()));
-    let hardened = Assertion::ApiServer.attribute_error(streams::dry_run_hardened_manifests(testbed))?;
+    let hardened = Assertion::ApiServer.label_error(streams::dry_run_hardened_manifests(testbed))?;
     measured.notes.push(format!("{hardened} objects of hardened streams of others"));
-    Assertion::ApiServer.attribute_error(controls::run_negative_controls(testbed))?;
+    Assertion::ApiServer.label_error(controls::run_negative_controls(testbed))?;
     testbed.restore_nodes()
 }
 

@@ -41,7 +41,7 @@ fn run(harness: &mut Harness, _: &mut Measurements) -> Result<()> {
     Assertion::ApiServer.check(!expected.is_empty(), || "three-nodes.yaml has no port outside".to_owned())?;
     let rejected = apply_and_list_rejected(&control_plane, &three_nodes)?;
     Assertion::ApiServer.check(rejected == expected, || format!("refused are {rejected:?}, not {expected:?}"))?;
-    Assertion::ApiServer.attribute_error(check_rmq_findings(harness))?;
+    Assertion::ApiServer.label_error(check_rmq_findings(harness))?;
     let by_address = apply_and_list_rejected(&control_plane, &render("examples/by-address.yaml")?)?;
     Assertion::ApiServer.check(by_address.is_empty(), || format!("by-address.yaml: refused are {by_address:?}"))
 }

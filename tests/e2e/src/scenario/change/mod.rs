@@ -46,7 +46,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     });
     let (old, new) = (old?, new?);
     testbed.create_namespace_for(&[&old.objects[..], &new.objects].concat(), NAMESPACE)?;
-    Assertion::ApiServer.attribute_error(old.apply(&old.objects))?;
+    Assertion::ApiServer.label_error(old.apply(&old.objects))?;
     let groups: Vec<_> = old.objects.iter().filter(|object| manifest::is_broker_group(object)).collect();
     let names: Vec<&str> = groups.iter().filter_map(|group| group["metadata"]["name"].as_str()).collect();
     await_groups(&old, &names, replica_count(groups.first().context("no brokers")?)?, measured)?;
@@ -101,7 +101,7 @@ impl ValuesChangeTest<'_, '_> {
         };
         let works = if send_result.is_ok() { "works" } else { "fails" };
         self.notes.push(format!("{step}: the rollout {rollout}; sending {works} afterwards"));
-        Assertion::Rollout.attribute_error(rollout_result.map_err(anyhow::Error::msg))?;
+        Assertion::Rollout.label_error(rollout_result.map_err(anyhow::Error::msg))?;
         send_result?;
         await_replicas_in_sync(release)
     }
@@ -117,7 +117,7 @@ impl ValuesChangeTest<'_, '_> {
                 let mut kubectl = release.testbed.kubectl();
                 kubectl.args(["-n", NAMESPACE, "delete", "statefulset", "--cascade=orphan"]);
                 capture_stdout(kubectl.args(set["metadata"]["name"].as_str()))?;
-                Assertion::ApiServer.attribute_error(client.apply(set))?;
+                Assertion::ApiServer.label_error(client.apply(set))?;
                 self.notes.push(format!("{name} is deleted with --cascade=orphan and created again"));
             }
         }
@@ -147,7 +147,7 @@ pub fn apply_under_load(
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;
     traffic.record_fault(description)?;
     change()?;
-    let rolled_out = Assertion::Rollout.attribute_error(faults::await_all_rollouts(release)).and_then(|()| {
+    let rolled_out = Assertion::Rollout.label_error(faults::await_all_rollouts(release)).and_then(|()| {
         await_replicas_in_sync(release)?;
         traffic.await_acknowledgements()
     });

@@ -52,18 +52,18 @@ const CHECKS: &[Check] = &[
     (Assertion::DnsName, names::check_all_names_resolve),
     (Assertion::User, start::check_store_writable),
     (Assertion::Boot, start::check_ports_open),
-    (Assertion::OneLeader, group::check_master_elected),
+    (Assertion::OneMaster, group::check_master_elected),
     (Assertion::NameServers, group::check_name_servers_agree),
     (Assertion::Ready, start::check_pods_ready),
     (Assertion::ConfigKeys, group::check_settings_applied),
     (Assertion::TopicSynced, group::check_topic_replicated),
-    (Assertion::InsideSends, clients::check_internal_client_sends),
-    (Assertion::OutsideSends, clients::check_external_client_sends),
-    (Assertion::PositionsKept, clients::check_offsets_replicated),
+    (Assertion::InClusterSends, clients::check_internal_client_sends),
+    (Assertion::ExternalSends, clients::check_external_client_sends),
+    (Assertion::ConsumerOffsetsKept, clients::check_offsets_replicated),
     (Assertion::Ready, stop::replace_controller_pods),
     (Assertion::CleanStop, stop::check_clean_shutdown),
     (Assertion::DnsName, names::check_replacement_pod_resolves),
-    (Assertion::OneLeader, group::check_has_master),
+    (Assertion::OneMaster, group::check_has_master),
     (Assertion::Persistence, group::check_broker_ids_kept),
     (Assertion::Persistence, stop::check_messages_persist),
 ];
@@ -84,8 +84,8 @@ pub fn run(release: &Release, measured: &mut Measurements) -> Result<()> {
     for (assertion, check) in CHECKS {
         let begin = Instant::now();
         // Check the testbed first, so that a failure of the simulated kubelet is not blamed on the RocketMQ cluster.
-        Assertion::Kubelet.attribute_error(release.testbed.ensure_healthy())?;
-        assertion.attribute_error(check(&mut context))?;
+        Assertion::Kubelet.label_error(release.testbed.ensure_healthy())?;
+        assertion.label_error(check(&mut context))?;
         log_progress(&format!("{assertion} holds ({:.1} s)", begin.elapsed().as_secs_f64()));
     }
     Ok(())

@@ -37,7 +37,7 @@ pub fn check_custom_manifests(fixture: &Fixture, names: &[BrokerName]) -> Result
     let result = parallel::try_map(cases, |((distribution, strategy), check)| {
         check(fixture, names, distribution, strategy).with_context(|| format!("{distribution} {strategy}"))
     });
-    Assertion::DnsName.attribute_error(result)?;
+    Assertion::DnsName.label_error(result)?;
     log_progress("printed objects: k3s, aks, kubeadm, tke, eks");
     Ok(())
 }

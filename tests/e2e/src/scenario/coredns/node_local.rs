@@ -12,7 +12,7 @@ use super::{BrokerName, Fixture};
 use crate::report::assertion::Assertion;
 
 pub fn check_node_local_dns(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
-    Assertion::DnsName.attribute_error(check_forwarding(fixture, names).context("NodeLocal DNSCache"))
+    Assertion::DnsName.label_error(check_forwarding(fixture, names).context("NodeLocal DNSCache"))
 }
 
 /// Checks that the cache forwards queries for the brokers' names only after `rmq coredns merge --nodelocaldns`.

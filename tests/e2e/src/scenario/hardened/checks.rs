@@ -61,14 +61,14 @@ pub fn check_brokers_share_node(testbed: &Arc<Testbed>) -> Result<()> {
         let mut broker_objects = objects
             .filter(|object| object["metadata"]["name"].as_str().is_some_and(|name| name.starts_with(BROKER_GROUP)));
         let object = broker_objects.next().with_context(|| format!("no {kind} of brokers"))?;
-        Assertion::ApiServer.attribute_error(testbed.client().apply(object))?;
+        Assertion::ApiServer.label_error(testbed.client().apply(object))?;
     }
     let shared = wait_for("three brokers on one node", SCHEDULING_TIMEOUT, || {
         let brokers = release.pods("broker");
         Ok((brokers.len() == 3 && brokers.iter().all(|pod| pod.node == open_node)).then_some(()))
     });
-    Assertion::Placement.attribute_error(shared)?;
-    Assertion::Kubelet.attribute_error(testbed.ensure_healthy())?;
+    Assertion::Placement.label_error(shared)?;
+    Assertion::Kubelet.label_error(testbed.ensure_healthy())?;
     testbed.force_drain_namespace(namespace)?;
     testbed.restore_nodes()
 }
@@ -121,15 +121,15 @@ impl HardenedChart {
         self.run_check(Assertion::User, Self::check_privileges_dropped)?;
         self.run_check(Assertion::ConfigKeys, Self::check_settings_applied)?;
         let traffic = Traffic::start(&self.release, BROKER_GROUP, &ClientKind::InCluster)?;
-        self.run_check(Assertion::OutsideSends, |chart| chart.check_external_sends(traffic.topic()))?;
+        self.run_check(Assertion::ExternalSends, |chart| chart.check_external_sends(traffic.topic()))?;
         self.check_node_drain(traffic, measured)
     }
 
     /// Checks the testbed's health, and then runs `check`. Reports an error from `check` as a failure of `assertion`.
     fn run_check(&self, assertion: Assertion, check: impl FnOnce(&Self) -> Result<()>) -> Result<()> {
         let begin = Instant::now();
-        Assertion::Kubelet.attribute_error(self.release.testbed.ensure_healthy())?;
-        assertion.attribute_error(check(self))?;
+        Assertion::Kubelet.label_error(self.release.testbed.ensure_healthy())?;
+        assertion.label_error(check(self))?;
         log_progress(&format!("{assertion} holds ({:.1} s)", begin.elapsed().as_secs_f64()));
         Ok(())
     }
@@ -245,7 +245,7 @@ impl HardenedChart {
         let other_node = NODES.iter().map(|(node, _)| *node).find(|node| *node != master.node).context("one node")?;
         traffic.record_fault(&format!("drain of the leader's {}", master.node))?;
         let begin = Instant::now();
-        Assertion::CleanStop.attribute_error(kubectl_drain(testbed, &master.node, "90s"))?;
+        Assertion::CleanStop.label_error(kubectl_drain(testbed, &master.node, "90s"))?;
         check_clean_stop(release, &master, begin.elapsed(), measured)?;
         traffic.await_acknowledgements()?;
         let drain_error = kubectl_drain(testbed, other_node, "3s").err();
@@ -262,7 +262,7 @@ impl HardenedChart {
 fn check_clean_stop(release: &Release, pod: &PodHandle, took: Duration, measured: &mut Measurements) -> Result<()> {
     let termination = release.testbed.kubelet.last_termination(&pod.uid);
     let termination =
-        Assertion::CleanStop.attribute_error(termination.with_context(|| format!("{} has not ended", pod.name)))?;
+        Assertion::CleanStop.label_error(termination.with_context(|| format!("{} has not ended", pod.name)))?;
     measured.stops.push(ContainerStop {
         container: format!("{}/{}", termination.pod, termination.container),
         signal: "SIGTERM".to_owned(),

@@ -45,12 +45,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let original = stream::render_chart(&Helm::v3(testbed)?, NAMESPACE, RUN_AS_ROOT_VALUE)?;
     let hardened = stream::run_post_render(testbed, &original, PassSelection::All)?;
     testbed.create_privileged_namespace(NAMESPACE)?;
-    Assertion::ApiServer.attribute_error(stream::apply(testbed, &original))?;
+    Assertion::ApiServer.label_error(stream::apply(testbed, &original))?;
     let release = Release::from_objects(testbed, NAMESPACE, parse_objects(testbed, NAMESPACE, &original)?);
     harness::await_cluster_ready(&release, measured)?;
     let client = Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     let sent = client.driver().send(client.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
-    Assertion::InsideSends.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
+    Assertion::InClusterSends.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
     roll_out_hardened(&release, &hardened, measured)?;
     let audit = audit_topic(client.driver(), client.topic(), &[sent.file], Duration::from_mins(1))?;
     measured.record_reconciliation(&audit.reconciliation);
@@ -73,7 +73,7 @@ fn check_ephemeral_store(harness: &Harness) -> Result<String> {
         .replace("mountPath: /home/rocketmq/store", "mountPath: /data");
     let hardened = stream::run_post_render(testbed, &original, PassSelection::All)?;
     testbed.create_privileged_namespace(EPHEMERAL_NAMESPACE)?;
-    Assertion::ApiServer.attribute_error(stream::apply(testbed, &original))?;
+    Assertion::ApiServer.label_error(stream::apply(testbed, &original))?;
     let release =
         Release::from_objects(testbed, EPHEMERAL_NAMESPACE, parse_objects(testbed, EPHEMERAL_NAMESPACE, &original)?);
     harness::await_cluster_ready(&release, &mut measured)?;
@@ -83,10 +83,10 @@ fn check_ephemeral_store(harness: &Harness) -> Result<String> {
     // Hardening restarts the name servers. Clients keep their routes, but sending can still pause on a slow machine.
     traffic.max_send_gap = Duration::from_mins(1);
     traffic.await_acknowledgements()?;
-    Assertion::ApiServer.attribute_error(stream::apply(testbed, &hardened))?;
+    Assertion::ApiServer.label_error(stream::apply(testbed, &hardened))?;
     let mut kubectl = testbed.kubectl();
     kubectl.args(["-n", EPHEMERAL_NAMESPACE, "rollout", "status", ROLLOUT_TIMEOUT, "statefulset/rocketmq-namesrv"]);
-    Assertion::Ready.attribute_error(capture_stdout(&mut kubectl))?;
+    Assertion::Ready.label_error(capture_stdout(&mut kubectl))?;
     let are_same_pods = broker_uids() == before;
     Assertion::Unchanged.check(are_same_pods, || "brokers that lose their messages have restarted".to_owned())?;
     traffic.await_acknowledgements()?;
@@ -105,13 +105,13 @@ fn roll_out_hardened(release: &Release, hardened: &str, measured: &mut Measureme
     let server_pods = || [release.pods("namesrv"), release.pods("broker")].concat();
     let before = server_pods();
     let begin = Instant::now();
-    Assertion::ApiServer.attribute_error(stream::apply(testbed, hardened))?;
+    Assertion::ApiServer.label_error(stream::apply(testbed, hardened))?;
     for set in ["statefulset/rocketmq-namesrv", "statefulset/rocketmq-broker"] {
         let mut kubectl = testbed.kubectl();
         kubectl.args(["-n", NAMESPACE, "rollout", "status", ROLLOUT_TIMEOUT, set]);
-        Assertion::Ready.attribute_error(capture_stdout(&mut kubectl))?;
+        Assertion::Ready.label_error(capture_stdout(&mut kubectl))?;
     }
-    Assertion::Ready.attribute_error(wait_for("new servers", Duration::from_mins(1), || {
+    Assertion::Ready.label_error(wait_for("new servers", Duration::from_mins(1), || {
         let now = server_pods();
         let is_new = now.iter().all(|pod| pod.snapshot().is_running && before.iter().all(|old| old.uid != pod.uid));
         Ok((now.len() == before.len() && is_new).then_some(()))

@@ -53,7 +53,7 @@ const PASS_ASSERTIONS: [(&str, Assertion); 7] = [
     ("checksum", Assertion::Rollout),
     ("security", Assertion::User),
     ("config-keys", Assertion::ConfigKeys),
-    ("ports", Assertion::OutsideSends),
+    ("ports", Assertion::ExternalSends),
     ("graceful-stop", Assertion::CleanStop),
     ("disruption-budget", Assertion::Budget),
 ];

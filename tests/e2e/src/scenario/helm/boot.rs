@@ -44,7 +44,7 @@ fn check_reinstall(helm: &Helm, mut release: Release, measured: &mut Measurement
     let testbed = Arc::clone(&release.testbed);
     install(helm, &mut release, measured)?;
     let namespace = release.namespace.clone();
-    Assertion::SmokeTest.attribute_error(helm.run(&[
+    Assertion::SmokeTest.label_error(helm.run(&[
         "test",
         Release::DEFAULT_NAME,
         "-n",
@@ -68,7 +68,7 @@ fn check_reinstall(helm: &Helm, mut release: Release, measured: &mut Measurement
 fn send_test_messages(release: &Release) -> Result<(String, PathBuf)> {
     let traffic = Traffic::connect(release, BROKER_GROUP, &ClientKind::InCluster)?;
     let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
-    Assertion::InsideSends.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
+    Assertion::InClusterSends.check(sent.acknowledged == u64::from(MESSAGE_COUNT), || sent.summary())?;
     Ok((traffic.topic().to_owned(), sent.file))
 }
 
@@ -76,7 +76,7 @@ fn send_test_messages(release: &Release) -> Result<(String, PathBuf)> {
 fn install(helm: &Helm, release: &mut Release, measured: &mut Measurements) -> Result<()> {
     let mut args = vec!["install", Release::DEFAULT_NAME, CHART, "-n", &release.namespace];
     args.extend(release.render_arguments().iter().map(String::as_str));
-    Assertion::Helm.attribute_error(helm.run_with_post_renderer(&args))?;
+    Assertion::Helm.label_error(helm.run_with_post_renderer(&args))?;
     release.applied = Instant::now();
     harness::await_cluster_ready(release, measured)
 }
@@ -84,7 +84,7 @@ fn install(helm: &Helm, release: &mut Release, measured: &mut Measurements) -> R
 /// Uninstalls the release, waits for its Pods to terminate, and checks that the PVCs remain bound.
 fn uninstall(helm: &Helm, release: &Release) -> Result<()> {
     let (testbed, namespace): (&Testbed, _) = (&release.testbed, &release.namespace);
-    Assertion::Helm.attribute_error(helm.run(&["uninstall", Release::DEFAULT_NAME, "-n", namespace]))?;
+    Assertion::Helm.label_error(helm.run(&["uninstall", Release::DEFAULT_NAME, "-n", namespace]))?;
     wait_for("end of the Pods", Duration::from_mins(3), || {
         Ok(testbed.kubelet.pods(namespace).is_empty().then_some(()))
     })?;

@@ -45,7 +45,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
     for helm in Helm::all_versions(testbed)? {
         let test = HelmTest { testbed, helm: &helm, namespace: helm.name };
-        let without_renderer = Assertion::Helm.attribute_error(test.run().context(helm.name))?;
+        let without_renderer = Assertion::Helm.label_error(test.run().context(helm.name))?;
         measured.notes.push(format!("{} without the post-renderer: {without_renderer}", helm.name));
     }
     testbed.restore_nodes()

@@ -93,7 +93,7 @@ pub const MUTANTS: &[Mutant] = &[
     Mutant {
         name: "node-port",
         description: "the brokers' node ports differ from their `listenPort`",
-        assertion: Assertion::OutsideSends,
+        assertion: Assertion::ExternalSends,
         topology: ClusterTopology::SingleBroker,
         edit: edits::shift_broker_node_ports,
     },
@@ -107,7 +107,7 @@ pub const MUTANTS: &[Mutant] = &[
     Mutant {
         name: "pod-address",
         description: "`brokerIP1` is missing, so the address of the Pod is advertised",
-        assertion: Assertion::OutsideSends,
+        assertion: Assertion::ExternalSends,
         topology: ClusterTopology::SingleBroker,
         edit: edits::advertise_pod_address,
     },
@@ -142,7 +142,7 @@ pub const MUTANTS: &[Mutant] = &[
     Mutant {
         name: "raft-port",
         description: "broker i's file has Raft port 40911 + i for every peer",
-        assertion: Assertion::OneLeader,
+        assertion: Assertion::OneMaster,
         topology: ClusterTopology::ThreeBrokers,
         edit: edits::shift_raft_ports,
     },
@@ -156,14 +156,14 @@ pub const MUTANTS: &[Mutant] = &[
     Mutant {
         name: "wrong-controller",
         description: "`controllerAddr` has the port of the name servers",
-        assertion: Assertion::OneLeader,
+        assertion: Assertion::OneMaster,
         topology: ClusterTopology::ControllerMode,
         edit: edits::set_wrong_controller_port,
     },
     Mutant {
         name: "twins",
         description: "the second broker has the first one's `brokerIP1` and `listenPort`",
-        assertion: Assertion::OneLeader,
+        assertion: Assertion::OneMaster,
         topology: ClusterTopology::ControllerMode,
         edit: edits::duplicate_broker_address,
     },
@@ -198,7 +198,7 @@ pub const MUTANTS: &[Mutant] = &[
     Mutant {
         name: "newcomers",
         description: "the coordinator runs without `--copy-offsets`",
-        assertion: Assertion::PositionsKept,
+        assertion: Assertion::ConsumerOffsetsKept,
         topology: ClusterTopology::ControllerMode,
         edit: edits::disable_offset_replication,
     },

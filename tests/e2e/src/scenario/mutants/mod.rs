@@ -94,7 +94,7 @@ fn check_unmutated_cluster(
     }
     let installed = Release::install(&harness.testbed, "control", &topology.render_arguments());
     let check_result =
-        Assertion::ApiServer.attribute_error(installed).and_then(|release| cluster_checks::run(&release, measured));
+        Assertion::ApiServer.label_error(installed).and_then(|release| cluster_checks::run(&release, measured));
     harness.testbed.drain_namespace("control")?;
     check_result
 }
@@ -127,7 +127,7 @@ fn run_checks(harness: &Harness, mutant: &Mutant, namespace: &str) -> Result<(Re
             Ok(())
         });
     injection_result.with_context(|| format!("the fault {} cannot be planted", mutant.name))?;
-    match Assertion::ApiServer.attribute_error(installed) {
+    match Assertion::ApiServer.label_error(installed) {
         Err(rejected) => Ok((Err(rejected), begin.elapsed())),
         Ok(release) => {
             let result = cluster_checks::run(&release, &mut Measurements::default());

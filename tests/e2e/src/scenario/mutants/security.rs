@@ -42,10 +42,10 @@ const TIMEOUT: Duration = Duration::from_mins(1);
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (release, authority) = install_and_check_access(harness, measured)?;
-    Assertion::OutsideSends.attribute_error(detect_wrong_node_port(&release, &authority))?;
-    Assertion::Ready.attribute_error(detect_blocked_replication(&release))?;
-    Assertion::Accounts.attribute_error(detect_wrong_proxy_credentials(&release))?;
-    Assertion::Tls.attribute_error(detect_self_signed_certificate(&release))?;
+    Assertion::ExternalSends.label_error(detect_wrong_node_port(&release, &authority))?;
+    Assertion::Ready.label_error(detect_blocked_replication(&release))?;
+    Assertion::Accounts.label_error(detect_wrong_proxy_credentials(&release))?;
+    Assertion::Tls.label_error(detect_self_signed_certificate(&release))?;
     harness.delete_release(&release)
 }
 

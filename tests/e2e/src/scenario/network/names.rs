@@ -70,7 +70,8 @@ fn check_adding_dns_names(fixture: &Fixture) -> Result<()> {
     let hosts = vec![("broker-0".to_owned(), NODE_IPS[0])];
     dns.set_additions(&CorefileAdditions { hosts, ..CorefileAdditions::default() })?;
     await_records("broker-0", "A", &[&address])?;
-    let invalid = CorefileAdditions { server_lines: "    // this is no comment".into(), ..CorefileAdditions::default() };
+    let invalid =
+        CorefileAdditions { server_lines: "    // this is no comment".into(), ..CorefileAdditions::default() };
     ensure!(dns.set_additions(&invalid).is_err(), "CoreDNS takes a Corefile that is wrong");
     await_records("broker-0", "A", &[&address]).context("after a Corefile that is wrong")?;
     dns.set_additions(&CorefileAdditions::default())?;

@@ -42,7 +42,8 @@ fn dump_live_objects(testbed: &Testbed, namespace: &str, objects: &[Value]) -> R
     let kubectl_get = |arguments: &[&str]| {
         capture_stdout(testbed.kubectl().args(["get", "-n", namespace, "-o", "yaml"]).args(arguments))
     };
-    let (volumes, namespaced): (Vec<&Value>, _) = objects.iter().partition(|object| object["kind"] == "PersistentVolume");
+    let (volumes, namespaced): (Vec<&Value>, _) =
+        objects.iter().partition(|object| object["kind"] == "PersistentVolume");
     let mut kinds: BTreeSet<&str> = namespaced.iter().filter_map(|object| object["kind"].as_str()).collect();
     kinds.extend(["Pod", "ReplicaSet", "PersistentVolumeClaim"]);
     let mut text = kubectl_get(&[&Vec::from_iter(kinds).join(",")])?;

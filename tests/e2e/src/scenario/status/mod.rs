@@ -92,7 +92,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
     first_client.driver().stop_consuming(TOPIC, ABANDONED_GROUP)?;
     let second_client = Traffic::connect_to_topic(&release, TOPIC, &client_kind)?;
-    record("faulty consumer groups", &check_faulty_consumers(&status, [first_client.driver(), second_client.driver()])?);
+    record(
+        "faulty consumer groups",
+        &check_faulty_consumers(&status, [first_client.driver(), second_client.driver()])?,
+    );
 
     let disconnected = check_disconnected_replica(&release, &status)?;
     record("replica's node disconnected", &disconnected);
@@ -241,7 +244,7 @@ fn run_on_other_chart(harness: &mut Harness, measured: &mut Measurements) -> Res
     let (testbed, namespace) = (&harness.testbed, "status-other-chart");
     let manifests = stream::render_chart(&Helm::v3(testbed)?, namespace, "broker.runAsRoot=true")?;
     testbed.create_privileged_namespace(namespace)?;
-    Assertion::ApiServer.attribute_error(stream::apply(testbed, &manifests))?;
+    Assertion::ApiServer.label_error(stream::apply(testbed, &manifests))?;
     let release = Release::from_objects(testbed, namespace, parse_objects(testbed, namespace, &manifests)?);
     // The chart starts its name servers one at a time.
     let name_servers = wait_for("three running name servers", TIMEOUT, || {

@@ -77,7 +77,7 @@ impl<'a> StatusPipeline<'a> {
     /// Collects and assesses one snapshot.
     pub fn run(&self) -> Result<StatusRun> {
         let begin = Instant::now();
-        let snapshot = Assertion::Commands.attribute_error(self.collect())?;
+        let snapshot = Assertion::Commands.label_error(self.collect())?;
         let file = self.testbed.scratch.path("status-snapshot.json");
         std::fs::write(&file, &snapshot)?;
         let json = self.assess(&file, "json")?;
