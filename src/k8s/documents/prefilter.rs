@@ -13,11 +13,8 @@ use memchr::{memchr2_iter, memchr3_iter};
 use super::resource_list;
 use crate::yaml;
 
-/// The keywords that identify RocketMQ manifests, in addition to `mq`. They are parts of environment variables and
-/// config keys. Matching is case-sensitive, as in RocketMQ.
-const ROCKETMQ_KEYWORDS: [&str; 4] = ["namesrv", "NAMESRV", "Leger", "brokerClusterName"];
-/// The length of the longest string that the scan searches for. Adjacent chunks overlap by this many bytes.
-const MAX_KEYWORD_LEN: usize = resource_list::API_GROUP.len();
+/// The length of the longest string that is searched for within a chunk. Adjacent chunks overlap by this many bytes.
+const MAX_KEYWORD_LEN: usize = 16;
 /// The number of input bytes that are scanned at a time: 16 KiB, which fits the L1 cache.
 const CHUNK_SIZE: usize = 16 << 10;
 
@@ -27,17 +24,20 @@ const START_SCRIPT_SUFFIXES: [&[u8]; 4] = [b"namesrv", b"broker", b"controller",
 /// Returns true if no document in the input can relate to RocketMQ. Escapes and quoting cannot hide a keyword from this
 /// scan.
 pub fn is_unrelated(stream: &[u8]) -> bool {
-    let finders = ROCKETMQ_KEYWORDS.map(memmem::Finder::new);
-    let api_group = memmem::Finder::new(resource_list::API_GROUP);
-    // A kustomize `ResourceList` may carry a function config that applies to unrelated objects.
-    let has_resource_list = LazyCell::new(|| memmem::find(stream, resource_list::KIND.as_bytes()).is_some());
+    let name_server_keyword = memmem::Finder::new("namesrv");
+    let has_function_api_group = LazyCell::new(|| memmem::find(stream, resource_list::API_GROUP.as_bytes()).is_some());
     let text = Haystack(stream);
+    // A kustomize `ResourceList` may carry a function config that applies to unrelated objects.
+    let is_resource_list = |offset| text.is_between(offset, "Resource", "List") && *has_function_api_group;
     overlapping_chunks(stream.len()).all(|chunk| {
         let bytes = stream.get(chunk.clone()).unwrap_or_default();
-        finders.iter().all(|keyword| keyword.find(bytes).is_none())
-            && (api_group.find(bytes).is_none() || !*has_resource_list)
-            && !memchr2_iter(b'q', b'Q', bytes).any(|offset| text.may_be_keyword(chunk.start + offset))
-            && !memchr3_iter(b'\\', b'!', b'$', bytes).any(|offset| text.may_hide_keyword(chunk.start + offset))
+        let to_input_offset = |offset: usize| chunk.start + offset;
+        // `L` and `N` are rare, so one search for them is faster than a search for each keyword that contains them.
+        let mut capitals = memchr2_iter(b'L', b'N', bytes).map(to_input_offset);
+        name_server_keyword.find(bytes).is_none()
+            && !capitals.any(|offset| text.is_config_keyword(offset) || is_resource_list(offset))
+            && !memchr2_iter(b'q', b'Q', bytes).map(to_input_offset).any(|offset| text.may_be_keyword(offset))
+            && !memchr3_iter(b'\\', b'!', b'$', bytes).map(to_input_offset).any(|offset| text.may_hide_keyword(offset))
     })
 }
 
@@ -108,6 +108,18 @@ impl<'a> Haystack<'a> {
 
     fn bytes_from(self, offset: usize) -> &'a [u8] {
         self.0.get(offset..).unwrap_or_default()
+    }
+
+    /// Returns true if `before` ends at `offset`, and `after` starts there.
+    fn is_between(self, offset: usize, before: &str, after: &str) -> bool {
+        self.bytes_from(offset).starts_with(after.as_bytes()) && self.bytes_before(offset).ends_with(before.as_bytes())
+    }
+
+    /// Returns true if the `L` or `N` at `offset` belongs to a variable or config key such as `NAMESRV_ADDR`,
+    /// `dLegerPeers` or `brokerClusterName`. Matching is case-sensitive, as in RocketMQ.
+    fn is_config_keyword(self, offset: usize) -> bool {
+        let rest = self.bytes_from(offset);
+        rest.starts_with(b"NAMESRV") || rest.starts_with(b"Leger") || self.is_between(offset, "brokerCluster", "Name")
     }
 
     /// Returns true if the `q` at `offset` may belong to `rocketmq`, a script name such as `mqbroker`, or `rmq.dev`.
@@ -233,13 +245,18 @@ mod tests {
 
     #[test]
     fn keywords_match_across_chunk_boundaries() {
-        for keyword in ["/mqbroker", "brokerClusterName", "\\x6d"] {
+        for keyword in ["/mqbroker", "namesrv", "NAMESRV", "brokerClusterName", "\\x6d"] {
             for before in CHUNK_SIZE - MAX_KEYWORD_LEN..=CHUNK_SIZE + 1 {
                 let text = "a".repeat(before) + keyword + &"a".repeat(9);
                 assert!(!is_unrelated(text.as_bytes()), "{keyword} at {before}");
             }
         }
         assert!(is_unrelated(("a".repeat(CHUNK_SIZE - 1) + "\\\"" + &"a".repeat(CHUNK_SIZE)).as_bytes()));
+    }
+
+    #[test]
+    fn config_key_fragments_fit_the_chunk_overlap() {
+        assert_eq!(CONFIG_KEY_FRAGMENTS.map(str::len).into_iter().max(), Some(MAX_KEYWORD_LEN));
     }
 
     #[test]
@@ -256,6 +273,8 @@ mod tests {
             "port: {name: mqtt}",
             "key: AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsa",
             "description: the binary of a ResourceList",
+            "annotations: {config.kubernetes.io/local-config: true}\nkind: List",
+            "clusterName: Ledger",
             "binaryData: {a: bXFicm9rZXI=}",
             "pattern: \"^(\\\\.[0-9]+)$\"",
             "json: '{\"a\": \"\\u003cb\\u003e\"}'",
