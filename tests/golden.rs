@@ -286,7 +286,7 @@ fn an_injected_schema_error_is_reported_at_its_location() {
         let line_index =
             object.text.lines().position(|line| line == mutation.line).unwrap_or_else(|| panic!("{}", mutation.line));
         // The error is on the last line of the replacement. Line numbers start at 1.
-        let line = line_index + mutation.replacement.matches('\n').count() + 1;
+        let expected_line = line_index + mutation.replacement.matches('\n').count() + 1;
         let text = object.text.replacen(&format!("\n{}\n", mutation.line), &format!("\n{}\n", mutation.replacement), 1);
         let errors = schema::check(&parse_object(&text));
         let errors: Vec<_> = errors.iter().collect();
@@ -294,7 +294,8 @@ fn an_injected_schema_error_is_reported_at_its_location() {
         assert_eq!(errors[0].code.to_string(), mutation.code, "{}", mutation.path);
         assert_eq!(errors[0].path.as_deref(), Some(mutation.path));
         let text_before_error = text.get(..errors[0].location.unwrap().span.start as usize).unwrap();
-        assert_eq!(text_before_error.matches('\n').count() + 1, line, "{}", mutation.path);
+        let reported_line = text_before_error.matches('\n').count() + 1;
+        assert_eq!(reported_line, expected_line, "{}", mutation.path);
     }
 }
 

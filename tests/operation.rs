@@ -169,8 +169,10 @@ fn documented_smoke_test_steps_delete_stale_jobs_first() {
         include_str!("data/golden/minimal.next-steps.txt"),
     ] {
         let lines: Vec<&str> = text.lines().collect();
-        let steps = lines.windows(4).find(|steps| steps[1].contains("--only smoke-test")).unwrap();
-        let [delete, _, wait, logs] = steps else { panic!("four lines") };
+        // The steps are: delete the old Jobs, apply the smoke test, wait for it, and print its log.
+        let apply_index = lines.iter().position(|line| line.contains("--only smoke-test")).unwrap();
+        let steps = &lines[apply_index - 1..=apply_index + 2];
+        let [delete, _apply, wait, logs] = steps else { panic!("four lines") };
         assert!(delete.contains(" delete job --cascade=foreground -l "), "{delete}");
         let (_, selector) = delete.split_once(" -l ").unwrap();
         // The documented commands must not delete or read the Jobs of other releases.

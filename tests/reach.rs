@@ -51,10 +51,10 @@ fn every_exposure_has_the_expected_verdict_for_every_client_location() {
     let pod = |port| Some((BROKER_FQDN, port));
     let node = Some(("10.0.0.2", 30015));
     let fqdn = Some((BROKER_FQDN, "rocketmq-broker-1", Resolver::ClusterDns));
-    let bare = |leads_to, by| Some(("rocketmq-broker-1", leads_to, by));
-    let domain = |by| Some(("rocketmq-broker-1.mq.example.com", "10.0.0.2", by));
-    let target = "rocketmq-broker-1.mq.svc.cluster.local";
-    let service = Some(("rocketmq-broker-1.mq.example.com", target, Resolver::ToldClusterDns));
+    let short_name = |target, resolver| Some(("rocketmq-broker-1", target, resolver));
+    let domain = |resolver| Some(("rocketmq-broker-1.mq.example.com", "10.0.0.2", resolver));
+    let service_fqdn = "rocketmq-broker-1.mq.svc.cluster.local";
+    let rewritten_domain = Some(("rocketmq-broker-1.mq.example.com", service_fqdn, Resolver::ToldClusterDns));
     for (values, position, verdict, name, host) in [
         (IN_CLUSTER_VALUES, SameNamespace, Works, fqdn, pod(10911)),
         (IN_CLUSTER_VALUES, OtherNamespace, Works, fqdn, pod(10911)),
@@ -68,18 +68,18 @@ fn every_exposure_has_the_expected_verdict_for_every_client_location() {
             ADVERTISE_NAME_VALUES,
             SameNamespace,
             Works,
-            bare("rocketmq-broker-1.mq.svc.cluster.local", Resolver::ClusterDns),
+            short_name(service_fqdn, Resolver::ClusterDns),
             pod(30015),
         ),
-        (ADVERTISE_NAME_VALUES, OtherNamespace, WorksWithNames, bare("10.0.0.2", Resolver::ToldClusterDns), node),
-        (ADVERTISE_NAME_VALUES, OtherCluster, WorksWithNames, bare("10.0.0.2", Resolver::ToldClusterDns), node),
-        (ADVERTISE_NAME_VALUES, Outside, WorksWithNames, bare("10.0.0.2", Resolver::HostsFile), node),
+        (ADVERTISE_NAME_VALUES, OtherNamespace, WorksWithNames, short_name("10.0.0.2", Resolver::ToldClusterDns), node),
+        (ADVERTISE_NAME_VALUES, OtherCluster, WorksWithNames, short_name("10.0.0.2", Resolver::ToldClusterDns), node),
+        (ADVERTISE_NAME_VALUES, Outside, WorksWithNames, short_name("10.0.0.2", Resolver::HostsFile), node),
         (ADVERTISE_DOMAIN_VALUES, SameNamespace, WorksWithNames, domain(Resolver::ToldClusterDns), node),
         (ADVERTISE_DOMAIN_VALUES, OtherNamespace, WorksWithNames, domain(Resolver::ToldClusterDns), node),
         (ADVERTISE_DOMAIN_VALUES, OtherCluster, WorksWithNames, domain(Resolver::ToldClusterDns), node),
         (ADVERTISE_DOMAIN_VALUES, Outside, WorksWithNames, domain(Resolver::HostsFile), node),
-        (DNS_REWRITE_VALUES, SameNamespace, WorksWithNames, service, pod(30015)),
-        (DNS_REWRITE_VALUES, OtherNamespace, WorksWithNames, service, pod(30015)),
+        (DNS_REWRITE_VALUES, SameNamespace, WorksWithNames, rewritten_domain, pod(30015)),
+        (DNS_REWRITE_VALUES, OtherNamespace, WorksWithNames, rewritten_domain, pod(30015)),
         (DNS_REWRITE_VALUES, OtherCluster, WorksWithNames, domain(Resolver::ToldClusterDns), node),
         (DNS_REWRITE_VALUES, Outside, WorksWithNames, domain(Resolver::HostsFile), node),
     ] {

@@ -138,10 +138,10 @@ fn services_and_pdbs_are_linked_by_their_selectors() {
         let has_pod_services = matches!(exposure, Exposure::NodePort | Exposure::LoadBalancer);
         for group in &example.cluster.groups {
             let (_, workload) = example.broker_workload(group);
-            let ordinals: Vec<u32> =
-                example.inventory.services_of(workload).filter_map(|service| service.ordinal(workload)).collect();
+            let pod_service_count =
+                example.inventory.services_of(workload).filter(|service| service.ordinal(workload).is_some()).count();
             let expected = if has_pod_services { group.members.len() } else { 0 };
-            assert_eq!(ordinals.len(), expected, "{}", example.name);
+            assert_eq!(pod_service_count, expected, "{}", example.name);
             let headless = example.inventory.services_of(workload).filter(|service| service.is_headless).count();
             assert_eq!(headless, 1, "{}", example.name);
             let pdbs = example.inventory.budgets.iter().filter(|pdb| pdb.selects(workload)).count();

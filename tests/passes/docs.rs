@@ -40,11 +40,11 @@ fn every_hardening_pass_has_a_section_with_a_correct_example() {
                 page.split_once(&format!("\n### {name}\n")).unwrap_or_else(|| panic!("{path}: {name}"));
             let section = below.split("\n##").next().unwrap();
             let [diff] = code_blocks(section, "```diff\n")[..] else { panic!("{path}: {name} needs one diff") };
-            let before = last_yaml_example(&format!("{above}{section}"));
-            let output = run_pass(name, &before);
-            assert_ne!(output.text, before, "{path}: {name}\n{}", output.report);
+            let input = last_yaml_example(&format!("{above}{section}"));
+            let output = run_pass(name, &input);
+            assert_ne!(output.text, input, "{path}: {name}\n{}", output.report);
             // The output plus the removed lines must equal the input plus the added lines.
-            assert_eq!(with_diff_lines(&output.text, diff, '-'), with_diff_lines(&before, diff, '+'), "{path}: {name}");
+            assert_eq!(with_diff_lines(&output.text, diff, '-'), with_diff_lines(&input, diff, '+'), "{path}: {name}");
             assert_matches_schema(name, &output.text);
         }
     }

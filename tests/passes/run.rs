@@ -34,20 +34,20 @@ pub(crate) fn run(stream: &str, config: &Config) -> Output {
     let release = RequestedRelease { namespace: Some("prod".to_owned()), ..RequestedRelease::default() };
     let result = pipeline::post_render(&sources, source, config, &release);
     // These two translation hooks only assert that a Chinese translation exists. The report stays in English.
-    let text = |english: &str| {
+    let check_text = |english: &str| {
         assert!(is_translated(english), "add it to cli.txt: {english}");
         None
     };
-    let sentence = |sentence: &Message| {
+    let check_message = |sentence: &Message| {
         assert!(translate(sentence).is_some_and(|text| is_chinese(&text)), "add it to cli.txt: {sentence}");
         Some(sentence.to_string())
     };
-    let report = report::text_in(&sources, &result, Translator { text, sentence });
-    let Report { value: Some(result), .. } = result else { panic!("{report}") };
-    let text: String = result.texts(stream).collect();
+    let report = report::text_in(&sources, &result, Translator { text: check_text, sentence: check_message });
+    let Report { value: Some(rendered), .. } = result else { panic!("{report}") };
+    let text: String = rendered.texts(stream).collect();
     // `edits` omits the objects generated from a `RocketMQCluster`, so compare only if none was expanded.
-    if result.expanded.is_empty() {
-        assert_eq!(edit::apply(stream, &result.edits), text, "the edits must produce the output");
+    if rendered.expanded.is_empty() {
+        assert_eq!(edit::apply(stream, &rendered.edits), text, "the edits must produce the output");
     }
     Output { text, report }
 }

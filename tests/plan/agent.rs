@@ -60,9 +60,10 @@ fn upgrading_a_script_launched_proxy_only_restarts_it() {
             ("config-v2", "config"),
         ],
     );
-    let (before, proxy) = old.split_once("      - name: proxy\n").unwrap();
-    let wrapper = "- bash\n        args:\n        - /etc/rocketmq/proxy.sh\n        - start\n        - java\n";
-    let old = format!("{before}      - name: proxy\n{}", proxy.replacen("- java\n        args:\n", wrapper, 1));
+    let (head, proxy_container) = old.split_once("      - name: proxy\n").unwrap();
+    let script_command = "- bash\n        args:\n        - /etc/rocketmq/proxy.sh\n        - start\n        - java\n";
+    let old_proxy_container = proxy_container.replacen("- java\n        args:\n", script_command, 1);
+    let old = format!("{head}      - name: proxy\n{old_proxy_container}");
     assert_only_restarts(&assess(&old, &new));
     // A different main class is not part of this upgrade, so it must be reported as not assessed.
     assert!(!assess(&old, &apply_replacements(&new, &[("ProxyStartup", "Other")])).not_assessed.is_empty());

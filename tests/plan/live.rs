@@ -75,10 +75,10 @@ fn only_fields_owned_by_the_applying_field_manager_count_as_removed() {
         let header_with_managers = format!(
             "{BROKER_STATEFUL_SET_HEADER}  managedFields: [{{manager: kubectl, operation: Apply, fieldsV1: {fields}}}]\n"
         );
-        let result = assess(
-            &apply_replacements(&render_as_live(values, ""), &[(BROKER_STATEFUL_SET_HEADER, &header_with_managers)]),
-            "",
-        );
+        let live =
+            apply_replacements(&render_as_live(values, ""), &[(BROKER_STATEFUL_SET_HEADER, &header_with_managers)]);
+        // The new values are empty, so they no longer set the annotation.
+        let result = assess(&live, "");
         assert_eq!(!result.restarts.is_empty(), is_restarted, "{}", plan_text(&result));
     }
 }

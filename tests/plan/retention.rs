@@ -6,7 +6,7 @@ use crate::live::render_as_live;
 use crate::{apply_replacements, assess, plan_text, render, worst_severity};
 
 /// The start of the plan's message about a shorter effective retention.
-const DROPS: &str = "The effective retention drops from";
+const RETENTION_DROP_PHRASE: &str = "The effective retention drops from";
 
 /// Returns values with this many messages per second, and with `broker` as the fields of the `broker` section.
 fn traffic_values(per_second: u32, broker: &str) -> String {
@@ -42,7 +42,7 @@ fn a_shorter_effective_retention_is_reported_with_both_durations() {
     ] {
         let result = assess(&old, &new);
         let text = plan_text(&result);
-        assert!(text.contains(&format!("{DROPS} {expected}")), "{new}: {text}");
+        assert!(text.contains(&format!("{RETENTION_DROP_PHRASE} {expected}")), "{new}: {text}");
         assert_eq!(worst_severity(&result), Some(Severity::Loss));
     }
 }
@@ -77,13 +77,13 @@ fn more_traffic_on_a_volume_of_unknown_size_is_not_assessed() {
 
 #[test]
 fn a_longer_retention_is_harmless_only_if_the_volume_holds_it() {
-    for (per_second, is_reached) in [(10, true), (40, false), (1000, false)] {
+    for (per_second, fits_volume) in [(10, true), (40, false), (1000, false)] {
         let result =
             assess(&traffic_values(per_second, ""), &traffic_values(per_second, "config: {fileReservedTime: 168}"));
         let text = plan_text(&result);
-        assert_eq!(result.harmless.iter().any(|note| note.change.starts_with("fileReservedTime")), is_reached);
-        assert_eq!(text.lines().next().unwrap().contains("168 hours is not reached"), !is_reached, "{text}");
-        assert!(!text.contains(DROPS), "{text}");
+        assert_eq!(result.harmless.iter().any(|note| note.change.starts_with("fileReservedTime")), fits_volume);
+        assert_eq!(text.lines().next().unwrap().contains("168 hours is not reached"), !fits_volume, "{text}");
+        assert!(!text.contains(RETENTION_DROP_PHRASE), "{text}");
     }
 }
 

@@ -67,12 +67,12 @@ fn collect_verdicts<T: Sync>(cases: &[T], run: impl Fn(&[T]) -> Vec<String> + Sy
 
 /// Expands every `{a,b}` in a field path, and replaces the placeholders `[]` and `N` with index 0.
 fn expand_braces(path: &str) -> Vec<String> {
-    let Some((before, (choices, after))) =
-        path.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
-    else {
-        return vec![path.replace("[]", "[0]").replace(".N.", ".0.")];
-    };
-    choices.split(',').flat_map(|choice| expand_braces(&format!("{before}{choice}{after}"))).collect()
+    if let Some((before, rest)) = path.split_once('{')
+        && let Some((choices, after)) = rest.split_once('}')
+    {
+        return choices.split(',').flat_map(|choice| expand_braces(&format!("{before}{choice}{after}"))).collect();
+    }
+    vec![path.replace("[]", "[0]").replace(".N.", ".0.")]
 }
 
 /// tests/rules/flips.txt lists a changed value for every field. tests/rules/flips.rs keeps that list complete.

@@ -8,7 +8,7 @@ use crate::{assess, plan_text, worst_severity};
 /// A phrase in the plan if a stricter zone spread may conflict with existing volumes.
 const VOLUMES_STAY: &str = "existing zonal volumes stay in their zone";
 /// A phrase in the plan if a change weakens the zone spread.
-const WEAKER: &str = "no longer certain to survive a zone outage";
+const WEAKER_SPREAD_PHRASE: &str = "no longer certain to survive a zone outage";
 const ZONE_KEY: &str = "topologyKey: topology.kubernetes.io/zone";
 const BROKER_SELECTOR: &str = "labelSelector: {matchLabels: {app.kubernetes.io/component: broker}}";
 
@@ -49,7 +49,7 @@ fn unknown_reasons(result: &Assessment, workload: &str) -> String {
 
 fn assert_only_restarts(result: &Assessment) {
     let text = plan_text(result);
-    assert!(result.not_assessed.is_empty() && !text.contains(WEAKER), "{text}");
+    assert!(result.not_assessed.is_empty() && !text.contains(WEAKER_SPREAD_PHRASE), "{text}");
     assert_eq!(worst_severity(result), Some(Severity::Restart), "{text}");
 }
 
@@ -78,7 +78,7 @@ fn a_new_tighter_or_newly_effective_rule_is_not_assessed() {
     ] {
         let result = assess(&old, &new);
         let text = plan_text(&result);
-        assert!(unknown_reasons(&result, "broker").contains(VOLUMES_STAY) && !text.contains(WEAKER), "{new}: {text}");
+        assert!(unknown_reasons(&result, "broker").contains(VOLUMES_STAY) && !text.contains(WEAKER_SPREAD_PHRASE), "{new}: {text}");
     }
 }
 
@@ -132,6 +132,6 @@ fn a_weaker_spread_reduces_fault_tolerance() {
         (&broker_anti_affinity(), "{}"),
     ] {
         let text = plan_text(&assess(old, new));
-        assert!(text.lines().next().unwrap().contains(WEAKER), "{old} to {new}: {text}");
+        assert!(text.lines().next().unwrap().contains(WEAKER_SPREAD_PHRASE), "{old} to {new}: {text}");
     }
 }

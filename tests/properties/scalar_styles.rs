@@ -41,7 +41,9 @@ fn any_document() -> impl Strategy<Value = String> {
     let command = prop::sample::select(vec!["mqnamesrv", "mqbroker", "sleep"]);
     (image, command, 0..13_u8, 0..13_u8, 0..9_u8).prop_map(|(image, command, image_style, command_style, shape)| {
         // Styles 10 (the anchor `&a`) and 11 (an image name in base64) are only for the image.
-        let (image_text, command_text) = (format_scalar(image, image_style), format_scalar(command, if command_style == 10 || command_style == 11 { 0 } else { command_style }));
+        let is_image_only_style = matches!(command_style, 10 | 11);
+        let image_text = format_scalar(image, image_style);
+        let command_text = format_scalar(command, if is_image_only_style { 0 } else { command_style });
         let text = format!(
             "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: a}}\nspec:\n  selector: {{matchLabels: {{a: b}}}}\n  template:\n    metadata: {{labels: {{a: b}}}}\n    spec:\n      containers:\n      - name: a\n        image: {image_text}\n        command:\n        - sh\n        - {command_text}\n"
         );

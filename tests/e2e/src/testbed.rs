@@ -276,7 +276,8 @@ impl Testbed {
 
     /// Registers a machine as a node, unless the node already exists. `node_entry` is its name and address.
     pub fn join_node(&self, node_entry: (&str, &str)) -> Result<()> {
-        let is_registered = self.client().find(&format!("/api/v1/nodes/{}", node_entry.0))?.is_some();
+        let (name, _) = node_entry;
+        let is_registered = self.client().find(&format!("/api/v1/nodes/{name}"))?.is_some();
         if is_registered { Ok(()) } else { Node::from(node_entry).create(self.client()) }
     }
 

@@ -27,18 +27,7 @@ pub fn check(text: &str, oracle_output: &str) {
     let are_objects = kubernetes_result.documents.iter().all(|document| document.starts_with('{'));
     // `Err` means that the parsed values differ. `Deviation::Strict` means that only rmq rejects the stream.
     let mismatch = match compare_results(&rmq_result, &kubernetes_result) {
-        // The keys `1`, `1.0` and `"1"` collide only in JSON, and Kubernetes then keeps either value.
-        Some(Err(_)) if has_duplicate_keys(text) => return,
-        // Kubernetes' result has a number that `serde_json` cannot represent.
-        Some(Err(_))
-            if kubernetes_result.documents.iter().any(|document| serde_json::from_str::<Value>(document).is_err()) =>
-        {
-            return;
-        }
-        // `0.0` and `-0.0` are one key in YAML, but two in JSON.
-        Some(Err(_)) if rmq_result.documents.iter().any(|document| document.contains("\"-0\":")) => return,
-        // After JSON objects, Kubernetes parses `00` as two numbers. Neither is an object, so no cluster accepts them.
-        Some(Err(_)) if !are_objects && text.trim_start().starts_with('{') => return,
+        Some(Err(_)) if is_known_difference(text, &rmq_result, &kubernetes_result) => return,
         Some(Err(message)) => message,
         Some(Ok(Deviation::Strict)) if are_objects && is_simple_yaml(text) && !is_allowed_error(&rmq_result) => {
             "rejected"
@@ -47,6 +36,25 @@ pub fn check(text: &str, oracle_output: &str) {
         _ => return,
     };
     panic!("{mismatch}: {text:?}\n  ours   {rmq_result:?}\n  theirs {kubernetes_result:?}");
+}
+
+/// Returns whether the two parsers may produce different values for `text` without a bug in rmq.
+fn is_known_difference(text: &str, rmq_result: &ParseResult, kubernetes_result: &ParseResult) -> bool {
+    // The keys `1`, `1.0` and `"1"` collide only in JSON, and Kubernetes then keeps either value.
+    if has_duplicate_keys(text) {
+        return true;
+    }
+    // Kubernetes' result has a number that `serde_json` cannot represent.
+    if kubernetes_result.documents.iter().any(|document| serde_json::from_str::<Value>(document).is_err()) {
+        return true;
+    }
+    // `0.0` and `-0.0` are one key in YAML, but two in JSON.
+    if rmq_result.documents.iter().any(|document| document.contains("\"-0\":")) {
+        return true;
+    }
+    // After JSON objects, Kubernetes parses `00` as two numbers. Neither is an object, so no cluster accepts them.
+    let has_non_object = kubernetes_result.documents.iter().any(|document| !document.starts_with('{'));
+    has_non_object && text.trim_start().starts_with('{')
 }
 
 fn has_duplicate_keys(text: &str) -> bool {

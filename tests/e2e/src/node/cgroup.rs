@@ -239,12 +239,8 @@ mod tests {
     fn v2_uses_the_nearest_cgroup_that_delegates_every_controller() {
         // The process is in `a/b/c`. Its parent `a/b` does not delegate `cpuset`.
         let mut files = vec![("cgroup.controllers", ""), ("a/b/cgroup.subtree_control", "cpu memory pids\n")];
-        assert!(
-            parents_in_mock_root("none", "0::/a/b/c\n", &files)
-                .unwrap_err()
-                .to_string()
-                .contains("delegates cpu, cpuset")
-        );
+        let error = parents_in_mock_root("none", "0::/a/b/c\n", &files).unwrap_err();
+        assert!(error.to_string().contains("delegates cpu, cpuset"));
         files.push(("a/cgroup.subtree_control", "cpuset cpu io memory pids\n"));
         // The result is `controllers:path`, and a v2 cgroup lists no controllers.
         assert_eq!(parents_in_mock_root("v2", "0::/a/b/c\n", &files).unwrap(), [":a"]);

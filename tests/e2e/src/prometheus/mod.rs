@@ -48,8 +48,8 @@ impl Prometheus {
         let dir = testbed.scratch.dir("prometheus")?;
         let rules = extract_rule_file(&release.objects)?;
         validate_rules(bin_dir, &dir, &rules)?;
-        let rules = shorten_durations(rules)?;
-        std::fs::write(dir.join("rules.json"), rules.to_string())?;
+        let shortened_rules = shorten_durations(rules)?;
+        std::fs::write(dir.join("rules.json"), shortened_rules.to_string())?;
         let (client, scratch) = (testbed.client().clone(), testbed.scratch.clone());
         // This server stands in for Kubernetes Pod discovery (`/pods/NAMESPACE`) and for the kubelet's volume metrics.
         let server = Server::start(move |path| match path.strip_prefix("/pods/") {

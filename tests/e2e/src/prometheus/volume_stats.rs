@@ -17,9 +17,9 @@ pub fn metrics(client: &Client, scratch: &ScratchDir) -> Result<String> {
     for volume in client.list("v1", "PersistentVolume", None)? {
         let field = |pointer: &str| volume.pointer(pointer).and_then(Value::as_str);
         let node = field("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values/0");
-        let path = match (node.zip(field("/spec/local/path")), field("/spec/nfs/path")) {
-            (Some((node, path)), _) => node_disk_path(scratch, node, path),
-            (_, Some(path)) => shared_storage_path(scratch, path),
+        let path = match (node, field("/spec/local/path"), field("/spec/nfs/path")) {
+            (Some(node), Some(local_path), _) => node_disk_path(scratch, node, local_path),
+            (_, _, Some(nfs_path)) => shared_storage_path(scratch, nfs_path),
             _ => continue,
         };
         let (Some(namespace), Some(pvc)) = (field("/spec/claimRef/namespace"), field("/spec/claimRef/name")) else {

@@ -210,8 +210,8 @@ fn current_corefile(release: &Release) -> Result<String> {
 fn merge_and_load_corefile(release: &Release, corefile: &str, extra_args: &[&str]) -> Result<String> {
     let extra_args: Vec<&str> = extra_args.iter().copied().chain(["-"]).collect();
     let merged = run_rmq(release, "coredns merge", &extra_args, corefile)?;
-    Assertion::DnsName
-        .label_error(release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).replace_corefile(&merged))?;
+    let reload_result = release.testbed.dns.lock().unwrap_or_else(PoisonError::into_inner).replace_corefile(&merged);
+    Assertion::DnsName.label_error(reload_result)?;
     Ok(merged)
 }
 

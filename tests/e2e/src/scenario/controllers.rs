@@ -146,10 +146,15 @@ fn advance_epoch(file: &Path) -> Result<()> {
 pub fn leader_controller(release: &Release) -> Result<(SocketAddr, Arc<PodHandle>)> {
     let result = wait_for("leading controller", ELECTION_TIMEOUT, || {
         let running = release.pods("controller").into_iter().filter(|pod| pod.snapshot().is_running);
-        let addressed =
-            running.filter_map(|pod| Some((SocketAddr::new(pod.snapshot().address?.into(), CONTROLLER_PORT), pod)));
-        // Only the leader answers this query successfully.
-        Ok(addressed.into_iter().find(|(address, _)| replica_state(*address, BROKER_GROUP).is_ok()))
+        for pod in running {
+            let Some(ip) = pod.snapshot().address else { continue };
+            let address = SocketAddr::new(ip.into(), CONTROLLER_PORT);
+            // Only the leader answers this query successfully.
+            if replica_state(address, BROKER_GROUP).is_ok() {
+                return Ok(Some((address, pod)));
+            }
+        }
+        Ok(None)
     });
     Assertion::OneMaster.label_error(result)
 }

@@ -68,8 +68,8 @@ pub fn save_logs(testbed: &Testbed, target: &Path) {
 
 /// Returns the directories of the clients that have run.
 fn client_directories(testbed: &Testbed) -> Vec<PathBuf> {
-    let dirs = fs::read_dir(testbed.scratch.path("clients")).into_iter().flatten().flatten();
-    dirs.map(|dir| dir.path()).filter(|dir| dir.join("stderr.log").is_file()).collect()
+    let Ok(entries) = fs::read_dir(testbed.scratch.path("clients")) else { return Vec::new() };
+    entries.flatten().map(|entry| entry.path()).filter(|dir| dir.join("stderr.log").is_file()).collect()
 }
 
 /// Copies the files of a directory, and prefixes their names.

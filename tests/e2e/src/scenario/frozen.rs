@@ -76,19 +76,19 @@ fn check_stale_switchover_ignored(release: &Release, former_master: &str) -> Res
     let (current, _) = faults::await_master(release, BROKER_GROUP)?;
     let an_hour_ago = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.saturating_sub(Duration::from_hours(1));
     // The coordinator scripts of earlier `rmq` releases store their requests in the key-value namespace `unseen`.
-    let requests = ["unseen", "switchover"].into_iter().flat_map(|name| [(name, former_master), (name, &current)]);
-    for (namespace, master) in requests {
-        release.with_admin_client(|cluster| {
-            cluster.name_servers().iter().zip(an_hour_ago.as_secs()..).try_for_each(|(server, timestamp)| {
-                let entry = Request::new(RequestCode::PutKeyValue)
-                    .with_field("namespace", format!("{namespace} {BROKER_GROUP}"));
-                entry
-                    .with_field("key", master)
-                    .with_field("value", timestamp.to_string())
-                    .send(*server, COORDINATOR_REACTION_TIME)
-                    .map(drop)
-            })
-        })?;
+    for namespace in ["unseen", "switchover"] {
+        for master in [former_master, current.as_str()] {
+            release.with_admin_client(|cluster| {
+                for (server, timestamp) in cluster.name_servers().iter().zip(an_hour_ago.as_secs()..) {
+                    Request::new(RequestCode::PutKeyValue)
+                        .with_field("namespace", format!("{namespace} {BROKER_GROUP}"))
+                        .with_field("key", master)
+                        .with_field("value", timestamp.to_string())
+                        .send(*server, COORDINATOR_REACTION_TIME)?;
+                }
+                Ok(())
+            })?;
+        }
     }
     sleep(COORDINATOR_REACTION_TIME);
     ensure_no_election(release, epoch, "because of a stale switchover request")

@@ -80,9 +80,9 @@ fn check_declared_topic_exists(release: &Release) -> Result<()> {
 /// Returns how many of the client's messages the second group has acknowledged. Fails unless the count exceeds
 /// `before`.
 fn count_new_group_acks(traffic: &Traffic, before: usize) -> Result<usize> {
-    let sent = traffic.driver().status()?.producing.remove(traffic.topic()).context("nobody sends")?;
-    let all = ledger::parse_acked_messages(&sent.file)?;
-    let acknowledged = all.iter().filter(|message| message.position.broker == SECOND_GROUP).count();
+    let producer = traffic.driver().status()?.producing.remove(traffic.topic()).context("nobody sends")?;
+    let messages = ledger::parse_acked_messages(&producer.file)?;
+    let acknowledged = messages.iter().filter(|message| message.position.broker == SECOND_GROUP).count();
     Assertion::InClusterSends
         .check(acknowledged > before, || format!("{} took {acknowledged} messages, as before", BROKER_GROUPS[1]))?;
     Ok(acknowledged)

@@ -92,12 +92,8 @@ impl<'a> GuideSession<'a> {
             let running = toolboxes().filter(|pod| !pod.is_deleted()).find_map(|pod| pod.snapshot().exec_handle);
             Ok(running.and_then(|handle| handle.exec(&["env".to_owned()])))
         })?;
-        let quote = |text: &OsStr| format!("'{}'", text.to_string_lossy().replace('\'', "'\\''"));
-        let variables =
-            command.get_envs().filter_map(|(name, value)| Some(format!("{}={}", name.display(), quote(value?))));
-        let args = std::iter::once(command.get_program()).chain(command.get_args()).map(quote);
-        let exec = variables.chain(args).collect::<Vec<_>>().join(" ");
-        let kubectl = quote(self.testbed.tools.kubernetes.join("kubectl").as_os_str());
+        let exec = to_shell_command(&command);
+        let kubectl = shell_quote(self.testbed.tools.kubernetes.join("kubectl").as_os_str());
         // If the arguments contain `--`, the script runs the rest in the toolbox. Otherwise it runs the real `kubectl`.
         let script = format!(
             "#!/bin/bash\nfor ((i = 1; i < $#; i++)); do\n  \
@@ -107,4 +103,21 @@ impl<'a> GuideSession<'a> {
         fs::write(&program, script)?;
         fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).context("cannot make it a program")
     }
+}
+
+/// Formats a command as one shell line: its environment variables, its program, and its arguments.
+fn to_shell_command(command: &std::process::Command) -> String {
+    let mut tokens = Vec::new();
+    for (name, value) in command.get_envs() {
+        if let Some(value) = value {
+            tokens.push(format!("{}={}", name.display(), shell_quote(value)));
+        }
+    }
+    tokens.push(shell_quote(command.get_program()));
+    tokens.extend(command.get_args().map(shell_quote));
+    tokens.join(" ")
+}
+
+fn shell_quote(text: &OsStr) -> String {
+    format!("'{}'", text.to_string_lossy().replace('\'', "'\\''"))
 }

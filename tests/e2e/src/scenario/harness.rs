@@ -149,11 +149,12 @@ pub fn await_groups(
     broker_count: usize,
     measured: &mut Measurements,
 ) -> Result<()> {
-    let brokers = groups.len() * broker_count;
+    let total_brokers = groups.len() * broker_count;
     let running = wait_for("running name servers and brokers", BOOT_TIMEOUT, || {
         release.testbed.kubelet.ensure_no_failures()?;
-        let up = |component: &str| release.pods(component).iter().filter(|pod| pod.snapshot().is_running).count();
-        Ok((up("namesrv") > 0 && up("broker") >= brokers).then_some(()))
+        let running_count =
+            |component: &str| release.pods(component).iter().filter(|pod| pod.snapshot().is_running).count();
+        Ok((running_count("namesrv") > 0 && running_count("broker") >= total_brokers).then_some(()))
     });
     Assertion::Boot.label_error(running)?;
     for group in groups {

@@ -27,8 +27,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for file in &harness.inputs.manifests {
         let mut kubectl = control_plane.kubectl(bin_dir);
         kubectl.args(["apply", "--server-side", "--validate=strict", "--warnings-as-errors", "-o", "name", "-f"]);
-        let applied = process::capture_stdout(kubectl.arg(file)).with_context(|| file.display().to_string());
-        let applied = String::from_utf8(Assertion::ApiServer.label_error(applied)?)?;
+        let apply_result = process::capture_stdout(kubectl.arg(file)).with_context(|| file.display().to_string());
+        let stdout = Assertion::ApiServer.label_error(apply_result)?;
+        let applied = String::from_utf8(stdout)?;
         Assertion::ApiServer.check(applied.lines().count() > 1, || format!("{}: {applied}", file.display()))?;
         measured.notes.push(format!("{}: {} objects", file.display(), applied.lines().count()));
         // Remove each PersistentVolume's finalizer, because this control plane has no controller to do so.

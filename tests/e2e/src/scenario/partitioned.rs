@@ -106,9 +106,11 @@ fn partition_until_failover(harness: &mut Harness, measured: &mut Measurements) 
     for _ in 0..ROUNDS {
         clients.inject_under_load("the master is cut off until the failover", measured, |master| {
             let initial_epoch = epoch()?;
-            let await_failover = || wait_for("failover", MAX_SEND_GAP, || Ok((epoch()? > initial_epoch).then_some(())));
-            clients
-                .with_pods_isolated(|pod| pod.uid == master.uid, || Assertion::OneMaster.label_error(await_failover()))
+            let await_failover = || {
+                let result = wait_for("failover", MAX_SEND_GAP, || Ok((epoch()? > initial_epoch).then_some(())));
+                Assertion::OneMaster.label_error(result)
+            };
+            clients.with_pods_isolated(|pod| pod.uid == master.uid, await_failover)
         })?;
     }
     Ok(())

@@ -173,8 +173,8 @@ impl Observations {
         let usage = disk_usage_ratio(store)?;
         self.peak_usage = self.peak_usage.max(usage);
         for alert in prometheus.firing_alerts()?.into_iter().filter(|alert| ALERTS.contains(&alert.name.as_str())) {
-            let is_expected = alert.name != UNCONSUMED_ALERT || alert.summary.contains(STALLED_GROUP);
-            Assertion::Alerts.check(is_expected, || format!("false alarm: {}", alert.summary))?;
+            let is_false_alarm = alert.name == UNCONSUMED_ALERT && !alert.summary.contains(STALLED_GROUP);
+            Assertion::Alerts.check(!is_false_alarm, || format!("false alarm: {}", alert.summary))?;
             self.alerts.entry(alert.name).or_insert_with(|| {
                 log_progress(&alert.summary);
                 (Instant::now(), usage)

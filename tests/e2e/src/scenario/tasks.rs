@@ -135,7 +135,8 @@ fn check_stuck_rollout(guide: &GuideSession, values: &str) -> Result<()> {
     await_output(guide, "sync-state", &["#SyncStateSetNums 3", "alive=true"])
 }
 
-/// Runs `mqadmin` in the toolbox, through the `kubectl` wrapper that an earlier step has installed.
+/// Runs `mqadmin` in the toolbox, and checks that the output contains `expected`.
+/// An earlier step of the guide must have installed the `kubectl` wrapper.
 fn mqadmin(guide: &GuideSession, arguments: &str, expected: &str) -> Result<()> {
     let script = format!("PATH=$PWD:$PATH; kubectl -n mq exec deploy/rocketmq-toolbox -- sh mqadmin {arguments} 2>&1");
     check_contains(arguments, &guide.shell.run(&script, 0)?, &[expected])

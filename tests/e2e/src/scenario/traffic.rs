@@ -176,9 +176,9 @@ impl<'a> Traffic<'a> {
 
     /// Sleeps, and returns how many messages were acknowledged meanwhile.
     pub fn acknowledged_during(&self, duration: Duration) -> Result<u64> {
-        let now = SystemTime::now();
+        let start = SystemTime::now();
         std::thread::sleep(duration);
-        Ok(self.driver.acknowledged_since(&self.topic, now)?.acknowledged)
+        Ok(self.driver.acknowledged_since(&self.topic, start)?.acknowledged)
     }
 
     /// Stops producing for some time, and then resumes.
@@ -232,23 +232,20 @@ impl<'a> Traffic<'a> {
         let sent = self.driver.stop_producing(&self.topic)?;
         measured.rate = Some(sent.rate());
         let ack_times: Vec<u64> = ledger::parse_acked_messages(&sent.file)?.iter().map(|message| message.at).collect();
-        let gap = find_longest_gap(&ack_times, sent.started_ms, sent.ended_ms).length();
-        measured.longest_gap = Some(Seconds::from(gap));
-        for (fault, gap) in
-            self.faults.iter().zip(longest_gap_per_fault(&ack_times, sent.started_ms, sent.ended_ms, &self.faults))
-        {
-            let gap = Seconds::from(gap.length());
-            measured.faults.push(FaultImpact { name: fault.name.clone(), gap });
+        let longest_gap = find_longest_gap(&ack_times, sent.started_ms, sent.ended_ms).length();
+        measured.longest_gap = Some(Seconds::from(longest_gap));
+        let fault_gaps = longest_gap_per_fault(&ack_times, sent.started_ms, sent.ended_ms, &self.faults);
+        for (fault, gap) in self.faults.iter().zip(fault_gaps) {
+            measured.faults.push(FaultImpact { name: fault.name.clone(), gap: Seconds::from(gap.length()) });
         }
         self.verify_delivery(&sent, measured)?;
         if let Some((group, offset)) = &self.idle_consumer_offset {
-            let exists = self.release.with_admin_client(|cluster| offset.exists(cluster, group));
-            let lost = || "consumers that rested would begin anew".to_owned();
-            Assertion::ConsumerOffsetsKept
-                .label_error(exists)
-                .and_then(|is_kept| Assertion::ConsumerOffsetsKept.check(is_kept, lost))?;
+            let lookup = self.release.with_admin_client(|cluster| offset.exists(cluster, group));
+            let is_kept = Assertion::ConsumerOffsetsKept.label_error(lookup)?;
+            Assertion::ConsumerOffsetsKept.check(is_kept, || "consumers that rested would begin anew".to_owned())?;
         }
-        Assertion::Gap.check(gap <= self.max_send_gap, || format!("nothing was acknowledged for {gap:.1?}"))?;
+        Assertion::Gap
+            .check(longest_gap <= self.max_send_gap, || format!("nothing was acknowledged for {longest_gap:.1?}"))?;
         self.release.testbed.kubelet.ensure_no_failures()?;
         self.driver.quit()
     }

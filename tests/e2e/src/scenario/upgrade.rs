@@ -145,7 +145,7 @@ impl OldBroker {
     }
 
     /// Returns whether the Pod is gone. Fails if it is unhealthy before its deletion, or stops without a switchover.
-    fn is_replaced(&mut self) -> Result<bool> {
+    fn poll_replaced(&mut self) -> Result<bool> {
         let (snapshot, name) = (self.pod.snapshot(), &self.pod.name);
         if self.pod.is_removed.load(Ordering::Relaxed) {
             ensure!(!self.is_master, "{name} stopped as the master, without a switchover");
@@ -169,7 +169,7 @@ impl OldBroker {
 
 fn await_brokers_replaced(mut brokers: Vec<OldBroker>) -> Result<()> {
     wait_for("replacement of the old brokers", REPLACE_TIMEOUT, || {
-        let replaced = brokers.iter_mut().map(OldBroker::is_replaced).collect::<Result<Vec<_>>>()?;
+        let replaced = brokers.iter_mut().map(OldBroker::poll_replaced).collect::<Result<Vec<_>>>()?;
         Ok(replaced.iter().all(|is_replaced| *is_replaced).then_some(()))
     })
 }

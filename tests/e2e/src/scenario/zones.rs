@@ -77,12 +77,13 @@ fn check_two_zones(testbed: &Arc<Testbed>, measured: &mut Measurements) -> Resul
 /// Installs three clusters while one zone is cordoned. Only the cluster with `zones` must wait for that zone.
 fn check_three_zones(testbed: &Arc<Testbed>, measured: &mut Measurements) -> Result<()> {
     let zones = label_nodes(testbed, &[NODES, EXTRA_NODES].concat(), &ZONES)?;
-    let cordon_last_zone = |is_cordoned| {
+    let set_last_zone_cordoned = |is_cordoned| {
         let mut nodes = zones.iter().filter(|(_, zone)| **zone == ZONES[2]);
         nodes.try_for_each(|(node, _)| testbed.cordon(node, is_cordoned))
     };
-    cordon_last_zone(true)?;
+    set_last_zone_cordoned(true)?;
     let spread = json!([{"maxSkew": 1, "topologyKey": ZONE_LABEL, "whenUnsatisfiable": "DoNotSchedule"}]);
+    // This constraint has no `labelSelector`, so it matches no Pod and has no effect.
     let no_selector = format!("broker.topologySpread={spread}");
     let unspread_clusters = [
         install_without_containers(testbed, "no-zones", &[])?,
@@ -93,7 +94,7 @@ fn check_three_zones(testbed: &Arc<Testbed>, measured: &mut Measurements) -> Res
     let crowded_placements = unspread_clusters.iter().map(|cluster| await_placement(cluster, &zones, REPLICAS));
     let crowded_placements = crowded_placements.collect::<Result<Vec<_>>>()?;
     await_placement(&release, &zones, REPLICAS - 1)?;
-    cordon_last_zone(false)?;
+    set_last_zone_cordoned(false)?;
     let placement = await_placement(&release, &zones, REPLICAS)?;
     check_distinct_zones(&placement)?;
     check_prediction(&release, &placement, "goes-on", measured)?;
@@ -195,14 +196,15 @@ fn check_prediction(
 ) -> Result<()> {
     let groups = placement.iter().filter(|(workload, _)| workload.starts_with(BROKER_GROUP));
     let count_outside = |zones: &[String], failed_zone: &str| zones.iter().filter(|zone| *zone != failed_zone).count();
-    let observed = groups.flat_map(|(_, zones)| ZONES.map(|failed_zone| count_outside(zones, failed_zone))).min();
+    let survivor_counts = groups.flat_map(|(_, zones)| ZONES.map(|failed_zone| count_outside(zones, failed_zone)));
+    let actual_survivors = survivor_counts.min();
     let prediction = predict(release, &["--zone"])?;
-    // `group.left` is the number of brokers that remain.
-    let predicted = prediction.groups.iter().map(|group| group.left).min();
-    Assertion::Placement.check(predicted == observed && prediction.sending == expected_sending, || {
+    let predicted_survivors = prediction.groups.iter().map(|group| group.left).min();
+    let is_correct = predicted_survivors == actual_survivors && prediction.sending == expected_sending;
+    Assertion::Placement.check(is_correct, || {
         format!("{}: the placement is {placement:?}, but rmq survives predicts {prediction:?}", release.namespace)
     })?;
-    let left = observed.context("no broker is scheduled")?;
+    let left = actual_survivors.context("no broker is scheduled")?;
     let note = format!("{}: a zone outage leaves {left} of {REPLICAS} brokers, as predicted", release.namespace);
     log_progress(&format!("{note}: {placement:?}"));
     measured.notes.push(note);

@@ -182,12 +182,12 @@ impl Driver {
     pub fn wait_for_received(&self, topic: &str, group: &str, count: u64, timeout: Duration) -> Result<()> {
         let mut deadline = Deadline::new(timeout);
         loop {
-            let received = self.status()?.consuming.remove(&format!("{topic} {group}"));
-            let progress = received.with_context(|| format!("nobody consumes {topic} as {group}"))?.distinct;
-            if progress >= count {
+            let consumer = self.status()?.consuming.remove(&format!("{topic} {group}"));
+            let received = consumer.with_context(|| format!("nobody consumes {topic} as {group}"))?.distinct;
+            if received >= count {
                 return Ok(());
             }
-            ensure!(!deadline.has_expired(), "{group} was given {progress} messages of {count} within {timeout:?}");
+            ensure!(!deadline.has_expired(), "{group} was given {received} messages of {count} within {timeout:?}");
             thread::sleep(POLL_INTERVAL);
         }
     }

@@ -94,10 +94,10 @@ impl Reconciliation {
 
 /// Returns the queue positions that were acknowledged for more than one message, with the IDs of those messages.
 fn duplicate_positions(acknowledged: &[AckedMessage]) -> BTreeMap<QueuePosition, Vec<String>> {
-    let mut ids: BTreeMap<QueuePosition, Vec<String>> = BTreeMap::new();
+    let mut ids_by_position: BTreeMap<QueuePosition, Vec<String>> = BTreeMap::new();
     for message in acknowledged {
-        ids.entry(message.position.clone()).or_default().push(message.id.clone());
+        ids_by_position.entry(message.position.clone()).or_default().push(message.id.clone());
     }
-    ids.retain(|_, ids| ids.len() > 1);
-    ids
+    ids_by_position.retain(|_, ids| ids.len() > 1);
+    ids_by_position
 }

@@ -181,15 +181,17 @@ impl AlertWatcher {
         let mut missing = expected.to_vec();
         let fired = wait_for("alert", FIRING_TIMEOUT, || {
             let firing = self.firing_alerts()?;
-            missing.retain(|(name, severity)| {
-                let fired_alert = firing.iter().find(|alert| alert.name == *name && alert.severity == *severity);
-                if let Some(alert) = fired_alert {
-                    let text = format!("{name} after {:.0} s: {}", begin.elapsed().as_secs_f64(), alert.summary);
-                    log_progress(&text);
-                    measured.notes.push(text);
-                }
-                fired_alert.is_none()
-            });
+            let mut still_missing = Vec::new();
+            for &(name, severity) in &missing {
+                let Some(alert) = firing.iter().find(|alert| alert.name == name && alert.severity == severity) else {
+                    still_missing.push((name, severity));
+                    continue;
+                };
+                let text = format!("{name} after {:.0} s: {}", begin.elapsed().as_secs_f64(), alert.summary);
+                log_progress(&text);
+                measured.notes.push(text);
+            }
+            missing = still_missing;
             Ok(missing.is_empty().then_some(()))
         });
         Assertion::Alerts.label_error(fired.with_context(|| format!("missing: {missing:?}")))

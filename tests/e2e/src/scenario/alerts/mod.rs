@@ -96,12 +96,18 @@ fn await_panel_data(prometheus: &Prometheus, panels: &[String]) -> Result<()> {
 
 /// Returns the metric names in the queries. Each name precedes a `{`.
 fn metric_names(queries: &[String]) -> BTreeSet<String> {
-    let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
-    // Each piece is the text up to a `{`, so it ends with a metric name.
-    let pieces =
-        queries.iter().flat_map(|query| query.split_inclusive('{').filter_map(|piece| piece.strip_suffix('{')));
-    let name = |piece: &str| piece.rsplit(|c| !is_name(c)).next().map(str::to_owned);
-    pieces.filter_map(name).filter(|name| !name.is_empty()).collect()
+    let is_name_char = |ch: char| ch.is_ascii_alphanumeric() || ch == '_';
+    let mut names = BTreeSet::new();
+    for query in queries {
+        for (brace_index, _) in query.match_indices('{') {
+            let (before_brace, _) = query.split_at(brace_index);
+            let name = before_brace.rsplit(|ch: char| !is_name_char(ch)).next().unwrap_or_default();
+            if !name.is_empty() {
+                names.insert(name.to_owned());
+            }
+        }
+    }
+    names
 }
 
 /// Returns the query of every panel in the rendered Grafana dashboards.

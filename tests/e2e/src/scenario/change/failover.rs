@@ -32,14 +32,15 @@ pub fn test_failover(
     master.block_restart();
     master.kill();
     let elected = faults::await_failover(release, BROKER_GROUP, &address);
-    notes.push(if elected.is_ok() {
+    if elected.is_ok() {
         let seconds = killed.elapsed().as_secs();
         let has_resumed = traffic.acknowledged_during(RESUME_TIME).is_ok_and(|count| count > 0);
         let sending = if has_resumed { "resumes" } else { "does not resume" };
-        format!("failover: new master after {seconds} s; sending {sending} while the old master is down")
+        notes.push(format!("failover: new master after {seconds} s; sending {sending} while the old master is down"));
     } else {
-        "failover: no new master is elected".to_owned()
-    });
+        notes.push("failover: no new master is elected".to_owned());
+    }
+    // Let the old master restart before a failed election ends the test.
     master.allow_restart();
     elected?;
     faults::await_healthy(release, BROKER_GROUP, broker_count)?;

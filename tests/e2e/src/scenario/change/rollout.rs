@@ -84,13 +84,13 @@ fn pending_workloads(release: &Release) -> Result<Vec<String>> {
     for kind in ["StatefulSet", "Deployment"] {
         for mut workload in release.testbed.client().list("apps/v1", kind, Some(&release.namespace))? {
             let component = &workload["metadata"]["labels"]["app.kubernetes.io/component"];
-            if !COMPONENTS_WITHOUT_IMAGES.iter().any(|name| component == name) {
-                // The API server omits `kind` from the items of a list response, and the display name needs it.
-                workload["kind"] = kind.into();
-                pending.extend(
-                    describe_incomplete_rollout(&workload)
-                        .map(|text| format!("{}: {text}", manifest::display_name(&workload))),
-                );
+            if COMPONENTS_WITHOUT_IMAGES.iter().any(|name| component == name) {
+                continue;
+            }
+            // The API server omits `kind` from the items of a list response, and the display name needs it.
+            workload["kind"] = kind.into();
+            if let Some(text) = describe_incomplete_rollout(&workload) {
+                pending.push(format!("{}: {text}", manifest::display_name(&workload)));
             }
         }
     }

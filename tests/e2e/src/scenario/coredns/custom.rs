@@ -47,13 +47,13 @@ fn check_imported_config(fixture: &Fixture, names: &[BrokerName], distribution: 
     let output = run_coredns_custom(fixture, distribution, strategy)?;
     let object = parse_manifest(fixture, &output)?;
     ensure!(object["metadata"]["name"] == "coredns-custom", "{output}");
-    let keys = object["data"].as_object().context("no data")?;
-    let paths: Vec<(String, &str)> =
-        keys.iter().map(|(key, text)| (format!("custom/{key}"), text.as_str().unwrap_or_default())).collect();
+    let data = object["data"].as_object().context("no data")?;
+    let custom_files: Vec<(String, &str)> =
+        data.iter().map(|(key, text)| (format!("custom/{key}"), text.as_str().unwrap_or_default())).collect();
     let stock = fixture.read_stock_corefile(distribution)?;
     let mut files = vec![("Corefile", stock.as_str()), ("NodeHosts", "192.168.1.176 node1\n")];
     let before = unrelated_responses(&fixture.start_coredns(&format!("{distribution}-{strategy}-before"), &files)?)?;
-    files.extend(paths.iter().map(|(path, text)| (path.as_str(), *text)));
+    files.extend(custom_files.iter().map(|(path, text)| (path.as_str(), *text)));
     let server = fixture.start_coredns(&format!("{distribution}-{strategy}-custom"), &files)?;
     ensure_resolution(&server, names, expected_resolution(strategy))?;
     ensure_same_responses(&before, &unrelated_responses(&server)?)

@@ -75,13 +75,14 @@ impl<'a> Fixture<'a> {
 
     /// Returns each broker's host name, with the address of its node and of its Service. Broker `i` is on `NODES[i]`.
     fn broker_names(&self) -> Result<Vec<BrokerName>> {
-        let name = |(ordinal, (_, node)): (usize, (&str, &str))| {
+        let mut names = Vec::new();
+        for (ordinal, (_, node_ip)) in NODES.into_iter().enumerate() {
             let name = format!("rocketmq-broker-{ordinal}");
             let service = self.testbed.client().get("v1", "Service", Some(NAMESPACE), &name)?;
-            let service = service["spec"]["clusterIP"].as_str().context("a Service without an address")?.parse()?;
-            Ok(BrokerName { name, node: node.parse()?, service })
-        };
-        NODES.into_iter().enumerate().map(name).collect()
+            let cluster_ip = service["spec"]["clusterIP"].as_str().context("a Service without an address")?.parse()?;
+            names.push(BrokerName { name, node: node_ip.parse()?, service: cluster_ip });
+        }
+        Ok(names)
     }
 
     /// Starts CoreDNS, and waits until it has synced with the API server.

@@ -34,8 +34,12 @@ pub struct DnsResponse {
 impl DnsResponse {
     /// Parses the output of `dig +comments +answer`.
     pub fn parse_dig_output(output: &str) -> Result<Self> {
-        let status = output.lines().find_map(|line| line.split_once("status: ")?.1.split_once(','));
-        let (status, _) = status.with_context(|| format!("no answer:\n{output}"))?;
+        // The header line contains `status: NOERROR, id: 1`.
+        let status_and_rest = output.lines().find_map(|line| {
+            let (_, after_label) = line.split_once("status: ")?;
+            after_label.split_once(',')
+        });
+        let (status, _) = status_and_rest.with_context(|| format!("no answer:\n{output}"))?;
         let lines = output.lines().filter(|line| !line.starts_with(';') && !line.is_empty());
         // Omit the TTL, which counts down for a cached record.
         let record = |line: &str| {

@@ -208,14 +208,18 @@ impl HardenedChart {
             for address in Cluster::query_name_server(server)?.group(BROKER_GROUP).brokers.values() {
                 let response = cluster.request(address, &Request::new(RequestCode::BrokerConfig))?;
                 let text = response.text()?;
-                let is_reported = |key: &&str| text.lines().any(|line| line.starts_with(*key));
-                let missing =
-                    EXPECTED_BROKER_SETTINGS.into_iter().filter(|line| !text.lines().any(|found| found == *line));
-                let wrong: Vec<String> = missing
-                    .map(|line| format!("has not {line}"))
-                    .chain(UNSUPPORTED_KEYS.into_iter().filter(is_reported).map(|key| format!("was told {key}")))
-                    .collect();
-                ensure!(wrong.is_empty(), "{address} {}", wrong.join(", "));
+                let mut problems = Vec::new();
+                for setting in EXPECTED_BROKER_SETTINGS {
+                    if !text.lines().any(|line| line == setting) {
+                        problems.push(format!("has not {setting}"));
+                    }
+                }
+                for key in UNSUPPORTED_KEYS {
+                    if text.lines().any(|line| line.starts_with(key)) {
+                        problems.push(format!("was told {key}"));
+                    }
+                }
+                ensure!(problems.is_empty(), "{address} {}", problems.join(", "));
             }
             Ok(())
         })

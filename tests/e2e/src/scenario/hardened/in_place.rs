@@ -112,17 +112,20 @@ fn roll_out_hardened(release: &Release, hardened: &str, measured: &mut Measureme
         Assertion::Ready.label_error(capture_stdout(&mut kubectl))?;
     }
     Assertion::Ready.label_error(wait_for("new servers", Duration::from_mins(1), || {
-        let now = server_pods();
-        let is_new = now.iter().all(|pod| pod.snapshot().is_running && before.iter().all(|old| old.uid != pod.uid));
-        Ok((now.len() == before.len() && is_new).then_some(()))
+        let current = server_pods();
+        let are_all_replaced =
+            current.iter().all(|pod| pod.snapshot().is_running && before.iter().all(|old| old.uid != pod.uid));
+        Ok((current.len() == before.len() && are_all_replaced).then_some(()))
     }))?;
     measured.notes.push(format!("hardened in {:.0} s", begin.elapsed().as_secs_f64()));
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     for old in &before {
         let node = release.pod(&old.name)?.node.clone();
-        let is_broker = old.name.starts_with(BROKER_GROUP);
-        Assertion::Placement.check(!is_broker || node == old.node, || format!("{} has moved to {node}", old.name))?;
-        if let Some(termination) = testbed.kubelet.last_termination(&old.uid).filter(|_| is_broker) {
+        if !old.name.starts_with(BROKER_GROUP) {
+            continue;
+        }
+        Assertion::Placement.check(node == old.node, || format!("{} has moved to {node}", old.name))?;
+        if let Some(termination) = testbed.kubelet.last_termination(&old.uid) {
             let abort = if termination.has_abort_file { "an" } else { "no" };
             measured
                 .notes

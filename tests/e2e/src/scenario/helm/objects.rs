@@ -50,12 +50,12 @@ pub fn convert_to_test_hook(job: &mut Value) {
 pub fn ensure_live_objects_match(expected: &[Value], live: &[Value]) -> Result<()> {
     compare::ensure_fields_match(expected, live)?;
     for (expected, live) in expected.iter().zip(live) {
-        let (expected_labels, actual) = (&expected["metadata"]["labels"], &live["metadata"]["labels"]);
+        let (expected_labels, live_labels) = (&expected["metadata"]["labels"], &live["metadata"]["labels"]);
         // The API server adds labels to a Job, so a Job's labels need not match exactly.
         let may_have_server_labels = live["kind"] == "Job";
         ensure!(
-            expected_labels == actual || may_have_server_labels,
-            "{}: labels {actual}, not {expected_labels}",
+            expected_labels == live_labels || may_have_server_labels,
+            "{}: labels {live_labels}, not {expected_labels}",
             kind_and_name(live)
         );
         let is_hook = !live["metadata"]["annotations"]["helm.sh/hook"].is_null();
@@ -142,7 +142,7 @@ pub fn wait_for_pvcs(testbed: &Testbed, namespace: &str, objects: &[Value]) -> R
 pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> Result<()> {
     let stateful_sets = objects.iter().filter(|object| object["kind"] == "StatefulSet");
     let with_pvcs = stateful_sets.filter(|object| object["spec"]["volumeClaimTemplates"].is_array());
-    let pvcs: u64 = with_pvcs.filter_map(|object| object["spec"]["replicas"].as_u64()).sum();
+    let expected_pvc_count: u64 = with_pvcs.filter_map(|object| object["spec"]["replicas"].as_u64()).sum();
     let mut remaining = BTreeSet::new();
     let removed = wait_for("end of the release", Duration::from_secs(20), || {
         remaining = list_object_names(testbed, namespace)?;
@@ -152,9 +152,9 @@ pub fn ensure_removed(testbed: &Testbed, namespace: &str, objects: &[Value]) -> 
         let is_smoke_test = |name: &String| name.contains("-smoke-test");
         let kept_pvcs = remaining.iter().filter(|name| is_broker_pvc(name)).count();
         let leftovers = remaining.iter().filter(|name| !is_broker_pvc(name) && !is_smoke_test(name)).count();
-        Ok((leftovers == 0 && u64::try_from(kept_pvcs)? == pvcs).then_some(()))
+        Ok((leftovers == 0 && u64::try_from(kept_pvcs)? == expected_pvc_count).then_some(()))
     });
-    ensure!(removed.is_ok(), "{pvcs} claims should be left, but there are {remaining:?}");
+    ensure!(removed.is_ok(), "{expected_pvc_count} claims should be left, but there are {remaining:?}");
     for volume in objects.iter().filter(|object| object["kind"] == "PersistentVolume") {
         let live = testbed.client().get_live(volume)?;
         ensure!(live["metadata"]["deletionTimestamp"].is_null(), "{} is on its way out", kind_and_name(volume));

@@ -7,9 +7,9 @@ use crate::release::Release;
 
 /// Returns an object by its kind and its name without the release prefix.
 pub fn find_object<'a>(objects: &'a mut [Value], kind: &str, name: &str) -> Result<&'a mut Value> {
-    let name = format!("{}-{name}", Release::DEFAULT_NAME);
-    let mut found = objects.iter_mut().filter(|object| object["kind"] == kind && object["metadata"]["name"] == name);
-    found.next().with_context(|| format!("no {kind} {name}"))
+    let full_name = format!("{}-{name}", Release::DEFAULT_NAME);
+    let object = objects.iter_mut().find(|object| object["kind"] == kind && object["metadata"]["name"] == full_name);
+    object.with_context(|| format!("no {kind} {full_name}"))
 }
 
 /// Returns the value at a JSON pointer.
@@ -63,12 +63,12 @@ pub fn rewrite_config(
         objects.iter_mut().find(|object| object["data"][&first_file].is_string()).context("no broker's file")?;
     let files = value_at(config_map, "/data")?.as_object_mut().context("no files")?;
     let broker_files = files.iter_mut().filter(|(file, _)| file.strip_suffix(".conf").is_some());
+    let has_key = |line: &str| line.split_once('=').is_some_and(|(line_key, _)| line_key == key);
     let mut rewritten_count = 0;
     for (index, (file, text)) in broker_files.enumerate() {
         let old_text = text.as_str().with_context(|| format!("{file} is no text"))?;
-        let has_key = |line: &&str| line.split_once('=').is_some_and(|(line_key, _)| line_key == key);
-        ensure!(old_text.lines().any(|line| has_key(&line)), "{file} has no {key}");
-        let rewrite = |line: &str| if has_key(&line) { edit_line(index, line) } else { Some(line.to_owned()) };
+        ensure!(old_text.lines().any(has_key), "{file} has no {key}");
+        let rewrite = |line: &str| if has_key(line) { edit_line(index, line) } else { Some(line.to_owned()) };
         let lines: Vec<String> = old_text.lines().filter_map(rewrite).collect();
         *text = Value::String(lines.join("\n") + "\n");
         rewritten_count += 1;

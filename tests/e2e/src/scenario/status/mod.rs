@@ -131,8 +131,10 @@ fn start_workload(traffic: &Traffic) -> Result<()> {
 fn check_healthy(release: &Release, status: &StatusPipeline) -> Result<StatusRun> {
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     // On a busy machine, a request can time out. Only such an inconclusive run is repeated: any finding fails at once.
-    let run =
-        status.run_until("a conclusive report", |run| run.exit_code != EXIT_UNKNOWN || !run.codes().is_empty())?;
+    let run = status.run_until("a conclusive report", |run| {
+        let is_inconclusive = run.exit_code == EXIT_UNKNOWN && run.codes().is_empty();
+        !is_inconclusive
+    })?;
     run.check("exit code 0 and no finding", run.exit_code == EXIT_HEALTHY && run.codes().is_empty())?;
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     // Without controllers, there is no SyncStateSet, and all three registered brokers must be in sync.
