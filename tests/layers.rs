@@ -60,6 +60,7 @@ fn architecture_table(name: &str) -> Vec<Vec<String>> {
     inside.lines().filter(|line| line.starts_with('|')).skip(2).map(cells).collect()
 }
 
+/// Returns the texts between pairs of backticks in a Markdown table cell.
 fn backticked_names(cell: &str) -> BTreeSet<String> {
     cell.split('`').skip(1).step_by(2).map(str::to_owned).collect()
 }
@@ -180,8 +181,9 @@ fn dependency_names(manifest: &str) -> Vec<String> {
         // A dependency line is `name = …` or `name.workspace = true`. Comments and continuation lines are skipped.
         if let Some(section) = line.strip_prefix('[') {
             is_in_dependencies = section.trim_end().trim_end_matches(']').ends_with("dependencies");
-        } else if let Some((name, _)) =
-            line.split_once('=').filter(|_| is_in_dependencies && !line.starts_with(['#', ' ']))
+        } else if is_in_dependencies
+            && !line.starts_with(['#', ' '])
+            && let Some((name, _)) = line.split_once('=')
         {
             crate_names.push(name.trim().split('.').next().unwrap_or_default().to_owned());
         }

@@ -105,11 +105,11 @@ fn proxies_use_the_max_message_size_of_the_brokers() {
 #[cfg(unix)]
 fn config_lines_from_a_secret_follow_those_from_the_config_map() {
     let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join("config-secret");
-    let text = include_str!("../templates/config-secret.sh");
-    let script = ["/run/rocketmq", "/etc/rocketmq", "/secrets"].iter().fold(text.to_owned(), |script, path| {
+    let mut script = include_str!("../templates/config-secret.sh").to_owned();
+    for path in ["/run/rocketmq", "/etc/rocketmq", "/secrets"] {
         std::fs::create_dir_all(dir.join(path.trim_start_matches('/'))).unwrap();
-        script.replace(path, &format!("{}{path}", dir.display()))
-    });
+        script = script.replace(path, &format!("{}{path}", dir.display()));
+    }
     std::fs::write(dir.join("etc/rocketmq/mq-broker-0.conf"), "listenPort=10911\nauditUser=a\n").unwrap();
     std::fs::write(dir.join("secrets/broker.conf"), "auditPassword=$HOME \\ x").unwrap();
     // Run the script twice: a restarted container finds the files that its first run wrote.

@@ -20,7 +20,8 @@ fn render_example_objects() -> Vec<Rendered> {
     for entry in std::fs::read_dir(dir).unwrap() {
         let mut sources = Sources::new();
         let file = sources.add("values.yaml", std::fs::read_to_string(entry.unwrap().path()).unwrap());
-        for only in [&[][..], &["smoke-test".to_owned()]] {
+        let default_components: &[String] = &[];
+        for only in [default_components, &["smoke-test".to_owned()]] {
             let release = RequestedRelease::default();
             objects.extend(pipeline::render(&sources, &[Input::File(file)], &release, only).value.unwrap().objects);
         }

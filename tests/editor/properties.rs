@@ -55,24 +55,25 @@ proptest! {
     #[test]
     fn an_edit_reads_back_and_touches_no_other_line(
         example_index in 0..7_usize,
-        at in prop::sample::select(vec!["broker.replicas", "broker.config.flushDiskType", "console.enabled", "nodes.0.name", "timezone", "image.registry", "broker.jvm.heap"]),
+        field in prop::sample::select(vec!["broker.replicas", "broker.config.flushDiskType", "console.enabled", "nodes.0.name", "timezone", "image.registry", "broker.jvm.heap"]),
         input in "[a-z0-9:#'\"\\[{ -]{0,12}",
     ) {
         let text = &example_texts()[example_index];
-        let Ok(edits) = editor::edit(text, &parse_path(at), Some(Node::generated(input.as_str()))) else {
+        let Ok(edits) = editor::edit(text, &parse_path(field), Some(Node::generated(input.as_str()))) else {
             // No generated path indexes into a missing list, so the edit must succeed.
-            prop_assert!(false, "{at} of {text}");
+            prop_assert!(false, "{field} of {text}");
             return Ok(());
         };
         let after = rmq::yaml::edit::apply(text, &edits);
         let explicit = editor::explicit_values(&after).expect("a readable text");
         // In a numeric or boolean field, the edit converts a matching string to the field's type.
-        let coerced = match at {
+        let coerced = match field {
             "broker.replicas" => parse_int(&input).map(Value::from),
             "console.enabled" => parse_bool(&input).map(Value::from),
             _ => None,
         };
-        prop_assert_eq!(explicit.at(&parse_path(at)).map(|node| &node.value), Some(&coerced.unwrap_or_else(|| input.as_str().into())));
+        let expected = coerced.unwrap_or_else(|| input.as_str().into());
+        prop_assert_eq!(explicit.at(&parse_path(field)).map(|node| &node.value), Some(&expected));
         let comments = |text: &str| text.lines().filter(|line| line.starts_with('#')).map(str::to_owned).collect::<Vec<_>>();
         prop_assert_eq!(comments(&after), comments(text));
         let lost = text.lines().filter(|line| !after.lines().any(|kept| kept == *line)).count();

@@ -11,11 +11,14 @@ const ADMIN_ACL_FILE: &str = "accounts:\n- {accessKey: the-admin, secretKey: abc
 fn format_acl_rules(values: &str) -> String {
     let values: serde_yaml::Value = serde_yaml::from_str(values).unwrap();
     let users = values["acl"]["users"].as_sequence().into_iter().flatten();
-    let rule = |rule: &serde_yaml::Value| {
-        let kind = if rule["topic"].is_null() { "group" } else { "topic" };
-        format!("{kind}:{}={}", rule[kind].as_str().unwrap(), rule["allow"].as_str().unwrap())
-    };
-    users.flat_map(|user| user["rules"].as_sequence().into_iter().flatten()).map(rule).collect::<Vec<_>>().join(" ")
+    let mut formatted = Vec::new();
+    for user in users {
+        for rule in user["rules"].as_sequence().into_iter().flatten() {
+            let kind = if rule["topic"].is_null() { "group" } else { "topic" };
+            formatted.push(format!("{kind}:{}={}", rule[kind].as_str().unwrap(), rule["allow"].as_str().unwrap()));
+        }
+    }
+    formatted.join(" ")
 }
 
 /// Imports one account per row. A row is `(account fields, expected rules, part of the expected warning)`. An empty

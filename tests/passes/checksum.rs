@@ -143,14 +143,10 @@ fn an_existing_checksum_or_reloader_suffices_unless_a_pass_changes_the_file() {
 fn the_checksum_covers_the_edited_file_in_any_document_order() {
     let names = ["config-keys", "checksum"].map(str::to_owned).to_vec();
     let run_both_passes = |text: &str| run(text, &Config { passes: names.clone(), ..Config::default() }).text;
-    let (stateful_set, config_map) = broker_manifests("isolateLogs=true", "")
-        .split_once("---\n")
-        .map(|(a, b)| (a.to_owned(), b.to_owned()))
-        .unwrap();
-    let (config_map_first, config_map_last) = (
-        run_both_passes(&format!("{config_map}---\n{stateful_set}")),
-        run_both_passes(&format!("{stateful_set}---\n{config_map}")),
-    );
+    let stream = broker_manifests("isolateLogs=true", "");
+    let (stateful_set, config_map) = stream.split_once("---\n").unwrap();
+    let config_map_first = run_both_passes(&format!("{config_map}---\n{stateful_set}"));
+    let config_map_last = run_both_passes(&format!("{stateful_set}---\n{config_map}"));
     let checksum_line =
         |text: &str| text.lines().find(|line| line.contains("mounted-config")).map(str::to_owned).unwrap();
     assert_eq!(checksum_line(&config_map_first), checksum_line(&config_map_last));

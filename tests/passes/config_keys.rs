@@ -92,8 +92,7 @@ fn unknown_keys_are_removed_and_misparsed_values_are_corrected() {
             expect_changed(&["brokerName=a"], &["brokerName=a "]),
         ),
     ];
-    let case = |(name, image, conf, expected)| Case { name, stream: broker_manifests(image, conf), expected };
-    check_pass("config-keys", cases.into_iter().map(case).collect());
+    check_config_cases(cases);
 }
 
 #[test]

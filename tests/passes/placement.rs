@@ -167,11 +167,9 @@ fn equivalent_existing_anti_affinity_is_left_unchanged() {
 
 #[test]
 fn workloads_that_are_not_known_to_be_a_group_are_skipped() {
-    let two_workloads = |labels: [&str; 2], broker_names: [&str; 2]| {
-        let conf = |name: &str| GROUP_CONF.replace("=g", &format!("={name}"));
-        broker_manifests("a", 1, labels[0], &conf(broker_names[0]), "")
-            + &broker_manifests("b", 1, labels[1], &conf(broker_names[1]), "")
-    };
+    // The StatefulSets `a` and `b` have the same Pod labels, but belong to the broker groups `g` and `h`.
+    let groups_with_same_labels = broker_manifests("a", 2, "{app: x}", GROUP_CONF, "")
+        + &broker_manifests("b", 2, "{app: x}", &GROUP_CONF.replace("=g", "=h"), "");
     check_pass(
         "placement",
         vec![
@@ -194,7 +192,7 @@ fn workloads_that_are_not_known_to_be_a_group_are_skipped() {
             },
             Case {
                 name: "a selector that counts another group",
-                stream: two_workloads(["{app: x}", "{app: x}"], ["g", "h"]).replace("replicas: 1", "replicas: 2"),
+                stream: groups_with_same_labels,
                 expected: Expected::Skipped(
                     "its selector also matches Pods of StatefulSet mq/b, which are outside its group",
                 ),

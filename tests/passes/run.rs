@@ -121,16 +121,19 @@ fn to_strings(lines: &[&str]) -> Vec<String> {
 
 /// Returns the lines that only `old` has and the lines that only `new` has, in order.
 fn diff_lines(old: &[String], new: &[String]) -> (Vec<String>, Vec<String>) {
-    let difference = |left: &[String], right: &[String]| {
-        let mut unmatched = right.to_vec();
-        let mut difference = Vec::new();
-        for line in left {
-            match unmatched.iter().position(|other| other == line) {
-                Some(index) => drop(unmatched.remove(index)),
-                None => difference.push(line.clone()),
-            }
+    (unmatched_lines(old, new), unmatched_lines(new, old))
+}
+
+/// Returns the `lines` that have no equal in `others`. Each line of `others` matches at most once.
+fn unmatched_lines(lines: &[String], others: &[String]) -> Vec<String> {
+    let mut candidates = others.to_vec();
+    let mut unmatched = Vec::new();
+    for line in lines {
+        if let Some(index) = candidates.iter().position(|candidate| candidate == line) {
+            candidates.remove(index);
+        } else {
+            unmatched.push(line.clone());
         }
-        difference
-    };
-    (difference(old, new), difference(new, old))
+    }
+    unmatched
 }

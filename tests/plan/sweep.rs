@@ -17,11 +17,12 @@ const EXAMPLES: [&str; 3] = ["minimal", "replicated", "three-nodes"];
 /// Returns why `plan` calls a mutation harmless, or `NO VERDICT` if `plan` did not notice it. Returns `None` if the
 /// mutation is not assessed or causes more than a restart.
 fn harmless_verdict(result: &Assessment) -> Option<String> {
-    let reasons: BTreeSet<&str> = result.harmless.iter().filter_map(|change| change.reason.as_deref()).collect();
-    let reasons = reasons.into_iter().collect::<Vec<_>>().join("; ");
     if !result.not_assessed.is_empty() {
         return None;
     }
+    let distinct_reasons: BTreeSet<&str> =
+        result.harmless.iter().filter_map(|change| change.reason.as_deref()).collect();
+    let reasons = distinct_reasons.into_iter().collect::<Vec<_>>().join("; ");
     if result.plan.effects.is_empty() {
         return Some(if reasons.is_empty() { "NO VERDICT".to_owned() } else { reasons });
     }
@@ -167,9 +168,9 @@ fn every_leaf_of_the_manifests_gets_a_verdict() {
             let kind = if leaf.starts_with("/metadata/") { "*" } else { objects[*index]["kind"].as_str().unwrap() };
             (format!("{kind} {}", leaf.replace("~1", "/")), new.join("\n---\n"))
         };
-        lines.extend(collect_verdicts(&cases, |cases| {
-            list_harmless_mutations(&old, cases.iter().map(to_named_manifests))
-        }));
+        let harmless =
+            collect_verdicts(&cases, |chunk| list_harmless_mutations(&old, chunk.iter().map(to_named_manifests)));
+        lines.extend(harmless);
     }
     assert_golden("tests/data/plan/harmless-manifests.txt", &lines.into_iter().collect::<String>());
 }

@@ -22,23 +22,28 @@ fn broker_anti_affinity() -> String {
     format!("broker: {{affinity: {{podAntiAffinity: {{{terms}}}}}}}")
 }
 
-/// Returns a live default cluster. Each letter of `nodes` is the zone of one node, and `-` is a node without a zone.
-/// The brokers run on the nodes with the indexes `brokers`, and the controllers on the first three nodes.
-fn live_cluster(nodes: &str, brokers: [usize; 3]) -> String {
-    let node = |(index, zone)| {
+/// Returns a live default cluster. Each letter of `node_zones` is the zone of one node; `-` is a node without a zone.
+/// The brokers run on the nodes with the indexes `broker_nodes`, and the controllers on the first three nodes.
+fn live_cluster(node_zones: &str, broker_nodes: [usize; 3]) -> String {
+    let node_manifest = |index: usize, zone: char| {
         let labels = if zone == '-' { String::new() } else { format!("topology.kubernetes.io/zone: {zone}") };
         format!("---\napiVersion: v1\nkind: Node\nmetadata: {{uid: x, name: n{index}, labels: {{{labels}}}}}\n")
     };
-    let pod = |owner: &str, ordinal: usize, node: usize| {
+    let pod_manifest = |owner: &str, ordinal: usize, node: usize| {
         format!(
             "---\napiVersion: v1\nkind: Pod\nmetadata: {{uid: x, name: {owner}-{ordinal}, namespace: default, \
              ownerReferences: [{{kind: StatefulSet, name: {owner}}}]}}\nspec: {{nodeName: n{node}}}\n"
         )
     };
-    let pods = brokers.into_iter().enumerate().flat_map(|(ordinal, node)| {
-        [pod("rocketmq-broker", ordinal, node), pod("rocketmq-controller", ordinal, ordinal)]
-    });
-    render_as_live("", "") + &nodes.chars().enumerate().map(node).chain(pods).collect::<String>()
+    let mut stream = render_as_live("", "");
+    for (index, zone) in node_zones.chars().enumerate() {
+        stream += &node_manifest(index, zone);
+    }
+    for (ordinal, broker_node) in broker_nodes.into_iter().enumerate() {
+        stream += &pod_manifest("rocketmq-broker", ordinal, broker_node);
+        stream += &pod_manifest("rocketmq-controller", ordinal, ordinal);
+    }
+    stream
 }
 
 /// Returns the reasons why the changes of a workload are not assessed.

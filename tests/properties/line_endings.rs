@@ -50,9 +50,11 @@ proptest! {
         let mixed: Vec<String> = BROKER_MANIFESTS.lines().zip(&crlf_flags).map(with_line_ending).collect();
         let hardened = run(FAST_PATH, &mixed.concat(), &harden_config()).unwrap();
         prop_assert_eq!(Some(hardened.replace('\r', "")), run(FAST_PATH, BROKER_MANIFESTS, &harden_config()));
+        // `any` advances this iterator, so the loop also checks the order of the lines.
         let mut output_lines = hardened.split_inclusive('\n');
         // Hardening removes the lines that contain `gone`, except for the comment line in broker.conf.
-        for line in mixed.iter().filter(|line| !line.contains("gone") || line.contains("comment")) {
+        let is_removed = |line: &str| line.contains("gone") && !line.contains("comment");
+        for line in mixed.iter().filter(|line| !is_removed(line)) {
             prop_assert!(output_lines.any(|kept| kept == line), "{line:?} in {hardened:?}");
         }
     }

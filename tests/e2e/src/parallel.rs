@@ -16,11 +16,15 @@ pub fn try_map<T: Send, R: Send>(
 ) -> Result<Vec<R>> {
     let queue = Mutex::new(items.into_iter().enumerate());
     let next_item = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
+    let run_catching_panic =
+        |item: T| catch_unwind(AssertUnwindSafe(|| run(item))).unwrap_or_else(|_| Err(anyhow!("a thread panicked")));
     // Each worker takes items until the queue is empty, and returns each result with its input index.
     let work = || {
-        let task =
-            |item| catch_unwind(AssertUnwindSafe(|| run(item))).unwrap_or_else(|_| Err(anyhow!("a thread panicked")));
-        std::iter::from_fn(next_item).map(|(index, item)| (index, task(item))).collect::<Vec<_>>()
+        let mut finished = Vec::new();
+        while let Some((index, item)) = next_item() {
+            finished.push((index, run_catching_panic(item)));
+        }
+        finished
     };
     let mut results: Vec<(usize, Result<R>)> = thread::scope(|scope| {
         let threads: Vec<_> = (0..MAX_PARALLEL).map(|_| scope.spawn(work)).collect();

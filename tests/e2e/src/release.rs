@@ -85,7 +85,7 @@ impl Release {
         Self::from_named_objects(testbed, namespace, Self::DEFAULT_NAME, objects)
     }
 
-    /// Like [`Self::from_objects`], with another release name.
+    /// Creates the `Release` called `name` from already rendered objects. Does not apply them.
     pub fn from_named_objects(
         testbed: &Arc<Testbed>,
         namespace: &str,
@@ -168,7 +168,7 @@ impl Release {
         let mut name_servers = Vec::new();
         for pod in self.pods("namesrv") {
             let is_up = pod.snapshot().is_running && !self.testbed.kubelet.is_unreachable(&pod.node);
-            if let (true, Some(address)) = (is_up, pod.snapshot().address) {
+            if is_up && let Some(address) = pod.snapshot().address {
                 name_servers.push(SocketAddr::new(address.into(), NAME_SERVER_PORT));
             }
         }

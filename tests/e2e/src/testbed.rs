@@ -257,7 +257,12 @@ impl Testbed {
     pub fn reconnect_node(&self, node: &str) -> Result<()> {
         self.network.restore_node_address(node)?;
         self.kubelet.set_unreachable(node, false);
-        self.kubelet.pods_on(node).iter().try_for_each(|pod| pod.host().map_or(Ok(()), |host| host.reconnect()))
+        for pod in self.kubelet.pods_on(node) {
+            if let Ok(host) = pod.host() {
+                host.reconnect()?;
+            }
+        }
+        Ok(())
     }
 
     /// Simulates a power failure: the node's processes stop and its address disappears, without any notification.
@@ -285,7 +290,8 @@ impl Testbed {
     pub fn restore_nodes(&self) -> Result<()> {
         for node in self.client().list("v1", "Node", None)? {
             let name = &node["metadata"]["name"];
-            if NODES.iter().all(|(initial, _)| name != initial) {
+            let is_initial_node = NODES.iter().any(|(initial_name, _)| name == initial_name);
+            if !is_initial_node {
                 let object = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}});
                 self.client().delete(&object, &json!({}))?;
             }

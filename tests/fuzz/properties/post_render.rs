@@ -18,17 +18,17 @@ pub fn check(input: &str) {
     let result = run_with_diagnostics(FAST_PATH, stream, &config);
     assert_no_internal_error(&result.diagnostics);
     assert_eq!(result.value.is_none(), result.diagnostics.has_errors(), "{:?}", result.diagnostics);
-    let once = result.value.as_ref().map(|result| output_text(stream, result));
+    let fast = result.value.as_ref().map(|rendered| output_text(stream, rendered));
     let full = run(FULL_PATH, stream, &config);
     // The two paths may differ in one case. Only the full path rejects an invalid `---` line in a stream without
     // RocketMQ objects.
-    let is_passed_through = full.is_none() && once.as_deref() == Some(stream);
-    assert!(once == full || is_passed_through, "the fast path gives {once:?}, the full path {full:?}");
-    if let Some(result) = result.value {
-        check_edits(stream, &result);
+    let is_passed_through = full.is_none() && fast.as_deref() == Some(stream);
+    assert!(fast == full || is_passed_through, "the fast path gives {fast:?}, the full path {full:?}");
+    if let Some(rendered) = result.value {
+        check_edits(stream, &rendered);
     }
-    if let Some(once) = once {
-        assert_eq!(run(FAST_PATH, &once, &config).as_ref(), Some(&once), "not idempotent");
+    if let Some(output) = fast {
+        assert_eq!(run(FAST_PATH, &output, &config).as_ref(), Some(&output), "not idempotent");
     }
 }
 

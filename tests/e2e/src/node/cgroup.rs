@@ -156,10 +156,16 @@ impl CpuCgroup {
     pub fn from_process(process: Pid) -> Result<Self> {
         let cgroups = fs::read_to_string(format!("/proc/{process}/cgroup"))?;
         // Each line is `ID:CONTROLLERS:PATH`. Prefer the v1 `cpu` hierarchy to the v2 one, which lists no controllers.
-        let mut entries = cgroups.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
-        let v1 = entries.clone().find(|(controllers, _)| controllers.split(',').any(|controller| controller == "cpu"));
-        let (hierarchy, path) =
-            v1.or_else(|| entries.find(|(controllers, _)| controllers.is_empty())).context("no cgroup")?;
+        let entries: Vec<(&str, &str)> = cgroups
+            .lines()
+            .filter_map(|line| {
+                let (_id, controllers_and_path) = line.split_once(':')?;
+                controllers_and_path.split_once(':')
+            })
+            .collect();
+        let v1 = entries.iter().find(|(controllers, _)| controllers.split(',').any(|controller| controller == "cpu"));
+        let v2 = entries.iter().find(|(controllers, _)| controllers.is_empty());
+        let &(hierarchy, path) = v1.or(v2).context("no cgroup")?;
         ensure!(path.contains(RUN_CGROUP_PREFIX), "process {process} is in the foreign cgroup {path}");
         Ok(Self(Path::new(CGROUP_ROOT).join(hierarchy).join(path.trim_start_matches('/'))))
     }
@@ -167,13 +173,12 @@ impl CpuCgroup {
     /// Limits the container to this many millicores, enforced once a second; `None` removes the limit.
     pub fn set_limit(&self, millicores: Option<u32>) -> Result<()> {
         // The period is 1,000,000 microseconds, so one millicore is a quota of 1,000. `cpu.max` exists only in v2.
-        let quota =
-            |unlimited: &str| millicores.map_or_else(|| unlimited.to_owned(), |limit| (limit * 1000).to_string());
+        let quota = millicores.map(|limit| (limit * 1000).to_string());
         let written = if self.0.join("cpu.max").exists() {
-            fs::write(self.0.join("cpu.max"), format!("{} 1000000", quota("max")))
+            fs::write(self.0.join("cpu.max"), format!("{} 1000000", quota.as_deref().unwrap_or("max")))
         } else {
             fs::write(self.0.join("cpu.cfs_period_us"), "1000000")
-                .and_then(|()| fs::write(self.0.join("cpu.cfs_quota_us"), quota("-1")))
+                .and_then(|()| fs::write(self.0.join("cpu.cfs_quota_us"), quota.as_deref().unwrap_or("-1")))
         };
         written.with_context(|| format!("cannot set the CPU quota of {}", self.0.display()))
     }
@@ -188,10 +193,14 @@ impl CpuCgroup {
 /// Removes the cgroups of this test run and of interrupted runs. A cgroup that still has a process cannot be removed.
 pub fn clean_up() {
     // A run's cgroup is named after the PID of its outermost process.
-    let is_finished = |pid: &str| pid == std::process::id().to_string() || !Path::new("/proc").join(pid).exists();
+    let own_pid = std::process::id().to_string();
+    let has_exited = |pid: &str| !Path::new("/proc").join(pid).exists();
     for parent in current_parent_cgroups().unwrap_or_default() {
-        for entry in fs::read_dir(parent.path).into_iter().flatten().flatten() {
-            if entry.file_name().to_string_lossy().strip_prefix(RUN_CGROUP_PREFIX).is_some_and(is_finished) {
+        let Ok(entries) = fs::read_dir(parent.path) else { continue };
+        for entry in entries.flatten() {
+            let name = entry.file_name().to_string_lossy().into_owned();
+            let Some(pid) = name.strip_prefix(RUN_CGROUP_PREFIX) else { continue };
+            if pid == own_pid || has_exited(pid) {
                 remove_recursively(&entry.path());
             }
         }
@@ -199,8 +208,11 @@ pub fn clean_up() {
 }
 
 fn remove_recursively(group: &Path) {
-    let children = fs::read_dir(group).into_iter().flatten().flatten().map(|entry| entry.path());
-    children.filter(|child| child.is_dir()).for_each(|child| remove_recursively(&child));
+    if let Ok(entries) = fs::read_dir(group) {
+        for child in entries.flatten().map(|entry| entry.path()).filter(|path| path.is_dir()) {
+            remove_recursively(&child);
+        }
+    }
     // Ignore errors: the next test run tries to remove the cgroup again.
     let _ = fs::remove_dir(group);
 }

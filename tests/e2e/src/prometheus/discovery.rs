@@ -13,35 +13,39 @@ pub fn scrape_targets(client: &Client, namespace: &str) -> Result<Value> {
 
 /// Returns a scrape target for each container port of a Pod, with the `__meta_kubernetes_*` labels of Pod discovery.
 fn pod_targets(pod: &Value) -> Vec<Value> {
+    let pod_labels = discovery_labels(pod);
+    let address = pod["status"]["podIP"].as_str().unwrap_or_default();
+    let mut targets = Vec::new();
+    for container in pod["spec"]["containers"].as_array().into_iter().flatten() {
+        for port in container["ports"].as_array().into_iter().flatten() {
+            let mut labels = pod_labels.clone();
+            labels.insert("__meta_kubernetes_pod_container_name".to_owned(), container["name"].clone());
+            labels.insert("__meta_kubernetes_pod_container_port_name".to_owned(), port["name"].clone());
+            targets.push(json!({"targets": [format!("{address}:{}", port["containerPort"])], "labels": labels}));
+        }
+    }
+    targets
+}
+
+/// Returns the `__meta_kubernetes_*` labels that all targets of a Pod share.
+fn discovery_labels(pod: &Value) -> Map<String, Value> {
     let (metadata, status) = (&pod["metadata"], &pod["status"]);
     let conditions = status["conditions"].as_array().into_iter().flatten();
     let ready = conditions.filter(|condition| condition["type"] == "Ready").find_map(|ready| ready["status"].as_str());
     let mut labels = Map::new();
-    let mut label = |name: &str, value: &Value| {
+    let mut add_label = |name: &str, value: &Value| {
         labels.insert(format!("__meta_kubernetes_{name}"), json!(value.as_str().unwrap_or_default()));
     };
-    label("namespace", &metadata["namespace"]);
-    label("pod_name", &metadata["name"]);
-    label("pod_phase", &status["phase"]);
-    label("pod_ready", &json!(ready.unwrap_or("unknown").to_lowercase()));
-    for (name, value) in metadata["labels"].as_object().into_iter().flatten() {
-        let name = sanitize_label_name(name);
-        label(&format!("pod_label_{name}"), value);
-        label(&format!("pod_labelpresent_{name}"), &json!("true"));
+    add_label("namespace", &metadata["namespace"]);
+    add_label("pod_name", &metadata["name"]);
+    add_label("pod_phase", &status["phase"]);
+    add_label("pod_ready", &json!(ready.unwrap_or("unknown").to_lowercase()));
+    for (key, value) in metadata["labels"].as_object().into_iter().flatten() {
+        let name = sanitize_label_name(key);
+        add_label(&format!("pod_label_{name}"), value);
+        add_label(&format!("pod_labelpresent_{name}"), &json!("true"));
     }
-    let containers = pod["spec"]["containers"].as_array().into_iter().flatten();
-    let ports = containers.flat_map(|container| {
-        let ports = container["ports"].as_array().into_iter().flatten();
-        ports.map(move |port| (&container["name"], port))
-    });
-    let target = |(container, port): (&Value, &Value)| {
-        let mut labels = labels.clone();
-        labels.insert("__meta_kubernetes_pod_container_name".to_owned(), container.clone());
-        labels.insert("__meta_kubernetes_pod_container_port_name".to_owned(), port["name"].clone());
-        let address = status["podIP"].as_str().unwrap_or_default();
-        json!({"targets": [format!("{address}:{}", port["containerPort"])], "labels": labels})
-    };
-    ports.map(target).collect()
+    labels
 }
 
 /// Converts a Kubernetes label name into a valid Prometheus label name.

@@ -65,16 +65,20 @@ impl Display for Seconds {
 }
 
 fn align_columns(rows: &[[String; COLUMN_COUNT]]) -> String {
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
-    let widths: Vec<usize> = (0..HEADER.len()).map(width).collect();
-    let line = |row: &[String; COLUMN_COUNT]| {
-        let cells = row.iter().zip(&widths).enumerate().map(|(column, (cell, width))| match column {
-            0..FIRST_NUMERIC_COLUMN => format!("{cell:<width$}"),
-            _ => format!("{cell:>width$}"),
-        });
-        cells.collect::<Vec<_>>().join("  ").trim_end().to_owned() + "\n"
-    };
-    rows.iter().map(line).collect()
+    let column_width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
+    let widths: Vec<usize> = (0..HEADER.len()).map(column_width).collect();
+    let mut text = String::new();
+    for row in rows {
+        let mut cells = Vec::new();
+        for (column, cell) in row.iter().enumerate() {
+            let width = widths[column];
+            let is_numeric = column >= FIRST_NUMERIC_COLUMN;
+            cells.push(if is_numeric { format!("{cell:>width$}") } else { format!("{cell:<width$}") });
+        }
+        text.push_str(cells.join("  ").trim_end());
+        text.push('\n');
+    }
+    text
 }
 
 /// Returns a scenario's error, faults, container stops, memory use and notes, or an empty string if it has none.

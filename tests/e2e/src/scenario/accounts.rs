@@ -240,9 +240,9 @@ fn check_certificate_renewal(release: &Release, secret_data: &Value) -> Result<(
 fn run_in_toolbox(release: &Release, command: &str) -> Result<String> {
     wait_for("toolbox in which mqadmin works", WAIT_TIMEOUT, || {
         let handle = release.pods("toolbox").first().and_then(|pod| pod.snapshot().exec_handle);
-        let line: Vec<String> = command.split(' ').map(str::to_owned).collect();
-        let Some(mut command) = handle.and_then(|handle| handle.exec(&line)) else { return Ok(None) };
-        let printed = String::from_utf8_lossy(&capture_stdout(&mut command)?).into_owned();
+        let args: Vec<String> = command.split(' ').map(str::to_owned).collect();
+        let Some(mut exec) = handle.and_then(|handle| handle.exec(&args)) else { return Ok(None) };
+        let printed = String::from_utf8_lossy(&capture_stdout(&mut exec)?).into_owned();
         Ok(printed.contains("success").then_some(printed))
     })
 }

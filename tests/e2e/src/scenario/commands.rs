@@ -95,7 +95,7 @@ impl<'a> InstallTest<'a> {
         let method_id = &method.word;
         let helm_binaries = testbed.tools.helm()?;
         let helm = if method_id == "helm4" { &helm_binaries.four } else { &helm_binaries.three };
-        let shell = Shell::new(testbed, &format!("commands-{}", method.word), &[("helm", helm)])?;
+        let shell = Shell::new(testbed, &format!("commands-{method_id}"), &[("helm", helm)])?;
         for (name, text) in &method.files {
             std::fs::write(shell.dir.join(name), text)?;
         }

@@ -167,8 +167,9 @@ pub fn group_state(release: &Release, group: &str) -> Result<ReplicaState> {
 
 /// Fails if an election has changed the master epoch from `epoch`. `context` is appended to the error message.
 pub fn ensure_no_election(release: &Release, epoch: u64, context: &str) -> Result<()> {
-    let now = group_state(release, BROKER_GROUP)?.master_epoch;
-    Assertion::OneMaster.check(now == epoch, || format!("the master epoch went from {epoch} to {now} {context}"))
+    let current_epoch = group_state(release, BROKER_GROUP)?.master_epoch;
+    Assertion::OneMaster
+        .check(current_epoch == epoch, || format!("the master epoch went from {epoch} to {current_epoch} {context}"))
 }
 
 /// Returns the addresses of the group's brokers by broker ID, according to the controllers.

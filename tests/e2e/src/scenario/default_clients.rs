@@ -99,7 +99,8 @@ fn name_server_addresses(release: &Release) -> Vec<String> {
 
 /// Injects each master fault at each of the `FAULT_OFFSETS_SECONDS`, and waits for recovery after each.
 fn inject_faults(release: &Release, journals: &[PathBuf], measured: &mut Measurements) -> Result<Vec<Fault>> {
-    let (begin, mut injected) = (Instant::now(), Vec::new());
+    let begin = Instant::now();
+    let mut injected = Vec::new();
     let await_all_producers = || {
         TOPICS
             .iter()

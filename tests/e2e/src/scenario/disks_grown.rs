@@ -34,7 +34,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let values = fs::read_to_string(small_values_path(&harness.testbed.tools))?;
     let release = guide.install_cluster(&values)?;
     await_cluster_ready(&release, measured)?;
-    let (restart_counts, old_dirs) = (faults::pod_restart_counts(&release), broker_store_dirs(&release));
+    let restart_counts = faults::pod_restart_counts(&release);
+    let old_dirs = broker_store_dirs(&release);
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
     traffic.commit_idle_consumer_offset(BROKER_GROUP)?;

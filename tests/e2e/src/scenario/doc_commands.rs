@@ -125,10 +125,13 @@ fn run_command(testbed: &Arc<Testbed>, shell: &Shell, command: &str) -> Result<(
         shell.run(CREATE_ARGO_CD_STUB, EXIT_SUCCESS)?;
     }
     if command.starts_with("rmq status") {
-        // A new broker needs up to 30 s to register with every name server. The last run reports any failure.
-        if wait_for("healthy cluster", HEALTH_TIMEOUT, || Ok(shell.run(command, EXIT_SUCCESS).ok())).is_ok() {
+        // A new broker needs up to 30 s to register with every name server, so retry.
+        let retried = wait_for("healthy cluster", HEALTH_TIMEOUT, || Ok(shell.run(command, EXIT_SUCCESS).ok()));
+        if retried.is_ok() {
             return Ok(());
         }
+        // The retries discard their errors. Run the command once more to report why it fails.
+        return shell.run(command, EXIT_SUCCESS).map(drop);
     }
     if !command.starts_with("kubectl logs") {
         return shell.run(command, EXIT_SUCCESS).map(drop);
@@ -158,7 +161,8 @@ fn mask_generated_names(log: &str) -> Vec<&str> {
 fn code_blocks_after(text: &str, marker: &str) -> Vec<Vec<String>> {
     let blocks = text.split(marker).skip(1).filter_map(|rest| rest.split("```").nth(1));
     // The first line of a block is its language.
-    blocks
-        .map(|block| block.lines().skip(1).map(|line| line.trim().to_owned()).filter(|line| !line.is_empty()).collect())
-        .collect()
+    let code_lines = |block: &str| -> Vec<String> {
+        block.lines().skip(1).map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned).collect()
+    };
+    blocks.map(code_lines).collect()
 }

@@ -99,12 +99,8 @@ fn expire_oldest_files(release: &Release, pod: &PodHandle) -> Result<()> {
         release.testbed.kubelet.ensure_no_failures()?;
         Ok((!first.exists()).then_some(()))
     })?;
-    log_progress(&format!(
-        "{} has deleted {} of {} files",
-        pod.name,
-        files.len() - data_files(&dir)?.len(),
-        files.len()
-    ));
+    let deleted_count = files.len() - data_files(&dir)?.len();
+    log_progress(&format!("{} has deleted {deleted_count} of {} files", pod.name, files.len()));
     Ok(())
 }
 

@@ -142,9 +142,14 @@ fn check_cpu_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Resul
 /// Fails if the summed peak RSS of a sidecar's processes exceeds the budget.
 /// Each element of `sidecars` lists the processes of one sidecar.
 fn check_memory_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Result<()> {
-    let peak = |process: &Pid| peak_memory(*process).with_context(|| format!("{process} has exited"));
-    let peaks = sidecars.iter().map(|sidecar| Ok(sidecar.iter().map(peak).sum::<Result<u64>>()?.div_ceil(1024)));
-    let peaks = peaks.collect::<Result<Vec<u64>>>()?;
+    let mut peaks = Vec::new();
+    for processes in sidecars {
+        let mut total_kib: u64 = 0;
+        for process in processes {
+            total_kib += peak_memory(*process).with_context(|| format!("{process} has exited"))?;
+        }
+        peaks.push(total_kib.div_ceil(1024));
+    }
     let text = format!("coordinators have a peak RSS of {peaks:?} MiB; the budget is {MAX_SIDECAR_MEBIBYTES}");
     log_note(measured, text.clone());
     Assertion::Footprint.check(peaks.iter().all(|peak| *peak <= MAX_SIDECAR_MEBIBYTES), || text)

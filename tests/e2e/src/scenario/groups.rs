@@ -49,7 +49,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // Step `close` makes the second group read-only, and waits until it is drained.
     guide.run_steps(&["close"])?;
     traffic.await_acknowledgements()?;
-    let acknowledged = count_new_group_acks(&traffic, 0)?;
+    let acknowledged = ensure_second_group_acks_above(&traffic, 0)?;
     traffic.record_fault("it goes")?;
     guide.write_values(&one_group)?;
     guide.run_steps(&["remove"])?;
@@ -59,8 +59,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     guide.run_steps(&["add"])?;
     faults::await_healthy(&restored, SECOND_GROUP, BROKERS_PER_GROUP)?;
     traffic.await_acknowledgements()?;
-    // This fails unless the restored group has acknowledged new messages.
-    count_new_group_acks(&traffic, acknowledged)?;
+    ensure_second_group_acks_above(&traffic, acknowledged)?;
     traffic.verify(measured)?;
     measured.notes.push(format!("{acknowledged} messages were in the group that went"));
     harness.delete_release(&release)
@@ -79,7 +78,7 @@ fn check_declared_topic_exists(release: &Release) -> Result<()> {
 
 /// Returns how many of the client's messages the second group has acknowledged. Fails unless the count exceeds
 /// `before`.
-fn count_new_group_acks(traffic: &Traffic, before: usize) -> Result<usize> {
+fn ensure_second_group_acks_above(traffic: &Traffic, before: usize) -> Result<usize> {
     let producer = traffic.driver().status()?.producing.remove(traffic.topic()).context("nobody sends")?;
     let messages = ledger::parse_acked_messages(&producer.file)?;
     let acknowledged = messages.iter().filter(|message| message.position.broker == SECOND_GROUP).count();

@@ -108,12 +108,13 @@ impl Harness {
     /// report uses MiB. A peak of 0 was not measured, and is omitted.
     pub fn record_kubelet_data(&self, measured: &mut Measurements) {
         measured.notes.extend(self.testbed.kubelet.take_events());
-        for termination in
-            self.testbed.kubelet.take_terminations().into_iter().filter(|termination| termination.peak_memory > 0)
-        {
-            measured.record_memory(&termination.pod, termination.peak_memory / 1024);
+        for termination in self.testbed.kubelet.take_terminations() {
+            if termination.peak_memory > 0 {
+                measured.record_memory(&termination.pod, termination.peak_memory / 1024);
+            }
         }
-        for pod in self.shared.iter().flat_map(|shared| self.testbed.kubelet.pods(&shared.release.namespace)) {
+        let Some(shared) = &self.shared else { return };
+        for pod in self.testbed.kubelet.pods(&shared.release.namespace) {
             if pod.peak_memory() > 0 {
                 measured.record_memory(&pod.name, pod.peak_memory() / 1024);
             }
@@ -125,15 +126,16 @@ impl Harness {
         diagnostics::print_summary(&self.testbed);
         diagnostics::save_logs(&self.testbed, &self.failure_logs.join(scenario));
         self.shared = None;
-        let bin_dir = &self.testbed.tools.kubernetes;
-        let restored = self
-            .testbed
-            .restore_nodes()
-            .and_then(|()| self.testbed.control_plane.set_rollout_behaviour(bin_dir, RolloutBehaviour::Current));
-        let cleared = restored.and_then(|()| self.testbed.delete_namespaces());
-        if let Err(error) = cleared {
+        if let Err(error) = self.reset_testbed() {
             log_progress(&format!("what the scenario has left cannot be cleared away: {error:#}"));
         }
+    }
+
+    fn reset_testbed(&self) -> Result<()> {
+        let bin_dir = &self.testbed.tools.kubernetes;
+        self.testbed.restore_nodes()?;
+        self.testbed.control_plane.set_rollout_behaviour(bin_dir, RolloutBehaviour::Current)?;
+        self.testbed.delete_namespaces()
     }
 }
 

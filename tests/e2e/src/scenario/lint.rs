@@ -44,7 +44,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         !UNSERVED_API_GROUPS.iter().any(|group| fault.text.contains(group))
             && !fault.description.ends_with("for others")
     });
-    let (mut rejected, mut mismatches) = (0, Vec::new());
+    let mut rejected = 0;
+    let mut mismatches = Vec::new();
     for fault in &faults {
         let is_rejection_predicted =
             fault.expected_findings.iter().any(|finding| REJECTION_CODES.iter().any(|code| finding.contains(code)));

@@ -37,14 +37,13 @@ const ADDRESS_TIMEOUT: Duration = Duration::from_secs(30);
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let dir = harness.testbed.scratch.dir("load-balancers")?;
-    let (no_addresses, assigned) = (dir.join("none.yaml"), dir.join("addresses.yaml"));
-    std::fs::write(&no_addresses, NO_ADDRESSES_VALUES)?;
-    let [no_addresses, assigned] = [no_addresses, assigned].map(|path| path.display().to_string());
-    let initial =
-        Release::install(&harness.testbed, "mq", &["-f", "examples/load-balancers.yaml", "-f", &no_addresses]);
-    let initial = Assertion::ApiServer.label_error(initial)?;
+    let no_addresses_file = dir.join("none.yaml").display().to_string();
+    let assigned_file = dir.join("addresses.yaml").display().to_string();
+    std::fs::write(&no_addresses_file, NO_ADDRESSES_VALUES)?;
+    let install_args = ["-f", "examples/load-balancers.yaml", "-f", &no_addresses_file];
+    let initial = Assertion::ApiServer.label_error(Release::install(&harness.testbed, "mq", &install_args))?;
     Assertion::Commands.label_error(run_printed_address_command(&initial, &dir))?;
-    let release = Assertion::ApiServer.label_error(initial.upgrade(&["-f", &assigned]))?;
+    let release = Assertion::ApiServer.label_error(initial.upgrade(&["-f", &assigned_file]))?;
     await_cluster_ready(&release, measured)?;
     run_clients(&release, "first")?;
     let master = faults::kill_master(&release, BROKER_GROUP)?;

@@ -238,7 +238,8 @@ pub const ALL: &[&Scenario] = &[
 /// Returns the named scenarios. If `names` is empty, returns the default scenarios for the node mode.
 /// `include_all` adds the scenarios that run only with `--all`.
 pub fn select(names: &[String], include_all: bool, nodes: NodeMode) -> Result<Vec<&'static Scenario>> {
-    if let Some(unknown) = names.iter().find(|name| ALL.iter().all(|scenario| scenario.name != name.as_str())) {
+    let is_known = |name: &str| ALL.iter().any(|scenario| scenario.name == name);
+    if let Some(unknown) = names.iter().find(|name| !is_known(name)) {
         let valid_names: Vec<_> = ALL.iter().map(|scenario| scenario.name).collect();
         bail!("no scenario `{unknown}`; the scenarios are {}", valid_names.join(", "));
     }

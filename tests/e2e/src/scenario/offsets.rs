@@ -102,18 +102,16 @@ fn fill_offset_table(cluster: &Cluster, master: &str) -> Result<ConsumerOffsets>
     let names: Vec<String> = (0..TOPIC_AND_GROUP_COUNT).map(|number| format!("large-{number:0NAME_LENGTH$}")).collect();
     // Each name is used for a topic with one queue, and for a consumer group.
     let topic_and_group = |name: &String| [MetadataEntry::topic(name, 1), MetadataEntry::consumer_group(name)];
-    names.iter().flat_map(topic_and_group).try_for_each(|entry| entry.send(cluster, master))?;
+    for entry in names.iter().flat_map(topic_and_group) {
+        entry.send(cluster, master)?;
+    }
     // Replicas fetch all topics and consumer groups at once, so it is enough to wait for the last of each.
-    topics::create_and_await_sync(
-        cluster,
-        BROKER_GROUP,
-        &topic_and_group(&names[TOPIC_AND_GROUP_COUNT - 1]),
-        REPLICATION_TIMEOUT,
-    )?;
+    let last_entries = topic_and_group(&names[TOPIC_AND_GROUP_COUNT - 1]);
+    topics::create_and_await_sync(cluster, BROKER_GROUP, &last_entries, REPLICATION_TIMEOUT)?;
     for topic in &names {
-        names.iter().try_for_each(|consumer_group| {
-            MetadataEntry::consumer_offset(topic, consumer_group).send(cluster, master)
-        })?;
+        for consumer_group in &names {
+            MetadataEntry::consumer_offset(topic, consumer_group).send(cluster, master)?;
+        }
     }
     let size = cluster.request(master, &Request::new(RequestCode::AllConsumerOffsets))?.text()?.len();
     log_progress(&format!("the master's offset table has {size} bytes"));

@@ -129,20 +129,24 @@ fn observe(release: &Release, traffic: &Traffic, prometheus: &Prometheus, store:
     // A broker can take seconds to answer its first request for statistics, so send that request early.
     runtime_stats(release, &address)?;
     let mut observed = Observations::default();
-    // The start of the commit log: after the last complete deletion, and in the last sample.
-    let (mut settled_offset, mut offset) = (0, 0);
-    // When the current deletion started (`None` between deletions), and when a file was last removed.
-    let (mut started, mut last_removal) = (None, SystemTime::now());
+    // The start of the commit log after the last complete deletion.
+    let mut settled_offset = 0;
+    // The start of the commit log in the latest sample.
+    let mut offset = 0;
+    // `None` between deletions.
+    let mut deletion_start = None;
+    let mut last_removal = SystemTime::now();
     wait_for(&format!("{DELETION_COUNT} deletions"), DELETIONS_TIMEOUT, || {
         thread::sleep(Duration::from_millis(200));
         observed.sample(prometheus, store)?;
-        let previous_offset = std::mem::replace(&mut offset, first_offset(store)?);
+        let previous_offset = offset;
+        offset = first_offset(store)?;
         if offset != previous_offset {
-            started.get_or_insert_with(Instant::now);
+            deletion_start.get_or_insert_with(Instant::now);
             last_removal = SystemTime::now();
         }
         let is_quiet = last_removal.elapsed()? > DELETION_QUIET_TIME;
-        if let Some(started) = started.take_if(|_| is_quiet) {
+        if is_quiet && let Some(started) = deletion_start.take() {
             let stats = runtime_stats(release, &address)?;
             let stat = |key: &str| -> Result<u64> { Ok(stats.get(key).with_context(|| format!("no {key}"))?.parse()?) };
             let oldest_message_time = SystemTime::UNIX_EPOCH + Duration::from_millis(stat("earliestMessageTimeStamp")?);
@@ -156,10 +160,8 @@ fn observe(release: &Release, traffic: &Traffic, prometheus: &Prometheus, store:
                 rate: f64::from(u32::try_from(retained_count)?) / oldest_message_time.elapsed()?.as_secs_f64(),
             });
             let firing: Vec<String> = prometheus.firing_alerts()?.into_iter().map(|alert| alert.name).collect();
-            log_progress(&format!(
-                "the broker has deleted {} MiB; firing: {firing:?}",
-                (offset - settled_offset) >> 20
-            ));
+            let deleted_mib = (offset - settled_offset) / (1024 * 1024);
+            log_progress(&format!("the broker has deleted {deleted_mib} MiB; firing: {firing:?}"));
             settled_offset = offset;
         }
         Ok((observed.deletions.len() == DELETION_COUNT).then_some(()))
@@ -194,7 +196,9 @@ fn runtime_stats(release: &Release, address: &str) -> Result<BTreeMap<String, St
 /// Returns the offset at which the commit log starts, which is the name of its oldest file.
 fn first_offset(store: &Path) -> Result<u64> {
     let files = data_files(&store.join("commitlog"))?;
-    Ok(files.first().and_then(|file| file.file_name()?.to_str()).context("the commit log has no files")?.parse()?)
+    let oldest_name = files.first().and_then(|file| file.file_name()).and_then(|name| name.to_str());
+    let offset = oldest_name.context("the commit log has no files")?.parse()?;
+    Ok(offset)
 }
 
 /// Checks the size of each deletion, and compares the remaining retention with the one that `rmq` predicts (RMQ608).
@@ -203,7 +207,8 @@ fn check_deletions(release: &Release, deletions: &[Deletion], measured: &mut Mea
     let batch_files = config_number(release, "deleteFileBatchMax")?;
     combine_checks(deletions.iter().map(|deletion| {
         let predicted = predict_retention_seconds(release, deletion.rate)?;
-        let (files, percent) = (deletion.bytes / file_bytes, deletion.bytes * 100 / deletion.stored_bytes);
+        let files = deletion.bytes / file_bytes;
+        let percent = deletion.bytes * 100 / deletion.stored_bytes;
         let retention = deletion.retention.as_secs_f64();
         let relative_error = (predicted - retention) / retention;
         let note = format!(
@@ -213,10 +218,11 @@ fn check_deletions(release: &Release, deletions: &[Deletion], measured: &mut Mea
             relative_error * 100.0
         );
         measured.notes.push(note.clone());
+        let has_expected_size = files == batch_files && DELETED_PERCENT_RANGE.contains(&percent);
+        let is_predicted = relative_error.abs() <= RETENTION_TOLERANCE;
         combine_checks([
-            Assertion::ConfigKeys
-                .check(files == batch_files && DELETED_PERCENT_RANGE.contains(&percent), || note.clone()),
-            Assertion::Commands.check(relative_error.abs() <= RETENTION_TOLERANCE, || note),
+            Assertion::ConfigKeys.check(has_expected_size, || note.clone()),
+            Assertion::Commands.check(is_predicted, || note),
         ])
     }))
 }
@@ -226,7 +232,7 @@ fn check_alerts(observed: &Observations, measured: &mut Measurements) -> Result<
     let first_deletion = observed.deletions.first().context("the broker has deleted nothing")?.started;
     combine_checks(ALERTS.map(|name| {
         let fired = observed.alerts.get(name).with_context(|| format!("{name} did not fire"));
-        let (fired_at, usage) = *Assertion::Alerts.label_error(fired)?;
+        let &(fired_at, usage) = Assertion::Alerts.label_error(fired)?;
         let lead = first_deletion.saturating_duration_since(fired_at);
         let note = format!("{name} fired at {:.0} % disk usage, {lead:.0?} before the first deletion", usage * 100.0);
         measured.notes.push(note.clone());

@@ -33,8 +33,8 @@ impl<'a> Shell<'a> {
         let bin_dir = testbed.scratch.empty_dir(&format!("{name}-path"))?;
         let kubectl = tools.kubernetes.join("kubectl");
         let defaults = [("kubectl", kubectl.as_path()), ("kubectl-rmq", &tools.rmq), ("rmq", &tools.rmq)];
-        for (name, program) in defaults.iter().chain(extra_programs) {
-            create_symlink(program, &bin_dir.join(name))?;
+        for (command_name, executable) in defaults.iter().chain(extra_programs) {
+            create_symlink(executable, &bin_dir.join(command_name))?;
         }
         let inherited_path = std::env::var_os("PATH").unwrap_or_default();
         let path = std::env::join_paths(std::iter::once(bin_dir).chain(std::env::split_paths(&inherited_path)))?;
@@ -65,8 +65,8 @@ impl<'a> Shell<'a> {
         let text = fs::read_to_string(self.testbed.tools.project.join(guide))?;
         let (_, rest) =
             text.split_once(&format!("<!-- {marker} -->\n```")).with_context(|| format!("{guide}: {marker}?"))?;
-        let block = rest.split_once("```").and_then(|(block, _)| block.split_once('\n'));
-        let (_language, code) = block.context("no end of the block")?;
+        let (block, _) = rest.split_once("```").context("no end of the block")?;
+        let (_language, code) = block.split_once('\n').context("no end of the block")?;
         Ok(code.to_owned())
     }
 

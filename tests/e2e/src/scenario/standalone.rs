@@ -49,9 +49,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         Release::install(&harness.testbed, "standalone", &["-f", "examples/standalone.yaml", "--set", &class])?;
     await_groups(&release, &[BROKER_GROUP, SECOND_BROKER_GROUP], 1, measured)?;
     let traffic = Traffic::connect(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    let sent = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
-    measured.rate = Some(sent.rate());
-    Assertion::InClusterSends.check(sent.acknowledged >= MIN_MESSAGES, || sent.summary())?;
+    let batch = traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(2))?;
+    measured.rate = Some(batch.rate());
+    Assertion::InClusterSends.check(batch.acknowledged >= MIN_MESSAGES, || batch.summary())?;
     traffic.driver().start_producing(traffic.topic(), SLOW_SEND_INTERVAL, None)?;
     std::thread::sleep(SLOW_SEND_TIME);
     let broker = release.pod(&format!("{BROKER_GROUP}-0"))?;
@@ -59,7 +59,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     broker.block_restart();
     broker.kill();
     wait_for("end of the broker", Duration::from_secs(20), || Ok((!broker.snapshot().is_running).then_some(())))?;
-    disk.lose_power(broker.snapshot().volumes.get("store").context("a broker without a store")?)?;
+    let store = broker.snapshot().volumes.get("store").cloned().context("a broker without a store")?;
+    disk.lose_power(&store)?;
     let sent = traffic.driver().stop_producing(traffic.topic())?;
     broker.allow_restart();
     // Meanwhile, stop the other broker gracefully.

@@ -24,22 +24,31 @@ const MEDIAN_CONFIDENCE_INDEXES: [usize; 2] = [5, 15];
 
 /// Divides the throughput of `tuned` by the throughput of `untuned` in each round, and returns the median ratio.
 pub fn measure_ratio(tuned: &Release, untuned: &Release, measured: &mut Measurements) -> Result<f64> {
-    let producers = [Producers::start_and_warm_up(tuned)?, Producers::start_and_warm_up(untuned)?];
-    let mut rates = [Vec::new(), Vec::new()];
+    let tuned_producers = Producers::start_and_warm_up(tuned)?;
+    let untuned_producers = Producers::start_and_warm_up(untuned)?;
+    let mut tuned_rates = Vec::new();
+    let mut untuned_rates = Vec::new();
     for round in 0..ROUNDS {
         // Alternate which cluster is measured first.
-        for index in [round % 2, 1 - round % 2] {
-            rates[index].push(producers[index].measure_rate(ROUND_DURATION)?);
+        if round % 2 == 0 {
+            tuned_rates.push(tuned_producers.measure_rate(ROUND_DURATION)?);
+            untuned_rates.push(untuned_producers.measure_rate(ROUND_DURATION)?);
+        } else {
+            untuned_rates.push(untuned_producers.measure_rate(ROUND_DURATION)?);
+            tuned_rates.push(tuned_producers.measure_rate(ROUND_DURATION)?);
         }
     }
-    let mut ratios: Vec<f64> = rates[0].iter().zip(&rates[1]).map(|(tuned, untuned)| tuned / untuned).collect();
+    let mut ratios: Vec<f64> =
+        tuned_rates.iter().zip(&untuned_rates).map(|(tuned_rate, untuned_rate)| tuned_rate / untuned_rate).collect();
     // `median` also sorts the ratios, which the confidence interval below relies on.
     let ratio = median(&mut ratios);
-    let [tuned, untuned] = rates.map(|mut rates| median(&mut rates));
+    let tuned_median = median(&mut tuned_rates);
+    let untuned_median = median(&mut untuned_rates);
     log_note(
         measured,
         format!(
-            "{PRODUCER_COUNT} producers: {tuned:.0} messages a second, and {untuned:.0} with the stock configuration"
+            "{PRODUCER_COUNT} producers: {tuned_median:.0} messages a second, and {untuned_median:.0} with the stock \
+             configuration"
         ),
     );
     log_note(measured, format!("throughput: a median of {ratio:.2} of the stock configuration, of {ratios:.2?}"));
@@ -67,9 +76,9 @@ impl<'a> Producers<'a> {
 
     /// Sends without pause for some time, and returns the acknowledged messages per second.
     fn measure_rate(&self, duration: Duration) -> Result<f64> {
-        self.topics
-            .iter()
-            .try_for_each(|topic| self.client.driver().start_producing(topic, Duration::ZERO, None).map(drop))?;
+        for topic in &self.topics {
+            self.client.driver().start_producing(topic, Duration::ZERO, None)?;
+        }
         self.stop_and_report_rate(duration)
     }
 

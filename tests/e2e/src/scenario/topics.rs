@@ -45,10 +45,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let upgraded = initial.upgrade(&["--set-json", r#"topics=[{"name":"orders","queues":4},{"name":"late"}]"#])?;
     let is_created = || Ok(upgraded.pod_logs(upgraded.topics_job_name()?).contains("created topic late").then_some(()));
     Assertion::TopicSynced.label_error(wait_for("a topic that the master knows", TIMEOUT, is_created))?;
-    let master = faults::kill_master(&upgraded, BROKER_GROUP)?;
-    let is_done = upgraded.pod_logs(upgraded.topics_job_name()?).contains("exist on every broker");
-    Assertion::TopicSynced.check(!is_done, || "the Job ended while a broker was away".to_owned())?;
-    master.allow_restart();
+    let killed_master = faults::kill_master(&upgraded, BROKER_GROUP)?;
+    let has_job_finished = upgraded.pod_logs(upgraded.topics_job_name()?).contains("exist on every broker");
+    Assertion::TopicSynced.check(!has_job_finished, || "the Job ended while a broker was away".to_owned())?;
+    killed_master.allow_restart();
     down_replica.allow_restart();
     await_topics_created(&upgraded)?;
     // Queue counts never shrink, so `orders` keeps its 6 queues. `late` gets the default of 8.
@@ -75,6 +75,7 @@ fn check_queue_count(release: &Release, topic: &str, expected: u64) -> Result<()
     Assertion::TopicSynced.check(actual == [expected; 3], || format!("{topic} has {actual:?} queues, not {expected}"))
 }
 
+/// Sends 200 messages to `orders`, and checks that each of the two broker groups acknowledges some of them.
 fn check_both_groups_writable(release: &Release) -> Result<()> {
     let traffic = Traffic::connect_to_topic(release, "orders", &ClientKind::InCluster)?;
     let sent = traffic.driver().send("orders", 200, Duration::ZERO, TIMEOUT)?;

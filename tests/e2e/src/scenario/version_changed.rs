@@ -54,14 +54,12 @@ fn change_rocketmq_version(
     traffic.record_fault(&format!("version: {after}"))?;
     guide.run_steps(&["apply", "wait"])?;
     // `mqadmin` prints version 5.5.0 as `V5_5_0`.
-    let shown = format!("V{}", after.replace('.', "_"));
-    let poll_all_brokers_changed =
-        || Ok((guide.step_output("versions")?.matches(&shown).count() == BROKERS_PER_GROUP).then_some(()));
-    Assertion::Rollout.label_error(wait_for(
-        &format!("three brokers with {shown}"),
-        VERSION_TIMEOUT,
-        poll_all_brokers_changed,
-    ))?;
+    let version_label = format!("V{}", after.replace('.', "_"));
+    let all_changed = wait_for(&format!("three brokers with {version_label}"), VERSION_TIMEOUT, || {
+        let changed_count = guide.step_output("versions")?.matches(&version_label).count();
+        Ok((changed_count == BROKERS_PER_GROUP).then_some(()))
+    });
+    Assertion::Rollout.label_error(all_changed)?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.await_acknowledgements()?;
     traffic.verify(measured)?;

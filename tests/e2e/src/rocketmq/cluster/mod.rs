@@ -177,9 +177,10 @@ impl<'a> Cluster<'a> {
     /// Waits until all name servers report the same brokers for a group: `count` brokers, one of them the master.
     pub fn wait_for_brokers(&self, group: &str, count: usize, timeout: Duration) -> Result<BrokerGroup> {
         self.poll_name_servers(&format!("{group} has {count} members and a leader"), timeout, |snapshots| {
-            let brokers = snapshots.first()?.group(group);
-            let agree = snapshots.iter().all(|snapshot| snapshot.group(group) == brokers);
-            (agree && brokers.brokers.len() == count && brokers.master().is_some()).then_some(brokers)
+            let reported = snapshots.first()?.group(group);
+            let all_agree = snapshots.iter().all(|snapshot| snapshot.group(group) == reported);
+            let is_complete = reported.brokers.len() == count && reported.master().is_some();
+            (all_agree && is_complete).then_some(reported)
         })
     }
 

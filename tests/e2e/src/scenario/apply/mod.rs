@@ -127,10 +127,8 @@ pub fn apply_collecting_rejections(client: &Client, objects: &[Value]) -> Result
     let mut rejected = BTreeMap::new();
     for object in objects {
         let Err(error) = client.apply(object) else { continue };
-        match error.downcast_ref::<ApiError>() {
-            Some(api_error) => rejected.insert(manifest::display_name(object), api_error.message.clone()),
-            None => return Err(error),
-        };
+        let Some(api_error) = error.downcast_ref::<ApiError>() else { return Err(error) };
+        rejected.insert(manifest::display_name(object), api_error.message.clone());
     }
     Ok(rejected)
 }

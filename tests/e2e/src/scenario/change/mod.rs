@@ -80,8 +80,8 @@ impl ValuesChangeTest<'_, '_> {
         match self.roll_out(new, "change") {
             Ok(broker_count) => failover::test_failover(new, &mut self.traffic, broker_count, self.notes),
             Err(error) => {
-                if let Err(error) = self.roll_out(old, "rollback") {
-                    self.notes.push(format!("rollback failed: {error:#}"));
+                if let Err(rollback_error) = self.roll_out(old, "rollback") {
+                    self.notes.push(format!("rollback failed: {rollback_error:#}"));
                 }
                 Err(error)
             }
@@ -93,6 +93,7 @@ impl ValuesChangeTest<'_, '_> {
     fn roll_out(&mut self, release: &Release, step: &str) -> Result<usize> {
         self.traffic.record_fault(&format!("the {step} is applied"))?;
         self.apply(release)?;
+        // A stalled rollout is the inner `Err`. It is reported below, after the note on whether sending works.
         let rollout_result = rollout::watch_rollout(release)?;
         let send_result = self.traffic.await_acknowledgements();
         let rollout = match &rollout_result {

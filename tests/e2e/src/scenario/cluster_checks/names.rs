@@ -79,18 +79,18 @@ fn is_in_endpoint_slice(context: &CheckContext, pod: &PodHandle) -> Result<bool>
 
 /// Waits until `name` resolves to one address: the Pod's IP, or the cluster IP of the Service named after the Pod.
 fn await_name_resolves(context: &CheckContext, name: &str, pod: &PodHandle) -> Result<()> {
-    let mut last = String::new();
+    let mut last_response = String::new();
     let service_ips = pod_service_ips(context, pod)?;
     let resolved = wait_for("such answer", RESOLVE_TIMEOUT, || {
-        let address = pod.snapshot().address.as_ref().map(Ipv4Addr::to_string);
-        // On a busy machine, a single query may time out.
+        let pod_ip = pod.snapshot().address.as_ref().map(Ipv4Addr::to_string);
         let response = dns::query(&to_fqdn(context, name), "A");
-        last = format!("{response:?}");
-        let is_match =
-            |records: &[String]| records.len() == 1 && (records.first() == address.as_ref() || records == service_ips);
-        Ok(response.is_ok_and(|records| is_match(&records)).then_some(()))
+        last_response = format!("{response:?}");
+        // On a busy machine, a single query may time out.
+        let Ok(records) = response else { return Ok(None) };
+        let is_pod_or_service_ip = records.first() == pod_ip.as_ref() || records == service_ips;
+        Ok((records.len() == 1 && is_pod_or_service_ip).then_some(()))
     });
-    resolved.with_context(|| format!("{name} must resolve to {}; the last answer is {last}", pod.name))
+    resolved.with_context(|| format!("{name} must resolve to {}; the last answer is {last_response}", pod.name))
 }
 
 /// Returns the cluster IP of the Service named after a Pod. The list is empty if there is no such Service.

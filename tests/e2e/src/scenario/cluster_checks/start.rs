@@ -50,8 +50,10 @@ pub(super) fn check_store_writable(context: &mut CheckContext) -> Result<()> {
 fn can_write_store(pod: &PodHandle) -> Option<bool> {
     // Print nothing if the store directory is missing: it appears only once the root file system is built.
     let script = format!("test -d {STORE_PATH} && if test -w {STORE_PATH}; then echo yes; else echo no; fi");
-    let mut command = pod.snapshot().exec_handle?.exec(&["sh".to_owned(), "-c".to_owned(), script])?;
-    match capture_stdout(&mut command).ok()?.as_slice() {
+    let handle = pod.snapshot().exec_handle?;
+    let mut command = handle.exec(&["sh".to_owned(), "-c".to_owned(), script])?;
+    let stdout = capture_stdout(&mut command).ok()?;
+    match stdout.as_slice() {
         b"yes\n" => Some(true),
         b"no\n" => Some(false),
         _ => None,

@@ -12,10 +12,12 @@ pub fn check_invalid_corefiles(fixture: &Fixture) -> Result<()> {
     let hosts = fixture.rmq_output(&["hosts"], "")?;
     let duplicate_hosts = stock.replacen("    errors {\n", &format!("{hosts}    errors {{\n"), 1);
     ensure!(duplicate_hosts != stock, "the second hosts block has no place");
-    let comment = format!("// names of the cluster\n{stock}");
-    for (name, text, reason) in
-        [("twice", &duplicate_hosts, "this plugin can only be used once"), ("slashes", &comment, "Unknown directive")]
-    {
+    let slash_comment = format!("// names of the cluster\n{stock}");
+    let cases = [
+        ("twice", &duplicate_hosts, "this plugin can only be used once"),
+        ("slashes", &slash_comment, "Unknown directive"),
+    ];
+    for (name, text, reason) in cases {
         let printed = Server::expect_startup_failure(fixture.testbed, name, &[("Corefile", text)])?;
         ensure!(printed.contains(reason), "{name}: CoreDNS says\n{printed}");
     }

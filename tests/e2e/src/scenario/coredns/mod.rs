@@ -90,8 +90,8 @@ impl<'a> Fixture<'a> {
     fn start_coredns(&self, name: &str, files: &[(&str, &str)]) -> Result<Server> {
         let server = Server::start(self.testbed, name, files, Some(self.upstream.address()))?;
         wait_for(&format!("Service of the API server in CoreDNS {name}"), SYNC_TIMEOUT, || {
-            let response = server.query("kubernetes.default.svc.cluster.local", "A").ok();
-            Ok(response.filter(|response| response.status == "NOERROR").map(drop))
+            let response = server.query("kubernetes.default.svc.cluster.local", "A");
+            Ok(response.is_ok_and(|response| response.status == "NOERROR").then_some(()))
         })?;
         Ok(server)
     }

@@ -18,8 +18,8 @@ pub fn check_node_local_dns(fixture: &Fixture, names: &[BrokerName]) -> Result<(
 /// Checks that the cache forwards queries for the brokers' names only after `rmq coredns merge --nodelocaldns`.
 fn check_forwarding(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
     // Use the Corefile of Alibaba Cloud ACK, because it logs every query. The log shows what the cache forwards.
-    let rmq_output = fixture.rmq_output(&["merge", "-"], &fixture.read_stock_corefile("ack")?)?;
-    let central_dns = fixture.start_coredns("central", &[("Corefile", &rmq_output)])?;
+    let central_corefile = fixture.rmq_output(&["merge", "-"], &fixture.read_stock_corefile("ack")?)?;
+    let central_dns = fixture.start_coredns("central", &[("Corefile", &central_corefile)])?;
     ensure_resolution(&central_dns, names, ExpectedResolution::Nodes)?;
     let stock = fixture.read_stock_corefile("node-local-dns")?;
     let start_cache = |name: &str, text: &str| {
@@ -32,8 +32,8 @@ fn check_forwarding(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
     let default_cache = start_cache("local", &stock)?;
     let before = unrelated_responses(&default_cache)?;
     ensure_dns_healthy(&before)?;
-    let query_log_text = |name: &str| format!("\"A IN {name}. ");
-    let query_text = names.first().map(|broker| query_log_text(&broker.name)).context("no name")?;
+    let first_broker = names.first().context("no name")?;
+    let query_text = format!("\"A IN {}. ", first_broker.name);
     let count_before = central_dns.count_log_lines(&query_text);
     // The central CoreDNS resolves the brokers' names, but the unmodified cache does not forward those queries to it.
     ensure_resolution(&default_cache, names, ExpectedResolution::NxDomain)

@@ -73,9 +73,9 @@ const K3S_NODE_HOSTS_FILE: (&str, &str) = ("NodeHosts", "192.168.1.176 node1\n")
 
 /// Checks every merge strategy on each distribution's default Corefile, and then a merge while CoreDNS is running.
 pub fn check_stock_corefiles(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
-    Assertion::DnsName.label_error(parallel::try_map(&STOCK_COREFILES, |stock| {
-        check_merge_strategies(fixture, names, stock).context(stock.name)
-    }))?;
+    let merge_results =
+        parallel::try_map(&STOCK_COREFILES, |stock| check_merge_strategies(fixture, names, stock).context(stock.name));
+    Assertion::DnsName.label_error(merge_results)?;
     Assertion::DnsName.label_error(check_reload(fixture, names).context("while CoreDNS runs"))
 }
 

@@ -56,11 +56,11 @@ pub fn check_brokers_share_node(testbed: &Arc<Testbed>) -> Result<()> {
     testbed.create_privileged_namespace(namespace)?;
     cordon_all_but_one(testbed)?;
     let (open_node, _) = NODES[0];
+    let is_broker_object =
+        |object: &Value| object["metadata"]["name"].as_str().is_some_and(|name| name.starts_with(BROKER_GROUP));
     for kind in ["ConfigMap", "StatefulSet"] {
-        let objects = release.objects.iter().filter(|object| object["kind"] == kind);
-        let mut broker_objects = objects
-            .filter(|object| object["metadata"]["name"].as_str().is_some_and(|name| name.starts_with(BROKER_GROUP)));
-        let object = broker_objects.next().with_context(|| format!("no {kind} of brokers"))?;
+        let object = release.objects.iter().find(|object| object["kind"] == kind && is_broker_object(object));
+        let object = object.with_context(|| format!("no {kind} of brokers"))?;
         Assertion::ApiServer.label_error(testbed.client().apply(object))?;
     }
     let shared = wait_for("three brokers on one node", SCHEDULING_TIMEOUT, || {
@@ -148,15 +148,15 @@ impl HardenedChart {
     /// Checks that, with one schedulable node, one broker is scheduled and anti-affinity keeps the other two Pending.
     fn check_anti_affinity(&self) -> Result<()> {
         let (open_node, _) = NODES[0];
-        let waiting = wait_for("one broker with a node and two without", SCHEDULING_TIMEOUT, || {
+        let reasons = wait_for("one broker with a node and two without", SCHEDULING_TIMEOUT, || {
             self.release.testbed.ensure_healthy()?;
             let scheduled = self.release.pods("broker");
             ensure!(scheduled.len() < 2, "{} brokers share {}", scheduled.len(), open_node);
             let reasons = pending_reasons(&self.release)?;
             Ok((scheduled.len() == 1 && reasons.len() == 2).then_some(reasons))
         })?;
-        let is_expected = |reason: &&String| reason.contains("1 node(s) didn't match pod anti-affinity rules");
-        ensure!(waiting.iter().filter(is_expected).count() == 2, "the scheduler says: {}", waiting.join("; "));
+        let is_anti_affinity = |reason: &&String| reason.contains("1 node(s) didn't match pod anti-affinity rules");
+        ensure!(reasons.iter().filter(is_anti_affinity).count() == 2, "the scheduler says: {}", reasons.join("; "));
         Ok(())
     }
 

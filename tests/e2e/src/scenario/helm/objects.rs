@@ -104,27 +104,27 @@ fn without_server_fields(object: &Value) -> Value {
 
 /// Returns the kind and name of every object in a namespace, except for those that Kubernetes creates by default.
 pub fn list_object_names(testbed: &Testbed, namespace: &str) -> Result<BTreeSet<String>> {
-    let mut actual = BTreeSet::new();
+    let mut names = BTreeSet::new();
     for (api_version, kind) in LISTED_KINDS {
         for mut object in testbed.client().list(api_version, kind, Some(namespace))? {
             // The API server omits `kind` from the items of a list response.
             object["kind"] = json!(kind);
-            actual.insert(kind_and_name(&object));
+            names.insert(kind_and_name(&object));
         }
     }
-    actual.retain(|name| DEFAULT_OBJECT_NAMES.iter().all(|default_name| !name.ends_with(&format!(" {default_name}"))));
-    Ok(actual)
+    let is_default = |name: &str| DEFAULT_OBJECT_NAMES.iter().any(|default| name.ends_with(&format!(" {default}")));
+    names.retain(|name| !is_default(name));
+    Ok(names)
 }
 
 /// Fails if the namespace has an object that is not in `expected`. Ignores Pods, PVCs and Helm's release Secrets.
 pub fn ensure_no_extra_objects(testbed: &Testbed, namespace: &str, expected: &[Value]) -> Result<()> {
     let expected: BTreeSet<String> = expected.iter().map(kind_and_name).collect();
-    let mut actual = list_object_names(testbed, namespace)?;
-    actual.retain(|name| {
-        let is_generated = ["Pod ", "PersistentVolumeClaim "].iter().any(|kind| name.starts_with(kind));
-        !expected.contains(name) && !is_generated && !name.starts_with("Secret sh.helm.release.v1.")
-    });
-    ensure!(actual.is_empty(), "rmq renders no {actual:?}");
+    let ignored_prefixes = ["Pod ", "PersistentVolumeClaim ", "Secret sh.helm.release.v1."];
+    let is_ignored = |name: &str| ignored_prefixes.iter().any(|prefix| name.starts_with(prefix));
+    let mut extra = list_object_names(testbed, namespace)?;
+    extra.retain(|name| !expected.contains(name) && !is_ignored(name));
+    ensure!(extra.is_empty(), "rmq renders no {extra:?}");
     Ok(())
 }
 

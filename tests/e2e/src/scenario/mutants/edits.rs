@@ -196,8 +196,8 @@ pub fn block_replication_port(objects: &mut [Value]) -> Result<()> {
 /// Makes the proxies authenticate with the credentials in this Secret.
 pub fn set_proxy_credentials(objects: &mut [Value], secret: &str) -> Result<()> {
     let volumes = value_at(find_object(objects, "Deployment", "proxy")?, "/spec/template/spec/volumes")?;
-    let mut volumes = volumes.as_array_mut().into_iter().flatten();
-    let secrets = volumes.find(|volume| volume["name"] == "secrets").context("no volume with Secrets")?;
+    let volume_list = volumes.as_array_mut().context("no volume with Secrets")?;
+    let secrets = volume_list.iter_mut().find(|volume| volume["name"] == "secrets").context("no volume with Secrets")?;
     *value_at(secrets, "/projected/sources/0/secret/name")? = json!(secret);
     Ok(())
 }

@@ -103,9 +103,10 @@ fn check_unmutated_cluster(
 fn test_mutant(harness: &Harness, mutant: &Mutant) -> Result<Duration> {
     log_progress(&format!("{} must fail at {}: {}", mutant.name, mutant.assertion, mutant.description));
     let namespace = format!("mutant-{}", mutant.name);
-    let result = run_checks(harness, mutant, &namespace);
+    let attempt = run_checks(harness, mutant, &namespace);
+    // Clean up even if the cluster could not be set up, which is the error of `attempt`.
     harness.testbed.drain_namespace(&namespace)?;
-    let (check_result, detection_time) = result?;
+    let (check_result, detection_time) = attempt?;
     let expected = mutant.assertion;
     let Err(error) = check_result else { bail!("{} passes every check, and must fail at {expected}", mutant.name) };
     if AssertionFailure::assertion_of(&error) != Some(expected) {

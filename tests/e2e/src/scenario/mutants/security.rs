@@ -122,8 +122,9 @@ fn detect_self_signed_certificate(release: &Release) -> Result<()> {
         faults::await_rollout(release, "namesrv")?;
         let pod = release.pods("namesrv").into_iter().next().context("no name server")?;
         let address = pod.snapshot().address.context("a Pod without an address")?;
-        let presented = client_host
-            .in_namespace(|| authority::presented_certificate(SocketAddr::new(address.into(), NAME_SERVER_PORT)))??;
+        let name_server = SocketAddr::new(address.into(), NAME_SERVER_PORT);
+        let handshake_result = client_host.in_namespace(|| authority::presented_certificate(name_server))?;
+        let presented = handshake_result?;
         Ok(presented.as_bytes() == secret_certificate)
     };
     with_injected_fault(release, "RocketMQ's own certificate", edits::enable_tls_test_mode, || {

@@ -56,10 +56,12 @@ fn check_node_port_routing(fixture: &Fixture) -> Result<()> {
     let [node_port, empty_node_port, ..] = NODE_PORTS;
     // `None` is the test harness. Node ports masquerade every source, so the server sees the gateway address.
     let sources = [Some(&fixture.pod_a), Some(&fixture.pod_b), None, Some(fixture.external_host())];
-    for (node, source) in NODE_IPS.iter().flat_map(|node| sources.map(|source| (*node, source))) {
-        expect_dial("a node port", source, (node, node_port), &expected_reply(&fixture.pod_a, GATEWAY_IP))?;
-        expect_dial("a node port without endpoints", source, (node, empty_node_port), &Refused)?;
-        expect_dial("a node at another port", source, (node, CLOSED_PORT), &Refused)?;
+    for node in NODE_IPS {
+        for source in sources {
+            expect_dial("a node port", source, (node, node_port), &expected_reply(&fixture.pod_a, GATEWAY_IP))?;
+            expect_dial("a node port without endpoints", source, (node, empty_node_port), &Refused)?;
+            expect_dial("a node at another port", source, (node, CLOSED_PORT), &Refused)?;
+        }
     }
     Ok(())
 }

@@ -84,7 +84,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // Cordon every node, so that no Pod starts.
     NODES.iter().try_for_each(|(node, _)| testbed.cordon(node, true))?;
     let text = std::fs::read_to_string(testbed.tools.project.join(CHANGE_CASES_PATH))?;
-    let (mut count, mut mismatches) = (0, Vec::new());
+    let mut count = 0;
+    let mut mismatches = Vec::new();
     // Each case starts with a line `== DESCRIPTION`. The text before the first case is a comment.
     for change in text.split("\n== ").skip(1) {
         count += 1;
