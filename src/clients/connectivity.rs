@@ -147,9 +147,9 @@ impl Connectivity {
         let direct = self.answer_via_brokers(position);
         let via_proxy = self.access.reach_by_proxy(position).map(|reach| {
             // An obstacle replaces the reason. If the verdict is uncertain, keep the original reason as a note.
-            let extra_note = Localized(reach.reason, reach.reason_zh);
+            let original_reason = Localized(reach.reason, reach.reason_zh);
             let answer = Answer::new(reach, self.obstacles_at(position).remoting.as_ref());
-            Answer { extra_note: answer.reach.is_unsure.then_some(extra_note), ..answer }
+            Answer { extra_note: answer.reach.is_unsure.then_some(original_reason), ..answer }
         });
         let is_better = |proxy: &Answer| match (direct.reach.verdict, proxy.reach.verdict) {
             (_, Verdict::Fails) => false,

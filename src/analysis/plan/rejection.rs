@@ -148,9 +148,8 @@ impl NodePorts {
         };
         let identity = old.map_or(&new.object.identity, |old| &old.object.identity);
         let requested = node_ports_of(new);
-        if let Some((port, owner)) =
-            requested.iter().find_map(|port| Some((port, owner_by_port.get(port).filter(|owner| *owner != identity)?)))
-        {
+        for port in &requested {
+            let Some(owner) = owner_by_port.get(port).filter(|owner| *owner != identity) else { continue };
             let effect = Effect::new(
                 Severity::Refused,
                 msg!("Kubernetes will reject this: the node port is still allocated to another Service"),
@@ -160,8 +159,10 @@ impl NodePorts {
         // If the manifest omits the node ports, a Service keeps its existing ones, unless its type has no node ports.
         let keeps_ports =
             requested.is_empty() && matches!(new.value.text("spec.type"), Some("NodePort" | "LoadBalancer"));
-        for port in old.map(node_ports_of).into_iter().flatten().filter(|_| !keeps_ports) {
-            owner_by_port.remove(&port);
+        if !keeps_ports && let Some(old) = old {
+            for port in node_ports_of(old) {
+                owner_by_port.remove(&port);
+            }
         }
         owner_by_port.extend(requested.into_iter().map(|port| (port, identity.clone())));
         None

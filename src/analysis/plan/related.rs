@@ -153,7 +153,9 @@ pub(super) fn is_related(side: &Side<'_>, object: &Object, value: &Value) -> boo
     match kind {
         "Service" => references.names.contains(name) || references.is_configured_host(name),
         "Endpoints" | "EndpointSlice" => references.is_configured_host(name),
+        // CoreDNS resolves the brokers' names, and the operator mounts ConfigMaps that no manifest refers to.
         "ConfigMap" => name.contains("coredns") || references.has_operator || agent::is_agent_config_map(value),
+        // These matter only if a RocketMQ Pod refers to them, which was checked above.
         "Secret" | "ServiceAccount" => false,
         "PersistentVolumeClaim" => references.is_pvc_mounted(name),
         "PersistentVolume" => value.text("spec.claimRef.name").is_none_or(|claim| references.is_pvc_mounted(claim)),
@@ -167,6 +169,7 @@ pub(super) fn is_related(side: &Side<'_>, object: &Object, value: &Value) -> boo
         _ if value.pod_spec().at("containers").is_array() || kind == "CronJob" => {
             is_related_workload(side, object, value)
         }
+        // Objects of some kinds, such as policies, can affect the Pods without naming them.
         _ => {
             IMPLICITLY_APPLIED_KINDS.contains(&kind)
                 || kind.contains("Policy")

@@ -123,22 +123,27 @@ fn unknown_volume_size() -> Verdict {
 
 /// Assesses a higher `deleteFileBatchMax`.
 pub(super) fn assess_larger_batch(pair: &ObjectPair<'_>) -> Verdict {
-    match RetentionSettings::read(&pair.new) {
-        Some(store) if !store.retention.is_batch_configurable => Verdict::Harmless("these brokers ignore the key"),
-        Some(store) if !store.deletes_early => Verdict::Harmless("these brokers delete only expired files"),
-        Some(RetentionSettings { retention, .. }) if retention.is_volume_size_known && is_batch_small(retention) => {
-            Verdict::Harmless("one deletion removes at most about a tenth of the volume")
-        }
-        Some(RetentionSettings { retention, .. }) if retention.is_volume_size_known => {
-            let message = msg!(
-                "At {}% disk usage, a broker deletes {}% of its messages at once, even unconsumed ones",
-                retention.limit_percent,
-                retention.batch_percent()
-            );
-            harmful(Severity::Loss, message)
-        }
-        _ => unknown_volume_size(),
+    let Some(RetentionSettings { retention, deletes_early }) = RetentionSettings::read(&pair.new) else {
+        return unknown_volume_size();
+    };
+    if !retention.is_batch_configurable {
+        return Verdict::Harmless("these brokers ignore the key");
     }
+    if !deletes_early {
+        return Verdict::Harmless("these brokers delete only expired files");
+    }
+    if !retention.is_volume_size_known {
+        return unknown_volume_size();
+    }
+    if is_batch_small(retention) {
+        return Verdict::Harmless("one deletion removes at most about a tenth of the volume");
+    }
+    let message = msg!(
+        "At {}% disk usage, a broker deletes {}% of its messages at once, even unconsumed ones",
+        retention.limit_percent,
+        retention.batch_percent()
+    );
+    harmful(Severity::Loss, message)
 }
 
 /// Returns a warning if a rejected StatefulSet leaves the brokers with a deletion batch for a larger volume.
@@ -215,19 +220,28 @@ fn compare_effective_retention(pair: &ObjectPair<'_>, [old_rate, new_rate]: [u64
     let old = old_store.retention;
     let new = Retention { volume_bytes: new_store.retention.volume_bytes.max(old.volume_bytes), ..new_store.retention };
     // `shortened_seconds` is `None` if the volume holds the whole retention period.
-    let (old_seconds, new_seconds) = (old.shortened_seconds(old_rate), new.shortened_seconds(new_rate)?);
+    let new_seconds = new.shortened_seconds(new_rate)?;
+    let old_shortened = old.shortened_seconds(old_rate);
+    let was_too_small = old_shortened.is_some();
     if !new_store.deletes_early {
-        let is_worse = old_store.deletes_early || old_seconds.is_none() || new_rate > old_rate;
+        let already_rejected_messages = was_too_small && !old_store.deletes_early;
+        let is_worse = !already_rejected_messages || new_rate > old_rate;
         let message = msg!("At this traffic, the volumes fill up before messages expire: brokers then reject messages");
         return is_worse.then(|| volume_effect(Severity::Stop, message, new, new_rate).into());
     }
     // The derived batch grows in whole files, which can cost about 1% of the retention when a volume grows slightly.
     let is_expansion = new.volume_bytes > old.volume_bytes && is_batch_small(new);
-    if is_expansion && old_seconds.is_some() && new_rate <= old_rate && new.limit_percent >= old.limit_percent {
+    if is_expansion && was_too_small && new_rate <= old_rate && new.limit_percent >= old.limit_percent {
         return None;
     }
-    let old_seconds = old_seconds.filter(|_| old_store.deletes_early).unwrap_or(old.seconds());
-    let [before, after] = distinct_durations([old_seconds, new_seconds]).filter(|_| new_seconds < old_seconds)?;
+    let old_seconds = match old_shortened {
+        Some(seconds) if old_store.deletes_early => seconds,
+        _ => old.seconds(),
+    };
+    if new_seconds >= old_seconds {
+        return None;
+    }
+    let [before, after] = distinct_durations([old_seconds, new_seconds])?;
     let message = msg!(
         "The effective retention drops from {} to {}: the volumes fill up, and even unconsumed messages are deleted",
         before,

@@ -85,16 +85,16 @@ impl<'a> Rollout<'a> {
         template_changes: &[&Change<'_>],
         changes: Vec<String>,
     ) -> Self {
-        let [before, after] = pair.versions();
+        let [old_version, new_version] = pair.versions();
         let is_measured =
             pair.is_rendered_by_rmq() && matches_failover_benchmark(&pair.old) && matches_failover_benchmark(&pair.new);
         let has_new_image = template_changes.iter().any(|change| change.path().last() == Some(&"image"));
-        let is_larger = template_changes
+        let requests_more = template_changes
             .iter()
             .any(|change| change.path().contains(&"requests") && (change.is_increased() || change.is_addition()));
         let stall_warnings = [
             has_new_image.then(|| msg!("The rollout stalls at the first Pod if the image cannot be pulled")),
-            is_larger
+            requests_more
                 .then(|| msg!("The rollout stalls at the first Pod if no node can satisfy the new resource requests")),
         ];
         Self {
@@ -102,7 +102,7 @@ impl<'a> Rollout<'a> {
             new,
             strategy,
             changes,
-            is_upgrade: before != after,
+            is_upgrade: old_version != new_version,
             stall_warnings: stall_warnings.into_iter().flatten().collect(),
             is_measured,
         }

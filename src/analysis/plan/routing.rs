@@ -12,30 +12,24 @@ use crate::diagnostic::msg;
 
 /// Reports the Services whose connections the change breaks, and the client addresses that stop working.
 pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_>, collector: &mut EffectCollector) {
-    for component in
-        comparison.old.inventory.parts.iter().filter(|component| {
-            matches!(component.role, Role::Broker | Role::NameServer | Role::Controller | Role::Proxy)
-        })
-    {
-        let Some(workload) = comparison.old.inventory.workload(component) else { continue };
-        let Some((new_workload, new_component)) = comparison
-            .new_version_of(workload)
-            .and_then(|new| Some((new, comparison.new.component(new, component.role)?)))
-        else {
+    for component in &comparison.old.inventory.parts {
+        if !matches!(component.role, Role::Broker | Role::NameServer | Role::Controller | Role::Proxy) {
             continue;
-        };
+        }
+        let Some(workload) = comparison.old.inventory.workload(component) else { continue };
+        let Some(new_workload) = comparison.new_version_of(workload) else { continue };
+        let Some(new_component) = comparison.new.component(new_workload, component.role) else { continue };
+        let old = Server { side: comparison.old, workload, component };
+        let new = Server { side: comparison.new, workload: new_workload, component: new_component };
+        let is_rejected = transition.rejected_workloads.contains(&new_workload.place.document);
         for service in comparison.old.inventory.services_of(workload) {
             let ordinal = service.ordinal(workload).unwrap_or(0);
-            let is_rejected = transition.rejected_workloads.contains(&new_workload.place.document);
-            let route = ServiceRoute {
-                comparison,
-                service,
-                workloads: [workload, new_workload],
-                components: [component, new_component],
-                ordinal,
-                is_rejected,
-            };
-            if let Some(effect) = (ordinal < new_workload.count()).then(|| route.find_breakage()).flatten() {
+            let is_pod_removed = ordinal >= new_workload.count();
+            if is_pod_removed {
+                continue;
+            }
+            let route = ServiceRoute { service, old, new, ordinal, is_rejected };
+            if let Some(effect) = route.find_breakage() {
                 transition.broken_services.insert(service.place.document);
                 collector.add(Rank::Direct, &label("Service", &service.identity.name), effect);
             }
@@ -44,19 +38,34 @@ pub(super) fn assess(comparison: &Comparison<'_>, transition: &mut Transition<'_
     report_lost_addresses(comparison, transition, collector);
 }
 
-/// The index of the old version in an `[old, new]` array.
-const OLD: usize = 0;
-/// The index of the new version in an `[old, new]` array.
-const NEW: usize = 1;
+/// A RocketMQ server, as either the old or the new manifests define it.
+#[derive(Clone, Copy)]
+struct Server<'a> {
+    side: &'a Side<'a>,
+    workload: &'a Workload,
+    component: &'a DiscoveredComponent,
+}
+
+impl Server<'_> {
+    /// Returns the container port that a Service port targets in the server's Pods.
+    fn target_port(&self, port: &ServicePort) -> Option<u16> {
+        self.component.container.as_ref()?.target_port(port)
+    }
+
+    /// Returns whether the Pod with this ordinal accepts clients on the target of `port`; `None` if the server's config
+    /// is unknown.
+    fn listens_on(&self, ordinal: u32, port: &ServicePort) -> Option<bool> {
+        let listeners = self.side.inventory.listen_ports(self.component, ordinal)?;
+        let target = self.target_port(port);
+        Some(listeners.iter().any(|(listener, number)| *listener != Listener::Metrics && Some(*number) == target))
+    }
+}
 
 /// A Service of the old manifests and one server that it selects, before and after the change.
 struct ServiceRoute<'a> {
-    comparison: &'a Comparison<'a>,
     service: &'a Service,
-    /// The server's old and new workload.
-    workloads: [&'a Workload; 2],
-    /// The server's old and new component.
-    components: [&'a DiscoveredComponent; 2],
+    old: Server<'a>,
+    new: Server<'a>,
     /// The ordinal of the server's Pod.
     ordinal: u32,
     /// True if the API server rejects the new workload, so its Pods keep their old template.
@@ -66,39 +75,40 @@ struct ServiceRoute<'a> {
 impl ServiceRoute<'_> {
     /// Returns the effect if the Service stops reaching the server, because of a removal, a selector or a port change.
     fn find_breakage(&self) -> Option<Effect> {
-        let (comparison, service) = (self.comparison, self.service);
-        let ([old, new], [component, _]) = (self.workloads, self.components);
-        let is_advertised = component.role == Role::Broker
+        let service = self.service;
+        let is_advertised = self.old.component.role == Role::Broker
             && service.is_external()
             && service.ports.iter().any(|port| self.serves_clients(port));
-        let Some(new_service) = comparison
-            .new
-            .find_matching_object(&service.identity)
-            .and_then(|object| comparison.new.inventory.service_at(&object.place))
-        else {
+        let new_object = self.new.side.find_matching_object(&service.identity);
+        let Some(new_service) = new_object.and_then(|object| self.new.side.inventory.service_at(&object.place)) else {
             let message = msg!(
                 "Clients cannot reach the brokers if these Services are pruned: the brokers advertise them until they \
                  restart"
             );
             return is_advertised.then(|| Effect::new(Severity::Stop, message));
         };
-        let is_relabelled = new_service.selector != service.selector || old.labels != new.labels;
-        let selector_effect = is_relabelled.then(|| self.assess_selector_change(new_service, is_advertised)).flatten();
-        let mut ports = service.ports.iter().filter(|port| !service.is_headless && self.serves_clients(port));
-        selector_effect.or_else(|| ports.find_map(|port| self.assess_port_change(port, new_service)))
+        let is_relabelled =
+            new_service.selector != service.selector || self.old.workload.labels != self.new.workload.labels;
+        if is_relabelled && let Some(effect) = self.assess_selector_change(new_service, is_advertised) {
+            return Some(effect);
+        }
+        if service.is_headless {
+            return None;
+        }
+        let mut client_ports = service.ports.iter().filter(|port| self.serves_clients(port));
+        client_ports.find_map(|port| self.assess_port_change(port, new_service))
     }
 
     /// Returns the effect if the new selector fails to match the old Pods or the new Pods.
     /// `is_advertised` is true for an external Service through which clients reach a broker.
     fn assess_selector_change(&self, new_service: &Service, is_advertised: bool) -> Option<Effect> {
-        let [component, _] = self.components;
         let is_used = is_advertised
-            || matches!(component.role, Role::NameServer | Role::Proxy)
-            || self.comparison.old.references().is_configured_host(&self.service.identity.name);
+            || matches!(self.old.component.role, Role::NameServer | Role::Proxy)
+            || self.is_service_in_config();
         let selects = |workload| {
             new_service.selects(workload) && new_service.ordinal(workload).is_none_or(|ordinal| ordinal == self.ordinal)
         };
-        let [selects_old_pods, selects_new_pods] = self.workloads.map(selects);
+        let [selects_old_pods, selects_new_pods] = [self.old.workload, self.new.workload].map(selects);
         let effect = match (selects_old_pods, selects_new_pods) {
             (false, _) if self.is_rejected => {
                 let message = msg!(
@@ -122,24 +132,14 @@ impl ServiceRoute<'_> {
         Some(if is_used { effect } else { Effect { severity: Severity::Clients, ..effect } })
     }
 
-    /// Returns the container port that a Service port targets in the `OLD` or the `NEW` Pods, as `side_index` selects.
-    fn target_port(&self, side_index: usize, port: &ServicePort) -> Option<u16> {
-        self.components.get(side_index)?.container.as_ref()?.target_port(port)
-    }
-
-    /// Returns whether the server accepts clients on `port`; `None` if its config is unknown. `side_index` selects the
-    /// `OLD` or the `NEW` server.
-    fn listens_on(&self, side_index: usize, port: Option<u16>) -> Option<bool> {
-        let listeners = [self.comparison.old, self.comparison.new]
-            .get(side_index)?
-            .inventory
-            .listen_ports(self.components.get(side_index)?, self.ordinal)?;
-        Some(listeners.iter().any(|(listener, listening)| *listener != Listener::Metrics && Some(*listening) == port))
+    /// Returns true if the old RocketMQ workloads or config files refer to the Service's host name.
+    fn is_service_in_config(&self) -> bool {
+        self.old.side.references().is_configured_host(&self.service.identity.name)
     }
 
     /// Returns true if the old server accepts clients on a Service port; false for a metrics port or an unused one.
     fn serves_clients(&self, port: &ServicePort) -> bool {
-        self.listens_on(OLD, self.target_port(OLD, port)).unwrap_or_else(|| !is_metrics_port(port))
+        self.old.listens_on(self.ordinal, port).unwrap_or_else(|| !is_metrics_port(port))
     }
 
     /// Returns the effect if clients can no longer reach the server through `port`, a port of the old Service.
@@ -153,30 +153,27 @@ impl ServiceRoute<'_> {
                 ),
             )
         };
-        let is_broker = self.components.iter().all(|server| server.role == Role::Broker);
+        let is_broker = self.old.component.role == Role::Broker && self.new.component.role == Role::Broker;
         let Some(new_port) = new_service.ports.iter().find(|other| other.port == port.port) else {
             // Removed ports of name servers and proxies are reported separately, as lost addresses.
-            return (is_broker
-                && (self.service.is_external()
-                    || self.comparison.old.references().is_configured_host(&self.service.identity.name)))
-            .then(fails_until_restart);
+            let is_used_broker_port = is_broker && (self.service.is_external() || self.is_service_in_config());
+            return is_used_broker_port.then(fails_until_restart);
         };
-        let is_node_port_changed =
-            port.node_port.as_deref().zip(new_port.node_port.as_deref()).is_some_and(|(old, new)| old != new);
-        if self.listens_on(NEW, self.target_port(NEW, new_port)) == Some(false)
-            || (self.target_port(NEW, new_port).is_none() && self.target_port(OLD, port).is_some())
-        {
+        let misses_new_server = self.new.listens_on(self.ordinal, new_port) == Some(false);
+        let loses_target = self.old.target_port(port).is_some() && self.new.target_port(new_port).is_none();
+        if misses_new_server || loses_target {
             return Some(Effect::new(
                 Severity::Stop,
                 msg!("These Services forward to a port on which the server does not listen"),
             ));
         }
+        let is_node_port_changed =
+            port.node_port.as_deref().zip(new_port.node_port.as_deref()).is_some_and(|(old, new)| old != new);
         let loses_external_address =
             is_broker && self.service.is_external() && (is_node_port_changed || !new_service.is_external());
-        (loses_external_address
-            || (self.target_port(OLD, new_port) != self.target_port(OLD, port)
-                && self.listens_on(OLD, self.target_port(OLD, new_port)) == Some(false)))
-        .then(fails_until_restart)
+        let is_retargeted = self.old.target_port(new_port) != self.old.target_port(port);
+        let misses_old_server = is_retargeted && self.old.listens_on(self.ordinal, new_port) == Some(false);
+        (loses_external_address || misses_old_server).then(fails_until_restart)
     }
 }
 
@@ -212,15 +209,16 @@ fn client_addresses(side: &Side<'_>, role: Role) -> Vec<ClientAddress> {
 fn headless_addresses(service: &Service, workload: &Workload) -> Vec<ClientAddress> {
     let name = &service.identity.name;
     let port = service.ports.first().map(|port| format!(":{}", port.port)).unwrap_or_default();
-    let pods =
-        (0..workload.pods()).filter(|_| workload.is_stateful()).map(|pod| format!("{}.{name}", workload.pod_name(pod)));
+    // Only the Pods of a StatefulSet have their own DNS names.
+    let named_pods = if workload.is_stateful() { workload.pods() } else { 0 };
+    let pod_hosts = (0..named_pods).map(|ordinal| format!("{}.{name}", workload.pod_name(ordinal)));
     let address = |host: String| ClientAddress {
         text: format!("{host}{port}"),
         keys: vec![host],
         is_external: false,
         service: None,
     };
-    pods.chain([name.clone()]).map(address).collect()
+    pod_hosts.chain([name.clone()]).map(address).collect()
 }
 
 /// Returns the in-cluster and external addresses of a Service that is not headless. Skips metrics ports.

@@ -153,10 +153,11 @@ impl<'a> Side<'a> {
         Ok(side)
     }
 
-    /// Records an object's kind and live status. If the object is compared, also removes `status` from `tree`, stores
-    /// the object and returns its identity.
+    /// Adds the object `tree`, without its `status`, and returns its identity. For an object that the plan does not
+    /// compare, records only its kind and live status, and returns `None`.
     fn add(&mut self, tree: &mut Node, desired: Option<&Side<'_>>) -> Option<&Identity> {
-        let (identity, value) = (Identity::from_object(tree), serde_json::to_value(&*tree).unwrap_or(Value::Null));
+        let identity = Identity::from_object(tree);
+        let value = serde_json::to_value(&*tree).unwrap_or(Value::Null);
         let is_live = is_live(&value);
         self.is_live |= is_live;
         self.kinds.insert(identity.kind.clone());
@@ -174,8 +175,8 @@ impl<'a> Side<'a> {
             // The first entry of `said` is the error's main message.
             schema::check(tree).iter().find_map(|error| error.said.first().cloned().map(Box::new))
         };
-        let (place, json) =
-            (ObjectPath { document: self.objects.len(), path: FieldPath::root() }, comparable_json(&identity, value));
+        let place = ObjectPath { document: self.objects.len(), path: FieldPath::root() };
+        let json = comparable_json(&identity, value);
         self.objects.push(Object { identity, place, json, schema_error });
         self.objects.last().map(|object| &object.identity)
     }

@@ -32,10 +32,8 @@ fn read_declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> 
         side.objects.iter().filter(|object| object.identity.kind == "Job").map(|object| (object, object.value()));
     let jobs = jobs.filter(|(_, job)| side.component_label(job) == Some("topics"));
     let (_, job) = jobs.max_by_key(|(object, job)| {
-        (
-            other.find_matching_object(&object.identity).is_some(),
-            job.text("metadata.creationTimestamp").map(str::to_owned),
-        )
+        let is_on_both_sides = other.find_matching_object(&object.identity).is_some();
+        (is_on_both_sides, job.text("metadata.creationTimestamp").map(str::to_owned))
     })?;
     let container = job.pod_spec().items("containers").first()?;
     let mut declarations = Declarations::new();
@@ -44,7 +42,9 @@ fn read_declarations(side: &Side<'_>, other: &Side<'_>) -> Option<Declarations> 
     for line in container.items("args").iter().skip(skipped).filter_map(|line| line.as_str()) {
         // Each argument is `topic NAME SETTINGS…` or `group NAME SETTINGS…`.
         let mut fields = line.split(' ').map(str::to_owned);
-        declarations.insert(format!("{} {}", fields.next()?, fields.next()?), fields.collect());
+        let kind = fields.next()?;
+        let name = fields.next()?;
+        declarations.insert(format!("{kind} {name}"), fields.collect());
     }
     Some(declarations)
 }
@@ -55,6 +55,7 @@ fn runs_agent(container: &Value) -> bool {
 }
 
 /// Returns true if a Job runs only the `topics` command of `rmq`'s agent, or the script that earlier releases used.
+/// The only init container that such a Job may have is `credentials`.
 pub(super) fn runs_known_script(job: &Value) -> bool {
     let pod = job.pod_spec();
     let [container] = pod.items("containers") else { return false };
@@ -67,38 +68,42 @@ pub(super) fn runs_known_script(job: &Value) -> bool {
 
 /// Records a verdict on each topic and consumer group that is added to, changed in or removed from the topics Job.
 pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
-    let [old, new] = [(comparison.old, comparison.new), (comparison.new, comparison.old)]
-        .map(|(side, other)| read_declarations(side, other).unwrap_or_default());
-    for (name, fields) in &new {
-        let Some(old_fields) = old.get(name) else {
-            // The third setting is RocketMQ's permission: 2 allows only producers, and 4 allows only consumers.
-            let is_restricted = matches!(fields.get(2).map(String::as_str), Some("2" | "4"));
-            let verdict = if is_restricted {
-                harmful(Severity::Clients, restricted_permission_message())
-            } else {
-                Verdict::Harmless("the Job creates it if it is missing")
-            };
-            collector.record(name, format!("+ {name}"), verdict);
-            continue;
-        };
-        let setting_names: &[&str] =
-            if name.starts_with("topic ") { &["queues", "type", "allow"] } else { &["ordered"] };
-        for (index, field) in setting_names.iter().enumerate() {
-            let [old, new] = [old_fields, fields].map(|fields| fields.get(index).map_or("", String::as_str));
-            if old != new {
-                // A topic's second setting is its type.
-                let is_fifo = old_fields.get(1).is_some_and(|kind| kind == "FIFO");
-                collector.record(
-                    name,
-                    format!("{field}: {} → {}", display_value(field, old), display_value(field, new)),
-                    assess_setting(field, [old, new], is_fifo),
-                );
-            }
+    let old = read_declarations(comparison.old, comparison.new).unwrap_or_default();
+    let new = read_declarations(comparison.new, comparison.old).unwrap_or_default();
+    for (name, new_settings) in &new {
+        match old.get(name) {
+            Some(old_settings) => record_changed_settings(name, old_settings, new_settings, collector),
+            None => collector.record(name, format!("+ {name}"), assess_addition(new_settings)),
         }
     }
     for name in old.keys().filter(|name| !new.contains_key(*name)) {
         let message = msg!("These topics and consumer groups remain on the brokers: the topics Job never deletes them");
         collector.record(name, String::new(), harmful(Severity::Behind, message));
+    }
+}
+
+/// Assesses a newly declared topic or consumer group.
+fn assess_addition(settings: &[String]) -> Verdict {
+    // A topic's third setting is RocketMQ's permission: 2 allows only producers, and 4 allows only consumers.
+    if matches!(settings.get(2).map(String::as_str), Some("2" | "4")) {
+        harmful(Severity::Clients, restricted_permission_message())
+    } else {
+        Verdict::Harmless("the Job creates it if it is missing")
+    }
+}
+
+/// Records a verdict on each changed setting of the declaration `name`, which is `topic NAME` or `group NAME`.
+fn record_changed_settings(name: &str, old: &[String], new: &[String], collector: &mut EffectCollector) {
+    let fields: &[&str] = if name.starts_with("topic ") { &["queues", "type", "allow"] } else { &["ordered"] };
+    // A topic's second setting is its type.
+    let is_fifo = old.get(1).is_some_and(|topic_type| topic_type == "FIFO");
+    for (index, field) in fields.iter().enumerate() {
+        let old_value = old.get(index).map_or("", String::as_str);
+        let new_value = new.get(index).map_or("", String::as_str);
+        if old_value != new_value {
+            let line = format!("{field}: {} → {}", display_value(field, old_value), display_value(field, new_value));
+            collector.record(name, line, assess_setting(field, [old_value, new_value], is_fifo));
+        }
     }
 }
 

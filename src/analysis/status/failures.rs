@@ -31,7 +31,7 @@ pub(super) fn has_kind(snapshot: &Snapshot, kind: &str) -> bool {
 
 /// Returns advice for the failures that the user can avoid by running the collector differently.
 pub(super) fn hints(snapshot: &Snapshot) -> Vec<Message> {
-    let is_reachable = snapshot.brokers.iter().any(|broker| broker.responded);
+    let are_all_brokers_silent = !snapshot.brokers.is_empty() && snapshot.brokers.iter().all(|broker| !broker.responded);
     let has_routes = snapshot.name_servers.iter().any(|server| server.groups.is_some());
     let hints = [
         has_kind(snapshot, "denied").then(|| {
@@ -40,7 +40,7 @@ pub(super) fn hints(snapshot: &Snapshot) -> Vec<Message> {
         has_kind(snapshot, "tls")
             .then(|| msg!("the TLS settings differ: pass `--tls` if the servers require TLS, and otherwise omit it")),
         (!has_routes).then(|| msg!("check that the name servers are running, and check their addresses (`--namesrv`)")),
-        (!is_reachable && !snapshot.brokers.is_empty() && !has_kind(snapshot, "denied"))
+        (are_all_brokers_silent && !has_kind(snapshot, "denied"))
             .then(|| msg!("check that the brokers are running, and that the collector can reach their addresses")),
         has_kind(snapshot, "skipped").then(|| msg!("the collector reached its time or size limit: run it again")),
     ];

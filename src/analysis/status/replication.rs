@@ -51,10 +51,12 @@ impl<'a> Replication<'a> {
             .collect();
         let count = |wanted| replicas.iter().filter(|(_, state)| *state == wanted).count();
         let (caught_up, unknown) = (count(ReplicaState::InSync), count(ReplicaState::Unknown));
-        // On an idle cluster, a disconnected replica has the master's offset.
-        let connections =
-            master.ha.as_ref().and_then(|ha| ha.replicas.as_ref()).filter(|_| dledger_peer_count(master) == 0);
-        let disconnected = connections.map_or(0, |connections| caught_up.saturating_sub(connections.len()));
+        // On an idle cluster, a disconnected replica has the master's offset, so count the connections too.
+        let is_dledger = dledger_peer_count(master) > 0;
+        let disconnected = match master.ha.as_ref().and_then(|ha| ha.replicas.as_ref()) {
+            Some(connections) if !is_dledger => caught_up.saturating_sub(connections.len()),
+            _ => 0,
+        };
         let required = required_in_sync(master);
         let configured = setting_as_usize(master, "totalReplicas").max(required).max(group.declared_size).unwrap_or(1);
         let is_awaited = |(address, state): &(&str, ReplicaState)| {

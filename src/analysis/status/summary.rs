@@ -48,19 +48,24 @@ fn effect_on_producers(topology: &Topology<'_>, outcomes: &[Outcome]) -> Message
     if !blocked.is_empty() {
         return msg!("Degraded: producers cannot send to {}.", list(blocked.into_iter()));
     }
+    let may_be_affected = || msg!("Degraded: producers may be affected.");
     let mut without_spare = Vec::new();
     for group in topology.groups.values() {
         let master = group.master().filter(|master| group.masters.len() == 1 && master.disk_percent().is_some());
-        let replication = master.map(|master| Replication::new(topology, group, master));
-        match replication.filter(|state| !state.awaits_dead_replica) {
-            Some(state) if state.has_no_spare() => without_spare.push(group.name),
-            // This group has enough in-sync replicas.
-            Some(state) if state.required.is_some_and(|required| state.in_sync >= required) => {}
-            _ => return msg!("Degraded: producers may be affected."),
+        let Some(master) = master else { return may_be_affected() };
+        let replication = Replication::new(topology, group, master);
+        if replication.awaits_dead_replica {
+            return may_be_affected();
+        }
+        let has_enough_replicas = replication.required.is_some_and(|required| replication.in_sync >= required);
+        if replication.has_no_spare() {
+            without_spare.push(group.name);
+        } else if !has_enough_replicas {
+            return may_be_affected();
         }
     }
     if !topology.has_routes {
-        msg!("Degraded: producers may be affected.")
+        may_be_affected()
     } else if without_spare.is_empty() {
         msg!("Degraded: producers can send.")
     } else if topology.groups.len() == 1 {

@@ -88,21 +88,15 @@ pub(super) fn message_loss_defects(brokers: &Brokers) -> impl Iterator<Item = Lo
     let never_replicates = brokers.has_mode(Mode::Controller)
         && advertises_dns_name
         && runs_version(brokers, |version| version.is_v5() && !version.replicates_with_long_addresses());
+    let replicas_lose_topics = has_replicas && runs_version(brokers, Version::replicas_lose_topics);
+    let has_dledger_bug = brokers.has_mode(Mode::Dledger) && runs_version(brokers, Version::dledger_loses_messages);
+    let has_incomplete_replicas =
+        has_replicas && (is_key_enabled(brokers, "duplicationEnable") || is_key_enabled(brokers, "syncFromLastFile"));
     let candidates = [
         (LossCause::EphemeralStore, brokers.store.as_deref() == Ok(&PersistenceType::EmptyDir)),
-        (
-            LossCause::DledgerRecovery,
-            brokers.has_mode(Mode::Dledger) && runs_version(brokers, Version::dledger_loses_messages),
-        ),
-        (
-            LossCause::ReplicationDefect,
-            never_replicates || (has_replicas && runs_version(brokers, Version::replicas_lose_topics)),
-        ),
-        (
-            LossCause::IncompleteReplicas,
-            has_replicas
-                && (is_key_enabled(brokers, "duplicationEnable") || is_key_enabled(brokers, "syncFromLastFile")),
-        ),
+        (LossCause::DledgerRecovery, has_dledger_bug),
+        (LossCause::ReplicationDefect, never_replicates || replicas_lose_topics),
+        (LossCause::IncompleteReplicas, has_incomplete_replicas),
     ];
     candidates.into_iter().filter(|(_, applies)| *applies).map(|(cause, _)| cause)
 }

@@ -87,7 +87,8 @@ fn candidate_node_sets(model: &Model, status: &Status, size: u32) -> Vec<Vec<Str
 impl Outcome {
     /// Returns a key that orders outcomes from mild to severe.
     pub(super) fn severity_key(&self) -> impl Ord + use<> {
-        (self.messages, self.sending, self.cut_off.len(), self.pause, !self.affects_no_broker())
+        let affects_a_broker = !self.affects_no_broker();
+        (self.messages, self.sending, self.cut_off.len(), self.pause, affects_a_broker)
     }
 }
 
@@ -97,7 +98,8 @@ impl Evaluation {
     fn merge_worst(self, other: Self) -> Self {
         let (mut worse, milder) =
             if other.outcome.severity_key() > self.outcome.severity_key() { (other, self) } else { (self, other) };
-        let (outcome, milder) = (&mut worse.outcome, milder.outcome);
+        let outcome = &mut worse.outcome;
+        let milder = milder.outcome;
         outcome.sending = outcome.sending.max(milder.sending);
         // A pause applies only if sending resumes.
         outcome.pause = if outcome.sending == Sending::Stops { 0 } else { outcome.pause.max(milder.pause) };
@@ -159,34 +161,38 @@ fn has_same_effect(first: &GroupOutcome, second: &GroupOutcome) -> bool {
 /// one such group. Keeps one worst result per failed node, and re-evaluates the other groups without the node failure.
 fn limit_affected_groups(results: &mut [GroupResult<'_>], scenario: &Scenario<'_>) -> Known<()> {
     let mut exclusive_sets: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-    for (index, (group, _)) in
-        results.iter().enumerate().filter(|(_, (group, _))| scenario.may_affect_any_pod(group.workload))
-    {
+    for (index, (group, _)) in results.iter().enumerate() {
+        if !scenario.may_affect_any_pod(group.workload) {
+            continue;
+        }
         // A group that is already down has no Pod on a failed node.
         let is_up =
             scenario.impact_without_node_failure(group.workload).down < saturating_u32(group.workload.pods.len());
         // Groups with the same `circle` have Pod anti-affinity to each other.
-        if let Some(key) = group.workload.circle.as_ref().filter(|_| is_up) {
+        if is_up && let Some(key) = &group.workload.circle {
             exclusive_sets.entry(key).or_default().push(index);
         }
     }
-    for mut indexes in exclusive_sets.into_values() {
+    for mut spared_indexes in exclusive_sets.into_values() {
         for _ in 0..scenario.nodes {
-            let severity_key =
-                |index: &usize| results.get(*index).map(|(_, (outcome, _))| (outcome.messages, outcome.sending));
-            // If several groups are equally affected, the first one is chosen.
-            let worst = (0..indexes.len()).rev().max_by_key(|position| indexes.get(*position).and_then(severity_key));
-            if let Some(position) = worst {
-                indexes.remove(position);
-            }
+            remove_worst(&mut spared_indexes, results);
         }
-        for index in indexes {
+        for index in spared_indexes {
             if let Some((group, outcome)) = results.get_mut(index) {
                 *outcome = group.outcome(scenario.impact_without_node_failure(group.workload))?;
             }
         }
     }
     Ok(())
+}
+
+/// Removes the index of the worst result from `indexes`. Among equally bad results, removes the first.
+fn remove_worst(indexes: &mut Vec<usize>, results: &[GroupResult<'_>]) {
+    let severity_key = |index: usize| results.get(index).map(|(_, (outcome, _))| (outcome.messages, outcome.sending));
+    let worst = indexes.iter().enumerate().rev().max_by_key(|(_, index)| severity_key(**index));
+    if let Some((position, _)) = worst {
+        indexes.remove(position);
+    }
 }
 
 /// Returns true if every Raft group of controllers keeps its quorum. All single-Pod controller workloads form one Raft

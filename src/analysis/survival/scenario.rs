@@ -111,7 +111,9 @@ impl<'a> Scenario<'a> {
     /// Returns the worst impact on a Pod group if `nodes` nodes fail.
     /// With `has_anti_affinity`, each failed node takes down at most one of the Pods whose node is unknown.
     fn worst_case_impact(&self, nodes: u32, pod_group: &PodGroup, has_anti_affinity: bool) -> Impact {
-        let (mut impact, mut unplaced_pods, mut pods_per_node) = (Impact::default(), 0, BTreeMap::new());
+        let mut impact = Impact::default();
+        let mut unplaced_pods = 0;
+        let mut pods_per_node = BTreeMap::new();
         for (index, (pod, node)) in pod_placements(pod_group, self.status).enumerate() {
             let is_on_failed_node = node.is_some_and(|node| self.is_listed_as_failed(node));
             if self.down.contains(pod) {
@@ -121,12 +123,13 @@ impl<'a> Scenario<'a> {
                 impact.is_node_failure |= is_on_failed_node;
             } else {
                 // This Pod is not known to fail. Count it as a candidate if it may be on a failed node.
+                let is_on_surviving_node = node.is_some() && !self.names.is_empty();
+                if nodes == 0 || is_on_surviving_node {
+                    continue;
+                }
                 match node {
-                    _ if nodes == 0 => continue,
+                    Some(node) => *pods_per_node.entry(node).or_insert(0u32) += 1,
                     None => unplaced_pods += 1,
-                    Some(node) if self.names.is_empty() => *pods_per_node.entry(node).or_insert(0u32) += 1,
-                    // The failed nodes are named, and this Pod runs on another node.
-                    Some(_) => continue,
                 }
                 impact.is_node_failure = true;
             }
@@ -157,8 +160,9 @@ pub(super) fn groups_with_required_anti_affinity(model: &Model) -> impl Iterator
     // it is required only if `circle` is set.
     let brokers = model.brokers.iter().flat_map(|brokers| &brokers.teams);
     let quorum_groups = brokers.chain(model.controllers.iter().map(|controllers| &controllers.team));
-    let others = model.registries.iter().chain(model.proxies.iter().map(|proxies| &proxies.team));
-    quorum_groups.filter(|pod_group| pod_group.is_apart).chain(others.filter(|pod_group| pod_group.circle.is_some()))
+    let stateless_groups = model.registries.iter().chain(model.proxies.iter().map(|proxies| &proxies.team));
+    let quorum_groups = quorum_groups.filter(|pod_group| pod_group.is_apart);
+    quorum_groups.chain(stateless_groups.filter(|pod_group| pod_group.circle.is_some()))
 }
 
 /// Returns the Pods that stay Pending. Each is pinned to the same node as another Pod, and anti-affinity forbids

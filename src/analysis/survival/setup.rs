@@ -295,20 +295,19 @@ impl Setup {
         outcome: &Outcome,
     ) -> Known<Vec<Assumption>> {
         let proxies = self.model.proxies.iter().map(|proxies| &proxies.team);
-        let all: [(_, _, Vec<&PodGroup>); 2] = [
+        let roles: [(_, _, Vec<&PodGroup>); 2] = [
             (Role::NameServer, AssumptionKind::NameServersSpread, self.model.registries.iter().collect()),
             (Role::Proxy, AssumptionKind::ProxiesSpread, proxies.collect()),
         ];
         let mut assumptions = Vec::new();
-        for (role, premise, pod_groups) in all {
+        for (role, kind, pod_groups) in roles {
             // Anti-affinity (`is_apart`) without a `circle` is only preferred.
             let preferred = pod_groups.into_iter().filter(|pod_group| pod_group.is_apart && pod_group.circle.is_none());
-            let preferred = preferred.filter(|pod_group| !self.zone_spread_keeps_a_pod(pod_group, failure));
-            let Some(assumption) = Assumption::with_subjects(premise, preferred.map(|pod_group| &pod_group.name))
-            else {
-                continue;
-            };
-            if evaluate_worst_case(&self.model, status, failure, Some(role))?.outcome.cut_off != outcome.cut_off {
+            let at_risk = preferred.filter(|pod_group| !self.zone_spread_keeps_a_pod(pod_group, failure));
+            let names = at_risk.map(|pod_group| &pod_group.name);
+            let Some(assumption) = Assumption::with_subjects(kind, names) else { continue };
+            let without_preference = evaluate_worst_case(&self.model, status, failure, Some(role))?;
+            if without_preference.outcome.cut_off != outcome.cut_off {
                 assumptions.push(assumption);
             }
         }

@@ -150,7 +150,7 @@ impl Setup {
         placer.place(&model.controllers.iter().map(|controllers| &controllers.team).collect::<Vec<_>>());
         placer.place(&model.registries.iter().collect::<Vec<_>>());
         placer.place(&model.proxies.iter().map(|proxies| &proxies.team).collect::<Vec<_>>());
-        names.extend(placer.known_node.is_none().then(|| FAILED_NODE.to_owned()));
+        names.extend(placer.failed_zone_node.is_none().then(|| FAILED_NODE.to_owned()));
         // The node through which clients reach the proxies (`entrance`) fails too, if its zone is unknown.
         let entry_nodes = model.proxies.iter().filter_map(|proxies| proxies.entrance.as_ref());
         names.extend(entry_nodes.filter(|node| !placer.zone_of_node.contains_key(node.as_str())).cloned());
@@ -168,7 +168,7 @@ struct ZonePlacer<'a> {
     zone_of_node: BTreeMap<&'a str, &'a str>,
     node_zones: BTreeSet<&'a str>,
     /// A node in a failed zone, if the input has Node objects for all failed zones.
-    known_node: Option<&'a str>,
+    failed_zone_node: Option<&'a str>,
     /// The resulting placement.
     status: Status,
     /// The workloads that have Pods of unknown zone and no spread rule.
@@ -194,14 +194,14 @@ impl<'a> ZonePlacer<'a> {
         let (input, node_zones) = (&setup.status, setup.node_zones());
         let mut zone_of_node = BTreeMap::new();
         zone_of_node.extend(input.nodes.iter().filter_map(|node| Some((node.name.as_str(), node.zone.as_deref()?))));
-        let known_node = zone_of_node.iter().find(|(_, zone)| failed_zones.contains(zone)).map(|(node, _)| *node);
+        let failed_zone_node = zone_of_node.iter().find(|(_, zone)| failed_zones.contains(zone)).map(|(node, _)| *node);
         let mut status = input.clone();
         // The placeholders would hide Pods that are pinned to the same node, so record those Pods first.
         status.unready.extend(unschedulable_pods(&setup.model, input).into_iter().map(str::to_owned));
         Self {
             input,
             failed_zones,
-            known_node: known_node.filter(|_| failed_zones.iter().all(|zone| node_zones.contains(zone))),
+            failed_zone_node: failed_zone_node.filter(|_| failed_zones.iter().all(|zone| node_zones.contains(zone))),
             zone_of_node,
             node_zones,
             status,
@@ -251,7 +251,7 @@ impl<'a> ZonePlacer<'a> {
                 true
             };
             // If the nodes of the zone are known, Pod anti-affinity still limits how many unscheduled Pods fail.
-            if !may_fail || node.is_some() || self.known_node.is_none() {
+            if !may_fail || node.is_some() || self.failed_zone_node.is_none() {
                 self.assign(pod, may_fail);
             }
         }
@@ -298,7 +298,7 @@ impl<'a> ZonePlacer<'a> {
 
     /// Records that `pod` runs on a node in a failed zone if `is_failed`, and on a healthy node otherwise.
     fn assign(&mut self, pod: &str, is_failed: bool) {
-        let node = if is_failed { self.known_node.unwrap_or(FAILED_NODE) } else { HEALTHY_NODE };
+        let node = if is_failed { self.failed_zone_node.unwrap_or(FAILED_NODE) } else { HEALTHY_NODE };
         self.status.placement.insert(pod.to_owned(), node.to_owned());
     }
 

@@ -109,13 +109,13 @@ fn explain_key(
 ) -> Result<String, Diagnostics> {
     let name = key_name(name);
     let newest = Table::all().last();
-    let table = version.map_or(newest, |version| keys::for_version(version).table()).or(newest);
+    let table = version.and_then(|version| keys::for_version(version).table()).or(newest);
     let mut descriptions = String::new();
     for (file_name, config_file) in files {
         let in_selected_version = table.and_then(|table| table.key(*config_file, name));
         let in_any_version = || Table::all().filter_map(|table| table.key(*config_file, name)).last();
         if let Some(key) = in_selected_version.or_else(in_any_version) {
-            let table_with_key = in_selected_version.and(table);
+            let table_with_key = if in_selected_version.is_some() { table } else { None };
             descriptions += &describe_key(file_name, *config_file, &key, table_with_key, language);
             if config_file == &ConfigFile::Broker {
                 break;

@@ -79,7 +79,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
         let path = matches.get_one::<PathBuf>(name).cloned().unwrap_or_default();
         Ok::<Input, Diagnostics>(Input::File(inputs::read_manifests_and_warn(session, &path)?))
     };
-    let (old, new) = (read("old")?, read("new")?);
+    let old = read("old")?;
+    let new = read("new")?;
     session.inputs = vec![old.clone(), new.clone()];
     // Check OLD and NEW separately, so that one empty file is enough for a warning.
     for one_input in session.inputs.chunks(1) {
@@ -87,7 +88,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
     let release = inputs::requested_release(matches, session);
     let assessment = session.report_to_result(pipeline::assess(&session.sources, &old, &new, &release))?;
-    let (plan, fail_on) = (&assessment.plan, string_arg(matches, "fail-on").and_then(parse_severity));
+    let plan = &assessment.plan;
+    let fail_on = string_arg(matches, "fail-on").and_then(parse_severity);
     let reaches_threshold =
         fail_on.is_some_and(|threshold| plan.effects.iter().any(|effect| effect.severity >= threshold));
     let fails_on_unknown = matches.get_flag("fail-on-unknown") && !plan.unknown.is_empty();

@@ -54,13 +54,19 @@ fn validate(matches: &ArgMatches) -> Option<Message> {
     if matches.contains_id("output-dir") && format != "yaml" {
         return Some(msg!("`--output-dir` writes YAML; it cannot be used with `-o {}`", format));
     }
-    let manifest_flags = [("output-dir", "--output-dir"), ("only", "--only")];
-    let given_flag = manifest_flags.into_iter().find(|(name, _)| matches.contains_id(name)).map(|(_, flag)| flag);
-    let format_flag = (format != "yaml").then_some("-o");
-    let conflicting_flag = given_flag.or(format_flag)?;
-    matches
-        .get_flag("show-values")
-        .then(|| msg!("`--show-values` prints no manifests; it cannot be used with `{}`", conflicting_flag))
+    if !matches.get_flag("show-values") {
+        return None;
+    }
+    let conflicting_flag = if matches.contains_id("output-dir") {
+        "--output-dir"
+    } else if matches.contains_id("only") {
+        "--only"
+    } else if format == "yaml" {
+        return None;
+    } else {
+        "-o"
+    };
+    Some(msg!("`--show-values` prints no manifests; it cannot be used with `{}`", conflicting_flag))
 }
 
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {

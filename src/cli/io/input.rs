@@ -65,7 +65,8 @@ pub(crate) fn read(path: &Path, limits: &InputLimits) -> Result<(String, Vec<u8>
         return Err(io_error("cannot read `<stdin>`: it is closed", "pipe the input to stdin, or specify a file"));
     }
     if io::stdin().is_terminal() {
-        return Err(io_error(limits.terminal_error.0, limits.terminal_error.1));
+        let (message, help) = limits.terminal_error;
+        return Err(io_error(message, help));
     }
     read_limited(STDIN_NAME.to_owned(), io::stdin().lock(), None, limits)
 }

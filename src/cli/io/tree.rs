@@ -118,16 +118,19 @@ impl DirectoryListing {
         let is_candidate = path
             .extension()
             .is_some_and(|extension| SEARCHED_EXTENSIONS.iter().any(|known| extension.eq_ignore_ascii_case(known)));
+        // Skip `.git`, and the `..data` directories of a mounted ConfigMap, whose files are found through symlinks.
+        if name == ".git" || (name.starts_with("..") && !is_candidate) {
+            return None;
+        }
+        let may_be_searched_dir = !is_excluded && path.extension().is_none();
         let target =
             if file_type.is_symlink() { fs::metadata(&path).map(|target| target.file_type()) } else { Ok(file_type) };
         match target {
-            // Skip `.git`, and the `..data` directories of a mounted ConfigMap, whose files are found through symlinks.
-            _ if name == ".git" || (name.starts_with("..") && !is_candidate) => {}
             Ok(target) if target.is_dir() && is_excluded => self.excluded_dirs.push(path),
             Ok(target) if target.is_dir() && file_type.is_symlink() => directory_links.push(path),
             Ok(target) if target.is_dir() => return Some(path),
             // Report a broken link if its name suggests a file to lint or a directory to search.
-            Err(error) if is_candidate || (!is_excluded && path.extension().is_none()) => {
+            Err(error) if is_candidate || may_be_searched_dir => {
                 self.failed_links.push((path, describe_io_error(&error)));
             }
             _ if !is_candidate => self.other_extensions.push(path),

@@ -144,6 +144,11 @@ fn is_probed_port_changed(container: &Container<'_>) -> bool {
     names.any(|name| port_number(container.old, name) != port_number(container.new, name))
 }
 
+/// Looks up a resource, such as `cpu`, in a table of quantities.
+fn quantity_of(resource: &str, table: &[(&str, u64)]) -> Option<u64> {
+    table.iter().find(|(name, _)| *name == resource).map(|(_, quantity)| *quantity)
+}
+
 /// Assesses a changed request or limit. `bound` is `requests` or `limits`, and `resource` is a name such as `cpu`.
 fn assess_resources(
     context: &Context<'_>,
@@ -152,29 +157,31 @@ fn assess_resources(
     change: &Change<'_>,
 ) -> Verdict {
     let [old, new] = change.milli_quantities();
-    let node_allocatable = context.pair.old.side.status.max_allocatable.get(resource).copied();
-    let max_allocatable =
-        node_allocatable.or_else(|| MAX_NODE_CAPACITY.iter().find(|(name, _)| *name == resource).map(|(_, max)| *max));
+    let live_capacity = context.pair.old.side.status.max_allocatable.get(resource).copied();
+    let node_capacity = live_capacity.or_else(|| quantity_of(resource, &MAX_NODE_CAPACITY));
     // A request defaults to the limit.
     let is_request = bound == "requests" || container.new.at("resources.requests").field(resource).is_null();
-    if is_request && new.zip(max_allocatable).is_some_and(|(new, max_allocatable)| new > max_allocatable) {
+    let exceeds = |threshold: Option<u64>| new.zip(threshold).is_some_and(|(new, threshold)| new > threshold);
+    if is_request && exceeds(node_capacity) {
         return harmful(
             Severity::Stop,
             msg!("The rollout stalls: no node can satisfy this request, so the first new Pod stays Pending"),
         );
     }
-    let is_large = LARGE_REQUEST_THRESHOLDS.iter().any(|(name, max)| *name == resource && new > Some(*max));
-    if is_request && is_large && node_allocatable.is_none() && new > old {
+    let is_large = exceeds(quantity_of(resource, &LARGE_REQUEST_THRESHOLDS));
+    let is_added_or_raised = new > old;
+    if is_request && is_large && is_added_or_raised && live_capacity.is_none() {
         return unknown(msg!("only large nodes can satisfy this request"));
+    }
+    let is_unparsable = new.is_none() && !change.is_removal();
+    if is_unparsable {
+        return NOT_ASSESSED;
     }
     // Adding a limit counts as lowering it.
     let is_lowered = new.is_some_and(|new| old.is_none_or(|old| new < old));
-    let has_known_heap = container
-        .server
-        .and_then(|component| component.container.as_ref())
-        .is_some_and(|container| container.memory.jvm.is_some());
+    let server_container = container.server.and_then(|component| component.container.as_ref());
+    let has_known_heap = server_container.is_some_and(|server| server.memory.jvm.is_some());
     match (bound, resource) {
-        _ if new.is_none() && !change.is_removal() => NOT_ASSESSED,
         ("requests", "cpu" | "memory" | "ephemeral-storage") => {
             Verdict::Harmless("it only affects scheduling, provided that the nodes have capacity")
         }

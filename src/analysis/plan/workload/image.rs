@@ -84,9 +84,11 @@ fn is_same_repository(old: &Image, new: &Image) -> bool {
     old.name == new.name && (organization(old) == organization(new) || (old.is_official() && new.is_official()))
 }
 
-/// Returns what follows the version in a tag, such as `alpine`.
+/// Returns what follows the version in a tag, such as `alpine`; `None` if the tag has no version or no suffix.
 fn tag_variant(image: &Image) -> Option<&str> {
-    image.version().and(image.tag.as_deref()?.split_once('-')).map(|(_, variant)| variant)
+    image.version()?;
+    let (_version, variant) = image.tag.as_deref()?.split_once('-')?;
+    Some(variant)
 }
 
 fn digest(image: &Image) -> Option<&str> {

@@ -11,6 +11,15 @@ use crate::analysis::plan::verdict::{NOT_ASSESSED, Verdict, harmless_if, reporte
 use crate::analysis::plan::{Effect, Severity};
 use crate::diagnostic::msg;
 
+/// Returns the size in bytes that an argument such as `-Xmx2g` gives to the option `name`.
+fn parse_size_option(argument: &str, name: &str) -> Option<u64> {
+    let argument = argument.replace('=', "");
+    let size = argument.strip_prefix(name)?;
+    let unit = size.trim_start_matches(|ch: char| ch.is_ascii_digit()).to_ascii_lowercase();
+    // The JVM does not start if a size has a unit other than `k`, `m`, `g` or `t`.
+    if ["", "k", "m", "g", "t"].contains(&unit.as_str()) { java_size(&argument, name) } else { None }
+}
+
 /// Assesses one changed JVM option. `values` holds the whole command-line argument, as `[old, new]`.
 pub(super) fn assess_option(
     context: &Context<'_>,
@@ -18,30 +27,17 @@ pub(super) fn assess_option(
     name: &str,
     values: &[Option<String>; 2],
 ) -> Verdict {
-    let parse_bytes = |argument: &Option<String>| {
-        let argument = argument.as_deref()?.replace('=', "");
-        // The JVM does not start if a size has a unit other than `k`, `m`, `g` or `t`.
-        let unit = argument.strip_prefix(name)?.trim_start_matches(|ch: char| ch.is_ascii_digit()).to_ascii_lowercase();
-        java_size(&argument, name).filter(|_| ["", "k", "m", "g", "t"].contains(&unit.as_str()))
-    };
-    let [old, new] = values.each_ref().map(parse_bytes);
-    let has_known_heap = container
-        .server
-        .and_then(|component| component.container.as_ref())
-        .is_some_and(|container| container.memory.jvm.is_some());
+    let [old_bytes, new_bytes] = values.each_ref().map(|argument| parse_size_option(argument.as_deref()?, name));
+    let jvm = container.server.and_then(|component| component.container.as_ref()?.memory.jvm.as_ref());
+    let max_heap = jvm.map(|jvm| jvm.heap.value);
+    let is_raised = old_bytes.is_some() && new_bytes >= old_bytes;
     let is_added_or_removed = values.contains(&None);
     match name {
-        "-Xms" => {
-            let heap = container
-                .server
-                .and_then(|component| component.container.as_ref()?.memory.jvm.as_ref())
-                .map(|jvm| jvm.heap.value);
-            harmless_if(
-                new.zip(heap).is_some_and(|(initial, max)| initial <= max),
-                "the initial heap size does not exceed the maximum",
-            )
-        }
-        "-Xmx" | "-XX:MaxDirectMemorySize" if has_known_heap && old.is_some() && new >= old => {
+        "-Xms" => harmless_if(
+            new_bytes.zip(max_heap).is_some_and(|(initial, max)| initial <= max),
+            "the initial heap size does not exceed the maximum",
+        ),
+        "-Xmx" | "-XX:MaxDirectMemorySize" if max_heap.is_some() && is_raised => {
             Verdict::Harmless("lint checks the JVM memory settings against the limit")
         }
         "-Xmx" | "-XX:MaxDirectMemorySize" => unknown(msg!("whether the JVM has enough memory depends on the load")),
@@ -49,10 +45,10 @@ pub(super) fn assess_option(
         "-XX:+ExitOnOutOfMemoryError"
         | "-XX:-OmitStackTraceInFastThrow"
         | "-XX:MaxGCPauseMillis"
-        | "-XX:+UseStringDeduplication" => harmless_if(
-            !values.iter().flatten().any(|argument| argument.ends_with(['=', ' '])),
-            "it only tunes the JVM",
-        ),
+        | "-XX:+UseStringDeduplication" => {
+            let lacks_value = values.iter().flatten().any(|argument| argument.ends_with(['=', ' ']));
+            harmless_if(!lacks_value, "it only tunes the JVM")
+        }
         "-Dtls.server.mode" | "-Dtls.enable" => assess_tls_change(context.pair),
         "-Dtls.test.mode.enable" | "-Dtls.server.certPath" | "-Dtls.server.keyPath" => reported_elsewhere_if(
             context.pair.is_rendered_by_rmq() && is_added_or_removed && is_tls_switched(context.pair),
@@ -130,21 +126,20 @@ fn assess_tls_change(pair: &ObjectPair<'_>) -> Verdict {
         return NOT_ASSESSED;
     };
     let is_step_skipped = !old.can_connect_to(new) || !new.can_connect_to(old);
-    let message = match () {
-        () if old.accepts_plaintext && !new.accepts_plaintext => {
-            msg!("Clients without TLS can no longer send or receive")
-        }
-        () if old.accepts_tls && !new.accepts_tls => msg!("Clients with TLS can no longer send or receive"),
-        () if is_step_skipped => msg!(
+    let message = if old.accepts_plaintext && !new.accepts_plaintext {
+        msg!("Clients without TLS can no longer send or receive")
+    } else if old.accepts_tls && !new.accepts_tls {
+        msg!("Clients with TLS can no longer send or receive")
+    } else if is_step_skipped {
+        msg!(
             "Old and new Pods cannot connect to each other until the rollout ends: the change skips a TLS migration \
              step"
-        ),
-        () => {
-            return harmless_if(
-                pair.is_rendered_by_rmq(),
-                "old and new Pods accept each other's connections, provided that the certificate's Secret exists",
-            );
-        }
+        )
+    } else {
+        return harmless_if(
+            pair.is_rendered_by_rmq(),
+            "old and new Pods accept each other's connections, provided that the certificate's Secret exists",
+        );
     };
     let effect = Effect::new(Severity::Stop, message);
     let help = msg!(

@@ -49,6 +49,20 @@ pub(super) fn assess<'a>(comparison: &'a Comparison<'a>, collector: &mut EffectC
     transition
 }
 
+/// Returns the verdicts on a workload's changed fields, and on their combined effect on its zone spread and its store.
+fn assess_fields(context: &Context<'_>, template_changes: &[&Change<'_>], other_changes: &[&Change<'_>]) -> Verdicts {
+    let mut verdicts: Verdicts =
+        other_changes.iter().map(|change| (change.text(), assess_field(context, change))).collect();
+    if !context.pair.new.is_auxiliary() && !template_changes.is_empty() {
+        verdicts.extend(template_changes.iter().map(|change| (change.text(), pod::assess_change(context, change))));
+        verdicts.extend(zones::assess_weaker_spread(context).map(|verdict| (String::new(), verdict)));
+    }
+    if let storage::StoreChange::Moved(effect) = &context.store {
+        verdicts.push((String::new(), effect.clone().into()));
+    }
+    verdicts
+}
+
 /// Records the verdicts on the changed fields and config keys of one workload, or its rejection by the API server. If
 /// its servers restart, adds the rollout to `transition`.
 fn assess_workload<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'a>, collector: &mut EffectCollector) {
@@ -66,17 +80,7 @@ fn assess_workload<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<'a>, c
     let config_verdicts = files.map_or_else(Vec::new, |files| config::assess_settings(&context, &files));
     let (template_changes, other_changes): (Vec<&Change<'_>>, Vec<_>) =
         changes.iter().partition(|change| path_in_pod_template(pair, &change.path()).is_some());
-    let mut verdicts: Verdicts =
-        other_changes.iter().map(|change| (change.text(), assess_field(&context, change))).collect();
-    if !pair.new.is_auxiliary() {
-        verdicts.extend(template_changes.iter().map(|change| (change.text(), pod::assess_change(&context, change))));
-        if !template_changes.is_empty() {
-            verdicts.extend(zones::assess_weaker_spread(&context).map(|verdict| (String::new(), verdict)));
-        }
-    }
-    if let storage::StoreChange::Moved(effect) = &context.store {
-        verdicts.push((String::new(), effect.clone().into()));
-    }
+    let mut verdicts = assess_fields(&context, &template_changes, &other_changes);
     let rejection = (!rejected.is_empty()).then(|| rejection::describe_rejection(pair, &rejected));
     if let Some(mut effect) = rejection.or_else(|| rejection::find_schema_violation(Some(&pair.old), &pair.new)) {
         transition.rejected_workloads.insert(new.place.document);
@@ -221,23 +225,23 @@ fn assess_field(context: &Context<'_>, change: &Change<'_>) -> Verdict {
 fn assess_update_strategy(context: &Context<'_>) -> Verdict {
     let pair = context.pair;
     let [old, new] = [&pair.old, &pair.new].map(|resource| Strategy::new(&resource.value, context.new.count()));
-    match new {
-        _ if old == new => Verdict::Harmless("rollouts replace the Pods in the same way"),
-        _ if new == Strategy::Manual || (new.is_partial() && !old.is_partial()) => {
-            harmful(Severity::Behind, msg!("From now on, Pod template changes no longer restart all of these Pods"))
-        }
-        _ if (old == Strategy::Manual || old.is_partial())
-            && !pair.old.side.status.is_up_to_date(&context.old.identity) =>
-        {
-            unknown(msg!("Pods with a pending update restart now"))
-        }
-        _ if new.max_unavailable() > old.max_unavailable().max(1) => harmful(
-            Severity::Behind,
-            msg!("From now on, a rollout stops {} of these Pods at once", new.max_unavailable()),
-        ),
-        _ => harmless_if(
-            new.max_unavailable() > 0 || context.store == storage::StoreChange::None,
-            "rollouts stop at most as many Pods as before",
-        ),
+    if old == new {
+        return Verdict::Harmless("rollouts replace the Pods in the same way");
     }
+    let becomes_partial = new.is_partial() && !old.is_partial();
+    if new == Strategy::Manual || becomes_partial {
+        let message = msg!("From now on, Pod template changes no longer restart all of these Pods");
+        return harmful(Severity::Behind, message);
+    }
+    let deferred_updates = old == Strategy::Manual || old.is_partial();
+    if deferred_updates && !pair.old.side.status.is_up_to_date(&context.old.identity) {
+        return unknown(msg!("Pods with a pending update restart now"));
+    }
+    if new.max_unavailable() > old.max_unavailable().max(1) {
+        let message = msg!("From now on, a rollout stops {} of these Pods at once", new.max_unavailable());
+        return harmful(Severity::Behind, message);
+    }
+    let stops_old_pod_first = new.max_unavailable() > 0;
+    let is_stateless = context.store == storage::StoreChange::None;
+    harmless_if(stops_old_pod_first || is_stateless, "rollouts stop at most as many Pods as before")
 }

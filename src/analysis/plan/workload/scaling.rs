@@ -90,14 +90,13 @@ fn assess_added_pods(
     workload: &Workload,
     ordinals: Range<u32>,
 ) -> Verdict {
+    // The node count is zero if the input does not list the nodes.
+    let nodes = comparison.old.status.schedulable_nodes;
     let minor_effect = |message| {
         let effect =
             Effect::new(Severity::Small, message).with_changes(format_pod_lines(workload, ordinals.clone(), '+', true));
-        // Zero schedulable nodes means that the input does not list the nodes.
-        let needs_nodes = comparison.old.status.schedulable_nodes == 0
-            && workload.count() > 1
-            && workload.has_anti_affinity(workload);
-        if needs_nodes {
+        let may_lack_nodes = nodes == 0 && workload.count() > 1 && workload.has_anti_affinity(workload);
+        if may_lack_nodes {
             effect.help(msg!("Pods with required anti-affinity stay Pending unless each gets its own node"))
         } else {
             effect
@@ -106,7 +105,6 @@ fn assess_added_pods(
     if workload.operated.is_some() {
         return unknown(msg!("an operator manages these Pods"));
     }
-    let nodes = comparison.old.status.schedulable_nodes;
     if nodes > 0 && nodes < workload.count() && workload.has_anti_affinity(workload) {
         return harmful(
             Severity::Stop,
@@ -127,10 +125,10 @@ fn assess_added_pods(
     let Some(groups) = groups else {
         return unknown(msg!("the manifests do not show which broker group these Pods belong to"));
     };
-    let mut seen = BTreeSet::new();
-    let existed = |pod: &String| comparison.old.analysis.find_matching_group(workload, pod).is_some();
-    let joins_existing_groups =
-        groups.into_iter().filter(|(index, _)| seen.insert(*index)).all(|(_, group)| group.pods.iter().any(existed));
+    let mut seen_indexes = BTreeSet::new();
+    let mut distinct_groups = groups.into_iter().filter(|(index, _)| seen_indexes.insert(*index));
+    let is_old_broker = |pod: &String| comparison.old.analysis.find_matching_group(workload, pod).is_some();
+    let joins_existing_groups = distinct_groups.all(|(_, group)| group.pods.iter().any(is_old_broker));
     if joins_existing_groups {
         return minor_effect(msg!("Broker replicas are added, and replicate from their master")).into();
     }
@@ -167,26 +165,23 @@ impl RemovedPods<'_> {
             self.resource.component(role).is_some()
                 && self.comparison.new.workloads_with_role(role).all(|(workload, _)| workload.count() == 0)
         };
-        let effect = match () {
-            () if self.ordinals.is_empty() => return None,
-            () if self.resource.component(Role::Broker).is_some() => return Some(self.assess_broker_removal()),
-            () if removes_last_pods_of(Role::NameServer) => {
-                self.effect(Severity::Stop, msg!("No name server remains: clients cannot look up any broker"))
-            }
-            () if removes_last_pods_of(Role::Proxy) => self.effect(
-                Severity::Stop,
-                msg!("No proxy remains: gRPC clients and other proxy clients can no longer send or receive"),
-            ),
-            () if self
-                .resource
-                .components()
-                .any(|component| self.resource.side.inventory.needs_persistent_store(component)) =>
-            {
-                return Some(self.assess_controller_removal());
-            }
-            () => return None,
-        };
-        Some(effect.into())
+        if self.ordinals.is_empty() {
+            return None;
+        }
+        if self.resource.component(Role::Broker).is_some() {
+            return Some(self.assess_broker_removal());
+        }
+        if removes_last_pods_of(Role::NameServer) {
+            let message = msg!("No name server remains: clients cannot look up any broker");
+            return Some(self.effect(Severity::Stop, message).into());
+        }
+        if removes_last_pods_of(Role::Proxy) {
+            let message = msg!("No proxy remains: gRPC clients and other proxy clients can no longer send or receive");
+            return Some(self.effect(Severity::Stop, message).into());
+        }
+        let inventory = &self.resource.side.inventory;
+        let stores_data = self.resource.components().any(|component| inventory.needs_persistent_store(component));
+        stores_data.then(|| self.assess_controller_removal())
     }
 
     /// Assesses the removal of stateful servers other than brokers, normally controllers, by whether a Raft quorum
@@ -221,19 +216,15 @@ impl RemovedPods<'_> {
     /// Returns the worst effect among the removed brokers. Each effect depends on how many brokers of the same group
     /// remain.
     fn assess_broker_removal(&self) -> Verdict {
-        let (old, new) = (&self.comparison.old.analysis, &self.comparison.new.analysis);
         let mut worst: Option<Effect> = None;
-        // For each old group, the number of its brokers that remain, and the group that they form afterwards.
+        // For each old group, the number of its brokers that remain, and the write quorum that they then need.
         let mut survivors_by_group = BTreeMap::new();
         for pod in self.ordinals.clone().map(|ordinal| self.workload.pod_name(ordinal)) {
-            let (survivors, is_master, quorum) = match old.group_of_pod(self.workload, &pod) {
+            let (survivors, is_master, quorum) = match self.comparison.old.analysis.group_of_pod(self.workload, &pod) {
                 Some((index, group)) => {
-                    let (survivors, new_group) = *survivors_by_group.entry(index).or_insert_with(|| {
-                        let mut kept = group.pods.iter().filter_map(|pod| new.find_matching_group(self.workload, pod));
-                        let first = kept.next();
-                        (first.into_iter().chain(kept).count(), first)
-                    });
-                    (survivors, group.is_static_master(&pod), new_group.map_or(0, |group| group.quorum))
+                    let (survivors, quorum) =
+                        *survivors_by_group.entry(index).or_insert_with(|| self.survivors_and_quorum(&group.pods));
+                    (survivors, group.is_static_master(&pod), quorum)
                 }
                 // The broker group is unknown, but every Pod of the workload is removed, so assume that none remains.
                 None if self.ordinals.start == 0 => (0, false, 0),
@@ -248,11 +239,21 @@ impl RemovedPods<'_> {
                 worst = Some(self.effect(severity, message));
             }
         }
-        worst.map_or(NOT_ASSESSED, |effect| {
-            let help = msg!("First make the broker group read-only and wait for consumer lag to reach zero");
-            let endangers_messages = effect.severity > Severity::Stop;
-            Verdict::from(if endangers_messages { effect.help(help).with_guide("groups.md") } else { effect })
-        })
+        let Some(effect) = worst else { return NOT_ASSESSED };
+        let endangers_messages = effect.severity > Severity::Stop;
+        if !endangers_messages {
+            return effect.into();
+        }
+        let help = msg!("First make the broker group read-only and wait for consumer lag to reach zero");
+        effect.help(help).with_guide("groups.md").into()
+    }
+
+    /// Returns how many of a broker group's old Pods remain, and the write quorum of their new group (0 if none does).
+    fn survivors_and_quorum(&self, old_pods: &[String]) -> (usize, u32) {
+        let new = &self.comparison.new.analysis;
+        let mut new_groups = old_pods.iter().filter_map(|pod| new.find_matching_group(self.workload, pod)).peekable();
+        let quorum = new_groups.peek().map_or(0, |group| group.quorum);
+        (new_groups.count(), quorum)
     }
 
     /// Returns the effect of removing a broker from its group. `survivors` is the number of brokers that remain, and

@@ -40,17 +40,15 @@ pub(super) struct ZoneRule<'a> {
 impl<'a> ZoneRule<'a> {
     /// Reads a topology spread constraint. Returns `None` unless it is required and about zones.
     pub(super) fn from_spread(fields: &'a Value) -> Option<Self> {
-        let number = |field| to_u32(fields.at(field)).unwrap_or(1).max(1);
+        if fields.at("topologyKey") != ZONE_LABEL || fields.at("whenUnsatisfiable") != "DoNotSchedule" {
+            return None;
+        }
         // The scheduler treats an empty selector like a missing one, unless `matchLabelKeys` adds to it.
         let selector = Self::selector(fields).filter(|selector| {
             selector.labels.len() + selector.expressions.len() + fields.items("matchLabelKeys").len() > 0
         });
-        (fields.at("topologyKey") == ZONE_LABEL && fields.at("whenUnsatisfiable") == "DoNotSchedule").then(|| Self {
-            fields,
-            selector,
-            max_skew: number("maxSkew"),
-            min_domains: number("minDomains"),
-        })
+        let at_least_one = |field| to_u32(fields.at(field)).unwrap_or(1).max(1);
+        Some(Self { fields, selector, max_skew: at_least_one("maxSkew"), min_domains: at_least_one("minDomains") })
     }
 
     /// Reads a required Pod anti-affinity term. Returns `None` unless it is about zones.
@@ -109,8 +107,9 @@ impl<'a> ZoneRule<'a> {
 pub(super) fn assess_new_rule(context: &Context<'_>, rule: &ZoneRule<'_>) -> Verdict {
     let (old, status) = (&context.pair.old, &context.pair.old.side.status);
     // Even a spread constraint that selects no Pods excludes the nodes without a zone label.
-    let newly_needs_zone_labels =
-        !rule.is_anti_affinity() && ZoneRule::all_in_pod_spec(old).all(|rule| rule.is_anti_affinity());
+    let had_spread_rule = ZoneRule::all_in_pod_spec(old).any(|old_rule| !old_rule.is_anti_affinity());
+    let is_spread_rule = !rule.is_anti_affinity();
+    let newly_needs_zone_labels = is_spread_rule && !had_spread_rule;
     if newly_needs_zone_labels && status.has_nodes() && status.zone_by_node.is_empty() {
         let message = msg!("The rollout stalls with a Pending Pod: no node has the label `{}`", ZONE_LABEL);
         return stall_effect(message).into();
@@ -122,7 +121,7 @@ pub(super) fn assess_new_rule(context: &Context<'_>, rule: &ZoneRule<'_>) -> Ver
             Verdict::Harmless("it selects no Pods")
         };
     }
-    if ZoneRule::all_in_pod_spec(old).any(|old| rule.relaxes(&old)) {
+    if ZoneRule::all_in_pod_spec(old).any(|old_rule| rule.relaxes(&old_rule)) {
         return Verdict::Harmless("it allows every placement that the old constraint allows");
     }
     if context.new.volumes.iter().any(|volume| matches!(volume.source, VolumeSource::Claim(_))) {
@@ -174,13 +173,14 @@ fn assess_live_placement(context: &Context<'_>, rule: &ZoneRule<'_>) -> Option<V
     let (most_pods, zone) = own_zones.filter_map(|zone| Some((*pods_by_zone.get(zone)?, zone))).max()?;
     // With fewer zones than `minDomains`, the scheduler compares with an empty zone.
     let has_enough_zones = u32::try_from(pods_by_zone.len()).is_ok_and(|zones| zones >= rule.min_domains);
-    let fewest = pods_by_zone.values().copied().min().filter(|_| has_enough_zones).unwrap_or(0);
+    let fewest_in_used_zone = if has_enough_zones { pods_by_zone.values().copied().min().unwrap_or(0) } else { 0 };
     let has_empty_zone = status.zone_count() > pods_by_zone.len();
-    let is_within_skew = |fewest: u32| most_pods.saturating_sub(fewest) <= rule.max_skew;
-    if is_within_skew(if has_empty_zone { 0 } else { fewest }) {
+    let fewest_in_any_zone = if has_empty_zone { 0 } else { fewest_in_used_zone };
+    if most_pods.saturating_sub(fewest_in_any_zone) <= rule.max_skew {
         return Some(Verdict::Harmless("the live Pods are already spread across zones"));
     }
-    if is_within_skew(fewest) && may_ignore_nodes(context, rule) {
+    // Only an empty zone violates the rule, and the scheduler may not count that zone's nodes.
+    if most_pods.saturating_sub(fewest_in_used_zone) <= rule.max_skew && may_ignore_nodes(context, rule) {
         return None;
     }
     let message = msg!(
@@ -226,13 +226,17 @@ fn assess_stateless_pods(context: &Context<'_>, rule: &ZoneRule<'_>) -> Verdict 
 pub(super) fn assess_weaker_spread(context: &Context<'_>) -> Option<Verdict> {
     // A single Pod can be spread together with the Pods of other workloads.
     let pods = context.new.count().max(2);
-    let limit = |resource, workload, assumed_zones| {
+    let max_pods_per_zone = |resource, workload, assumed_zones| {
         let rules = ZoneRule::all_in_pod_spec(resource).filter(|rule| rule.selects(workload));
         rules.map(|rule| rule.max_pods_per_zone(pods, assumed_zones)).min().unwrap_or(pods.into())
     };
-    // Without `minDomains`, the limit depends on the nodes. Check the worst case, and the usual three zones.
-    let is_weaker = |zones| limit(&context.pair.new, context.new, zones) > limit(&context.pair.old, context.old, zones);
-    [1, 3].into_iter().any(is_weaker).then(|| {
+    // Without `minDomains`, the limit depends on the nodes. Check one zone (the worst case), and the usual three zones.
+    let is_weaker_with = |zones| {
+        let old_limit = max_pods_per_zone(&context.pair.old, context.old, zones);
+        let new_limit = max_pods_per_zone(&context.pair.new, context.new, zones);
+        new_limit > old_limit
+    };
+    (is_weaker_with(1) || is_weaker_with(3)).then(|| {
         let message = msg!(
             "Fault tolerance is reduced: more of these Pods can share a zone, so the cluster is no longer certain to \
              survive a zone outage"

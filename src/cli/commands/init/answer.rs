@@ -86,8 +86,10 @@ pub(super) fn parse_node(answer: &str, existing_nodes: &[(String, String)]) -> R
 
 /// Parses the number of zones. An empty answer leaves `zones` unset.
 pub(super) fn parse_zones(answer: &str) -> Result<Option<u32>, InvalidAnswer> {
+    if answer.is_empty() {
+        return Ok(None);
+    }
     match answer.parse() {
-        _ if answer.is_empty() => Ok(None),
         Ok(zones @ 2..=9) => Ok(Some(zones)),
         _ => reject(
             msg!("expected a number of zones from 2 to 9, found `{}`", answer),
@@ -126,8 +128,8 @@ pub(super) fn parse_is_local(answer: &str) -> Result<bool, InvalidAnswer> {
     }
 }
 
-/// Returns the answer if it has the given format. The help of an error is the format's general one (`Plain`), or is
-/// specific to the fault (`Because`).
+/// Returns the answer if it has the given format. An error has the help for the specific fault if there is one, and
+/// otherwise the format's general help.
 fn validate_format(answer: &str, format: &Format) -> Result<String, InvalidAnswer> {
     match (format.check)(answer) {
         Ok(()) => Ok(answer.to_owned()),

@@ -128,17 +128,18 @@ fn collect_answers(
         (None, Some(prompter)) => prompt::ask_mode(prompter)?,
         (given, _) => given.unwrap_or(Mode::Controller),
     };
-    let given = answer::parse_nodes(&string_args(matches, "node"), mode)?;
+    let given_nodes = answer::parse_nodes(&string_args(matches, "node"), mode)?;
     let nodes = match prompter.as_deref_mut() {
-        Some(prompter) if given.is_empty() => prompt::ask_nodes(prompter, mode)?,
-        _ => given,
+        Some(prompter) if given_nodes.is_empty() => prompt::ask_nodes(prompter, mode)?,
+        _ => given_nodes,
     };
     let registry = match (string_arg(matches, "registry"), prompter.as_deref_mut()) {
         (None, Some(prompter)) => prompt::ask_registry(prompter)?,
         (given, _) => answer::parse_registry(given.unwrap_or_default())?,
     };
+    let given_storage = storage_from_flags(matches)?;
     // External clients connect to a node's address, so default to local storage, which pins each broker to its node.
-    let storage = match (storage_from_flags(matches)?, prompter) {
+    let storage = match (given_storage, prompter) {
         (Some(Storage::Local(_)), _) if nodes.is_empty() => return Err(answer::missing_nodes_error(mode)),
         (Some(given), _) => given,
         (None, Some(prompter)) => prompt::ask_storage(prompter, !nodes.is_empty())?,

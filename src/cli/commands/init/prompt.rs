@@ -92,8 +92,9 @@ pub(super) fn ask_zones(prompter: &mut dyn Prompter) -> Result<Option<u32>, Diag
 pub(super) fn ask_storage(prompter: &mut dyn Prompter, has_nodes: bool) -> Result<Storage, Diagnostics> {
     let prompt =
         msg!("Storage type, `claim` (PVCs from a StorageClass) or `local` (directories on the nodes) [local]:");
-    let is_local = |line: &str| answer::parse_is_local(if line.is_empty() { "local" } else { line });
-    if has_nodes && ask_until_valid(prompter, "\n", &prompt, is_local)? {
+    let parse_type = |line: &str| answer::parse_is_local(if line.is_empty() { "local" } else { line });
+    let is_local = if has_nodes { ask_until_valid(prompter, "\n", &prompt, parse_type)? } else { false };
+    if is_local {
         return ask_until_valid(
             prompter,
             "",

@@ -112,17 +112,24 @@ impl Directive {
 
     /// Returns the option names: the first token of each line directly inside the directive's braces.
     pub fn options(&self) -> impl Iterator<Item = &Token> {
-        let (mut depth, mut previous_line) = (0_usize, 0);
+        let mut depth = 0_usize;
+        // `None` at the start and after `{`, where the next token counts as the first on its line.
+        let mut previous_line = None;
         self.tokens.iter().filter(move |token| {
-            let is_first_on_line = previous_line != token.line;
-            previous_line = token.last_line();
+            let is_first_on_line = previous_line != Some(token.line);
+            previous_line = Some(token.last_line());
             match token.text.as_str() {
-                // Lines start at 1, so 0 makes the token after `{` count as the first on its line.
-                "{" => (depth, previous_line) = (depth + 1, 0),
-                "}" => depth = depth.saturating_sub(1),
-                _ => return depth == 1 && is_first_on_line,
+                "{" => {
+                    depth += 1;
+                    previous_line = None;
+                    false
+                }
+                "}" => {
+                    depth = depth.saturating_sub(1);
+                    false
+                }
+                _ => depth == 1 && is_first_on_line,
             }
-            false
         })
     }
 }

@@ -156,9 +156,10 @@ fn generate(context: &Context<'_>, default_corefile: &str) -> Result<DnsConfig, 
 /// A non-empty `extra_flag` is passed to `rmq coredns merge` instead of `--strategy`. It must start with a space.
 pub(super) fn edit_commands(context: &Context<'_>, config_map: &str, extra_flag: &str) -> [String; 2] {
     // `--strategy hosts` is the default, so it is omitted.
-    let strategy = match (extra_flag, context.strategy) {
-        ("", Strategy::Zone | Strategy::Rewrite) => format!(" --strategy {}", context.strategy.as_str()),
-        _ => extra_flag.to_owned(),
+    let strategy = if extra_flag.is_empty() && matches!(context.strategy, Strategy::Zone | Strategy::Rewrite) {
+        format!(" --strategy {}", context.strategy.as_str())
+    } else {
+        extra_flag.to_owned()
     };
     [
         format!("  kubectl -n kube-system get configmap {config_map} -o yaml |"),

@@ -135,6 +135,7 @@ fn assignment_note(queue: &Queue, clients: &[Client]) -> Option<Message> {
     if let Some(owner) = clients.iter().find(|client| client.queues.iter().flatten().any(is_same)) {
         return Some(msg!("the queue is assigned to client `{}`", printable(&owner.id)));
     }
-    let mut connections = clients.iter().filter(|client| client.broker_group == queue.broker_group);
-    connections.all(|client| client.queues.is_some()).then(|| msg!("no client is consuming this queue"))
+    let mut group_clients = clients.iter().filter(|client| client.broker_group == queue.broker_group);
+    let are_assignments_known = group_clients.all(|client| client.queues.is_some());
+    are_assignments_known.then(|| msg!("no client is consuming this queue"))
 }

@@ -69,8 +69,9 @@ fn check_retention(topology: &Topology<'_>, group: &Group<'_>, master: &Broker, 
     if first_offset == Some(0) || master.stat("commitLogMaxOffset") == Some(0) {
         return;
     }
-    let age = first_offset.and(topology.stat_age(master, "earliestMessageTimeStamp"));
-    let Some((age, hours)) = age.zip(master.setting_number("fileReservedTime")) else {
+    let oldest_message_age = topology.stat_age(master, "earliestMessageTimeStamp");
+    let retention_hours = master.setting_number("fileReservedTime");
+    let (Some(_), Some(age), Some(hours)) = (first_offset, oldest_message_age, retention_hours) else {
         return outcome.unknown(msg!("the retention of these broker groups is unknown"), Some(group.name));
     };
     // The margin of a tenth allows for clock differences.

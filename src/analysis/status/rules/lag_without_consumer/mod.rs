@@ -32,7 +32,7 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
 }
 
 /// Reports the lag of a consumer group without clients: as info if the whole backlog is recent, and otherwise as a
-/// warning.
+/// warning. Only the warning counts as a problem of the group in the summary.
 fn report(topology: &Topology<'_>, group: &ConsumerGroup, lag: i64, outcome: &mut Outcome) {
     let waits = || group.queues.iter().map(|queue| queue.wait(topology, GRACE_SECONDS));
     let is_recent = !group.queues.is_empty() && waits().all(|wait| wait == Wait::Short);
