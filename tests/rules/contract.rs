@@ -24,13 +24,13 @@ fn rule_codes() -> impl Iterator<Item = Code> {
 }
 
 #[test]
-fn rule_codes_are_sorted_and_unique() {
+fn codes_are_sorted_unique_and_named_in_kebab_case() {
     let model_codes: Vec<Code> = MODEL_RULES.iter().map(|rule| rule.code).collect();
     assert!(model_codes.is_sorted_by_key(|code| code.number), "{model_codes:?}");
     assert!(CODES.is_sorted_by_key(|code| code.number), "{CODES:?}");
-    let codes: Vec<Code> =
-        INPUT_CODES.iter().chain(MANIFEST_CODES).map(|(code, _)| *code).chain(rule_codes()).collect();
-    let codes = [codes.as_slice(), rmq::analysis::status::CODES].concat();
+    let mut codes: Vec<Code> = INPUT_CODES.iter().chain(MANIFEST_CODES).map(|(code, _)| *code).collect();
+    codes.extend(rule_codes());
+    codes.extend_from_slice(rmq::analysis::status::CODES);
     assert_eq!(codes.iter().map(|code| code.number).collect::<BTreeSet<_>>().len(), codes.len());
     assert_eq!(codes.iter().map(|code| code.name).collect::<BTreeSet<_>>().len(), codes.len());
     for code in codes {
@@ -131,10 +131,10 @@ pub(crate) fn assert_finding_style(finding: &Diagnostic, case: &str) {
             text.starts_with(|c: char| c.is_lowercase() || c.is_ascii_digit() || c == '`' || c == '-');
         let starts_with_proper_noun =
             ["RocketMQ", "Raft", "Java", "DLedger", "Kubernetes"].iter().any(|name| text.starts_with(name));
-        assert!(
-            has_valid_start || (starts_with_proper_noun && text != finding.message),
-            "{case}: begins with a capital: {text}"
-        );
+        // Notes and help may start with a proper noun, but the message may not.
+        let is_note_or_help = text != finding.message;
+        let has_allowed_capital = starts_with_proper_noun && is_note_or_help;
+        assert!(has_valid_start || has_allowed_capital, "{case}: begins with a capital: {text}");
         assert!(!text.ends_with('.') && !text.is_empty(), "{case}: ends with a period: {text}");
         assert!(!text.contains("RMQ"), "{case}: holds a code: {text}");
         assert!(text.matches('`').count() % 2 == 0, "{case}: a backtick is open: {text}");

@@ -42,25 +42,27 @@ fn every_value_has_an_effect() {
 /// warning.
 #[test]
 fn a_value_without_effect_is_reported() {
-    let mut silent = BTreeSet::new();
+    let mut silently_ignored = BTreeSet::new();
     for name in ["minimal", "everything"] {
         let base = read_base_values(name);
         let before = render_with_smoke_test(&base, None);
         for (path, row) in parse_mutation_table().iter().filter(|(_, row)| !row.is_rejected) {
             let after = render_with_smoke_test(&base, Some(&set_json_arg(path, row)));
-            let is_about_path = |finding: &Diagnostic| {
-                finding.code == code::IGNORED_KEY
-                    && finding.path.as_ref().is_some_and(|prefix| is_path_prefix(prefix, path))
-            };
-            let is_reported = after.iter().flat_map(|outcome| outcome.diagnostics.iter()).any(is_about_path);
-            if observable_output(&before) == observable_output(&after) && !is_reported {
-                silent.insert(format!("{path} in `{name}`"));
+            let has_effect = observable_output(&before) != observable_output(&after);
+            if !has_effect && !warns_of_ignored_key(&after, path) {
+                silently_ignored.insert(format!("{path} in `{name}`"));
             }
         }
     }
-    let unexpected: Vec<&String> =
-        silent.iter().filter(|case| !NO_WARNING_NEEDED.iter().any(|start| case.starts_with(start))).collect();
-    assert!(unexpected.is_empty(), "{unexpected:#?}");
+    silently_ignored.retain(|case| !NO_WARNING_NEEDED.iter().any(|exempt| case.starts_with(exempt)));
+    assert!(silently_ignored.is_empty(), "{silently_ignored:#?}");
+}
+
+/// Returns whether a finding reports that `path`, or a section that contains it, is ignored.
+fn warns_of_ignored_key(outcomes: &[RenderResult; 2], path: &str) -> bool {
+    let covers_path = |finding: &Diagnostic| finding.path.as_ref().is_some_and(|prefix| is_path_prefix(prefix, path));
+    let mut findings = outcomes.iter().flat_map(|outcome| outcome.diagnostics.iter());
+    findings.any(|finding| finding.code == code::IGNORED_KEY && covers_path(finding))
 }
 
 /// Changes that may have no effect without causing a "key is ignored" warning. Each one either sets an unused
@@ -164,19 +166,18 @@ fn read_base_values(name: &str) -> String {
     if project_path(&local_path).is_file() { read(&local_path) } else { read(&format!("examples/{name}.yaml")) }
 }
 
-/// Parses the `PATH BASE VALUE` rows of `flips.txt`, and returns them by field path, with `{a,b}` expanded.
+/// Parses the `PATH BASE [refused] VALUE` rows of `flips.txt`, and returns them by field path, with `{a,b}` expanded.
 fn parse_mutation_table() -> BTreeMap<String, FieldMutation> {
     let mut rows = BTreeMap::new();
     for line in MUTATION_TABLE.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         let (paths, rest) = line.split_once(' ').unwrap();
         let (base, value) = rest.trim_start().split_once(' ').unwrap();
-        let value = value.trim_start();
+        let marked_value = value.trim_start();
+        let is_rejected = marked_value.starts_with("refused ");
+        let value = marked_value.strip_prefix("refused ").unwrap_or(marked_value);
         for path in expand_braces(paths) {
-            let (is_rejected, value) = value.strip_prefix("refused ").map_or((false, value), |value| (true, value));
-            assert!(
-                rows.insert(path.clone(), FieldMutation { base, is_rejected, value }).is_none(),
-                "{path} stands twice"
-            );
+            let duplicate = rows.insert(path.clone(), FieldMutation { base, is_rejected, value });
+            assert!(duplicate.is_none(), "{path} stands twice");
         }
     }
     rows

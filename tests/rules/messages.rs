@@ -74,12 +74,15 @@ fn each_renamed_key_on_one_line_is_reported_with_its_new_name() {
     let keys = r#""grpcTlsTestModeEnable": false, "grpcTlsKeyPath": "/k", "grpcTlsCertPath": "/c""#;
     let expected = ["use `tlsCertPath`", "use `tlsKeyPath`", "use `tlsTestModeEnable`"];
     assert_findings("proxy.json", &format!(r#"{{"rocketMQClusterName": "shop", {keys}}}"#), &expected);
-    // Keeps the findings that mention a `Tls` or `tls` key.
+    // Inserts `keys` into the fixture's proxy config, and returns the findings that mention `Tls` or `tls`.
     let tls_findings = |version: &str, keys: &str| {
-        let cluster = format!("{keys}, \"rocketMQClusterName\"");
-        let text = edit_fixture("healthy-outside", &[("\"rocketMQClusterName\"", &cluster), ("5.3.0", version)]);
-        lint_findings(&[("mq.yaml", &text)]).into_iter().filter(|line| line.contains("ls")).collect::<String>()
+        let existing_key = "\"rocketMQClusterName\"";
+        let with_keys = format!("{keys}, {existing_key}");
+        let text = edit_fixture("healthy-outside", &[(existing_key, &with_keys), ("5.3.0", version)]);
+        let findings = lint_findings(&[("mq.yaml", &text)]);
+        findings.into_iter().filter(|line| line.contains("Tls") || line.contains("tls")).collect::<String>()
     };
+    // RocketMQ 5.0.0 still uses the old names.
     assert!(!tls_findings("5.0.0", keys).contains("Tls"));
     assert!(tls_findings("5.0.0", r#""tlsKeyPath": "/k""#).contains("the key is named `grpcTlsKeyPath`"));
 }

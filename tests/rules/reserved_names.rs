@@ -57,8 +57,9 @@ fn rendered_names_cannot_be_reused() {
 
 /// Adds each name that this role's Pod already uses to the values in `base`, and asserts that `rmq` rejects it.
 fn assert_names_are_rejected(role: Role, base: &str) {
-    let (field, selector) = (role.section(), if role == Role::Broker { "broker-g0" } else { role.label() });
-    let manifests = render("base.yaml", base, None, &[selector]).manifests.unwrap();
+    let field = role.section();
+    let component = if role == Role::Broker { "broker-g0" } else { role.label() };
+    let manifests = render("base.yaml", base, None, &[component]).manifests.unwrap();
     let workloads = manifests.objects.iter().filter(|object| object.text.contains("containers:"));
     let texts: Vec<&str> = workloads.map(|object| object.text.as_str()).collect();
     assert_eq!(texts.len(), 1, "{field}");

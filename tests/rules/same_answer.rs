@@ -51,23 +51,33 @@ const PATCHES: &[(&str, &str)] = &[
 /// `flips.txt`. Changes that do not render are skipped.
 fn values_with_manifests(step: usize) -> Vec<(String, String)> {
     let example = |name: &str| read(&format!("examples/{name}"));
-    let mut all: Vec<String> = values_files("examples", "").iter().map(|name| example(name)).collect();
-    all.extend(VALUES_CASES.iter().map(|case| (*case).to_owned()));
+    let mut valid_values: Vec<String> = values_files("examples", "").iter().map(|name| example(name)).collect();
+    valid_values.extend(VALUES_CASES.iter().map(|case| (*case).to_owned()));
     for base in ["minimal.yaml", "laptop.yaml", "replicated.yaml"] {
-        all.extend(PATCHES.iter().map(|(component, spec)| {
+        valid_values.extend(PATCHES.iter().map(|(component, spec)| {
             let target = format!("{{kind: StatefulSet, component: {component}}}");
             format!("{}\npatches: [{{target: {target}, strategic: {{spec: {spec}}}}}]\n", example(base))
         }));
     }
-    let manifests =
-        |values: &String| Some(manifest::yaml(&render("values.yaml", values, None, &[]).manifests?.objects));
-    let mut all: Vec<_> =
-        all.iter().map(|values| (values.clone(), manifests(values).unwrap_or_else(|| panic!("{values}")))).collect();
-    let mutated = mutations().into_iter().step_by(step).filter_map(|(base, set_json)| apply_set_json(&base, &set_json));
-    all.extend(mutated.filter_map(|values| Some((values.clone(), manifests(&values)?))));
+    let mut pairs = Vec::new();
+    for values in valid_values {
+        let manifests = render_to_yaml(&values).unwrap_or_else(|| panic!("{values}"));
+        pairs.push((values, manifests));
+    }
+    for (base, set_json) in mutations().into_iter().step_by(step) {
+        let Some(values) = apply_set_json(&base, &set_json) else { continue };
+        let Some(manifests) = render_to_yaml(&values) else { continue };
+        pairs.push((values, manifests));
+    }
     // A lower bound, so that the test cannot pass with most cases skipped.
-    assert!(all.len() > 50 + 200 / step, "{}", all.len());
-    all
+    assert!(pairs.len() > 50 + 200 / step, "{}", pairs.len());
+    pairs
+}
+
+/// Returns the manifests for these values, or `None` if `rmq` rejects the values.
+fn render_to_yaml(values: &str) -> Option<String> {
+    let manifests = render("values.yaml", values, None, &[]).manifests?;
+    Some(manifest::yaml(&manifests.objects))
 }
 
 /// Applies a `--set-json` expression to the text of the values, because `lint` reads only files.
@@ -169,7 +179,9 @@ fn values_and_their_manifests_get_the_same_findings_and_verdicts() {
     let mut failures = Vec::new();
     for (values, manifests) in values_with_manifests(step) {
         let differences = [lint_differences(&values, &manifests), survival_differences(&values, &manifests)].concat();
-        failures.extend((!differences.is_empty()).then(|| format!("{values}\n=> {}\n", differences.join("\n=> "))));
+        if !differences.is_empty() {
+            failures.push(format!("{values}\n=> {}\n", differences.join("\n=> ")));
+        }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }

@@ -203,12 +203,12 @@ fn retention_is_short_only_after_a_deletion() {
 
 #[test]
 fn a_send_delay_is_reported_only_if_both_samples_show_it() {
-    const WAIT: &str = "sendThreadPoolQueueHeadWaitTimeMills";
-    let waiting = mutated(&healthy(), |snapshot| set_stat(snapshot, MASTER, WAIT, "180"));
+    const QUEUE_WAIT_STAT: &str = "sendThreadPoolQueueHeadWaitTimeMills";
+    let waiting = mutated(&healthy(), |snapshot| set_stat(snapshot, MASTER, QUEUE_WAIT_STAT, "180"));
     assert_check(&waiting, SEND_QUEUE_WAITING, Failed, "wait at least 180 ms");
     let locked = mutated(&healthy(), |snapshot| set_stat(snapshot, MASTER, "pageCacheLockTimeMills", "2500"));
     assert_check(&locked, SEND_QUEUE_WAITING, Failed, "blocked for at least 2500 ms");
-    let momentary = mutated(&waiting, |snapshot| snapshot["brokers"][MASTER]["laterStats"][WAIT] = "0".into());
+    let momentary = mutated(&waiting, |snapshot| snapshot["brokers"][MASTER]["laterStats"][QUEUE_WAIT_STAT] = "0".into());
     assert_check(&momentary, SEND_QUEUE_WAITING, Passed, "");
     let one_sample = mutated(&waiting, |snapshot| remove(&mut snapshot["brokers"][MASTER], "laterStats"));
     assert_check(&one_sample, SEND_QUEUE_WAITING, Unknown, "RMQ807");

@@ -21,7 +21,8 @@ fn stalled_for_seconds(seconds: i64) -> Value {
     let time = seconds_ago(&healthy(), seconds);
     with_changed_group(&healthy(), |group| {
         let queue = &mut group["queues"][0];
-        (queue["oldestUnconsumed"], queue["lastConsumed"]) = (time.into(), (time - 1000).into());
+        queue["oldestUnconsumed"] = time.into();
+        queue["lastConsumed"] = (time - 1000).into();
         queue["hasProgressed"] = false.into();
     })
 }
@@ -148,7 +149,8 @@ fn names_cannot_control_the_terminal_or_the_shell() {
     });
     let report = report(&hostile);
     // U+202E reverses the text direction. The report replaces it and all control characters with U+FFFD.
-    assert!(!report.contains(|character: char| character.is_control() && character != '\n' || character == '\u{202e}'));
+    assert!(!report.replace('\n', "").contains(char::is_control));
+    assert!(!report.contains('\u{202e}'));
     assert!(report.contains("-g 'a\u{fffd}[2J\u{fffd}\u{fffd}$(reboot)'\\''\u{fffd}' -s`"), "{report}");
     assert!(report.len() < 5000, "{}", report.len());
 }

@@ -17,7 +17,8 @@ fn add_controllers(snapshot: &mut Value, prefix: &str, running: usize, leader: O
     for (number, address) in peers.iter().enumerate() {
         let mut controller = json!({"address": address, "responded": number < running});
         if number < running {
-            (controller["peers"], controller["isLeader"]) = (json!(peers), json!(leader == Some(number)));
+            controller["peers"] = json!(peers);
+            controller["isLeader"] = json!(leader == Some(number));
             controller["leader"] = json!(leader.map(|leader| &peers[leader]));
         } else {
             add_failure(snapshot, address, "unreachable");

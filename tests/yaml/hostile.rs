@@ -42,7 +42,9 @@ fn nesting_just_below_the_limit_round_trips() {
     let text = format!("{}x{}", "[".repeat(998), "]".repeat(998));
     let node = parse(&text).unwrap();
     assert!(parse(&yaml::write::document(&node)).unwrap().is_same(&node));
-    assert_eq!(parse(&yaml::write::flow(&node)).unwrap().clone(), parse(&text.replace('x', "\"x\"")).unwrap());
+    // The flow writer quotes the string, and equality includes locations.
+    let quoted_text = text.replace('x', "\"x\"");
+    assert_eq!(parse(&yaml::write::flow(&node)).unwrap().clone(), parse(&quoted_text).unwrap());
 }
 
 #[test]

@@ -32,14 +32,15 @@ fn serde_yaml_silently_disagrees_with_kubernetes() {
             oracle_result.documents.iter().map(|text| serde_json::from_str(text)).collect();
         // The cases with deep nesting exceed the depth limit of serde_json too.
         let Ok(expected) = parsed else { continue };
-        match parse_with_serde_yaml(&case.text) {
-            None => counts.rejected += 1,
-            Some(actual)
-                if actual.len() == expected.len() && actual.iter().zip(&expected).all(|(a, b)| is_same_json(a, b)) =>
-            {
-                counts.same += 1;
-            }
-            Some(_) => counts.different.push(&case.name),
+        let Some(actual) = parse_with_serde_yaml(&case.text) else {
+            counts.rejected += 1;
+            continue;
+        };
+        let is_same = actual.len() == expected.len() && actual.iter().zip(&expected).all(|(a, b)| is_same_json(a, b));
+        if is_same {
+            counts.same += 1;
+        } else {
+            counts.different.push(&case.name);
         }
     }
     assert_eq!((counts.same, counts.rejected, counts.different.len()), (84, 18, 31), "same, rejected, different");

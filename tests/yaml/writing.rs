@@ -291,8 +291,8 @@ fn kubernetes_reads_back_what_is_written() {
     // answers.json holds the recorded result of Kubernetes' parser for each written text.
     let results: Vec<String> =
         serde_json::from_str(&std::fs::read_to_string(fixture_path("written/answers.json")).unwrap()).unwrap();
-    let edited = edited.iter().map(|text| serde_json::to_value(parse_yaml(text)).unwrap());
-    let expected: Vec<Json> = nodes.iter().flat_map(expected_values).chain(edited).collect();
+    let edited_values = edited.iter().map(|text| serde_json::to_value(parse_yaml(text)).unwrap());
+    let expected: Vec<Json> = nodes.iter().flat_map(expected_values).chain(edited_values).collect();
     assert_eq!(results.len(), written.len());
     for ((result, written), expected) in results.iter().zip(&written).zip(&expected) {
         let read = result.strip_prefix("document ").and_then(|json| serde_json::from_str::<Json>(json).ok());

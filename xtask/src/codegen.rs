@@ -54,13 +54,14 @@ fn write_files(root: &Path, files: &GeneratedFiles, orphans: &[String]) -> Resul
 }
 
 fn check_up_to_date(root: &Path, files: &GeneratedFiles, orphans: &[String]) -> Result<()> {
-    let is_stale = |(path, text): &(&String, &String)| fs::read_to_string(root.join(path)).ok().as_ref() != Some(*text);
-    let stale: Vec<&str> = files
-        .iter()
-        .filter(is_stale)
-        .map(|(path, _)| path.as_str())
-        .chain(orphans.iter().map(String::as_str))
-        .collect();
+    let mut stale: Vec<&str> = Vec::new();
+    for (path, generated) in files {
+        let is_up_to_date = fs::read_to_string(root.join(path)).is_ok_and(|on_disk| on_disk == *generated);
+        if !is_up_to_date {
+            stale.push(path);
+        }
+    }
+    stale.extend(orphans.iter().map(String::as_str));
     if stale.is_empty() {
         return Ok(());
     }

@@ -72,7 +72,8 @@ impl Target {
     /// Builds the fuzz target `name` with coverage instrumentation. `reader` also needs the Go reference parser.
     fn build(name: &str) -> Result<Self> {
         prerequisites::require(&[Prerequisite::CxxCompiler])?;
-        let (root, sources) = (process::project_root(), process::project_root().join("tests/fuzz"));
+        let root = process::project_root();
+        let sources = root.join("tests/fuzz");
         let target = root.join("target/fuzz");
         copy_lockfile(&root.join("Cargo.lock"), &sources.join("Cargo.lock"))?;
         let mut cargo = process::cargo();

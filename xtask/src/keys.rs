@@ -148,8 +148,8 @@ fn dump_keys_in_environment(
     java.env("ROCKETMQ_HOME", format!("/{dummy_home}/rocketmq")).env("NAMESRV_ADDR", format!("{dummy_home}:1"));
     for class in CONFIG_CLASSES.iter().filter(|class| release.has_published(class.artifact)) {
         // The proxy's config file is JSON. The prefix `json:` tells `KeyDump` so.
-        let json = if class.artifact == "proxy" { "json:" } else { "" };
-        java.args(class.java_names.iter().map(|java| format!("{json}org.apache.rocketmq.{java}")));
+        let prefix = if class.artifact == "proxy" { "json:" } else { "" };
+        java.args(class.java_names.iter().map(|class_name| format!("{prefix}org.apache.rocketmq.{class_name}")));
     }
     String::from_utf8(process::output(&mut java)?)?.lines().map(parse_dump_line).collect()
 }
@@ -176,9 +176,8 @@ fn copy_existing_definitions(
     for line in std::fs::read_to_string(table_path(class))?.lines() {
         let fields: Vec<&str> = line.split('\t').collect();
         let [key, kind, versions, default] = fields[..] else { bail!("{class}.txt: {line}") };
-        for release_index in
-            parse_version_range(releases, versions)?.filter(|release_index| should_keep(&releases[*release_index]))
-        {
+        let release_indexes = parse_version_range(releases, versions)?;
+        for release_index in release_indexes.filter(|index| should_keep(&releases[*index])) {
             let definition = (kind.to_owned(), default.to_owned());
             table.entry(key.to_owned()).or_default().insert(release_index, definition);
         }

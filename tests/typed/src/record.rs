@@ -73,15 +73,13 @@ impl<'de> Deserializer<'de> for Recorder<'_> {
 
     /// Only untyped values get here: `IntOrString` (no newtype), `Quantity`, and raw JSON such as `FieldsV1`.
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, RecordError> {
-        match self.newtype {
-            "" => self.set_schema_type("int-or-string"),
-            "Quantity" => self.set_schema_type("quantity"),
-            _ => {
-                self.set_schema_type("any");
-                return visitor.visit_unit();
-            }
-        }
-        visitor.visit_str("")
+        let schema_type = match self.newtype {
+            "" => "int-or-string",
+            "Quantity" => "quantity",
+            _ => "any",
+        };
+        self.set_schema_type(schema_type);
+        if schema_type == "any" { visitor.visit_unit() } else { visitor.visit_str("") }
     }
 
     fn deserialize_bool<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, RecordError> {
@@ -189,7 +187,11 @@ impl<'de> SeqAccess<'de> for SingleItem<'_> {
     type Error = RecordError;
 
     fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, RecordError> {
-        if std::mem::replace(&mut self.is_done, true) { Ok(None) } else { self.record(seed).map(Some) }
+        if self.is_done {
+            return Ok(None);
+        }
+        self.is_done = true;
+        self.record(seed).map(Some)
     }
 }
 
@@ -197,8 +199,11 @@ impl<'de> MapAccess<'de> for SingleItem<'_> {
     type Error = RecordError;
 
     fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, RecordError> {
-        let is_done = std::mem::replace(&mut self.is_done, true);
-        if is_done { Ok(None) } else { seed.deserialize("".into_deserializer()).map(Some) }
+        if self.is_done {
+            return Ok(None);
+        }
+        self.is_done = true;
+        seed.deserialize("".into_deserializer()).map(Some)
     }
 
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, RecordError> {

@@ -38,7 +38,8 @@ async function fetchCompletions(engine: Engine, language: Language, context: Com
 
 async function fetchHoverTooltip(engine: Engine, language: Language, view: EditorView, position: number): Promise<Tooltip | null> {
   const request = { text: view.state.doc.toString(), offset: position };
-  const help = (await engine.run("hover", request, "hover").catch(() => null))?.hover ?? null;
+  const response = await engine.run("hover", request, "hover").catch(() => null);
+  const help = response?.hover ?? null;
   if (help === null) return null;
   return { pos: help.from, end: help.to, above: true, create: () => ({ dom: renderTooltip(help, language) }) };
 }

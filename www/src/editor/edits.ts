@@ -39,7 +39,9 @@ export async function applyEdits({ engine, editor, t }: AppContext, computeEdits
 
 /** Flattens an edit into one edit per scalar, so that keys are written in their original order. */
 function toScalarEdits({ path, value }: ValueEdit): ValueEdit[] {
-  if (typeof value !== "object" || value === null) return [value === undefined ? { path } : { path, value }];
+  const isRemoval = value === undefined;
+  if (isRemoval) return [{ path }];
+  if (typeof value !== "object" || value === null) return [{ path, value }];
   const entries = Array.isArray(value) ? [...value.entries()] : Object.entries(value);
   return entries.flatMap(([segment, inner]) => toScalarEdits({ path: [...path, segment], value: inner as unknown }));
 }

@@ -44,10 +44,12 @@ export class Form {
   async refresh(): Promise<void> {
     if (this.#controls.length === 0) return;
     const text = this.#context.editor.text;
-    // The `given` call parses the YAML. `readable` is false for invalid YAML, and undefined if the call failed.
-    const noResponse = { readable: undefined, tree: undefined, defaults: undefined };
-    const { readable, tree, defaults = [] } = await this.#context.engine.run("given", { text }, "given").catch(() => noResponse);
-    if (readable === undefined || text !== this.#context.editor.text) return;
+    // The `given` call parses the YAML. `readable` is false for invalid YAML.
+    const response = await this.#context.engine.run("given", { text }, "given").catch(() => null);
+    const isOutdated = text !== this.#context.editor.text;
+    if (response === null || isOutdated) return;
+    const { readable, tree, defaults = [] } = response;
+    if (readable === undefined) return;
     this.#notice.hidden = readable;
     this.#notice.textContent = this.#context.t("formUnreadable");
     this.#body.inert = !readable;

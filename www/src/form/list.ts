@@ -5,6 +5,11 @@ import type { Field } from "../engine/protocol";
 import { createControl, type Control, type FieldBinding } from "./control";
 import { createFrame } from "./frame";
 
+/** Creates one control for each field of the list item at `index`. */
+function createItemControls(field: Field, binding: FieldBinding, index: number): Control[] {
+  return (field.fields ?? []).map((child) => createControl(child, { ...binding, path: [...binding.path, index, child.name] }));
+}
+
 /** Creates the control for a list of objects. Each item has one control for each of its fields. */
 export function listControl(field: Field, binding: FieldBinding): Control {
   const { t } = binding.context;
@@ -21,12 +26,14 @@ export function listControl(field: Field, binding: FieldBinding): Control {
     set(value) {
       const items = Array.isArray(value) ? (value as Record<string, unknown>[]) : [];
       if (items.length !== controls.length) {
-        controls = items.map((_, index) => (field.fields ?? []).map((child) => createControl(child, { ...binding, path: [...binding.path, index, child.name] })));
+        controls = items.map((_, index) => createItemControls(field, binding, index));
         setChildren(list, ...controls.map((row, index) => createItem(field, binding, row, index)));
       }
-      items.forEach((entry, index) => {
-        (field.fields ?? []).forEach((child, column) => controls[index]?.[column]?.set(entry?.[child.name]));
-      });
+      for (const [itemIndex, item] of items.entries()) {
+        for (const [fieldIndex, child] of (field.fields ?? []).entries()) {
+          controls[itemIndex]?.[fieldIndex]?.set(item?.[child.name]);
+        }
+      }
       frame.setHasValue(value !== undefined);
     },
   };

@@ -18,11 +18,16 @@ export function enumControl(field: Field, binding: FieldBinding): Control {
 /** Creates a drop-down from `[value, label]` options. An extra first option removes the key from the YAML. */
 function selectControl(field: Field, binding: FieldBinding, options: [string, string][], parse: (option: string) => unknown): Control {
   const { t } = binding.context;
-  const list = h("select", { on: { change: () => (list.value === "" ? binding.edit(binding.path) : binding.edit(binding.path, parse(list.value))) } });
-  const defaultLabel = options.find(([option]) => option === String(field.default))?.[1] ?? "";
-  list.append(h("option", { value: "" }, defaultLabel === "" ? "–" : `${defaultLabel} (${t("formDefault")})`));
-  list.append(...options.map(([option, label]) => h("option", { value: option }, label)));
-  return withFrame(field, binding, list, (value) => (list.value = value === undefined || value === null ? "" : String(value)));
+  const select = h("select", {});
+  select.addEventListener("change", () => {
+    if (select.value === "") binding.edit(binding.path);
+    else binding.edit(binding.path, parse(select.value));
+  });
+  const defaultLabel = new Map(options).get(String(field.default)) ?? "";
+  const unsetLabel = defaultLabel === "" ? "–" : `${defaultLabel} (${t("formDefault")})`;
+  select.append(h("option", { value: "" }, unsetLabel));
+  select.append(...options.map(([value, label]) => h("option", { value }, label)));
+  return withFrame(field, binding, select, (value) => (select.value = String(value ?? "")));
 }
 
 export function numberControl(field: Field, binding: FieldBinding): Control {
@@ -38,7 +43,11 @@ export function numberControl(field: Field, binding: FieldBinding): Control {
 
 export function textControl(field: Field, binding: FieldBinding): Control {
   const input = h("input", { type: field.secret === true ? "password" : "text", spellcheck: "false", autocomplete: "off", placeholder: defaultText(field, binding) });
-  input.addEventListener("input", () => (input.value === "" ? binding.edit(binding.path) : binding.edit(binding.path, input.value)));
+  input.addEventListener("input", () => {
+    // An empty input removes the key.
+    if (input.value === "") binding.edit(binding.path);
+    else binding.edit(binding.path, input.value);
+  });
   return withFrame(field, binding, input, (value) => setInputValue(input, value));
 }
 
@@ -59,8 +68,8 @@ export function formatValue(value: unknown): string {
   return typeof value === "object" ? JSON.stringify(value) : String(value);
 }
 
-/** Wraps `input` in a frame with a label, help and reset button. `set` displays a value in `input`. */
-function withFrame(field: Field, binding: FieldBinding, input: HTMLElement, set: (value: unknown) => void): Control {
+/** Wraps `input` in a frame with a label, help and reset button. `display` shows a value in `input`. */
+function withFrame(field: Field, binding: FieldBinding, input: HTMLElement, display: (value: unknown) => void): Control {
   const frame = createFrame(field, binding, (id, describedBy) => {
     input.id = id;
     input.setAttribute("aria-describedby", describedBy);
@@ -69,7 +78,7 @@ function withFrame(field: Field, binding: FieldBinding, input: HTMLElement, set:
   return {
     element: frame.element,
     set(value) {
-      set(value);
+      display(value);
       frame.setHasValue(value !== undefined);
     },
   };

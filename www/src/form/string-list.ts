@@ -8,7 +8,11 @@ import { createFrame } from "./frame";
 export function stringListControl(field: Field, binding: FieldBinding): Control {
   const area = h("textarea", { rows: 2, spellcheck: "false" });
   const lines = () => area.value.split("\n").map((line) => line.trim()).filter((line) => line !== "");
-  area.addEventListener("input", () => (lines().length === 0 ? binding.edit(binding.path) : binding.edit(binding.path, lines())));
+  area.addEventListener("input", () => {
+    // An empty list removes the key.
+    if (lines().length === 0) binding.edit(binding.path);
+    else binding.edit(binding.path, lines());
+  });
   const frame = createFrame(field, binding, (id, describedBy) => {
     area.id = id;
     area.setAttribute("aria-describedby", describedBy);

@@ -22,7 +22,9 @@ async function loadSuggestions(binding: FieldBinding, list: HTMLElement): Promis
   list.replaceChildren(...items.map((item) => h("option", { value: item.label }, item.detail)));
 }
 
-/** Returns the YAML of the parent keys of `path`, ending at the indentation where its first child key would start. */
+/** Returns the YAML that precedes a child key of `path`. The path `a.b` gives `"a:\n  b:\n    "`. */
 function yamlPrefix({ path }: FieldBinding): string {
-  return `${path.map((segment, depth) => `${"  ".repeat(depth)}${segment}:\n`).join("")}${"  ".repeat(path.length)}`;
+  const indent = (depth: number) => "  ".repeat(depth);
+  const keyLines = path.map((key, depth) => `${indent(depth)}${key}:\n`);
+  return keyLines.join("") + indent(path.length);
 }

@@ -5,6 +5,14 @@ import type { Field } from "../engine/protocol";
 import { createControl, type Control, type FieldBinding } from "./control";
 import { createFrame } from "./frame";
 
+/** Creates one control for each field of the map entry `name`. */
+function createEntryControls(field: Field, binding: FieldBinding, name: string): [Field, Control][] {
+  return (field.fields ?? []).map((child): [Field, Control] => {
+    const path = [...binding.path, name, child.name];
+    return [child, createControl(child, { ...binding, path })];
+  });
+}
+
 /** Creates the control for a map of objects. Each entry has one control for each of its fields. */
 export function tableControl(field: Field, binding: FieldBinding): Control {
   const { t } = binding.context;
@@ -23,12 +31,14 @@ export function tableControl(field: Field, binding: FieldBinding): Control {
     set(value) {
       const entries = Object.entries((value ?? {}) as Record<string, Record<string, unknown> | null>);
       // Rebuild the controls only if the keys changed, so that the focused input is kept.
-      if (entries.map(([name]) => name).join("\n") !== [...controls.keys()].join("\n")) {
-        const createControls = (name: string) => (field.fields ?? []).map((child): [Field, Control] => [child, createControl(child, { ...binding, path: [...binding.path, name, child.name] })]);
-        controls = new Map(entries.map(([name]) => [name, createControls(name)]));
+      const names = entries.map(([name]) => name);
+      if (names.join("\n") !== [...controls.keys()].join("\n")) {
+        controls = new Map(names.map((name) => [name, createEntryControls(field, binding, name)]));
         setChildren(list, ...[...controls].map(([name, row]) => createItem(field, binding, name, row)));
       }
-      for (const [name, entry] of entries) for (const [child, control] of controls.get(name) ?? []) control.set(entry?.[child.name]);
+      for (const [name, entry] of entries) {
+        for (const [child, control] of controls.get(name) ?? []) control.set(entry?.[child.name]);
+      }
       frame.setHasValue(value !== undefined);
     },
   };

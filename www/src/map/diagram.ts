@@ -50,8 +50,11 @@ svg[data-width="narrow"] { max-width: 400px; }
 /** Builds a map item from the `data-*` attributes of an SVG element. */
 function readItem({ dataset }: SVGElement, kind: MapItem["kind"]): MapItem {
   // The attribute holds space-separated references, each `CODE` or `CODE:LINE`.
-  const refs = (dataset["findings"] ?? dataset["finding"])?.split(" ").map((ref) => ref.split(":")) ?? [];
-  const findings = refs.map(([code = "", line]) => ({ code, line: line === undefined ? null : Number(line) }));
+  const references = (dataset["findings"] ?? dataset["finding"])?.split(" ") ?? [];
+  const findings = references.map((reference) => {
+    const [code = "", line] = reference.split(":");
+    return { code, line: line === undefined ? null : Number(line) };
+  });
   return { kind, name: dataset[kind] ?? "", findings };
 }
 
@@ -81,12 +84,13 @@ export class Diagram {
   /** Draws the cluster as if the zones, nodes and Pods in `without` had failed. On error, the response has no SVG. */
   async show(input: MapInput, without: string[] = []): Promise<MapResponse> {
     const failuresChanged = this.#lastRequest !== null && this.#lastRequest.without.join() !== without.join();
-    const last = { input, without };
-    this.#lastRequest = last;
+    const request = { input, without };
+    this.#lastRequest = request;
     // Measure only before the first draw. Measuring at every keystroke would force a layout.
     if (this.#root.firstChild === null) this.#updateLayout();
-    const response = await this.#requestSvg(last, this.#requestKey);
-    if (this.#lastRequest === last) this.#draw(response, failuresChanged);
+    const response = await this.#requestSvg(request, this.#requestKey);
+    const isStillLatest = this.#lastRequest === request;
+    if (isStillLatest) this.#draw(response, failuresChanged);
     return response;
   }
 

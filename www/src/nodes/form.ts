@@ -118,7 +118,10 @@ export class NodesForm {
 /** Returns how many nodes the values need, and whether those nodes must have addresses. */
 function nodeRequirements({ nodes, proxy }: Values): Omit<NodeRequirements, "allowsControlPlane"> {
   const listed = Array.isArray(nodes) ? nodes : [];
-  return { count: Math.max(listed.length, 1), needsAddress: isExampleAddress(proxy?.address) || listed.some((node) => node?.address !== undefined) };
+  const hasNodeAddresses = listed.some((node) => node?.address !== undefined);
+  // An example `proxy.address` is a placeholder for the address of a real node.
+  const proxyNeedsNodeAddress = isExampleAddress(proxy?.address);
+  return { count: Math.max(listed.length, 1), needsAddress: proxyNeedsNodeAddress || hasNodeAddresses };
 }
 
 /**
@@ -126,12 +129,15 @@ function nodeRequirements({ nodes, proxy }: Values): Omit<NodeRequirements, "all
  * An entry gets an `address` only if it already had one.
  */
 function nodeReplacementEdits({ nodes: oldNodes, proxy }: Values, nodes: readonly Node[]): ValueEdit[] {
-  return nodes.flatMap(({ name, address }, index) => {
+  const edits: ValueEdit[] = [];
+  for (const [index, { name, address }] of nodes.entries()) {
     const oldNode = oldNodes?.[index];
-    const newNode = oldNode?.address === undefined ? { name } : { name, address };
-    return [
-      ...(oldNode == null ? [] : [{ path: ["nodes", index], value: newNode }]),
-      ...(index === 0 && isExampleAddress(proxy?.address) ? [{ path: ["proxy", "address"], value: address }] : []),
-    ];
-  });
+    if (oldNode != null) {
+      const newNode = oldNode.address === undefined ? { name } : { name, address };
+      edits.push({ path: ["nodes", index], value: newNode });
+    }
+    // The proxy uses the address of the first node.
+    if (index === 0 && isExampleAddress(proxy?.address)) edits.push({ path: ["proxy", "address"], value: address });
+  }
+  return edits;
 }

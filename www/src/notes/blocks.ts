@@ -40,8 +40,9 @@ const setBlocksEffect = StateEffect.define<readonly NoteBlock[]>();
 const noteBlocksField = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(current, transaction) {
-    const update = transaction.effects.find((effect) => effect.is(setBlocksEffect));
-    return update === undefined ? current.map(transaction.changes) : toDecorations(update.value as readonly NoteBlock[], transaction.state.doc);
+    const replacement = transaction.effects.find((effect) => effect.is(setBlocksEffect));
+    if (replacement === undefined) return current.map(transaction.changes);
+    return toDecorations(replacement.value as readonly NoteBlock[], transaction.state.doc);
   },
   provide: (field) => EditorView.decorations.from(field),
 });

@@ -43,5 +43,7 @@ function translate({ template, gaps: args }: Message): string | null {
 
 /** Returns true at a boundary between Chinese and Latin text or code, which needs a space. */
 function needsSpace(before: string, after: string): boolean {
-  return (/[\u4e00-\u9fff]$/.test(before) && /^[\w`]/.test(after)) || (/[\w`]$/.test(before) && /^[\u4e00-\u9fff]/.test(after));
+  const isChineseThenLatin = /[\u4e00-\u9fff]$/.test(before) && /^[\w`]/.test(after);
+  const isLatinThenChinese = /[\w`]$/.test(before) && /^[\u4e00-\u9fff]/.test(after);
+  return isChineseThenLatin || isLatinThenChinese;
 }

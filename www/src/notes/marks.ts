@@ -7,20 +7,24 @@ import type { Finding } from "../engine/protocol";
 import { setBlocks, type NoteBlock } from "./blocks";
 import { showFindingMessage } from "./note";
 
+/** Returns the CodeMirror diagnostic that underlines a finding, or null if the finding has no location. */
+function toUnderline(finding: Finding, textLength: number): Diagnostic | null {
+  if (finding.from === undefined || finding.to === undefined) return null;
+  const from = Math.min(finding.from, textLength);
+  const to = Math.min(Math.max(finding.to, from), textLength);
+  const renderMessage = () => {
+    const message = h("span", {});
+    showFindingMessage(document.documentElement.lang === "zh" ? "zh" : "en", message, finding);
+    return message;
+  };
+  return { from, to, severity: finding.severity, message: finding.message, renderMessage };
+}
+
 /** Marks the findings of `file`. The editor must still hold the text that produced them. */
 export function markFindings(view: EditorView, findings: readonly Finding[], file: string, renderNote: (finding: Finding) => HTMLElement): void {
   const length = view.state.doc.length;
   const inFile = findings.filter((finding) => finding.file === file || finding.file === undefined);
-  const diagnostics = inFile.flatMap((finding): Diagnostic[] => {
-    if (finding.from === undefined || finding.to === undefined) return [];
-    const from = Math.min(finding.from, length);
-    const renderMessage = () => {
-      const text = h("span", {});
-      showFindingMessage(document.documentElement.lang === "zh" ? "zh" : "en", text, finding);
-      return text;
-    };
-    return [{ from, to: Math.min(Math.max(finding.to, from), length), severity: finding.severity, message: finding.message, renderMessage }];
-  });
+  const diagnostics = inFile.flatMap((finding) => toUnderline(finding, length) ?? []);
   view.dispatch(setDiagnostics(view.state, diagnostics));
   setBlocks(view, inFile.map((finding): NoteBlock => ({
     offset: Math.min(finding.from ?? 0, length),

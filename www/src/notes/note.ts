@@ -13,9 +13,12 @@ export function renderNote(context: AppContext, finding: Finding, applyFix?: () 
   const body = h("div", { class: "words" }, ...renderBody(finding, toSentence));
   // If the Chinese catalogue fails to load, the English text stays.
   if (language === "zh") import("./chinese").then(({ toChinese }) => setChildren(body, ...renderBody(finding, toChinese)), () => undefined);
-  return h("article", { class: `note ${finding.severity}${finding.severity === "info" ? " short" : ""}`, "data-code": finding.code },
-    icon(finding.severity), body,
-    h("div", { class: "do" }, finding.edit !== undefined && applyFix !== undefined ? button(t("setIt"), applyFix) : null, ruleButton, h("span", { class: "quiet" }, finding.code)));
+  const fixButton = finding.edit !== undefined && applyFix !== undefined ? button(t("setIt"), applyFix) : null;
+  const className = finding.severity === "info" ? "note info short" : `note ${finding.severity}`;
+  return h("article", { class: className, "data-code": finding.code },
+    icon(finding.severity),
+    body,
+    h("div", { class: "do" }, fixButton, ruleButton, h("span", { class: "quiet" }, finding.code)));
 }
 
 /** Fills an element with the message of a finding, in the user's language. */
@@ -38,12 +41,14 @@ export function setFindingsTooltip(language: Language, title: Element, findings:
   if (language === "zh") import("./chinese").then(({ toChinese }) => write(toChinese), () => undefined);
 }
 
-/** Renders the message and the help, followed by the finding's notes. */
+/** Renders the message and the help, followed by the finding's notes. Info findings omit their notes. */
 function renderBody(finding: Finding, format: (text: string, finding: Finding) => string): HTMLElement[] {
-  const localize = (text: string) => format(text, finding);
-  const help = finding.help === undefined ? [] : [" ", ...renderInlineCode(localize(finding.help))];
+  const renderText = (text: string) => renderInlineCode(format(text, finding));
+  const message = h("strong", {}, ...renderText(finding.message));
+  const help = finding.help === undefined ? [] : [" ", ...renderText(finding.help)];
   const notes = finding.severity === "info" ? [] : finding.notes;
-  return [h("p", {}, h("strong", {}, ...renderInlineCode(localize(finding.message))), ...help), ...notes.map((note) => h("p", { class: "quiet" }, ...renderInlineCode(localize(note))))];
+  const noteParagraphs = notes.map((note) => h("p", { class: "quiet" }, ...renderText(note)));
+  return [h("p", {}, message, ...help), ...noteParagraphs];
 }
 
 /** Capitalizes a message and adds a full stop. Messages have neither, because the CLI prints them after `error:`. */

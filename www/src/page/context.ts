@@ -24,7 +24,7 @@ export interface AppContext {
 /** The tab id of the input editor, which becomes a tab on a narrow screen. */
 export const VALUES_TAB = "values";
 
-/** The file names under which findings refer to the editors' contents. */
+/** The file name under which findings refer to the text of the values editor. */
 export const VALUES_FILE = "values.yaml";
 export const MANIFESTS_FILE = "manifests.yaml";
 

@@ -20,12 +20,14 @@ export async function detectMode(engine: Engine, text: string): Promise<Mode> {
   if (MANIFEST_PATTERN.test(text) || SNAPSHOT_PATTERN.test(text)) return "post-render";
   const files = [{ name: VALUES_FILE, text }];
   try {
-    const error = (await engine.run("render", { cluster: { values: files } })).diagnostics.find(({ severity }) => severity === "error");
-    if (error === undefined) return "cluster";
+    const rendered = await engine.run("render", { cluster: { values: files } });
+    const renderError = rendered.diagnostics.find(({ severity }) => severity === "error");
+    if (renderError === undefined) return "cluster";
     // If `lint` reports the same error, the text is invalid rmq values, not a config file or another chart's values.
-    const { diagnostics } = await engine.run("lint", { files });
-    const isSameError = diagnostics.some(({ code, message }) => code === error.code && message === error.message);
-    return isSameError && error.name !== "other-format" ? "cluster" : "post-render";
+    const linted = await engine.run("lint", { files });
+    if (renderError.name === "other-format") return "post-render";
+    const lintAgrees = linted.diagnostics.some(({ code, message }) => code === renderError.code && message === renderError.message);
+    return lintAgrees ? "cluster" : "post-render";
   } catch (error) {
     // The page already shows a notice if the module is unavailable.
     if (!(error instanceof EngineError)) throw error;

@@ -59,7 +59,8 @@ export class Page {
       if (areManifests) this.#setInput(text, "post-render", { origin: "paste" });
       return areManifests;
     });
-    this.#valuesEditor = new Editor(store.state.values, (values) => this.#onInput({ values }), [completionAndHover(this.#engine, () => resolveLanguage(this.#preferences)), pasteHandler]);
+    const assistance = completionAndHover(this.#engine, () => resolveLanguage(this.#preferences));
+    this.#valuesEditor = new Editor(store.state.values, (values) => this.#onInput({ values }), [assistance, pasteHandler]);
     this.#manifestsEditor = new Editor(store.state.stream, (stream) => this.#onInput({ stream }));
     this.#previewSource.onPending(() => {
       this.#inputContainer.dataset["state"] = "pending";

@@ -17,21 +17,23 @@ export function createPasteBox(context: AppContext, pane: HTMLElement, { openWiz
   const id = uniqueId("box");
   const picker = new FilePicker(context, loadText);
   picker.acceptDropsOn(pane);
-  const submit = () => {
+  const loadAndClear = () => {
     loadText(field.value);
     field.value = "";
     loadButton.hidden = true;
   };
-  const loadButton = button(t("boxGo"), submit, { hidden: true });
-  const paste = (event: ClipboardEvent) => {
+  const loadButton = button(t("boxGo"), loadAndClear, { hidden: true });
+  const onPaste = (event: ClipboardEvent) => {
     const text = event.clipboardData?.getData("text/plain") ?? "";
     // Load pasted text immediately only if the box is empty. Otherwise the user is still composing the input.
     if (field.value !== "" || text.trim() === "") return;
     event.preventDefault();
     loadText(text);
   };
-  const input = () => (loadButton.hidden = field.value.trim() === "");
-  const field: HTMLTextAreaElement = h("textarea", { id, rows: 1, spellcheck: "false", autocapitalize: "off", placeholder: t("boxHint"), on: { paste, input } });
+  const onInput = () => {
+    loadButton.hidden = field.value.trim() === "";
+  };
+  const field: HTMLTextAreaElement = h("textarea", { id, rows: 1, spellcheck: "false", autocapitalize: "off", placeholder: t("boxHint"), on: { paste: onPaste, input: onInput } });
   return h("div", { class: "box" },
     h("label", { for: id }, h("strong", {}, t("boxTitle")), " ", ...renderInlineCode(t("boxHelp"))), field,
     h("div", { class: "actions" }, loadButton, picker.element, button(t("questions"), openWizard)), picker.error);

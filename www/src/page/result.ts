@@ -75,9 +75,11 @@ export class ResultPane {
     this.#attachView(view);
     try {
       // A view makes several requests in sequence. Serialize its updates, so that an older one cannot finish last.
-      const shown = (this.#pendingUpdates.get(view) ?? Promise.resolve()).then(() => (generation === this.#generation ? view.show(preview) : undefined));
-      this.#pendingUpdates.set(view, shown.catch(() => undefined));
-      await shown;
+      const previousUpdate = this.#pendingUpdates.get(view) ?? Promise.resolve();
+      const showUnlessSuperseded = () => (generation === this.#generation ? view.show(preview) : undefined);
+      const update = previousUpdate.then(showUnlessSuperseded);
+      this.#pendingUpdates.set(view, update.catch(() => undefined));
+      await update;
     } catch (error) {
       if (!(error instanceof EngineError)) throw error;
       const message = failureMessage(error);

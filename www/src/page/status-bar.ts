@@ -39,12 +39,13 @@ export class StatusBar {
       const count = findings.filter((finding) => finding.severity === severity).length;
       return { severity, count, text: count === 1 ? t(singular) : t(plural, count) };
     }).filter(({ count }) => count > 0);
-    const next = () => this.#editor.goToNextFinding();
-    setChildren(this.#counts, ...counts.map(({ severity, text }) => {
-      const element = button("", next, { class: `plain ${severity}` });
+    const countButtons = counts.map(({ severity, text }) => {
+      const element = button("", () => this.#editor.goToNextFinding(), { class: `plain ${severity}` });
       element.append(icon(severity), " ", text);
       return element;
-    }), counts.length === 0 ? h("span", { class: caveat === null ? "good" : "quiet" }, emptyText) : null);
+    });
+    if (countButtons.length > 0) setChildren(this.#counts, ...countButtons);
+    else setChildren(this.#counts, h("span", { class: caveat === null ? "good" : "quiet" }, emptyText));
     this.element.dataset["errors"] = String(counts.find(({ severity }) => severity === "error")?.count ?? 0);
     const firstError = findings.find((finding) => finding.severity === "error");
     const text = counts.length === 0 ? emptyText : counts.map((entry) => entry.text).join(", ");

@@ -28,6 +28,8 @@ function renderNode(node: Nodes): Node | string {
     case "inlineCode":
       return h("code", {}, node.value);
     default:
-      return "value" in node ? node.value : h("span", {}, ..."children" in node ? renderChildren(node) : []);
+      if ("value" in node) return node.value;
+      if ("children" in node) return h("span", {}, ...renderChildren(node));
+      return h("span", {});
   }
 }

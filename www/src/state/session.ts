@@ -28,10 +28,12 @@ export class Session {
     const savedState = this.isConnectionCardOnly ? null : loadState();
     const linkMatchesSaved = linkState !== null && savedState !== null && hasSameInput(savedState, linkState);
     const hasSavedEdits = savedState !== null && !hasSameInput(savedState, initial);
-    if (linkState !== null && hasSavedEdits && !linkMatchesSaved) saveBackup(savedState);
+    const linkReplacesSaved = linkState !== null && !linkMatchesSaved;
+    if (linkReplacesSaved && hasSavedEdits) saveBackup(savedState);
     this.isLinkBroken = linkState === null && isShareLink(location.hash);
     // The Share button puts its link into the address bar. Links omit `baseline`, so reload it from storage.
-    this.store = new Store(linkMatchesSaved ? { ...linkState, baseline: savedState.baseline } : (linkState ?? savedState ?? initial));
+    if (linkMatchesSaved) this.store = new Store({ ...linkState, baseline: savedState.baseline });
+    else this.store = new Store(linkState ?? savedState ?? initial);
     if (!this.isConnectionCardOnly) this.store.subscribe(() => this.#onChange());
     addEventListener("pagehide", () => this.#save());
     // Opening a share link in an already loaded page changes only the fragment, so force a reload.

@@ -173,12 +173,15 @@ function reachabilityCaveat({ verdict, isUnsure }: Reachability, state: State, {
 
 /** Renders the cluster's addresses as a table, with the same columns as `rmq addresses -o csv`. */
 function addressTable(rows: readonly Address[], t: Translate): HTMLTableElement {
-  const head = (["columnComponent", "columnName", "columnInside", "columnOutside", "columnNode", "columnFor", "columnTest"] as const).map((key) => t(key));
-  const cells = (row: Address) => [
-    row.component, row.name, row.inside, row.outside ?? "", row.node == null ? "" : `${row.node.name} ${row.node.address}:${row.node.port}`,
-    row.purpose, row.test,
-  ];
+  const columns: MessageKey[] = ["columnComponent", "columnName", "columnInside", "columnOutside", "columnNode", "columnFor", "columnTest"];
+  const headings = columns.map((column) => h("th", { scope: "col" }, t(column)));
   return h("table", {},
-    h("thead", {}, h("tr", {}, ...head.map((name) => h("th", { scope: "col" }, name)))),
-    h("tbody", {}, ...rows.map((row) => h("tr", {}, ...cells(row).map((text) => h("td", {}, text))))));
+    h("thead", {}, h("tr", {}, ...headings)),
+    h("tbody", {}, ...rows.map(addressRow)));
+}
+
+function addressRow({ component, name, inside, outside, node, purpose, test }: Address): HTMLTableRowElement {
+  const nodeEndpoint = node == null ? "" : `${node.name} ${node.address}:${node.port}`;
+  const cells = [component, name, inside, outside ?? "", nodeEndpoint, purpose, test];
+  return h("tr", {}, ...cells.map((text) => h("td", {}, text)));
 }

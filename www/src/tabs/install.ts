@@ -26,6 +26,13 @@ const FILE_NAME_PATTERN = /(?<=[ /])(values|manifests|smoke-test|application)\.y
 /** Each phase of an installation, in order, with the UI message for its heading. */
 const PHASE_TITLES: readonly (readonly [InstallStep["phase"], MessageKey])[] = [["before", "stepsBefore"], ["apply", "stepsApply"], ["try", "stepsTry"]];
 
+/** Returns the downloadable files that an installation step mentions. */
+function filesUsedBy({ about: description, text: commands }: InstallStep): string[] {
+  // The step that creates the Argo CD Application names its file in the description, not in a command.
+  const searched = description.includes(ARGOCD_APPLICATION_FILE) ? description : commands;
+  return searched.match(FILE_NAME_PATTERN) ?? [];
+}
+
 class InstallView implements TabView {
   readonly element = h("div", { class: "sheet" });
   readonly #context: AppContext;
@@ -79,18 +86,17 @@ class InstallView implements TabView {
     const { t } = this.#context;
     const perNodeCommands = (step.machines ?? []).flatMap(({ node, text }) => [
       h("p", { class: "quiet" }, node === null ? t("onEveryNode") : t("onNode", node)), commandBlock(this.#context, text.trimEnd())]);
-    const commands = perNodeCommands.length > 0 || step.text === ""
-      ? perNodeCommands
-      : [commandBlock(this.#context, step.text)];
-    return h("li", {}, h("p", {}, ...renderInlineCode((isChinese ? step.aboutZh : step.about) + punctuation)), this.#downloadButtons(method, step), ...commands);
+    const hasGeneralCommand = perNodeCommands.length === 0 && step.text !== "";
+    const commands = hasGeneralCommand ? [commandBlock(this.#context, step.text)] : perNodeCommands;
+    const description = (isChinese ? step.aboutZh : step.about) + punctuation;
+    return h("li", {}, h("p", {}, ...renderInlineCode(description)), this.#downloadButtons(method, step), ...commands);
   }
 
   /** Returns a download button for each file that `step` uses, unless an earlier step already uses the file. */
   #downloadButtons(method: InstallMethod, step: InstallStep): HTMLElement {
     const { t } = this.#context;
-    // The step that creates the Argo CD Application names its file in the description, not in a command.
-    const filesIn = ({ about, text }: InstallStep): string[] => (about.includes(ARGOCD_APPLICATION_FILE) ? about : text).match(FILE_NAME_PATTERN) ?? [];
-    const firstUsed = [...new Set(filesIn(step))].filter((name) => method.steps.find((other) => filesIn(other).includes(name)) === step);
+    const firstStepUsing = (file: string) => method.steps.find((candidate) => filesUsedBy(candidate).includes(file));
+    const firstUsed = [...new Set(filesUsedBy(step))].filter((file) => firstStepUsing(file) === step);
     return h("div", { class: "actions" },
       ...firstUsed.map((file) => button(`${t("download")} ${file}`, () => void this.#download(file, step))),
       step.text.includes("--post-renderer ") && button(t("whereToGet"), () => showInstallDialog(this.#context), { class: "link", "aria-haspopup": "dialog" }));

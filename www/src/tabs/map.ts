@@ -34,7 +34,8 @@ class MapView implements TabView {
 
   constructor(context: AppContext) {
     this.#context = context;
-    this.#diagram = new Diagram(context.engine, context.language, (item) => this.#onActivate(item), (title, item) => setFindingsTooltip(context.language, title, this.#findingsAt(item)));
+    const writeTooltip = (title: Element, item: MapItem) => setFindingsTooltip(context.language, title, this.#findingsAt(item));
+    this.#diagram = new Diagram(context.engine, context.language, (item) => this.#onActivate(item), writeTooltip);
     this.#failurePanel = new FailureSimulationPanel(context);
     this.#nodesForm = new NodesForm(context);
     this.#mapElements = [this.#nodesForm.element, this.#failurePanel.banner, this.#diagram.host, h("div", { class: "below" }, this.#failurePanel.element, this.#details)];
@@ -47,8 +48,12 @@ class MapView implements TabView {
     const isPostRender = result?.kind === "stream";
     if (isPostRender && result.status !== undefined) return setChildren(this.element, renderStatus(this.#context, preview.findings, result.status));
     if (!this.element.contains(this.#details)) setChildren(this.element, ...this.#mapElements);
-    const input = isPostRender ? { files: [currentInputFile(state)] } : { cluster: toClusterInput(state), examples: hasExampleNodes(this.#context.store.state) };
-    const [response] = await Promise.all([this.#diagram.show(input, this.#failurePanel.failedNames), isPostRender ? null : this.#showPrerequisites(preview)]);
+    const input = isPostRender
+      ? { files: [currentInputFile(state)] }
+      : { cluster: toClusterInput(state), examples: hasExampleNodes(this.#context.store.state) };
+    const drawing = this.#diagram.show(input, this.#failurePanel.failedNames);
+    const listingPrerequisites = isPostRender ? null : this.#showPrerequisites(preview);
+    const [response] = await Promise.all([drawing, listingPrerequisites]);
     this.#nodesForm.show(this.#context.store.state);
     this.#failurePanel.show(response, this.#diagram);
     this.element.classList.toggle("of-manifests", isPostRender);

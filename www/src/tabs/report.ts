@@ -51,24 +51,44 @@ class ReportView implements TabView {
 
 /** Renders the report for one object: its RocketMQ roles, and what post-rendering changed, added and skipped. */
 function renderSection({ object, template, recognised, expanded, changes, added, skipped, isRewritten }: ReportSection, t: Translate): HTMLElement {
-  const list = (title: MessageKey, items: HTMLElement[]) => (items.length === 0 ? [] : [h("h3", {}, t(title)), h("ul", {}, ...items)]);
-  const effectLine = (effect: Effect, pass: string) => h("p", { class: "quiet" }, h("span", { class: `tag ${effect}` }, t(EFFECT_LABELS[effect])), " ", pass);
-  const roles = recognised.map(({ role, container, because: evidence }) => {
-    const key = role === null ? "roleUnknown" : ROLE_LABELS[role];
-    const name = `${key === undefined ? role : t(key)}${container === null ? "" : t("reportContainer", container)}`;
-    return h("p", { class: "quiet" }, ...renderInlineCode(t("reportRecognised", name, evidence)));
-  });
+  const titledList = (title: MessageKey, items: HTMLElement[]) => (items.length === 0 ? [] : [h("h3", {}, t(title)), h("ul", {}, ...items)]);
+  const addedItems = added.map(({ object: name, pass, effect }) => h("li", {}, h("p", {}, name), renderEffect(effect, pass, t)));
+  const expandedItems = expanded.map((name) => h("li", {}, name));
   return h("section", {},
-    h("h2", {}, object), template !== null && h("p", { class: "quiet" }, h("code", {}, template)), ...roles,
+    h("h2", {}, object),
+    template !== null && h("p", { class: "quiet" }, h("code", {}, template)),
+    ...recognised.map((role) => renderRole(role, t)),
     isRewritten && h("p", {}, t("reportRewritten")),
-    ...list("reportChanged", changes.map(({ path, before, after, why, pass, effect }) => h("li", {},
-      h("code", {}, h("strong", {}, path)),
-      before !== null && h("del", {}, before), after !== null && h("ins", {}, after),
-      why !== null && h("p", {}, ...renderInlineCode(why)), effectLine(effect, pass)))),
-    ...list("reportAdded", [
-      ...added.map(({ object: name, pass, effect }) => h("li", {}, h("p", {}, name), effectLine(effect, pass))),
-      ...expanded.map((name) => h("li", {}, name)),
-    ]),
-    ...list("reportSkipped", skipped.map(({ why, passes, risksLoss }) =>
-      h("li", {}, h("p", { class: risksLoss ? "bad" : "" }, ...renderInlineCode(why)), h("p", { class: "quiet" }, passes)))));
+    ...titledList("reportChanged", changes.map((change) => renderChange(change, t))),
+    ...titledList("reportAdded", [...addedItems, ...expandedItems]),
+    ...titledList("reportSkipped", skipped.map(renderSkipped)));
+}
+
+/** Renders a RocketMQ role that `rmq` recognised in an object, with the evidence for it. */
+function renderRole({ role, container, because: evidence }: ReportSection["recognised"][number], t: Translate): HTMLElement {
+  const labelKey = role === null ? "roleUnknown" : ROLE_LABELS[role];
+  const roleName = labelKey === undefined ? role : t(labelKey);
+  const containerSuffix = container === null ? "" : t("reportContainer", container);
+  return h("p", { class: "quiet" }, ...renderInlineCode(t("reportRecognised", `${roleName}${containerSuffix}`, evidence)));
+}
+
+function renderChange({ path, before, after, why, pass, effect }: ReportSection["changes"][number], t: Translate): HTMLElement {
+  return h("li", {},
+    h("code", {}, h("strong", {}, path)),
+    before !== null && h("del", {}, before),
+    after !== null && h("ins", {}, after),
+    why !== null && h("p", {}, ...renderInlineCode(why)),
+    renderEffect(effect, pass, t));
+}
+
+/** Renders why post-render passes were skipped. The reason is highlighted if messages can be lost. */
+function renderSkipped({ why, passes, risksLoss }: ReportSection["skipped"][number]): HTMLElement {
+  return h("li", {},
+    h("p", { class: risksLoss ? "bad" : "" }, ...renderInlineCode(why)),
+    h("p", { class: "quiet" }, passes));
+}
+
+/** Renders how a change affects running Pods, followed by the name of the post-render pass that made it. */
+function renderEffect(effect: Effect, pass: string, t: Translate): HTMLElement {
+  return h("p", { class: "quiet" }, h("span", { class: `tag ${effect}` }, t(EFFECT_LABELS[effect])), " ", pass);
 }

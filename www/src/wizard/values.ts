@@ -13,13 +13,22 @@ const PROXY_SERVICES = { inside: "ClusterIP", nodes: "NodePort", balancers: "Loa
 /** Returns the text of the values, with the answers as a comment at the top. */
 export function generateValues(selected: Answers, t: Translate): string {
   const answers = applyConstraints(selected);
-  const header = QUESTIONS.flatMap(({ id, title, answers: options }) =>
-    options.flatMap(({ value, label }) => (value === answers[id] ? [`# ${t(title)} ${t(label)}`] : [])));
+  const header: string[] = [];
+  for (const question of QUESTIONS) {
+    for (const option of question.answers) {
+      if (option.value === answers[question.id]) header.push(`# ${t(question.title)} ${t(option.label)}`);
+    }
+  }
   const sections = [
     // Pin `mode` and `version`, because a later rmq can have other defaults.
     [...header, `mode: ${answers.loss === "no" ? "controller" : "standalone"}`, "version: 5.5.0"],
     answers.zones === "three" ? [`# ${t("commentZones")}`, "zones: 3"] : [],
-    nodesSection(answers, t), externalSection(answers, t), brokerSection(answers), proxySection(answers, t), aclSection(answers), trialSection(answers),
+    nodesSection(answers, t),
+    externalSection(answers, t),
+    brokerSection(answers),
+    proxySection(answers, t),
+    aclSection(answers),
+    trialSection(answers),
   ];
   const blocks = sections.map((lines) => lines.filter((line) => line !== false).map((line) => `${line}\n`).join(""));
   return blocks.filter((text) => text !== "").join("\n");
@@ -46,17 +55,28 @@ function externalSection({ clients, domain }: Answers, t: Translate): YamlLine[]
 /** Returns the `broker` values for a trial cluster or for local disks. Other answers use the defaults. */
 function brokerSection({ loss, data }: Answers): YamlLine[] {
   const isTrial = loss === "trial";
-  if (!isTrial && data !== "local") return [];
+  const usesLocalDisks = data === "local";
+  if (!isTrial && !usesLocalDisks) return [];
   const trialResources = ["  jvm: {heap: 256Mi, direct: 320Mi}", "  resources:", "    requests: {cpu: 100m, memory: 512Mi}", "    limits: {memory: 1Gi}"];
-  return ["broker:", ...(isTrial ? trialResources : []), "  persistence:", data === "local" && "    type: local", isTrial && "    size: 3Gi"];
+  return [
+    "broker:",
+    ...(isTrial ? trialResources : []),
+    "  persistence:",
+    usesLocalDisks && "    type: local",
+    isTrial && "    size: 3Gi",
+  ];
 }
 
-/** Returns the `proxy` values for gRPC clients. Remoting clients bypass the proxy, which breaks some of them. */
+/** Returns the `proxy` values, which only gRPC clients need. Some Remoting clients do not work through a proxy. */
 function proxySection({ loss, clients, library }: Answers, t: Translate): YamlLine[] {
   if (library === "classic") return [];
+  const mustSurviveNodeFailure = loss === "no";
   return [
-    clients === "nodes" && loss === "no" && `# ${t("commentProxy")}`,
-    "proxy:", "  enabled: true", `  service: ${PROXY_SERVICES[clients]}`, loss === "trial" && "  replicas: 1",
+    clients === "nodes" && mustSurviveNodeFailure && `# ${t("commentProxy")}`,
+    "proxy:",
+    "  enabled: true",
+    `  service: ${PROXY_SERVICES[clients]}`,
+    loss === "trial" && "  replicas: 1",
   ];
 }
 

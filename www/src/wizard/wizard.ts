@@ -28,12 +28,13 @@ export class Wizard {
     this.#context = context;
     const { t, engine, language } = context;
     const title = uniqueId("start");
-    const onSubmit = () => callbacks.onSubmit(generateValues(answers, t));
+    const finish = () => callbacks.onSubmit(generateValues(answers, t));
     const submit = (event: Event) => {
       event.preventDefault();
-      onSubmit();
+      finish();
     };
-    this.#diagram = new Diagram(engine, language, onSubmit);
+    // A click on the map also finishes the wizard.
+    this.#diagram = new Diagram(engine, language, finish);
     this.#domainField = this.#renderDomainField();
     this.#localDiskHint = h("p", { class: "quiet follow-up" }, t("startDataForced"));
     this.#standaloneHint = h("p", { class: "quiet follow-up" }, t("startZonesForced"));

@@ -34,17 +34,11 @@ pub fn run_benchmark() -> Result<bool> {
     copy_files(&package, &plugins.join("rmq-wasm"))?;
 
     let isolated = IsolatedHelm { helm, home };
-    let mut cold = Vec::new();
-    for _ in 0..COLD_RUN_COUNT {
-        let _ = std::fs::remove_dir_all(isolated.home.join("cache"));
-        cold.push(measure::measure_cpu_time(&mut isolated.helm_command(&["rmq-wasm", "render"]))?);
-    }
-    cold.sort();
-    let cold = cold.get(COLD_RUN_COUNT / 2).copied().unwrap_or_default();
+    let cold = median_cpu_time_without_cache(&isolated)?;
     let subjects = [isolated.clone().into_subject(&["rmq-wasm", "render"]), isolated.into_subject(&["version"])];
     let samples = measure::measure_interleaved(&subjects, WARM_RUN_COUNT)?;
-    let [warm, version] =
-        [0, 1].map(|index: usize| samples.get(index).map_or(Duration::ZERO, measure::CpuTimeSamples::median));
+    let warm = samples[0].median();
+    let version = samples[1].median();
     let ratio = warm.as_secs_f64() / version.as_secs_f64();
     let size = std::fs::metadata(package.join("plugin.wasm"))?.len();
     let rows = [
@@ -64,6 +58,17 @@ pub fn run_benchmark() -> Result<bool> {
         println!("{name:<28} {measured:>10}   {budget:<9} {}", if *within_budget { "" } else { "MISSED" });
     }
     Ok(rows.iter().all(|(_, _, _, within_budget)| *within_budget))
+}
+
+/// Measures `helm rmq-wasm render` with an empty cache, so that Helm must first compile the module.
+fn median_cpu_time_without_cache(helm: &IsolatedHelm) -> Result<Duration> {
+    let mut times = Vec::new();
+    for _ in 0..COLD_RUN_COUNT {
+        let _ = std::fs::remove_dir_all(helm.home.join("cache"));
+        times.push(measure::measure_cpu_time(&mut helm.helm_command(&["rmq-wasm", "render"]))?);
+    }
+    times.sort();
+    Ok(times[COLD_RUN_COUNT / 2])
 }
 
 fn format_millis(time: Duration) -> String {

@@ -43,10 +43,8 @@ pub fn run_benchmark() -> Result<bool> {
     for (file, count) in [(&file, CLUSTER_COUNT), (&quarter_file, CLUSTER_COUNT / 4)] {
         fs::write(file, (0..count).map(in_namespace).collect::<Vec<_>>().join("---\n"))?;
     }
-    let (rmq, kubeconform) = (
-        build::native_binary("rmq", Profile::Dist)?,
-        go::ensure_installed("kubeconform", KUBECONFORM, BuildMode::Default)?,
-    );
+    let rmq = build::native_binary("rmq", Profile::Dist)?;
+    let kubeconform = go::ensure_installed("kubeconform", KUBECONFORM, BuildMode::Default)?;
     // kubeconform fills in the Go template `{{.ResourceKind}}{{.KindSuffix}}` to find each schema file.
     let schemas = format!("{}/{{{{.ResourceKind}}}}{{{{.KindSuffix}}}}.json", write_json_schemas(&dir)?.display());
     let subjects = [
@@ -82,20 +80,29 @@ fn write_json_schemas(dir: &Path) -> Result<PathBuf> {
     let file = go::download_module(KUBERNETES_GO_MODULE)?.join("api/openapi-spec/swagger.json");
     let spec: Value = serde_json::from_str(&fs::read_to_string(&file).with_context(|| file.display().to_string())?)?;
     for (name, root) in SCHEMA_DEFINITIONS {
-        let (mut needed, mut pending) = (BTreeMap::new(), vec![root.to_owned()]);
-        while let Some(next) = pending.pop() {
-            // Quantities and ports can be numbers or strings, but the specification declares them as strings.
-            let is_int_or_string = ["IntOrString", "Quantity"].iter().any(|end| next.ends_with(end));
-            // The schema `true` accepts any value.
-            let definition = if is_int_or_string { &Value::Bool(true) } else { &spec["definitions"][&next] };
-            let text = definition.to_string();
-            let referenced =
-                text.split("\"#/definitions/").skip(1).filter_map(|rest| rest.split('"').next().map(str::to_owned));
-            pending.extend(referenced.filter(|name| !needed.contains_key(name) && *name != next));
-            needed.insert(next, definition.clone());
-        }
+        let needed = reachable_definitions(&spec, root);
         let schema = json!({"$ref": format!("#/definitions/{root}"), "definitions": needed});
         fs::write(dir.join(format!("{name}.json")), schema.to_string())?;
     }
     Ok(dir.to_owned())
+}
+
+/// Returns the definition `root` of the specification, and every definition that `root` references transitively.
+fn reachable_definitions(spec: &Value, root: &str) -> BTreeMap<String, Value> {
+    let mut definitions = BTreeMap::new();
+    let mut pending = vec![root.to_owned()];
+    while let Some(name) = pending.pop() {
+        if definitions.contains_key(&name) {
+            continue;
+        }
+        // Quantities and ports can be numbers or strings, but the specification declares them as strings.
+        // Replace their definitions with the schema `true`, which accepts any value.
+        let is_int_or_string = name.ends_with("IntOrString") || name.ends_with("Quantity");
+        let definition = if is_int_or_string { Value::Bool(true) } else { spec["definitions"][&name].clone() };
+        let text = definition.to_string();
+        let referenced_names = text.split("\"#/definitions/").skip(1).filter_map(|rest| rest.split('"').next());
+        pending.extend(referenced_names.map(str::to_owned));
+        definitions.insert(name, definition);
+    }
+    definitions
 }

@@ -47,22 +47,23 @@ pub fn run(args: &[String]) -> Result<()> {
         [count] => count.parse().with_context(|| format!("not a number of spawns: {count}"))?,
         _ => bail!("unknown arguments; `cargo xtask help` lists those of `bench`"),
     };
-    let is_render_met = benchmark_render_cpu(run_count)?;
-    let is_post_render_met = benchmark_post_render()?;
-    // `&` does not short-circuit, so both benchmarks run.
-    let is_linear = growth::run_benchmark()? & plan::run_benchmark()?;
-    let is_lint_met = lint::run_benchmark()?;
+    let mut within_budget = benchmark_render_cpu(run_count)?;
+    within_budget &= benchmark_post_render()?;
+    within_budget &= growth::run_benchmark()?;
+    within_budget &= plan::run_benchmark()?;
+    within_budget &= lint::run_benchmark()?;
     println!();
     size::print_artifact_sizes()?;
-    let is_plugin_met = helm_plugin::run_benchmark()?;
-    ensure_budgets_met(is_render_met && is_post_render_met && is_linear && is_lint_met && is_plugin_met)
+    within_budget &= helm_plugin::run_benchmark()?;
+    ensure_budgets_met(within_budget)
 }
 
 /// Runs the post-render and scaling benchmarks, and returns whether every budget is met.
 fn benchmark_post_render() -> Result<bool> {
     streams::check_all_images_rewritten()?;
-    // `&` does not short-circuit, so both benchmarks run.
-    Ok(streams::run_benchmark()? & scale::run_benchmark()?)
+    let is_fast_enough = streams::run_benchmark()?;
+    let scales_linearly = scale::run_benchmark()?;
+    Ok(is_fast_enough && scales_linearly)
 }
 
 fn ensure_budgets_met(within_budget: bool) -> Result<()> {

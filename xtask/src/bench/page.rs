@@ -96,7 +96,8 @@ fn report_download_sizes(site: &Path, loaded: &[PathBuf]) -> Result<bool> {
     let (mut wasm, mut other) = (0, 0);
     for file in loaded {
         let path = site.join(file);
-        let (raw, gzipped) = (std::fs::metadata(&path)?.len(), gzipped_size(&path)?);
+        let raw = std::fs::metadata(&path)?.len();
+        let gzipped = gzipped_size(&path)?;
         println!("{:<40} {raw:>12} {gzipped:>12}", file.display());
         if path.extension().is_some_and(|suffix| suffix == "wasm") {
             wasm += gzipped;

@@ -34,25 +34,8 @@ pub fn run_benchmark() -> Result<bool> {
         const SAMPLE_BROKER_COUNT: usize = 100;
         let [sample, _] = generate_pair(&rmq, SAMPLE_BROKER_COUNT)?;
         let small_broker_count = LARGE_INPUT_BYTES / 4 * SAMPLE_BROKER_COUNT / sample.len();
-        let subject_and_input_bytes = |object_count: usize| -> Result<(BenchmarkSubject, usize)> {
-            let [old, new] = generate_pair(&rmq, object_count)?;
-            let files = [
-                write_input(&format!("plan-{number}-{object_count}-old"), &old)?,
-                write_input(&format!("plan-{number}-{object_count}-new"), &new)?,
-            ];
-            let rmq = rmq.clone();
-            let make_command = move || {
-                let mut command = Command::new(&rmq);
-                command.arg("plan").args(&files);
-                command
-            };
-            Ok((
-                BenchmarkSubject { name: name.to_owned(), object_count, make_command: Box::new(make_command) },
-                old.len() + new.len(),
-            ))
-        };
-        let ((small, _), (large, input_bytes)) =
-            (subject_and_input_bytes(small_broker_count)?, subject_and_input_bytes(small_broker_count * 4)?);
+        let (small, _) = prepare_plan(&rmq, number, (name, generate_pair), small_broker_count)?;
+        let (large, input_bytes) = prepare_plan(&rmq, number, (name, generate_pair), small_broker_count * 4)?;
         let peak_bytes = measure::measure_peak_memory(&(large.make_command)())?;
         let samples = measure::measure_interleaved(&[small, large], RUN_COUNT)?;
         let [small_millis, large_millis] = measure::median_millis::<2>(&samples);
@@ -72,6 +55,22 @@ pub fn run_benchmark() -> Result<bool> {
         );
     }
     Ok(within_budget)
+}
+
+/// Writes a case's old and new manifests. Returns the `rmq plan` command for them, and their total size in bytes.
+fn prepare_plan(rmq: &Path, case_number: usize, case: Case, object_count: usize) -> Result<(BenchmarkSubject, usize)> {
+    let (name, generate_pair) = case;
+    let [old, new] = generate_pair(rmq, object_count)?;
+    let old_file = write_input(&format!("plan-{case_number}-{object_count}-old"), &old)?;
+    let new_file = write_input(&format!("plan-{case_number}-{object_count}-new"), &new)?;
+    let program = rmq.to_owned();
+    let make_command = move || {
+        let mut command = Command::new(&program);
+        command.arg("plan").arg(&old_file).arg(&new_file);
+        command
+    };
+    let subject = BenchmarkSubject { name: name.to_owned(), object_count, make_command: Box::new(make_command) };
+    Ok((subject, old.len() + new.len()))
 }
 
 /// Returns old and new third-party manifests in dense flow style. Every broker's image differs between the two.

@@ -21,13 +21,7 @@ pub fn render_values_reference(language: Language) -> String {
     }
     page.write_line(language.pick("## Common fields", "## 公共字段"));
     page.write_line("");
-    let mut sections = Vec::new();
-    collect_common_sections(ROOT, "", &mut sections);
-    let last = sections.pop().unwrap_or_default();
-    let all_but_last = sections.join(language.pick(", ", "、"));
-    let conjunction = language.pick(" and ", " 和 ");
-    let (before, after) = (language.pick("These fields apply to ", "以下字段可用于 "), language.pick(".", "。"));
-    page.write_line(&format!("{before}{all_but_last}{conjunction}{last}{after}"));
+    page.write_line(&common_fields_introduction(language));
     page.write_table(&[COMMON], "");
     // Remove the blank line after the table, so that the rows of the shared sections extend it.
     page.out.pop();
@@ -36,6 +30,18 @@ pub fn render_values_reference(language: Language) -> String {
         page.write_shared_section(field);
     }
     page.out
+}
+
+/// Returns the sentence that lists the sections to which the common fields apply.
+fn common_fields_introduction(language: Language) -> String {
+    let mut sections = Vec::new();
+    collect_common_sections(ROOT, "", &mut sections);
+    let last = sections.pop().unwrap_or_default();
+    let all_but_last = sections.join(language.pick(", ", "、"));
+    let start = language.pick("These fields apply to ", "以下字段可用于 ");
+    let conjunction = language.pick(" and ", " 和 ");
+    let full_stop = language.pick(".", "。");
+    format!("{start}{all_but_last}{conjunction}{last}{full_stop}")
 }
 
 /// The first paragraph of the English values reference.
@@ -139,9 +145,11 @@ impl ReferencePage {
     /// Skips fields without a default, and defaults of at most two characters, such as `{}` and `[]`.
     fn write_component_defaults(&mut self, section: &Field, path: &str) {
         for field in section.kind.nested_fields().into_iter().flatten().copied().flatten() {
-            let Some(default) = formatted_default(field).filter(|default| default.len() > "`{}`".len()) else {
+            let Some(default) = formatted_default(field) else { continue };
+            let is_trivial = default.len() <= "`{}`".len();
+            if is_trivial {
                 continue;
-            };
+            }
             let doc = self.language.doc(field);
             let _ = writeln!(self.out, "| `{path}.{}` | {default} | {doc} |", field.name);
         }
@@ -163,12 +171,15 @@ impl ReferencePage {
 
 /// Turns each `docs/….md` path in a description into a link.
 fn link_doc_paths(doc: &str) -> String {
-    let link = |word: &str| {
-        let (before, path) = word.split_once("docs/")?;
-        let (path, after) = path.trim_start_matches("zh/").split_once(".md")?;
-        Some(format!("{before}[{path}.md]({path}.md){after}"))
-    };
-    doc.split(' ').map(|word| link(word).unwrap_or_else(|| word.to_owned())).collect::<Vec<_>>().join(" ")
+    let words: Vec<String> = doc.split(' ').map(|word| link_doc_path(word).unwrap_or_else(|| word.into())).collect();
+    words.join(" ")
+}
+
+/// Turns `docs/a.md` or `docs/zh/a.md` into `[a.md](a.md)`, and keeps the punctuation around it.
+fn link_doc_path(word: &str) -> Option<String> {
+    let (before, relative_path) = word.split_once("docs/")?;
+    let (page, after) = relative_path.trim_start_matches("zh/").split_once(".md")?;
+    Some(format!("{before}[{page}.md]({page}.md){after}"))
 }
 
 /// Returns the default of a field as inline YAML.

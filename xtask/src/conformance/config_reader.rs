@@ -168,25 +168,31 @@ fn scalar_to_string(value: &Value) -> Result<String> {
 /// The components whose config files are checked.
 const ROLES: [&str; 3] = ["broker", "controller", "namesrv"];
 
-/// Renders one case and returns its config files by role.
-/// Fails unless the ConfigMaps hold exactly the config files that the StatefulSets read.
-fn render_configs(program: &Path, version: &str, case: &Case) -> Result<BTreeMap<&'static str, ConfigFiles>> {
+/// Returns an `rmq render` command that reads values from stdin, and disables the features that `version` may lack.
+fn render_command(program: &Path, version: &str) -> Command {
     let mut rmq = Command::new(program);
     rmq.args(["render", "-q", "-f", "-", "-o", "json", "--set", "acceptKnownDataLoss=true"]);
     rmq.args(["--set", &format!("version={version}")]);
-    // Older versions have no proxy or built-in metrics. DLedger is the only example mode that RocketMQ 4 supports.
+    // Older versions have no proxy or built-in metrics.
     let monitoring = ["podMonitor", "alerts", "dashboard"].map(|feature| format!("metrics.{feature}.enabled=false"));
     rmq.args(["--set", "proxy.enabled=false", "--set", &monitoring.join(",")]);
-    let version_number = Version::parse(version);
     for (feature, oldest) in [("acl", Version::new(5, 3, 0)), ("tls", Version::new(5, 4, 0))] {
-        let is_supported = version_number.is_some_and(|version| version >= oldest);
+        let is_supported = Version::parse(version).is_some_and(|parsed| parsed >= oldest);
         if !is_supported {
             rmq.arg("--set").arg(format!("{feature}.enabled=false"));
         }
     }
+    // DLedger is the only example mode that RocketMQ 4 supports.
     if version.starts_with("4.") {
         rmq.args(["--set", "mode=dledger"]);
     }
+    rmq
+}
+
+/// Renders one case and returns its config files by role.
+/// Fails unless the ConfigMaps hold exactly the config files that the StatefulSets read.
+fn render_configs(program: &Path, version: &str, case: &Case) -> Result<BTreeMap<&'static str, ConfigFiles>> {
+    let mut rmq = render_command(program, version);
     let output = process::output_with_input(&mut rmq, case.values.clone().into_bytes())?;
     let list: serde_json::Value = serde_json::from_slice(&output)?;
     let objects = list["items"].as_array().context("`rmq render -o json` prints no list")?;
@@ -229,8 +235,9 @@ fn config_files(config_map: &serde_json::Value) -> Result<ConfigFiles> {
 fn referenced_config_files(stateful_set: &serde_json::Value) -> Result<Vec<String>> {
     let arguments = stateful_set["spec"]["template"]["spec"]["containers"][0]["args"].as_array();
     // The last argument of the container is the path of its config file.
-    let file_name =
-        arguments.and_then(|arguments| arguments.last()?.as_str()?.rsplit('/').next()).context("no file")?;
+    let last_argument = arguments.and_then(|arguments| arguments.last());
+    let path = last_argument.and_then(serde_json::Value::as_str).context("no file")?;
+    let file_name = path.rsplit('/').next().unwrap_or(path);
     if !file_name.contains("$(POD_NAME)") {
         return Ok(vec![file_name.to_owned()]);
     }

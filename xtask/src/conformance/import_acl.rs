@@ -92,19 +92,19 @@ pub fn run() -> Result<()> {
 /// The generated accounts cover every combination of default permission, rule and `admin`.
 fn generate_plain_acl() -> Result<String> {
     let mut text = fs::read_to_string(process::project_root().join("tests/tools/acl/plain_acl.yml"))?;
-    // Each kind has: YAML that ends in the key of the varied default permission, the rule list, the resource.
+    // Each row is `(fixed default permission, key of the varied default permission, rule list, resource)`.
     let kinds = [
-        ("defaultGroupPerm: SUB, defaultTopicPerm", "topicPerms", "orders"),
-        ("defaultTopicPerm: SUB, defaultGroupPerm", "groupPerms", "billing"),
-        ("defaultTopicPerm: SUB, defaultGroupPerm", "topicPerms", "%RETRY%billing"),
+        ("defaultGroupPerm: SUB", "defaultTopicPerm", "topicPerms", "orders"),
+        ("defaultTopicPerm: SUB", "defaultGroupPerm", "groupPerms", "billing"),
+        ("defaultTopicPerm: SUB", "defaultGroupPerm", "topicPerms", "%RETRY%billing"),
     ];
     let permissions = ["", "DENY", "PUB", "SUB", "PUB|SUB", "ANY"];
     let mut number = 0_usize;
     for default in permissions {
         for granted in permissions {
-            for (default_key, rule_list, resource) in kinds {
+            for (fixed_default, default_key, rule_list, resource) in kinds {
                 let rule = if granted.is_empty() { String::new() } else { format!("'{resource}={granted}'") };
-                let access = format!("{default_key}: '{default}', {rule_list}: [{rule}]");
+                let access = format!("{fixed_default}, {default_key}: '{default}', {rule_list}: [{rule}]");
                 for admin in [false, true] {
                     let credentials = format!("accessKey: account-{number}, secretKey: pw-account-{number}");
                     writeln!(text, "- {{{credentials}, admin: {admin}, {access}}}")?;
@@ -116,14 +116,18 @@ fn generate_plain_acl() -> Result<String> {
     Ok(text)
 }
 
+/// Returns the account name and the password on a line of the form `- {accessKey: NAME, secretKey: PASSWORD, …}`.
+fn parse_credentials(line: &str) -> Option<(&str, &str)> {
+    let (_, after_access_key) = line.split_once("accessKey: ")?;
+    let (_, after_secret_key) = line.split_once("secretKey: ")?;
+    let account = after_access_key.split(',').next()?;
+    let password = after_secret_key.split(',').next()?;
+    Some((account, password))
+}
+
 /// Returns the requests to test, one per line, for each account in `accounts`, the text of a `plain_acl.yml`.
 fn generate_requests(accounts: &str) -> String {
-    let field = |line: &str, key| {
-        let (_, after_key) = line.split_once(key)?;
-        after_key.split(',').next().map(str::to_owned)
-    };
-    let all_credentials =
-        accounts.lines().filter_map(|line| Some((field(line, "accessKey: ")?, field(line, "secretKey: ")?)));
+    let all_credentials = accounts.lines().filter_map(parse_credentials);
     let mut actions: Vec<String> = CONSUMER_GROUPS.iter().map(|group| format!("retry {group}")).collect();
     actions.push("delete-group billing".to_owned());
     for topic in TOPICS {
@@ -145,10 +149,12 @@ fn run_rmq_import(rmq: &Path, work_dir: &Path, broker_home: &Path, files: &[&str
     let mut import = Command::new(rmq);
     import.arg("import").args(files).arg("--secrets").arg(broker_home.join("secrets.yaml")).current_dir(work_dir);
     let output = import.output()?;
-    let (values, warnings) = (String::from_utf8(output.stdout)?, String::from_utf8(output.stderr)?);
+    let values = String::from_utf8(output.stdout)?;
+    let warnings = String::from_utf8(output.stderr)?;
     ensure!(output.status.success(), "rmq import failed: {warnings}");
     fs::write(broker_home.join("values.yaml"), &values)?;
-    Ok(values.lines().filter(|line| line.starts_with('#')).fold(warnings, |text, line| text + line))
+    let comments: String = values.lines().filter(|line| line.starts_with('#')).collect();
+    Ok(format!("{warnings}{comments}"))
 }
 
 /// Renders the values, mounts the Secrets as the kubelet would, and runs the init container's script.
@@ -181,26 +187,30 @@ fn configure_broker(rmq: &Path, broker_home: &Path, version: &str) -> Result<()>
 
 /// Writes the Secret keys of the Pod's projected volumes as files in the `secrets` directory of `broker_home`.
 fn mount_secrets(pod: &Value, broker_home: &Path) -> Result<()> {
+    let secrets = read_secrets(broker_home)?;
+    let elements = |array: &Value| array.as_array().cloned().unwrap_or_default();
+    for projection in elements(&pod["volumes"]).iter().flat_map(|volume| elements(&volume["projected"]["sources"])) {
+        let name = &projection["secret"]["name"];
+        let secret =
+            secrets.iter().find(|secret| secret["metadata"]["name"] == *name).context("a Secret is missing")?;
+        for item in elements(&projection["secret"]["items"]) {
+            let (key, path) = item["key"].as_str().zip(item["path"].as_str()).context("no key or path")?;
+            let contents = secret["stringData"][key].as_str().context("a key is missing")?;
+            write(&broker_home.join("secrets").join(path), contents)?;
+        }
+    }
+    Ok(())
+}
+
+fn read_secrets(broker_home: &Path) -> Result<Vec<Value>> {
     let text = fs::read_to_string(broker_home.join("secrets.yaml"))?;
     let source = rmq::diagnostic::source::Sources::new().add("secrets.yaml", "");
     let mut secrets = Vec::new();
     for document in rmq::k8s::documents::split(source, &text).ok().context("secrets.yaml is invalid")? {
-        secrets.push(serde_json::to_value(document.read().ok().context("a Secret is invalid")?)?);
+        let secret = document.read().ok().context("a Secret is invalid")?;
+        secrets.push(serde_json::to_value(secret)?);
     }
-    let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
-    for mounted in list(&pod["volumes"]).iter().flat_map(|volume| list(&volume["projected"]["sources"])) {
-        let name = &mounted["secret"]["name"];
-        let secret =
-            secrets.iter().find(|secret| secret["metadata"]["name"] == *name).context("a Secret is missing")?;
-        for item in list(&mounted["secret"]["items"]) {
-            let (key, path) = item["key"].as_str().zip(item["path"].as_str()).context("no key or path")?;
-            write(
-                &broker_home.join("secrets").join(path),
-                secret["stringData"][key].as_str().context("a key is missing")?,
-            )?;
-        }
-    }
-    Ok(())
+    Ok(secrets)
 }
 
 /// Writes a file, and creates its parent directories if they are missing.

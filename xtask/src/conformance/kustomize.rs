@@ -185,9 +185,8 @@ fn check_kustomize_fn_run(fixture: &Fixture) -> Result<()> {
     let unrelated = "# kept\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: other # kept\n";
     let cluster = fixture.read("generator/cluster.yaml")?;
     fixture.write_files("files", &[("cluster.yaml", &cluster), ("other.yaml", unrelated)])?;
-    let run = |results: &str| fixture.run_kustomize(&["fn", "run", "files", "--enable-exec", "--results-dir", results]);
-    fixture.write_files("results", &[])?;
-    successful_stdout(&run("results")?, "fn run")?;
+    std::fs::create_dir_all(fixture.dir.join("results"))?;
+    successful_stdout(&kustomize_fn_run(fixture)?, "fn run")?;
     let after_first_run = fixture.read_all_files("files")?;
     // A lower bound: besides the two input files, there must be one file for each object of the cluster.
     ensure!(after_first_run.len() > 12, "kustomize wrote {} files", after_first_run.len());
@@ -195,16 +194,24 @@ fn check_kustomize_fn_run(fixture: &Fixture) -> Result<()> {
     ensure!(fixture.read("files/other.yaml")? == unrelated, "the unrelated file was changed");
     let results = fixture.read("results/results-0.yaml")?;
     ensure!(results.contains("expanded: ") && results.contains("path: cluster.yaml"), "unexpected results: {results}");
-    std::fs::write(
-        fixture.dir.join("files/mq/statefulset_rocketmq-broker.yaml"),
-        with_stale_replicas(&after_first_run)?,
-    )?;
-    successful_stdout(&run("results")?, "fn run")?;
+    // The second run must revert a manual edit of a generated file.
+    let edited_broker = with_stale_replicas(&after_first_run)?;
+    std::fs::write(fixture.dir.join("files/mq/statefulset_rocketmq-broker.yaml"), edited_broker)?;
+    successful_stdout(&kustomize_fn_run(fixture)?, "fn run")?;
     ensure!(fixture.read_all_files("files")? == after_first_run, "the second run changed the files");
-    // A run that fails, here on the misspelt key `grops`, must write only the results file.
-    fixture.write_files("files", &[("cluster.yaml", &cluster.replace("groups", "grops"))])?;
+    check_failed_fn_run_writes_only_results(fixture, &cluster)
+}
+
+/// Runs the KRM functions in the directory `files`, and writes their findings to the directory `results`.
+fn kustomize_fn_run(fixture: &Fixture) -> Result<Output> {
+    fixture.run_kustomize(&["fn", "run", "files", "--enable-exec", "--results-dir", "results"])
+}
+
+fn check_failed_fn_run_writes_only_results(fixture: &Fixture, valid_cluster: &str) -> Result<()> {
+    let misspelt_cluster = valid_cluster.replace("groups", "grops");
+    fixture.write_files("files", &[("cluster.yaml", &misspelt_cluster)])?;
     let before = fixture.read_all_files("files")?;
-    let failed = run("results")?;
+    let failed = kustomize_fn_run(fixture)?;
     ensure!(!failed.status.success() && fixture.read_all_files("files")? == before, "a failure writes files");
     let results = fixture.read("results/results-0.yaml")?;
     ensure!(results.contains("code: RMQ010") && results.contains("path: spec.broker.grops"), "no reason: {results}");

@@ -117,7 +117,8 @@ impl Programs {
         let patch_type = case.part.as_str();
         let patches = serde_json::json!([{ "target": target, patch_type: patch }]);
         let objects = self.render_with_patches(case_dir, &patches)?;
-        objects.map(|objects| case.find_target(&objects).cloned()).transpose()
+        let Some(objects) = objects else { return Ok(None) };
+        Ok(Some(case.find_target(&objects)?.clone()))
     }
 
     /// Returns the object as kubectl patches it, or `None` if kubectl rejects the patch.

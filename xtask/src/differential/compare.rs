@@ -3,7 +3,7 @@
 use rmq::cluster::RequestedRelease;
 use rmq::diagnostic::Report;
 use rmq::diagnostic::source::{SourceId, Sources};
-use rmq::k8s::documents::{self, Document};
+use rmq::k8s::documents;
 use rmq::pipeline::{self, PostRendered};
 use rmq::post_render::{self, Checksums, Config, Context};
 use rmq::yaml::edit::{self, Change};
@@ -71,9 +71,15 @@ fn planned_documents(
     result: &PostRendered,
 ) -> Vec<(Value, Vec<Value>)> {
     let documents = documents::split(source, input).unwrap_or_default();
-    let read = |(number, document): (usize, &Document<'_>)| Some((number, document.read().ok()?));
-    let nodes = documents.iter().enumerate().map_while(read).filter(|(_, node)| !matches!(node.value, YamlValue::Null));
-    nodes.map(|(number, node)| (node_to_json(&node), planned_objects(number, &node, config, result))).collect()
+    let mut planned = Vec::new();
+    for (index, document) in documents.iter().enumerate() {
+        // Like Kubernetes, stop at the first invalid document.
+        let Ok(node) = document.read() else { break };
+        if !matches!(node.value, YamlValue::Null) {
+            planned.push((node_to_json(&node), planned_objects(index, &node, config, result)));
+        }
+    }
+    planned
 }
 
 /// Applies the planned changes to `node`, one parsed input document.
@@ -84,31 +90,39 @@ fn planned_objects(document_index: usize, node: &Node, config: &Config, result: 
     let inventory = &result.found;
     let context =
         Context { config, found: inventory, checksums: &checksums, document: document_index, namespace: None };
-    let (mut after, mut new_documents, mut new_list_items) = (node.clone(), Vec::new(), Vec::new());
+    let mut after = node.clone();
+    let mut new_documents = Vec::new();
+    let mut new_list_items = Vec::new();
     for object in documents::objects(node) {
         let plan = post_render::plan(&enabled_passes, &context, &object);
         for change in plan.in_document(&object.path) {
             // `rmq` also skips a change whose path does not exist.
             let _ = Change::apply(&change, &mut after);
         }
-        if object.path.steps().is_empty() {
+        let is_whole_document = object.path.steps().is_empty();
+        if is_whole_document {
             new_documents.extend(plan.new_objects().iter().map(node_to_json));
         } else {
             new_list_items.extend(plan.new_objects().iter().map(|new| (object.path.clone(), new.clone())));
         }
     }
     // An object inside a `List` gets its new objects appended to that list. Dropping its index gives the list's path.
-    for (mut list, node) in new_list_items {
-        if let Some(Step::Index(_)) = list.pop() {
-            let length = after.at(&list).and_then(Node::as_sequence).map_or(0, <[Node]>::len);
-            let _ = Change::Set(list.index(length), node).apply(&mut after);
-        }
+    for (object_path, new_object) in new_list_items {
+        let mut list_path = object_path;
+        let Some(Step::Index(_)) = list_path.pop() else { continue };
+        let length = after.at(&list_path).and_then(Node::as_sequence).map_or(0, <[Node]>::len);
+        let _ = Change::Set(list_path.index(length), new_object).apply(&mut after);
     }
     std::iter::once(node_to_json(&after)).chain(new_documents).collect()
 }
 
 fn node_to_json(node: &Node) -> Value {
     serde_json::to_value(node).unwrap_or_default()
+}
+
+/// Returns whether the plan for a document neither edits the document nor adds objects.
+fn is_unchanged(original: &Value, planned: &[Value]) -> bool {
+    planned.len() == 1 && is_equivalent_json(original, planned.first())
 }
 
 /// Checks that the output differs from the input by exactly the planned edits.
@@ -123,10 +137,7 @@ pub(super) fn assess_output(
         return Verdict::Failed(inconsistency);
     }
     if attempt.output == input {
-        let was_change_planned = attempt
-            .planned
-            .iter()
-            .any(|(original, planned)| planned.len() != 1 || !is_equivalent_json(original, planned.first()));
+        let was_change_planned = !attempt.planned.iter().all(|(original, planned)| is_unchanged(original, planned));
         return if was_change_planned && !attempt.has_diagnostics {
             Verdict::Failed("a planned change was silently skipped")
         } else {
@@ -136,11 +147,13 @@ pub(super) fn assess_output(
     if before.is_rejected != after.is_rejected {
         return Verdict::Failed("Kubernetes rejects only one of input and output");
     }
-    let pairs = before.documents.iter().zip(&attempt.planned);
-    if pairs.clone().any(|(kubernetes_value, (rmq_value, _))| !is_equivalent_json(rmq_value, Some(kubernetes_value))) {
-        return Verdict::Failed("Kubernetes and rmq parse the input differently");
+    let mut expected: Vec<&Value> = Vec::new();
+    for (kubernetes_input, (rmq_input, planned_output)) in before.documents.iter().zip(&attempt.planned) {
+        if !is_equivalent_json(rmq_input, Some(kubernetes_input)) {
+            return Verdict::Failed("Kubernetes and rmq parse the input differently");
+        }
+        expected.extend(planned_output);
     }
-    let expected: Vec<&Value> = pairs.flat_map(|(_, (_, expected))| expected).collect();
     // Kubernetes stops at the first error, so a rejected input may yield fewer documents.
     let is_complete = before.is_rejected || after.documents.len() >= expected.len();
     let is_as_planned = expected

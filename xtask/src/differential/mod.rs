@@ -42,14 +42,17 @@ fn test_mutated_inputs(count: usize) -> Result<()> {
     let mut rng = Rng::new(SEED);
     let mut inputs: Vec<String> = seeds.clone();
     inputs.extend((0..count).map(|_| mutate::mutated_input(&seeds, &mut rng)));
-    let (mut edited, mut failed) = (0, Vec::new());
+    let mut edited = 0;
+    let mut failed = Vec::new();
     for config in [image_mirror_config(), Config { harden: true, ..Config::default() }] {
         for batch in inputs.chunks(ORACLE_BATCH_SIZE) {
             for (input, verdict) in batch.iter().zip(post_render_and_assess(&oracle, &config, batch)?) {
                 match verdict {
                     Verdict::EditedAsPlanned => edited += 1,
                     Verdict::Unchanged => {}
-                    Verdict::Failed(cause) => failed.push((input.clone(), cause, config.clone())),
+                    Verdict::Failed(reason) => {
+                        failed.push(Failure { input: input.clone(), reason, config: config.clone() });
+                    }
                 }
             }
         }
@@ -59,17 +62,7 @@ fn test_mutated_inputs(count: usize) -> Result<()> {
         seeds.len(),
         failed.len()
     );
-    let mut reasons: Vec<&str> = failed.iter().map(|(_, cause, _)| *cause).collect();
-    reasons.sort_unstable();
-    reasons.dedup();
-    for reason in &reasons {
-        let matching = failed.iter().filter(|(_, cause, _)| cause == reason);
-        eprintln!("    {} times: {reason}", matching.clone().count());
-        if let Some((input, _, config)) = matching.min_by_key(|(input, ..)| input.len()) {
-            let smallest = minimise_failing_input(&oracle, config, input, reason)?;
-            eprintln!("    {smallest:?}\n{smallest}");
-        }
-    }
+    print_minimised_failures(&oracle, &failed)?;
     ensure!(
         failed.is_empty(),
         "{} outcomes are wrong with seed {SEED}; minimised inputs are printed above",
@@ -99,6 +92,29 @@ fn post_render_and_assess(oracle: &Path, config: &Config, inputs: &[String]) -> 
     Ok(cases.map(|((input, attempt), (before, after))| compare::assess_output(input, attempt, before, after)).collect())
 }
 
+/// An input that was post-rendered wrongly with `config`.
+struct Failure {
+    input: String,
+    reason: &'static str,
+    config: Config,
+}
+
+/// For each failure reason, prints how often it occurred, and a minimised input that causes it.
+fn print_minimised_failures(oracle: &Path, failures: &[Failure]) -> Result<()> {
+    let mut reasons: Vec<&str> = failures.iter().map(|failure| failure.reason).collect();
+    reasons.sort_unstable();
+    reasons.dedup();
+    for reason in reasons {
+        let matching: Vec<&Failure> = failures.iter().filter(|failure| failure.reason == reason).collect();
+        eprintln!("    {} times: {reason}", matching.len());
+        if let Some(shortest) = matching.iter().min_by_key(|failure| failure.input.len()) {
+            let minimised = minimise_failing_input(oracle, &shortest.config, &shortest.input, reason)?;
+            eprintln!("    {minimised:?}\n{minimised}");
+        }
+    }
+    Ok(())
+}
+
 /// Minimises a failing input by removing lines while it still fails for the same reason.
 fn minimise_failing_input(oracle: &Path, config: &Config, input: &str, reason: &str) -> Result<String> {
     let mut smallest = input.to_owned();
@@ -107,12 +123,9 @@ fn minimise_failing_input(oracle: &Path, config: &Config, input: &str, reason: &
         let without_line = |index: usize| format!("{}{}", lines[..index].concat(), lines[index + 1..].concat());
         let smaller: Vec<String> = (0..lines.len()).map(without_line).collect();
         let verdicts = post_render_and_assess(oracle, config, &smaller)?;
-        let still_failing = smaller
-            .iter()
-            .zip(verdicts)
-            .find(|(_, verdict)| matches!(verdict, Verdict::Failed(cause) if *cause == reason));
-        let Some((next, _)) = still_failing else { return Ok(smallest) };
-        smallest.clone_from(next);
+        let fails_alike = |verdict: &Verdict| matches!(verdict, Verdict::Failed(cause) if *cause == reason);
+        let Some(index) = verdicts.iter().position(fails_alike) else { return Ok(smallest) };
+        smallest.clone_from(&smaller[index]);
     }
 }
 

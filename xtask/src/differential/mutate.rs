@@ -55,8 +55,11 @@ fn mutate(input: &str, rng: &mut Rng) -> String {
     match rng.next_below(8) {
         0 => return input.replace('\n', "\r\n"),
         1 => return input.trim_end_matches('\n').to_owned(),
-        // Delete the line. The range is empty if there are no lines.
-        2 => drop(lines.splice(line_index..lines.len().min(line_index + 1), [])),
+        2 => {
+            if line_index < lines.len() {
+                lines.remove(line_index);
+            }
+        }
         // Insert a copy of a random line.
         3 => lines.insert(line_index, rng.choose(&lines.clone()).cloned().unwrap_or_default()),
         mutation_kind => {
@@ -91,12 +94,13 @@ fn mutate_line(line: &str, mutation_kind: usize, fragment: &str, rng: &mut Rng) 
         _ => {
             let offsets: Vec<usize> = line.char_indices().map(|(offset, _)| offset).collect();
             let start = rng.choose(&offsets).copied().unwrap_or_default();
-            let end = line.get(start..).and_then(|rest| rest.chars().next()).map_or(start, |c| start + c.len_utf8());
-            let removes_character = mutation_kind == REPLACE_OR_DELETE_CHARACTER;
-            let end = if removes_character { end } else { start };
-            let fragment = if removes_character && rng.next_below(2) == 0 { "" } else { fragment };
-            let mut line = line.to_owned();
-            line.replace_range(start..end, fragment);
+            let (before, after) = line.split_at(start);
+            if mutation_kind != REPLACE_OR_DELETE_CHARACTER {
+                return format!("{before}{fragment}{after}");
+            }
+            let replacement = if rng.next_below(2) == 0 { "" } else { fragment };
+            let after_character: String = after.chars().skip(1).collect();
+            format!("{before}{replacement}{after_character}").replace_range(start..end, fragment);
             line
         }
     }

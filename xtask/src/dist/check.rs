@@ -68,8 +68,9 @@ fn check_programs(artifacts: &Artifacts, platform: Platform, expected: &[u8]) ->
             process::output(command.args(RENDER_ARGS))?
         };
         ensure!(stdout == expected, "{program} of {archive} differs from the native build");
-        let package = program.split_once('/').map_or(dir.clone(), |(name, _)| dir.join(name));
-        ensure!(package.join("NOTICES.txt").is_file(), "{archive} has no NOTICES.txt");
+        // Helm plugin archives have a top-level directory. The kubectl plugin's archive has none.
+        let top_level_dir = program.split_once('/').map_or("", |(first_segment, _)| first_segment);
+        ensure!(dir.join(top_level_dir).join("NOTICES.txt").is_file(), "{archive} has no NOTICES.txt");
     }
     Ok(())
 }
@@ -79,10 +80,13 @@ fn native_or_emulated_command(platform: Platform, program: &Path) -> Result<Comm
     if platform == Platform::host()? {
         return Ok(Command::new(program));
     }
-    if platform.os == "windows" {
+    let emulator = if platform.os == "windows" {
         add_missing_dll(program)?;
-    }
-    let mut command = Command::new(if platform.os == "windows" { "wine" } else { "qemu-aarch64-static" });
+        "wine"
+    } else {
+        "qemu-aarch64-static"
+    };
+    let mut command = Command::new(emulator);
     command.arg(program).env("WINEPREFIX", build::target().join("wine")).env("WINEDEBUG", "-all");
     Ok(command)
 }

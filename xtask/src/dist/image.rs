@@ -77,14 +77,17 @@ fn add_platform(layout: &mut OciLayout, platform: Platform, layer: Vec<u8>) -> R
         },
         "rootfs": {"type": "layers", "diff_ids": [format!("sha256:{}", sha256_hex(&unpacked))]},
     });
-    let config = layout.add_blob(CONFIG_MEDIA_TYPE, config.to_string().into());
-    let layer = layout.add_blob(LAYER_MEDIA_TYPE, layer);
+    let config_descriptor = layout.add_blob(CONFIG_MEDIA_TYPE, config.to_string().into());
+    let layer_descriptor = layout.add_blob(LAYER_MEDIA_TYPE, layer);
     let blob_path =
         |descriptor: &Value| descriptor["digest"].as_str().unwrap_or_default().replace("sha256:", "blobs/sha256/");
     let name = format!("rmq:{VERSION}-{}", platform.arch);
-    let docker = json!({"Config": blob_path(&config), "RepoTags": [name], "Layers": [blob_path(&layer)]});
-    let manifest = json!({"schemaVersion": 2, "mediaType": MANIFEST_MEDIA_TYPE, "config": config, "layers": [layer]});
+    let docker_entry =
+        json!({"Config": blob_path(&config_descriptor), "RepoTags": [name], "Layers": [blob_path(&layer_descriptor)]});
+    let manifest = json!({
+        "schemaVersion": 2, "mediaType": MANIFEST_MEDIA_TYPE, "config": config_descriptor, "layers": [layer_descriptor]
+    });
     let mut descriptor = layout.add_blob(MANIFEST_MEDIA_TYPE, manifest.to_string().into());
     descriptor["platform"] = json!({"architecture": platform.arch, "os": platform.os});
-    Ok((descriptor, docker))
+    Ok((descriptor, docker_entry))
 }

@@ -46,17 +46,18 @@ pub fn list_shipped_libraries() -> Result<BTreeSet<Library>> {
 /// Returns the crates that are linked on at least one platform.
 /// Excludes dev dependencies, build dependencies and procedural macros.
 fn list_shipped_crates() -> Result<BTreeSet<Library>> {
-    let mut tree = process::cargo();
-    tree.args(["tree", "--locked", "--edges=normal,no-proc-macro", "--target=all", "--prefix=none", "--format={p}"]);
-    let tree = String::from_utf8(process::output(tree.args(RELEASED_CRATES.map(|name| format!("--package={name}"))))?)?;
-    let mut metadata = process::cargo();
-    let metadata = process::output(metadata.args(["metadata", "--locked", "--format-version=1"]))?;
-    let metadata: Value = serde_json::from_slice(&metadata)?;
+    let mut cargo_tree = process::cargo();
+    cargo_tree.args(["tree", "--locked", "--edges=normal,no-proc-macro", "--target=all", "--prefix=none"]);
+    cargo_tree.arg("--format={p}").args(RELEASED_CRATES.map(|name| format!("--package={name}")));
+    let tree = String::from_utf8(process::output(&mut cargo_tree)?)?;
+    let metadata_json = process::output(process::cargo().args(["metadata", "--locked", "--format-version=1"]))?;
+    let metadata: Value = serde_json::from_slice(&metadata_json)?;
     let packages = metadata["packages"].as_array().context("cargo metadata lists no packages")?;
     let is_shipped = |package: &&Value| {
         let name = format!("{} v{}", string_field(package, "name"), string_field(package, "version"));
         // Workspace crates have no `source`. `cargo tree` marks a repeated crate with ` (*)`.
-        !package["source"].is_null() && tree.lines().any(|line| line.trim_end_matches(" (*)") == name)
+        let is_third_party = !package["source"].is_null();
+        is_third_party && tree.lines().any(|line| line.trim_end_matches(" (*)") == name)
     };
     let to_library = |package: &Value| {
         let manifest = PathBuf::from(string_field(package, "manifest_path"));

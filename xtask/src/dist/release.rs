@@ -83,15 +83,16 @@ fn krew_manifest(checksums: &BTreeMap<String, String>, url: &str) -> Result<Stri
         template.split_once("  - selector").context("the krew manifest template has no platform entry")?;
     let mut manifest = head.to_owned();
     for (archive, checksum) in checksums {
-        let Some(platform) = archive.strip_prefix(&format!("kubectl-rmq-{VERSION}-")) else { continue };
-        let platform = platform.strip_suffix(".tar.gz").and_then(|platform| platform.split_once('-'));
-        let (os, arch) = platform.with_context(|| format!("{archive} names no platform"))?;
+        let Some(after_version) = archive.strip_prefix(&format!("kubectl-rmq-{VERSION}-")) else { continue };
+        let os_and_arch = after_version.strip_suffix(".tar.gz").and_then(|platform| platform.split_once('-'));
+        let (os, arch) = os_and_arch.with_context(|| format!("{archive} names no platform"))?;
         let suffix = if os == "windows" { ".exe" } else { "" };
-        let substitutions =
-            [("{os}", os), ("{arch}", arch), ("{archive}", archive), ("{sha256}", checksum), ("{exe}", suffix)];
-        let entry = substitutions
-            .iter()
-            .fold(entry_template.to_owned(), |text, (placeholder, value)| text.replace(placeholder, value));
+        let entry = entry_template
+            .replace("{os}", os)
+            .replace("{arch}", arch)
+            .replace("{archive}", archive)
+            .replace("{sha256}", checksum)
+            .replace("{exe}", suffix);
         let _ = write!(manifest, "  - selector{entry}");
     }
     Ok(manifest)

@@ -42,12 +42,14 @@ pub fn check(native: &Path, launcher: &Path) -> Result<()> {
     let fixture = Fixture::new(native, launcher)?;
     let mut failures = Vec::new();
     for (script, expected) in scripts::ALL {
-        let (native, launcher) = (fixture.run(script, "rmq")?, fixture.run(script, KUBECTL_PLUGIN_NAME)?);
-        if !native.output.contains(expected) {
-            failures.push(format!("{script}\n      does not print `{expected}`, but\n{}", excerpt(&native.output)));
+        let native_run = fixture.run(script, "rmq")?;
+        let launcher_run = fixture.run(script, KUBECTL_PLUGIN_NAME)?;
+        if !native_run.output.contains(expected) {
+            let printed = excerpt(&native_run.output);
+            failures.push(format!("{script}\n      does not print `{expected}`, but\n{printed}"));
         }
-        if native != launcher {
-            failures.push(format!("{script}\n      {}", describe_difference(&native, &launcher)));
+        if native_run != launcher_run {
+            failures.push(format!("{script}\n      {}", describe_difference(&native_run, &launcher_run)));
         }
     }
     fs::remove_dir_all(&fixture.root)?;

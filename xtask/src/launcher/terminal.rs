@@ -28,10 +28,18 @@ const TERMINAL_CASES: &[(&str, &str, &str)] = &[
 /// Runs each of `TERMINAL_CASES` with both programs, and compares their output.
 pub fn check(native: &Path, launcher: &Path) -> Result<()> {
     for (args, typed_input, expected) in TERMINAL_CASES {
-        let (native, launcher) =
-            (run_on_terminal(native, args, typed_input)?, run_on_terminal(launcher, args, typed_input)?);
-        ensure!(native.contains(expected), "`{args}` on a terminal shows no `{expected}`, but\n{}", excerpt(&native));
-        ensure!(native == launcher, "`{args}` on a terminal: {}", describe_first_difference(&native, &launcher));
+        let native_output = run_on_terminal(native, args, typed_input)?;
+        let launcher_output = run_on_terminal(launcher, args, typed_input)?;
+        ensure!(
+            native_output.contains(expected),
+            "`{args}` on a terminal shows no `{expected}`, but\n{}",
+            excerpt(&native_output)
+        );
+        ensure!(
+            native_output == launcher_output,
+            "`{args}` on a terminal: {}",
+            describe_first_difference(&native_output, &launcher_output)
+        );
     }
     println!("    {} terminal sessions are the same with the launcher and the native program", TERMINAL_CASES.len());
     Ok(())

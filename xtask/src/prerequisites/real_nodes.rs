@@ -41,9 +41,10 @@ pub fn check_host_support(packages: &PackageManager) -> Result<(), UnmetPrerequi
 /// cgroup v2 lists the controllers in `cgroup.subtree_control`. cgroup v1 has a directory for each controller.
 fn can_create_cgroups(cgroup_root: &Path) -> bool {
     let is_writable = |path: &Path| nix::unistd::access(path, nix::unistd::AccessFlags::W_OK).is_ok();
-    let v2_controllers = std::fs::read_to_string(cgroup_root.join("cgroup.subtree_control"));
-    ["cpu", "cpuset", "memory", "pids"].into_iter().all(|controller| match &v2_controllers {
-        Ok(enabled) => enabled.split_whitespace().any(|item| item == controller) && is_writable(cgroup_root),
-        Err(_) => is_writable(&cgroup_root.join(controller)),
-    })
+    let needed = ["cpu", "cpuset", "memory", "pids"];
+    if let Ok(v2_controllers) = std::fs::read_to_string(cgroup_root.join("cgroup.subtree_control")) {
+        let is_enabled = |controller: &str| v2_controllers.split_whitespace().any(|enabled| enabled == controller);
+        return needed.into_iter().all(is_enabled) && is_writable(cgroup_root);
+    }
+    needed.into_iter().all(|controller| is_writable(&cgroup_root.join(controller)))
 }

@@ -49,7 +49,11 @@ fn run(suites: &[Suite], args: &[String]) -> Result<()> {
     let count = steps.len();
     for (number, (step, unmet)) in steps.into_iter().enumerate() {
         println!("==> [{}/{count}] {}: {}", number + 1, step.name, step.description);
-        summary.steps.push(run_timed(step.name, || unmet.map_or_else(|| run_step(step), Outcome::Skipped))?);
+        let run_or_skip = || match unmet {
+            None => run_step(step),
+            Some(prerequisite) => Outcome::Skipped(prerequisite),
+        };
+        summary.steps.push(run_timed(step.name, run_or_skip)?);
     }
     // Wait for the prefetch thread, which can outlive a step that failed early.
     let _ = prefetch.join();
@@ -130,11 +134,9 @@ mod tests {
 
     #[test]
     fn every_step_belongs_to_a_suite() {
-        let (test, quick_prove, full_prove) = (
-            selected_step_names(&[Suite::Test], &[]).unwrap(),
-            selected_step_names(&QUICK_PROVE_SUITES, &[]).unwrap(),
-            selected_step_names(&FULL_PROVE_SUITES, &[]).unwrap(),
-        );
+        let test = selected_step_names(&[Suite::Test], &[]).unwrap();
+        let quick_prove = selected_step_names(&QUICK_PROVE_SUITES, &[]).unwrap();
+        let full_prove = selected_step_names(&FULL_PROVE_SUITES, &[]).unwrap();
         assert!(quick_prove.contains(&"e2e") && !quick_prove.contains(&"e2e-all"));
         assert!(full_prove.contains(&"e2e-all") && !full_prove.contains(&"e2e"));
         for step in STEPS {

@@ -114,8 +114,13 @@ fn parse_rejected_line(output_text: &str) -> Result<Option<usize>> {
     if output_text.contains("plugin/whoami") || output_text.contains("in-cluster") {
         return Ok(None);
     }
-    let position = output_text.split_once("words.corefile:").map(|(_, position)| position);
-    let line = position.and_then(|position| position.split(|c: char| !c.is_ascii_digit()).next());
-    let line = line.and_then(|line| line.parse().ok());
-    line.map(Some).with_context(|| format!("CoreDNS names no line: {output_text}"))
+    let line = line_number_in_error(output_text).with_context(|| format!("CoreDNS names no line: {output_text}"))?;
+    Ok(Some(line))
+}
+
+/// Returns the 12 of a CoreDNS error that contains `words.corefile:12`.
+fn line_number_in_error(error: &str) -> Option<usize> {
+    let (_, after_file_name) = error.split_once("words.corefile:")?;
+    let digits: String = after_file_name.chars().take_while(char::is_ascii_digit).collect();
+    digits.parse().ok()
 }

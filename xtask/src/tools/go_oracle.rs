@@ -45,7 +45,8 @@ pub fn build() -> Result<PathBuf> {
 
 /// Checks or updates the golden files. Runs the oracle on all test cases and on the output of the YAML writer.
 pub fn check_golden_files(mode: GoldenMode) -> Result<()> {
-    let (oracle, tests) = (build()?, process::project_root().join("tests"));
+    let oracle = build()?;
+    let tests = process::project_root().join("tests");
     let query_yaml_parser = |texts: &[&str]| raw_yaml_results(&oracle, texts);
     let query_corefile_parser =
         |texts: &[&str]| Ok(parse_corefiles(&oracle, texts)?.iter().map(server_block_lines).collect());

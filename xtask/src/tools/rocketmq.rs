@@ -128,8 +128,12 @@ pub const E2E_SERVER_VERSIONS: [&str; 2] = ["4.9.7", "5.5.0"];
 
 /// Returns the directory with the server and tool jars. It corresponds to `lib` in the official image.
 pub fn fetch_server_jars(version: &str) -> Result<PathBuf> {
-    let proxy = if version.starts_with('4') { None } else { Some("proxy") };
-    fetch_artifact_jars(version, &["namesrv", "broker", "tools"].into_iter().chain(proxy).collect::<Vec<_>>())
+    let mut artifacts = vec!["namesrv", "broker", "tools"];
+    let has_proxy = !version.starts_with('4');
+    if has_proxy {
+        artifacts.push("proxy");
+    }
+    fetch_artifact_jars(version, &artifacts)
 }
 
 /// Returns the directory with the classes of the e2e test client, compiled for this version.

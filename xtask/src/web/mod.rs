@@ -81,8 +81,9 @@ type Module = (Exports, PathBuf);
 
 /// Builds the small module for the first load, and the module with all functions.
 fn build_modules(profile: Profile) -> Result<[Module; 2]> {
-    let module = |exports| Ok::<_, anyhow::Error>((exports, build::web_module(profile, exports)?));
-    Ok([module(Exports::Initial)?, module(Exports::All)?])
+    let initial_module = build::web_module(profile, Exports::Initial)?;
+    let full_module = build::web_module(profile, Exports::All)?;
+    Ok([(Exports::Initial, initial_module), (Exports::All, full_module)])
 }
 
 /// Writes the modules and their JavaScript bindings to the directory that the web UI imports them from.

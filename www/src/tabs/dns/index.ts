@@ -47,10 +47,14 @@ class DnsView implements TabView {
     const { engine, language, store } = this.#context;
     const { diagnostics } = await engine.run("coredns", { cluster: toClusterInput(preview.state), language }, TAB_ID);
     const needsDnsEntries = diagnostics.every(({ code }) => code !== NO_DNS_ENTRIES_CODE);
-    if (!needsDnsEntries) await this.#noEntriesView.show(preview.state.values);
-    this.#entriesSection.hidden = !needsDnsEntries;
-    this.#noEntriesView.element.hidden = needsDnsEntries;
-    if (!needsDnsEntries) return;
+    if (!needsDnsEntries) {
+      await this.#noEntriesView.show(preview.state.values);
+      this.#entriesSection.hidden = true;
+      this.#noEntriesView.element.hidden = false;
+      return;
+    }
+    this.#entriesSection.hidden = false;
+    this.#noEntriesView.element.hidden = true;
     this.#nodesForm.show(store.state);
     const view = this.#selectedResolver === "hosts" ? this.#hostsView : this.#corednsView;
     if (this.#container.firstElementChild !== view.element) setChildren(this.#container, view.element);

@@ -29,10 +29,18 @@ export class NoDnsEntriesView {
   constructor(context: AppContext) {
     this.#context = context;
     const { t } = context;
-    const advertise = async () => setChildren(this.#failure, ...renderInlineCode((await applyEdits(context, editsToAdvertiseNames)) ?? ""));
     this.element = h("div", { class: "sheet no-names" },
-      h("h2", {}, t("dnsNone")), this.#reason, h("p", {}, t("dnsNames")),
-      button(t("dnsSwitch"), () => void advertise(), { class: "main" }), h("p", { class: "quiet" }, ...renderInlineCode(t("dnsSwitchHelp"))), this.#failure);
+      h("h2", {}, t("dnsNone")),
+      this.#reason,
+      h("p", {}, t("dnsNames")),
+      button(t("dnsSwitch"), () => void this.#advertiseHostNames(), { class: "main" }),
+      h("p", { class: "quiet" }, ...renderInlineCode(t("dnsSwitchHelp"))),
+      this.#failure);
+  }
+
+  async #advertiseHostNames(): Promise<void> {
+    const errorMessage = await applyEdits(this.#context, editsToAdvertiseNames);
+    setChildren(this.#failure, ...renderInlineCode(errorMessage ?? ""));
   }
 
   async show(values: string): Promise<void> {
@@ -77,7 +85,9 @@ function editsToAdvertiseNames(tree: unknown, defaults: [string, unknown][]): Va
  */
 function removeUnusedLoadBalancers({ external, proxy, console }: Values): ValueEdit[] {
   const path = ["external", "loadBalancer"];
-  if (proxy?.service !== "LoadBalancer" && console?.service !== "LoadBalancer") return [{ path }];
+  const isSectionStillNeeded = proxy?.service === "LoadBalancer" || console?.service === "LoadBalancer";
+  if (!isSectionStillNeeded) return [{ path }];
   const services = Object.keys(external?.loadBalancer?.addresses ?? {});
-  return services.filter((name) => !/-(proxy|console)$/.test(name)).map((name) => ({ path: [...path, "addresses", name] }));
+  const unusedServices = services.filter((name) => !/-(proxy|console)$/.test(name));
+  return unusedServices.map((name) => ({ path: [...path, "addresses", name] }));
 }

@@ -78,7 +78,9 @@ impl Progress {
     /// Runs `cargo build`, and returns the executable. Stops early if the concurrent build has failed.
     fn build_executable(&self, args: &str) -> Result<PathBuf> {
         let result = self.run_cargo(args);
-        self.has_failed.fetch_or(result.is_err(), Relaxed);
+        if result.is_err() {
+            self.has_failed.store(true, Relaxed);
+        }
         result.context("the build failed, and nothing was installed")
     }
 

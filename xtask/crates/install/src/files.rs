@@ -109,16 +109,28 @@ fn symlink(_: &Path, _: &Path) -> io::Result<()> {
     Err(ErrorKind::Unsupported.into())
 }
 
+/// Returns the command links and Helm plugin links that still point into this installation.
+fn installed_links(layout: &InstallLayout) -> Vec<PathBuf> {
+    let points_to = |link: &Path, target: &Path| fs::read_link(link).is_ok_and(|actual| actual.as_path() == target);
+    let mut links = Vec::new();
+    for link in layout.links() {
+        if points_to(&link.path, &link.target) {
+            links.push(link.path);
+        }
+    }
+    for plugins_dir in helm_plugin_directories() {
+        let link = plugins_dir.join(POST_RENDERER);
+        if points_to(&link, &layout.helm_plugin_dir()) {
+            links.push(link);
+        }
+    }
+    links
+}
+
 /// Removes an installation, and returns the paths that it removed.
 pub fn uninstall(layout: &InstallLayout) -> Result<Vec<PathBuf>> {
-    let command_links = layout.links().map(|link| (link.path, link.target));
-    let helm_links =
-        helm_plugin_directories().into_iter().map(|plugins| (plugins.join(POST_RENDERER), layout.helm_plugin_dir()));
-    let is_installed_link =
-        |(path, target): &(PathBuf, PathBuf)| fs::read_link(path).is_ok_and(|actual| actual == *target);
-    let links = command_links.into_iter().chain(helm_links).filter(is_installed_link).map(|(path, _)| path);
     let mut removed = Vec::new();
-    for path in links.chain(layout.files()) {
+    for path in installed_links(layout).into_iter().chain(layout.files()) {
         match fs::remove_file(&path) {
             Ok(()) => removed.push(path.clone()),
             Err(error) if error.kind() == ErrorKind::NotFound => {}

@@ -62,8 +62,10 @@ fn main() -> ExitCode {
         return ExitCode::SUCCESS;
     }
     let runs_whole_suite = args.iter().skip(1).all(|arg| arg == "--all");
-    if let Some((_, introduction)) = TASK_INTRODUCTIONS.iter().find(|(name, _)| *name == task && runs_whole_suite) {
-        eprintln!("{introduction}\n");
+    for (name, introduction) in TASK_INTRODUCTIONS {
+        if name == task && runs_whole_suite {
+            eprintln!("{introduction}\n");
+        }
     }
     let package = match task {
         "install" | "uninstall" => "install",

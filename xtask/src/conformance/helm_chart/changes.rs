@@ -55,12 +55,11 @@ fn read_value_changes() -> Result<Vec<ValueChange>> {
     let table = std::fs::read_to_string(root.join("tests/rules/flips.txt"))?;
     let mut changes = Vec::new();
     for line in table.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
-        let mut columns = line.splitn(2, ' ');
-        let paths = columns.next().context("a row without a path")?;
-        let (base, value) = columns.next().and_then(|rest| rest.trim_start().split_once(' ')).context("a short row")?;
-        let value = value.trim_start();
-        let is_rejected = value.starts_with("refused ");
-        let value = value.strip_prefix("refused ").unwrap_or(value);
+        let (paths, after_paths) = line.split_once(' ').context("a short row")?;
+        let (base, after_base) = after_paths.trim_start().split_once(' ').context("a short row")?;
+        let marked_value = after_base.trim_start();
+        let is_rejected = marked_value.starts_with("refused ");
+        let value = marked_value.strip_prefix("refused ").unwrap_or(marked_value);
         let base_file = root.join(format!("tests/rules/bases/{base}.yaml"));
         let file: PathBuf = if base_file.is_file() { base_file } else { root.join(format!("examples/{base}.yaml")) };
         for path in expand_braces(paths) {

@@ -114,15 +114,15 @@ fn ensure_equal(expected: &Value, actual: &Value) -> Result<()> {
 
 fn collect_differences(expected: &Value, actual: &Value, path: &str, differences: &mut Vec<String>) {
     match (expected, actual) {
-        (Value::Object(first), Value::Object(second)) => {
-            let keys = first.keys().chain(second.keys().filter(|key| !first.contains_key(*key)));
-            for key in keys {
+        (Value::Object(expected_fields), Value::Object(actual_fields)) => {
+            let extra_keys = actual_fields.keys().filter(|key| !expected_fields.contains_key(*key));
+            for key in expected_fields.keys().chain(extra_keys) {
                 collect_differences(&expected[key], &actual[key], &format!("{path}.{key}"), differences);
             }
         }
-        (Value::Array(first), Value::Array(second)) if first.len() == second.len() => {
-            for (index, (first, second)) in first.iter().zip(second).enumerate() {
-                collect_differences(first, second, &format!("{path}[{index}]"), differences);
+        (Value::Array(expected_items), Value::Array(actual_items)) if expected_items.len() == actual_items.len() => {
+            for (index, (expected_item, actual_item)) in expected_items.iter().zip(actual_items).enumerate() {
+                collect_differences(expected_item, actual_item, &format!("{path}[{index}]"), differences);
             }
         }
         _ if expected == actual => {}

@@ -35,7 +35,8 @@ pub struct Helm {
 impl Fixture {
     /// Sets up both Helm versions with the package that users install.
     pub fn new() -> Result<Self> {
-        let (dir, rmq) = (build::recreate_target_subdir("helm-chart")?, build::native_binary("rmq", Profile::Dev)?);
+        let dir = build::recreate_target_subdir("helm-chart")?;
+        let rmq = build::native_binary("rmq", Profile::Dev)?;
         let package = dist::build_and_unpack(POST_RENDERER_PLUGIN, Profile::Dev, "helm-chart")?;
         let helms = vec![Helm::v3(&dir, &rmq, &package)?, Helm::v4(&dir, &rmq, &package)?];
         Ok(Self::from_helms(dir, helms))
@@ -43,8 +44,8 @@ impl Fixture {
 
     /// Sets up only Helm 4, with the native program instead of the launcher.
     pub fn helm_4_only() -> Result<Self> {
-        let (dir, rmq) =
-            (build::recreate_target_subdir("helm-chart-quick")?, build::native_binary("rmq", Profile::Dev)?);
+        let dir = build::recreate_target_subdir("helm-chart-quick")?;
+        let rmq = build::native_binary("rmq", Profile::Dev)?;
         let package = write_native_plugin(&dir, &rmq)?;
         let helms = vec![Helm::v4(&dir, &rmq, &package)?];
         Ok(Self::from_helms(dir, helms))

@@ -73,8 +73,8 @@ fn render_release(helm: &Helm, chart: &Path, args: &[String]) -> Result<(Vec<Val
 fn ensure_matches_rmq_render(helm: &Helm, chart: &Path, args: &[String]) -> Result<()> {
     let (objects, hooks) = render_release(helm, chart, args)?;
     compare::ensure_same_objects(&helm.render_with_rmq(RELEASE_AND_NAMESPACE, args)?, &objects)?;
-    let smoke_test =
-        helm.render_with_rmq(RELEASE_AND_NAMESPACE, &[args, &["--only".to_owned(), "smoke-test".to_owned()]].concat())?;
+    let smoke_test_args = [args, &["--only".to_owned(), "smoke-test".to_owned()]].concat();
+    let smoke_test = helm.render_with_rmq(RELEASE_AND_NAMESPACE, &smoke_test_args)?;
     compare::ensure_test_hook_matches(&smoke_test, &hooks)
 }
 
@@ -150,10 +150,10 @@ fn check_injected_faults(fixture: &Fixture) -> Result<()> {
     for helm in &fixture.helms {
         for (file, old, new) in INJECTED_CHART_FAULTS {
             let chart = fixture.copy_altered_chart(file, old, new)?;
-            let is_missed = |values: &PathBuf| {
-                ensure_matches_rmq_render(helm, &chart, &["-f".to_owned(), values.display().to_string()]).is_ok()
+            let is_detected_with = |values_file: &PathBuf| {
+                ensure_matches_rmq_render(helm, &chart, &["-f".to_owned(), values_file.display().to_string()]).is_err()
             };
-            ensure!(!values.iter().all(is_missed), "{}: {new} in {file} was not detected", helm.name);
+            ensure!(values.iter().any(is_detected_with), "{}: {new} in {file} was not detected", helm.name);
         }
     }
     println!("    {} injected faults", INJECTED_CHART_FAULTS.len());

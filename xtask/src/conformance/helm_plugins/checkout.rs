@@ -14,16 +14,17 @@ use crate::support::build;
 /// Checks installation without cargo: the install hook must explain how to recover, and Helm must report the failure.
 pub fn check_without_cargo(version: HelmVersion) -> Result<()> {
     let helm = Helm::new(version, "no-cargo")?;
-    let (checkout, path) = (helm.home().join("checkout"), helm.home().join("path"));
+    let checkout = helm.home().join("checkout");
     for file in ["plugin.yaml", "packaging/build-helm-plugin.sh"] {
         let to = checkout.join(file);
         std::fs::create_dir_all(to.parent().unwrap_or(&checkout))?;
         std::fs::copy(process::project_root().join(file), to)?;
     }
-    std::fs::create_dir_all(&path)?;
     // The PATH holds only `sh`, so the install hook cannot find cargo.
-    symlink(process::find_program("sh").context("no sh")?, path.join("sh"))?;
-    let helm = helm.with_path(path);
+    let bin_dir = helm.home().join("path");
+    std::fs::create_dir_all(&bin_dir)?;
+    symlink(process::find_program("sh").context("no sh")?, bin_dir.join("sh"))?;
+    let helm = helm.with_path(bin_dir);
     let result = helm.install_plugin(&checkout, &[])?;
     result.expect_exit_code(1, "cargo is not installed", "a checkout without cargo")?;
     ensure!(

@@ -73,7 +73,9 @@ fn run_code_block(fixture: &Fixture, helm: &Helm, block: &str) -> Result<()> {
         .run_native_rmq(&["render", "-n", "mq", "-f", "examples/three-nodes.yaml"], None)?
         .expect_success("rmq render")?;
     // Only a block that renders `values.yaml` must print the same manifests as the native program.
-    let has_expected_manifests = !block.contains("values.yaml") || text.contains(&native);
-    ensure!(has_expected_manifests && text.contains("kind: StatefulSet"), "the cluster is missing:\n{block}\n{text}");
+    if block.contains("values.yaml") {
+        ensure!(text.contains(&native), "the cluster is missing:\n{block}\n{text}");
+    }
+    ensure!(text.contains("kind: StatefulSet"), "the cluster is missing:\n{block}\n{text}");
     Ok(())
 }

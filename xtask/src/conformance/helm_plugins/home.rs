@@ -129,13 +129,18 @@ impl Helm {
 /// Returns the environment variables that cargo needs to find the user's toolchain and crates under another `HOME`.
 pub fn rust_environment() -> Vec<(OsString, OsString)> {
     let home = std::env::home_dir().unwrap_or_default();
-    let defaults = [("CARGO_HOME", ".cargo"), ("RUSTUP_HOME", ".rustup")]
-        .map(|(name, path)| (name.into(), home.join(path).into()));
-    let is_for_rust = |name: &str| {
-        ["CARGO", "RUST", "SSL_CERT"].iter().any(|prefix| name.starts_with(prefix))
-            || name.to_lowercase().ends_with("_proxy")
-    };
-    defaults.into_iter().chain(std::env::vars_os().filter(|(name, _)| name.to_str().is_some_and(is_for_rust))).collect()
+    let mut variables: Vec<(OsString, OsString)> = vec![
+        ("CARGO_HOME".into(), home.join(".cargo").into()),
+        ("RUSTUP_HOME".into(), home.join(".rustup").into()),
+    ];
+    // Inherited variables come last, so that they override these defaults.
+    variables.extend(std::env::vars_os().filter(|(name, _)| name.to_str().is_some_and(is_read_by_cargo)));
+    variables
+}
+
+fn is_read_by_cargo(variable: &str) -> bool {
+    let has_known_prefix = ["CARGO", "RUST", "SSL_CERT"].iter().any(|prefix| variable.starts_with(prefix));
+    has_known_prefix || variable.to_lowercase().ends_with("_proxy")
 }
 
 /// Returns the parent of all Helm home directories.

@@ -62,7 +62,8 @@ impl UserEnvironment {
 
     /// Returns the files and links in the home directory and in Helm's plugin directory.
     fn list_files(&self) -> Result<BTreeSet<PathBuf>> {
-        let (mut files, mut pending) = (BTreeSet::new(), vec![self.home.clone(), self.helm3.plugins_dir()]);
+        let mut files = BTreeSet::new();
+        let mut pending = vec![self.home.clone(), self.helm3.plugins_dir()];
         while let Some(directory) = pending.pop() {
             for entry in fs::read_dir(directory)? {
                 let entry = entry?;

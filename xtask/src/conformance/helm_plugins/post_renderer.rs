@@ -47,6 +47,7 @@ fn check_cluster_expanded(fixture: &Fixture, helm: &Helm, flags: &[&str]) -> Res
         object_names(&actual).into_iter().partition(|object| object.starts_with("Job/mq-smoke-test-"));
     // The lower bound ensures that the comparison covers a whole cluster.
     ensure!(expected.len() > 10 && objects == expected, "expected {expected:?}, found {objects:?}");
+    // The smoke test Job is the only test hook.
     let expected_test_count = usize::from(helm.supports_injected_test_hooks());
     ensure!(tests.len() == expected_test_count, "tests of the release: {tests:?}");
     let policies = actual.matches("helm.sh/hook-delete-policy: \"before-hook-creation,hook-succeeded\"").count();
@@ -60,14 +61,20 @@ fn check_cluster_expanded(fixture: &Fixture, helm: &Helm, flags: &[&str]) -> Res
 
 /// Returns every object as `Kind/name`.
 fn object_names(manifests: &str) -> BTreeSet<String> {
-    let documents = manifests.split("\n---\n");
-    let field_value = |document: &str, key: &str| {
-        let line = document.lines().find_map(|line| line.strip_prefix(key));
-        line.map(|rest| rest.split(" #").next().unwrap_or_default().trim().trim_matches('"').to_owned())
-    };
-    documents
-        .filter_map(|text| Some(format!("{}/{}", field_value(text, "kind: ")?, field_value(text, "  name: ")?)))
-        .collect()
+    manifests.split("\n---\n").filter_map(kind_and_name).collect()
+}
+
+fn kind_and_name(document: &str) -> Option<String> {
+    let kind = value_after_prefix(document, "kind: ")?;
+    let name = value_after_prefix(document, "  name: ")?;
+    Some(format!("{kind}/{name}"))
+}
+
+/// Returns the rest of the first line that starts with `prefix`, without its quotes and trailing comment.
+fn value_after_prefix<'a>(document: &'a str, prefix: &str) -> Option<&'a str> {
+    let rest = document.lines().find_map(|line| line.strip_prefix(prefix))?;
+    let without_comment = rest.split(" #").next().unwrap_or_default();
+    Some(without_comment.trim().trim_matches('"'))
 }
 
 /// With invalid values, Helm must fail and the report file must give the reason.

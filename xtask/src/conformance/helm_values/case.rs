@@ -96,16 +96,17 @@ pub fn read_cases() -> Result<Vec<Case>> {
 impl Case {
     /// Returns the expected result for one program.
     pub fn expected(&self, program: Program) -> Result<Expected> {
-        let default_expectation = || parse_expectation(self.values.as_ref(), self.refused);
-        match (program, &self.helm4, &self.rmq) {
-            (Program::Helm3, ..) | (Program::Helm4, None, _) => default_expectation(),
-            (Program::Helm4, Some(helm4), _) => parse_expectation(helm4.values.as_ref(), helm4.refused),
-            (Program::Rmq, _, Some(deviation)) => deviation.expected(),
-            // Where the Helm versions differ, rmq follows Helm 4.
-            (Program::Rmq, Some(helm4), None) => {
-                parse_expectation(helm4.values.as_ref(), helm4.refused).map(Expected::without_empty_fields)
-            }
-            (Program::Rmq, None, None) => default_expectation().map(Expected::without_empty_fields),
+        match program {
+            Program::Helm3 => parse_expectation(self.values.as_ref(), self.refused),
+            Program::Helm4 => match &self.helm4 {
+                Some(helm4) => parse_expectation(helm4.values.as_ref(), helm4.refused),
+                None => self.expected(Program::Helm3),
+            },
+            Program::Rmq => match &self.rmq {
+                Some(deviation) => deviation.expected(),
+                // Where the Helm versions differ, rmq follows Helm 4.
+                None => self.expected(Program::Helm4).map(Expected::without_empty_fields),
+            },
         }
     }
 }

@@ -53,21 +53,26 @@ pub fn run() -> Result<()> {
 /// Checks the cases in parallel, and returns the failures.
 fn check_all(programs: &Programs, cases: &[Case], dir: &Path) -> Result<Vec<String>> {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    let check_numbered = |(number, case): (usize, &Case)| {
-        let case_dir = dir.join(format!("{:03}", number + 1));
-        let lines = check_case(programs, case, &case_dir).with_context(|| case.name.clone())?;
-        Ok(lines.iter().map(|line| format!("{} ({}): {line}", case.name, case_dir.display())).collect())
+    // Each thread checks every `cores`-th case, starting at `first_index`.
+    let check_shard = |first_index: usize| -> Result<Vec<String>> {
+        let mut failures = Vec::new();
+        for (index, case) in cases.iter().enumerate().skip(first_index).step_by(cores) {
+            let case_dir = dir.join(format!("{:03}", index + 1));
+            let mismatches = check_case(programs, case, &case_dir).with_context(|| case.name.clone())?;
+            failures.extend(mismatches.iter().map(|line| format!("{} ({}): {line}", case.name, case_dir.display())));
+        }
+        Ok(failures)
     };
-    let check_shard = |first: usize| -> Result<Vec<Vec<String>>> {
-        cases.iter().enumerate().skip(first).step_by(cores).map(check_numbered).collect()
-    };
-    let shards: Vec<_> = std::thread::scope(|scope| {
-        let threads: Vec<_> = (0..cores).map(|first| scope.spawn(move || check_shard(first))).collect();
-        threads.into_iter().map(|thread| thread.join().map_err(|_| anyhow!("a worker thread panicked"))).collect()
+    let thread_results: Vec<_> = std::thread::scope(|scope| {
+        let threads: Vec<_> = (0..cores).map(|first_index| scope.spawn(move || check_shard(first_index))).collect();
+        threads.into_iter().map(std::thread::ScopedJoinHandle::join).collect()
     });
-    let failures_by_shard_and_case: Vec<Vec<Vec<String>>> =
-        shards.into_iter().map(|joined| joined?).collect::<Result<_>>()?;
-    Ok(failures_by_shard_and_case.concat().concat())
+    let mut failures = Vec::new();
+    for thread_result in thread_results {
+        let shard_failures = thread_result.map_err(|_| anyhow!("a worker thread panicked"))?;
+        failures.extend(shard_failures?);
+    }
+    Ok(failures)
 }
 
 /// Returns the failures of a case. A case with a deliberately wrong expectation fails if a program matches it.
@@ -81,13 +86,14 @@ fn check_case(programs: &Programs, case: &Case, case_dir: &Path) -> Result<Vec<S
         let outcome = programs.run_case(program, case, case_dir).with_context(|| program.name())?;
         let difference = case.expected(program)?.describe_mismatch(&outcome);
         let must_mismatch = case.planted;
-        failures.extend(match (difference, must_mismatch) {
-            (None, true) => {
-                Some(format!("the injected fault is not detected in the result of {}: {outcome}", program.name()))
+        let name = program.name();
+        match difference {
+            None if must_mismatch => {
+                failures.push(format!("the injected fault is not detected in the result of {name}: {outcome}"));
             }
-            (Some(difference), false) => Some(format!("{}: {difference}", program.name())),
-            _ => None,
-        });
+            Some(difference) if !must_mismatch => failures.push(format!("{name}: {difference}")),
+            _ => {}
+        }
     }
     Ok(failures)
 }

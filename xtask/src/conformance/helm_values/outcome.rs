@@ -93,10 +93,10 @@ fn rejected_outcome(output: &Output, codes: Vec<String>) -> Outcome {
     Outcome::Rejected { codes, message: message.lines().take(3).collect::<Vec<_>>().join(" / ") }
 }
 
-/// Returns the distinct error codes in stderr. Invalid arguments produce no code, so the result is then `usage`.
+/// Returns the distinct error codes in stderr, or `["usage"]` if there are none, as after invalid arguments.
 fn parse_error_codes(stderr: &[u8]) -> Vec<String> {
-    let findings = String::from_utf8_lossy(stderr);
-    let findings = findings.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
+    let stderr_text = String::from_utf8_lossy(stderr);
+    let findings = stderr_text.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
     let errors = findings.filter(|finding| finding["severity"] == "error");
     let codes: BTreeSet<String> = errors.filter_map(|error| error["code"].as_str().map(str::to_owned)).collect();
     if codes.is_empty() { vec!["usage".to_owned()] } else { codes.into_iter().collect() }
@@ -115,9 +115,13 @@ fn explicit_values(node: &Node, values_yaml: &str) -> Result<Option<Value>> {
             Ok((!object.is_empty()).then_some(Value::Object(object)))
         }
         yaml::Value::Sequence(items) if !items.is_empty() => {
-            let items =
-                items.iter().map(|item| Ok(explicit_values(item, values_yaml)?.unwrap_or(Value::Object(Map::new()))));
-            items.collect::<Result<_>>().map(|items| Some(Value::Array(items)))
+            let mut array = Vec::new();
+            for item in items {
+                // An item with only defaults becomes `{}`, so that later items keep their index.
+                let explicit = explicit_values(item, values_yaml)?;
+                array.push(explicit.unwrap_or(Value::Object(Map::new())));
+            }
+            Ok(Some(Value::Array(array)))
         }
         _ => {
             let end = node.location.context("a value without a location")?.span.range().end;

@@ -52,14 +52,13 @@ impl Case {
     /// Returns a case that renders one values file without flags.
     pub fn from_values(id: String, text: String) -> Self {
         let files = vec![File { name: "values.yaml".into(), text }];
-        let (set, set_string, set_json) = (Vec::new(), Vec::new(), Vec::new());
         Self {
             id,
             expected_outcome: ExpectedOutcome::Renders,
             files,
-            set,
-            set_string,
-            set_json,
+            set: Vec::new(),
+            set_string: Vec::new(),
+            set_json: Vec::new(),
             name: None,
             namespace: None,
             format: "yaml",

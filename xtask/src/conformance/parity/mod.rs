@@ -74,8 +74,11 @@ impl Frontend {
 /// Builds `frontends`, and checks that their `post-render` and `render` output equals that of the native program.
 fn compare_with_native(profile: Profile, frontends: &[Frontend]) -> Result<()> {
     let native = build::native_binary("rmq", profile)?;
-    let builds =
-        frontends.iter().map(|frontend| Ok((*frontend, frontend.build(profile)?))).collect::<Result<Vec<_>>>()?;
+    let mut builds = Vec::new();
+    for &frontend in frontends {
+        let artifact = frontend.build(profile)?;
+        builds.push((frontend, artifact));
+    }
     let dir = build::target().join("parity").join(profile.name());
     let post_render_run = ParityRun { dir: dir.join("streams"), cases: streams::post_render_cases()? };
     // The web module's `postRender` returns a preview for the web UI, not the output of the command.
@@ -237,9 +240,11 @@ fn describe_unexpected_outcome(case: &Case, output: Option<&Output>) -> Option<S
         ExpectedOutcome::Renders => code == "0" && !output.stdout.is_empty(),
         ExpectedOutcome::Fails => code == "2" && output.stdout.is_empty() && !output.stderr.is_empty(),
     };
-    let stderr_start = || String::from_utf8_lossy(&output.stderr).chars().take(300).collect::<String>();
-    (!is_expected)
-        .then(|| format!("{}: expected {:?}, exit code {code}: {}", case.id, case.expected_outcome, stderr_start()))
+    if is_expected {
+        return None;
+    }
+    let stderr_start: String = String::from_utf8_lossy(&output.stderr).chars().take(300).collect();
+    Some(format!("{}: expected {:?}, exit code {code}: {stderr_start}", case.id, case.expected_outcome))
 }
 
 /// Prints the first 20 failures, and fails if there are any.

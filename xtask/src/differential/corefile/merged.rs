@@ -39,17 +39,21 @@ pub(super) fn run(oracle: &Path, seeds: &[String], inputs: &[String]) -> Result<
     }
     let before: Vec<&str> = successful_merges.iter().map(|(before, ..)| *before).collect();
     let after: Vec<&str> = successful_merges.iter().map(|(_, after, _)| after.as_str()).collect();
-    let parsed =
-        go_oracle::parse_corefiles(oracle, &before)?.into_iter().zip(go_oracle::parse_corefiles(oracle, &after)?);
+    let parsed_originals = go_oracle::parse_corefiles(oracle, &before)?;
+    let parsed_merges = go_oracle::parse_corefiles(oracle, &after)?;
     let mut failures = 0;
-    for ((text, merged, strategy), (before, after)) in successful_merges.iter().zip(parsed) {
+    for (index, (text, merged, strategy)) in successful_merges.iter().enumerate() {
+        let parsed_original = &parsed_originals[index];
+        let parsed_merge = &parsed_merges[index];
         // Skip Corefiles that import other files: the parser cannot read those files here.
-        if before.as_str() != Some(NEEDS_IMPORTS_RESULT) && !is_expected_merge(&before, &after, *strategy) {
-            if failures < MAX_PRINTED_FAILURES {
-                eprintln!("    {strategy:?} of {text:?}\n      is {merged:?}\n      read as {after}");
-            }
-            failures += 1;
+        let has_imports = parsed_original.as_str() == Some(NEEDS_IMPORTS_RESULT);
+        if has_imports || is_expected_merge(parsed_original, parsed_merge, *strategy) {
+            continue;
         }
+        if failures < MAX_PRINTED_FAILURES {
+            eprintln!("    {strategy:?} of {text:?}\n      is {merged:?}\n      read as {parsed_merge}");
+        }
+        failures += 1;
     }
     println!("    {} merged: {failures} wrong", successful_merges.len());
     ensure!(failures == 0, "{failures} merged Corefiles are not parsed as planned");
@@ -94,13 +98,11 @@ fn is_expected_merge(before: &Value, after: &Value, strategy: Strategy) -> bool 
 fn added_token_count(strategy: Strategy, existing_tokens: usize) -> usize {
     let host_names = 6;
     let (tokens_per_rewrite_rule, tokens_per_hosts_entry) = (7, 2);
-    match strategy {
-        Strategy::Rewrite => host_names * tokens_per_rewrite_rule,
-        _ if existing_tokens == 0 => {
-            host_names * tokens_per_hosts_entry + "hosts { ttl 60 fallthrough }".split(' ').count()
-        }
-        _ => host_names * tokens_per_hosts_entry,
+    if matches!(strategy, Strategy::Rewrite) {
+        return host_names * tokens_per_rewrite_rule;
     }
+    let new_block_tokens = if existing_tokens == 0 { "hosts { ttl 60 fallthrough }".split(' ').count() } else { 0 };
+    host_names * tokens_per_hosts_entry + new_block_tokens
 }
 
 fn token_count(tokens: &Value) -> usize {

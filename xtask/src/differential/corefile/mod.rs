@@ -117,22 +117,28 @@ fn random_offset(text: &str, rng: &mut Rng) -> usize {
 fn mutate(text: &str, rng: &mut Rng) -> String {
     let start = random_offset(text, rng);
     let fragment = rng.choose(&MUTATION_FRAGMENTS).copied().unwrap_or_default();
-    let mut text = text.to_owned();
     match rng.next_below(10) {
-        0 => return text.replace('\n', "\r\n"),
-        1 => text.truncate(start),
-        2 => {
-            // Delete as many bytes as two characters at a random position have, unless that splits a character.
-            let removed: usize = text.chars().skip(rng.next_below(text.len())).take(2).map(char::len_utf8).sum();
-            if text.is_char_boundary(start + removed) {
-                text.replace_range(start..start + removed, "");
-            }
+        0 => text.replace('\n', "\r\n"),
+        1 => text.split_at(start).0.to_owned(),
+        2 => delete_a_few_bytes(text, start, rng),
+        3 | 4 => mutate_lines(text, rng),
+        5 => mutate_whitespace(text, rng),
+        _ => {
+            let (before, after) = text.split_at(start);
+            format!("{before}{fragment}{after}")
         }
-        3 | 4 => return mutate_lines(&text, rng),
-        5 => return mutate_whitespace(&text, rng),
-        _ => text.insert_str(start, fragment),
     }
-    text
+}
+
+/// Deletes a few bytes at `start`. Returns the text unchanged if the deletion would split a character.
+fn delete_a_few_bytes(text: &str, start: usize, rng: &mut Rng) -> String {
+    let two_random_chars = text.chars().skip(rng.next_below(text.len())).take(2);
+    let end = start + two_random_chars.map(char::len_utf8).sum::<usize>();
+    let mut mutated = text.to_owned();
+    if text.is_char_boundary(end) {
+        mutated.replace_range(start..end, "");
+    }
+    mutated
 }
 
 /// Removes a random line, or duplicates it at a random position.

@@ -73,7 +73,8 @@ fn compile(sources: &Path, dir: &Path) -> Result<()> {
 fn link_flags() -> String {
     let package = "k8s.io/component-base/version";
     let mut numbers = KUBERNETES_VERSION.split('.');
-    let [major, minor] = [numbers.next(), numbers.next()].map(Option::unwrap_or_default);
+    let major = numbers.next().unwrap_or_default();
+    let minor = numbers.next().unwrap_or_default();
     format!(
         "-s -w -X {package}.gitVersion=v{KUBERNETES_VERSION} -X {package}.gitMajor={major} -X {package}.gitMinor={minor}"
     )

@@ -170,9 +170,10 @@ fn add_image(layout: &Path, name: &str, config: &Value, layers: &[&Value]) -> Re
     let digests: Vec<&Value> = layers.iter().map(|layer| &layer["digest"]).collect();
     let architecture = stdout_text(Command::new("dpkg").arg("--print-architecture"))?;
     let rootfs = json!({"type": "layers", "diff_ids": digests});
-    let config = json!({"architecture": architecture.trim(), "os": "linux", "config": config, "rootfs": rootfs});
-    fs::write(layout.join("new"), config.to_string())?;
-    let manifest = json!({"schemaVersion": 2, "config": add_blob(layout, "config.v1+json")?, "layers": layers});
+    let image_config = json!({"architecture": architecture.trim(), "os": "linux", "config": config, "rootfs": rootfs});
+    fs::write(layout.join("new"), image_config.to_string())?;
+    let config_descriptor = add_blob(layout, "config.v1+json")?;
+    let manifest = json!({"schemaVersion": 2, "config": config_descriptor, "layers": layers});
     fs::write(layout.join("new"), manifest.to_string())?;
     let mut descriptor = add_blob(layout, "manifest.v1+json")?;
     descriptor["annotations"] = json!({"io.containerd.image.name": name});
@@ -183,10 +184,10 @@ fn add_image(layout: &Path, name: &str, config: &Value, layers: &[&Value]) -> Re
 /// Returns the blob's descriptor.
 fn add_blob(layout: &Path, media_type_suffix: &str) -> Result<Value> {
     let file = layout.join("new");
-    let (line, size) = (stdout_text(Command::new("sha256sum").arg(&file))?, fs::metadata(&file)?.len());
-    let digest = line.split(' ').next().unwrap_or_default();
+    let sha256sum_output = stdout_text(Command::new("sha256sum").arg(&file))?;
+    let size = fs::metadata(&file)?.len();
+    let digest = sha256sum_output.split(' ').next().unwrap_or_default();
     fs::rename(&file, layout.join("blobs/sha256").join(digest))?;
-    Ok(
-        json!({"mediaType": format!("application/vnd.oci.image.{media_type_suffix}"), "digest": format!("sha256:{digest}"), "size": size}),
-    )
+    let media_type = format!("application/vnd.oci.image.{media_type_suffix}");
+    Ok(json!({"mediaType": media_type, "digest": format!("sha256:{digest}"), "size": size}))
 }

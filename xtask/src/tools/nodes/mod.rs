@@ -44,8 +44,8 @@ pub fn fetch_node_tools() -> Result<Value> {
 
 /// Returns a directory with links to control plane programs that match the kubelet's Kubernetes version.
 pub fn link_control_plane() -> Result<PathBuf> {
-    let (conda_bin_dir, source_build_dir) =
-        (create_conda_env("node-runtime", &RUNTIME_CONDA_PACKAGES)?.join("bin"), kubernetes::build()?);
+    let conda_bin_dir = create_conda_env("node-runtime", &RUNTIME_CONDA_PACKAGES)?.join("bin");
+    let source_build_dir = kubernetes::build()?;
     cache::get_or_build(
         "node-control-plane",
         &[&conda_bin_dir.to_string_lossy(), &source_build_dir.to_string_lossy()],
@@ -86,5 +86,6 @@ fn download_containerd() -> Result<PathBuf> {
 
 /// Returns the .deb file that `apt-get download` wrote. It must be the only file in `directory`.
 fn downloaded_deb(directory: &Path) -> Result<PathBuf> {
-    Ok(std::fs::read_dir(directory)?.next().context("apt-get has downloaded nothing")??.path())
+    let first_entry = std::fs::read_dir(directory)?.next().context("apt-get has downloaded nothing")?;
+    Ok(first_entry?.path())
 }

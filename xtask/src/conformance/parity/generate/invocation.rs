@@ -66,7 +66,8 @@ pub fn arbitrary_invocation() -> impl Strategy<Value = Invocation> {
 
 /// Selects up to two of `flags`. Usually selects none, so that flags rarely override the generated values.
 fn arbitrary_flag_subset(flags: &'static [&'static str]) -> impl Strategy<Value = Vec<&'static str>> {
-    prop_oneof![2 => vec(Just(""), 0), 1 => subsequence(flags.to_vec(), 0..=2)]
+    let no_flags = vec(Just(""), 0);
+    prop_oneof![2 => no_flags, 1 => subsequence(flags.to_vec(), 0..=2)]
 }
 
 impl Invocation {

@@ -30,10 +30,11 @@ const AMBIGUOUS_STRINGS: &[&str] = &[
 
 /// Generates valid values for a cluster with this topology and sizing.
 pub fn arbitrary_values(topology: &ClusterTopology) -> ValueStrategy {
+    let accept_data_loss = (topology.storage_type == "emptyDir").then_some(Value::Bool(true));
     arbitrary_object(vec![
         arbitrary_mode(topology),
         ("version", Just(topology.version.map(Value::from)).boxed()),
-        ("acceptKnownDataLoss", Just((topology.storage_type == "emptyDir").then_some(Value::Bool(true))).boxed()),
+        ("acceptKnownDataLoss", Just(accept_data_loss).boxed()),
         optional_field("clusterName", "[A-Za-z][A-Za-z0-9_-]{0,30}"),
         optional_field("image", arbitrary_image(topology)),
         optional_field("timezone", one_of(&["Asia/Shanghai", "UTC", "Europe/Berlin"])),
@@ -82,13 +83,12 @@ fn arbitrary_mode(topology: &ClusterTopology) -> FieldStrategy {
 }
 
 fn arbitrary_image(topology: &ClusterTopology) -> ValueStrategy {
+    // A topology sets `version` only for RocketMQ 4.
+    let version_tag = if topology.version.is_some() { "4.9.7" } else { "5.5.0" };
     arbitrary_object(vec![
         optional_field("registry", one_of(&["registry.example.com", "10.0.0.1:5000/mirror"])),
         optional_field("repository", one_of(&["apache/rocketmq", "team/rocketmq-custom"])),
-        optional_field(
-            "tag",
-            one_of(if topology.version.is_some() { &["", "4.9.7", "custom-1"] } else { &["", "5.5.0", "custom-1"] }),
-        ),
+        optional_field("tag", one_of(&["", version_tag, "custom-1"])),
         optional_field("home", one_of(&["", "/opt/rocketmq"])),
         optional_field("pullPolicy", one_of(&["Always", "IfNotPresent", "Never"])),
         optional_field("pullSecrets", proptest::collection::vec(arbitrary_dns_label(), 0..=2)),
