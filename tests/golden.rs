@@ -78,7 +78,8 @@ fn examples_match_the_golden_files() {
         for (extension, text) in outputs {
             let text = mask_agent_build(&text);
             let path = dir.join(format!("{}.{extension}", example.name));
-            if std::fs::read_to_string(&path).ok().as_ref() != Some(&text) {
+            let matches_golden = std::fs::read_to_string(&path).is_ok_and(|golden| golden == text);
+            if !matches_golden {
                 changed.push(format!("{}: {}", path.display(), describe_first_mismatch(&path, &text)));
                 if updates_golden_files {
                     std::fs::write(&path, &text).unwrap();

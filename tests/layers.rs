@@ -369,10 +369,9 @@ fn no_file_names_a_machine_path_or_a_registry() {
 /// The home directories in the official RocketMQ and Argo CD images are allowed.
 fn contains_path(line: &str, path: &str) -> bool {
     line.match_indices(path).any(|(start, _)| {
-        let before = line.get(..start).and_then(|before| before.chars().next_back());
-        let is_inside_longer_path = before.is_some_and(|ch| ch.is_alphanumeric() || "._-$}/".contains(ch));
-        let is_user = |user| line.get(start..).is_some_and(|rest| rest.starts_with(&format!("{path}{user}")));
-        let is_image_home = is_user("rocketmq") || is_user("argocd");
+        let (before, from_match) = line.split_at(start);
+        let is_inside_longer_path = before.ends_with(|ch: char| ch.is_alphanumeric() || "._-$}/".contains(ch));
+        let is_image_home = ["rocketmq", "argocd"].iter().any(|user| from_match.starts_with(&format!("{path}{user}")));
         !is_inside_longer_path && !is_image_home
     })
 }

@@ -24,11 +24,15 @@ fn format_acl_rules(values: &str) -> String {
 /// Imports one account per row. A row is `(account fields, expected rules, part of the expected warning)`. An empty
 /// last element means that no warning is expected.
 fn check_imported_rules(importer: &Importer, rows: &[(&str, &str, &str)]) {
-    for (fields, expected, warning) in rows {
+    for (fields, expected_rules, expected_warning) in rows {
         let (values, warnings) =
             importer.import(&[&format!("{ADMIN_ACL_FILE}- {{accessKey: shop, secretKey: abcdefgh, {fields}}}\n")]);
-        assert_eq!(format_acl_rules(&values), *expected, "{fields}");
-        assert!(warnings.contains(warning) && warnings.is_empty() == warning.is_empty(), "{fields}: {warnings}");
+        assert_eq!(format_acl_rules(&values), *expected_rules, "{fields}");
+        if expected_warning.is_empty() {
+            assert!(warnings.is_empty(), "{fields}: {warnings}");
+        } else {
+            assert!(warnings.contains(expected_warning), "{fields}: {warnings}");
+        }
     }
 }
 

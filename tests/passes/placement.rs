@@ -243,14 +243,14 @@ fn a_group_in_many_workloads_gets_one_term_on_a_shared_label() {
         broker_manifests(&format!("b{number}"), 1, &labels.replace('#', &number.to_string()), &conf, "")
     };
     // 21 workloads are too many for one anti-affinity term per workload. `#` stands for the replica number.
-    let whole_group = |labels: &str| (0..21).map(|number| replica(number, labels)).collect::<String>();
-    let shared = run_pass("placement", &whole_group("{part: broker, set: b#}"));
+    let group_of_21 = |labels: &str| (0..21).map(|number| replica(number, labels)).collect::<String>();
+    let shared = run_pass("placement", &group_of_21("{part: broker, set: b#}"));
     assert_eq!(shared.text.matches("topologyKey").count(), 21, "{}", shared.report);
     assert_eq!(shared.text.matches("part: broker\n").count(), 21, "one label for all: {}", shared.text);
     assert_eq!(run_pass("placement", &shared.text).text, shared.text);
 
     let other_group = broker_manifests("x", 1, "{part: broker, set: x}", &GROUP_CONF.replace("=g", "=h"), "");
-    for stream in [whole_group("{set: b#}"), whole_group("{part: broker, set: b#}") + &other_group] {
+    for stream in [group_of_21("{set: b#}"), group_of_21("{part: broker, set: b#}") + &other_group] {
         let output = run_pass("placement", &stream);
         assert!(!output.text.contains("topologyKey"), "{}", output.text);
         assert!(output.report.contains("its broker group spans 21 workloads"), "{}", output.report);

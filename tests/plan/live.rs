@@ -97,14 +97,9 @@ fn a_restart_with_unready_pods_is_an_outage() {
 fn a_restart_needs_schedulable_nodes_with_enough_memory() {
     let live_with_nodes = |is_one_cordoned: bool, memory: &str| -> String {
         let node = |name: &str| {
-            live_object(
-                "Node",
-                name,
-                &format!(
-                    "spec: {{unschedulable: {}}}\nstatus: {{allocatable: {{memory: {memory}}}}}",
-                    is_one_cordoned && name == "c"
-                ),
-            )
+            let is_cordoned = is_one_cordoned && name == "c";
+            let fields = format!("spec: {{unschedulable: {is_cordoned}}}\nstatus: {{allocatable: {{memory: {memory}}}}}");
+            live_object("Node", name, &fields)
         };
         render_as_live("", "") + &["a", "b", "c"].map(node).concat()
     };

@@ -38,16 +38,19 @@ fn harmless_verdict(result: &Assessment) -> Option<String> {
 
 /// Runs `plan` from `old` to each `(name, manifests)` mutant, and returns one line per harmless mutation.
 fn list_harmless_mutations(old: &str, mutants: impl Iterator<Item = (String, String)>) -> Vec<String> {
-    let mut sources = Sources::new();
-    let file = sources.add("old.yaml", old);
-    let old = Side::read(&sources, &[file]).unwrap();
-    let line = |(name, new): (String, String)| {
-        let mut sources = Sources::new();
-        let file = sources.add("new.yaml", new);
-        let verdict = harmless_verdict(&plan::assess(&old, &Side::read(&sources, &[file]).unwrap()))?;
-        Some(format!("{name} | {verdict}\n"))
-    };
-    mutants.filter_map(line).collect()
+    let mut old_sources = Sources::new();
+    let old_file = old_sources.add("old.yaml", old);
+    let old_side = Side::read(&old_sources, &[old_file]).unwrap();
+    let mut lines = Vec::new();
+    for (name, manifests) in mutants {
+        let mut new_sources = Sources::new();
+        let new_file = new_sources.add("new.yaml", manifests);
+        let new_side = Side::read(&new_sources, &[new_file]).unwrap();
+        if let Some(verdict) = harmless_verdict(&plan::assess(&old_side, &new_side)) {
+            lines.push(format!("{name} | {verdict}\n"));
+        }
+    }
+    lines
 }
 
 /// Calls `run` on chunks of the cases in parallel, and returns its lines. Panics if `plan` did not notice a mutation.

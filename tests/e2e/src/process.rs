@@ -49,8 +49,8 @@ impl Drop for Daemon {
 
 /// Returns the last lines of a text file, or an empty string if it is unreadable.
 pub fn tail(path: &Path, line_count: usize) -> String {
-    let text = std::fs::read(path).unwrap_or_default();
-    let text = String::from_utf8_lossy(&text);
+    let bytes = std::fs::read(path).unwrap_or_default();
+    let text = String::from_utf8_lossy(&bytes);
     let all_lines: Vec<&str> = text.lines().collect();
     all_lines[all_lines.len().saturating_sub(line_count)..].join("\n")
 }

@@ -76,10 +76,9 @@ impl Testbed {
         let node_backend = if let Some(node_tools) = &tools.nodes {
             // Also listen on the gateway address, which is the endpoint of the `kube-dns` Service.
             additions.server_lines = format!("    bind {GATEWAY_IP}\n");
-            NodeBackend::Real(RealNodes::start(
-                &NodeLauncher { tools: node_tools, scratch, control_plane: &control_plane, logs: &kubelet.log_dir() },
-                &NODES,
-            )?)
+            let log_dir = kubelet.log_dir();
+            let launcher = NodeLauncher { tools: node_tools, scratch, control_plane: &control_plane, logs: &log_dir };
+            NodeBackend::Real(RealNodes::start(&launcher, &NODES)?)
         } else {
             for (name, address) in &simulated_nodes {
                 kubelet.add_node(name, address);
@@ -179,7 +178,7 @@ impl Testbed {
         })
     }
 
-    /// Deletes a namespace as [`Self::delete_namespace`] does, but waits only until the Pods and node ports are gone.
+    /// Deletes a namespace and the `PersistentVolumes` of its PVCs. Waits only until the Pods and node ports are gone.
     ///
     /// The Namespace object remains for about 10 s, because the namespace controller starts late and checks twice.
     pub fn drain_namespace(&self, name: &str) -> Result<()> {
@@ -219,7 +218,7 @@ impl Testbed {
         service["spec"]["clusterIP"].as_str()?.parse().ok()
     }
 
-    /// Deletes a namespace whose Pods may ignore SIGTERM, and waits as [`Self::drain_namespace`] does.
+    /// Deletes a namespace whose Pods may ignore SIGTERM, and waits until its Pods and node ports are gone.
     ///
     /// Deletes the workloads first, so that they create no replacement Pods with a full grace period.
     pub fn force_drain_namespace(&self, name: &str) -> Result<()> {
@@ -250,7 +249,12 @@ impl Testbed {
     pub fn disconnect_node(&self, node: &str) -> Result<()> {
         self.network.remove_node_address(node)?;
         self.kubelet.set_unreachable(node, true);
-        self.kubelet.pods_on(node).iter().try_for_each(|pod| pod.host().map_or(Ok(()), |host| host.disconnect()))
+        for pod in self.kubelet.pods_on(node) {
+            if let Ok(host) = pod.host() {
+                host.disconnect()?;
+            }
+        }
+        Ok(())
     }
 
     /// Reconnects a disconnected node and its Pods. Pods that have no network host yet are skipped.

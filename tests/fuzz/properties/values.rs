@@ -81,14 +81,15 @@ fn is_special(ch: char) -> bool {
 /// Returns whether both nodes have the same keys, list lengths and types.
 fn has_same_shape(left: &Node, right: &Node) -> bool {
     match (&left.value, &right.value) {
-        (Value::Mapping(left), Value::Mapping(right)) => {
-            let mut pairs = left.iter().zip(right.iter());
-            left.len() == right.len()
-                && pairs.all(|(left, right)| left.key == right.key && has_same_shape(&left.value, &right.value))
+        (Value::Mapping(left_entries), Value::Mapping(right_entries)) => {
+            let mut pairs = left_entries.iter().zip(right_entries.iter());
+            left_entries.len() == right_entries.len()
+                && pairs.all(|(a, b)| a.key == b.key && has_same_shape(&a.value, &b.value))
         }
-        (Value::Sequence(left), Value::Sequence(right)) => {
-            left.len() == right.len() && left.iter().zip(right).all(|(left, right)| has_same_shape(left, right))
+        (Value::Sequence(left_items), Value::Sequence(right_items)) => {
+            let mut pairs = left_items.iter().zip(right_items);
+            left_items.len() == right_items.len() && pairs.all(|(a, b)| has_same_shape(a, b))
         }
-        (left, right) => std::mem::discriminant(left) == std::mem::discriminant(right),
+        _ => std::mem::discriminant(&left.value) == std::mem::discriminant(&right.value),
     }
 }

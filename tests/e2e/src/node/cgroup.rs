@@ -73,11 +73,13 @@ fn current_parent_cgroups() -> Result<Vec<Cgroup>> {
 
 /// Creates the cgroups of a node.
 pub fn create(node: &str) -> Result<Vec<Cgroup>> {
-    let run = format!("{RUN_CGROUP_PREFIX}{}", std::env::var(RUN_PID_ENV_VAR).context(RUN_PID_ENV_VAR)?);
-    current_parent_cgroups()?
-        .iter()
-        .map(|parent| parent.create_child(&run)?.delegate_controllers()?.create_child(node))
-        .collect()
+    let run_pid = std::env::var(RUN_PID_ENV_VAR).context(RUN_PID_ENV_VAR)?;
+    let mut node_cgroups = Vec::new();
+    for parent in current_parent_cgroups()? {
+        let run_cgroup = parent.create_child(&format!("{RUN_CGROUP_PREFIX}{run_pid}"))?;
+        node_cgroups.push(run_cgroup.delegate_controllers()?.create_child(node)?);
+    }
+    Ok(node_cgroups)
 }
 
 impl Cgroup {

@@ -51,9 +51,8 @@ pub fn scrape_configs(objects: &[Value], discovery_address: SocketAddr) -> Resul
     let mut jobs = Vec::new();
     for object in objects.iter().filter(|object| object["kind"] == "PodMonitor") {
         let monitor = PodMonitor::deserialize(&object["spec"]).context("a PodMonitor that nobody translates")?;
-        let text =
-            |name: &str| object["metadata"][name].as_str().with_context(|| format!("a PodMonitor without {name}"));
-        let (namespace, name) = (text("namespace")?, text("name")?);
+        let namespace = object["metadata"]["namespace"].as_str().context("a PodMonitor without namespace")?;
+        let name = object["metadata"]["name"].as_str().context("a PodMonitor without name")?;
         for (index, endpoint) in monitor.pod_metrics_endpoints.iter().enumerate() {
             let relabelings = relabel_configs(&monitor.selector, endpoint, &format!("{namespace}/{name}"));
             jobs.push(json!({

@@ -39,11 +39,12 @@ fn quote_numeric_keys(text: &str) -> String {
 fn string_literal_length(text: &str) -> usize {
     let mut is_escaped = false;
     for (index, character) in text.char_indices().skip(1) {
-        match character {
-            _ if is_escaped => is_escaped = false,
-            '\\' => is_escaped = true,
-            '"' => return index + 1,
-            _ => {}
+        if is_escaped {
+            is_escaped = false;
+        } else if character == '\\' {
+            is_escaped = true;
+        } else if character == '"' {
+            return index + 1;
         }
     }
     text.len()

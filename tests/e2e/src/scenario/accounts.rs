@@ -90,8 +90,7 @@ pub(super) fn install_and_check_access(
     let certificate = render_certificate(&release)?;
     topics::await_topics_created(&release)?;
     run_clients(&release, &authority, "orders-first", ORDERS_PASSWORD)?;
-    let with_password =
-        |password| SampleClientRun { run_name: "orders-refused", ..new_sample_run(&release, &authority, "", password) };
+    let with_password = |password| new_sample_run(&release, &authority, "orders-refused", password);
     let (valid_password, wrong_password) = (ORDERS_PASSWORD, "0rder");
     let topic_without_rule = "payments";
     for (password, language, topic) in [
@@ -127,6 +126,7 @@ fn await_offset_replication(release: &Release) -> Result<()> {
 /// Returns the consumer offsets for the topic from a broker's store.
 fn consumer_offsets(broker: &PodSnapshot) -> Result<Map<String, Value>> {
     let store = broker.volumes.get("store").context("a broker without a store")?;
+    // A missing or invalid file counts as an empty table.
     let file = std::fs::read(store.join("config/consumerOffset.json")).unwrap_or_default();
     let mut table = loose_json::read::<Value>(&file).unwrap_or_default();
     let mut consumer_offsets = table["offsetTable"].as_object_mut().map(std::mem::take).unwrap_or_default();
@@ -287,9 +287,7 @@ fn check_acl_changes(release: &Release, authority: &CertificateAuthority) -> Res
         run_in_toolbox(release, command)?;
     }
     // The commands have changed the password, so the old one must be rejected and the new one must work.
-    let rejected =
-        SampleClientRun { run_name: "orders-old", ..new_sample_run(release, authority, "", ORDERS_PASSWORD) }
-            .expect_rejection("java", TOPIC);
+    let rejected = new_sample_run(release, authority, "orders-old", ORDERS_PASSWORD).expect_rejection("java", TOPIC);
     Assertion::Accounts.label_error(rejected)?;
     run_clients(release, authority, "orders-third", "NEW-PASSWORD")
 }

@@ -233,7 +233,7 @@ fn check_wrong_port_fails(clients: &SampleClientRun) -> Result<()> {
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     let client = release.testbed.client();
     let service = client.get("v1", "Service", Some(&release.namespace), &master.name)?;
-    let shift_node_ports = |offset: i64| -> Result<serde_json::Value> {
+    let node_ports_patch = |offset: i64| -> Result<serde_json::Value> {
         let ports = service["spec"]["ports"].as_array().context("a Service without ports")?;
         let moved = ports.iter().map(|port| {
             let mut port = port.clone();
@@ -242,10 +242,10 @@ fn check_wrong_port_fails(clients: &SampleClientRun) -> Result<()> {
         });
         Ok(json!({"spec": {"ports": moved.collect::<Vec<_>>()}}))
     };
-    client.patch(&service, "", &shift_node_ports(1000)?)?;
+    client.patch(&service, "", &node_ports_patch(1000)?)?;
     let check_result = clients.expect_failure("go", Location::External);
     // Restore the original node ports before reporting the result.
-    client.patch(&service, "", &shift_node_ports(0)?)?;
+    client.patch(&service, "", &node_ports_patch(0)?)?;
     Assertion::ExternalSends.label_error(check_result)
 }
 
@@ -337,7 +337,8 @@ impl SampleClientRun<'_> {
                 (host.netns_path(), Some(host))
             }
         };
-        let variable = |name: &str, value: &str| (name.to_owned(), value.to_owned());
+        let (access_key, secret_key) = self.credentials.unwrap_or(("", ""));
+        let variable = |key: &str, value: &str| (key.to_owned(), value.to_owned());
         let config = ClientConfig {
             netns_path: netns_path.into(),
             hosts: if location == Location::External { self.hosts.clone() } else { String::new() },
@@ -347,8 +348,8 @@ impl SampleClientRun<'_> {
                 variable("RMQ_TOPIC", topic),
                 variable("RMQ_GROUP", &name),
                 variable("RMQ_LIMIT", &timeout_seconds.to_string()),
-                variable("RMQ_ACCESS_KEY", self.credentials.map_or("", |(name, _)| name)),
-                variable("RMQ_SECRET_KEY", self.credentials.map_or("", |(_, password)| password)),
+                variable("RMQ_ACCESS_KEY", access_key),
+                variable("RMQ_SECRET_KEY", secret_key),
                 variable("RMQ_CA", &ca_file),
                 variable("GRPC_DEFAULT_SSL_ROOTS_FILE_PATH", if self.authority.is_some() { &ca_file } else { "" }),
                 variable("HOME", &home.display().to_string()),

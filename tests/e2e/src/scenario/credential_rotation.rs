@@ -42,10 +42,10 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
     let guide = GuideSession::open(testbed, "docs/guides/renew.md")?;
-    let [old_ca, new_ca] = ["company", "successor"].map(|name| CertificateAuthority::new(&testbed.scratch, name));
-    let runner =
-        GuideRunner { testbed, guide, small_values: fs::read_to_string(manifest::small_values_path(&testbed.tools))? };
-    let (old_ca, new_ca) = (old_ca?, new_ca?);
+    let old_ca = CertificateAuthority::new(&testbed.scratch, "company")?;
+    let new_ca = CertificateAuthority::new(&testbed.scratch, "successor")?;
+    let small_values = fs::read_to_string(manifest::small_values_path(&testbed.tools))?;
+    let runner = GuideRunner { testbed, guide, small_values };
     runner.write_file("old-ca.crt", &old_ca.certificate_pem()?)?;
     runner.write_file("new-ca.crt", &new_ca.certificate_pem()?)?;
     let release = runner.install(&old_ca, measured)?;
@@ -72,9 +72,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     old_traffic.await_acknowledgements()?;
     let mut old_measurements = Measurements::default();
     old_traffic.verify(&mut old_measurements)?;
-    measured
-        .notes
-        .push(format!("{} messages of the old account, none lost", old_measurements.acknowledged.unwrap_or_default()));
+    let old_acknowledged = old_measurements.acknowledged.unwrap_or_default();
+    measured.notes.push(format!("{old_acknowledged} messages of the old account, none lost"));
     measured.faults.append(&mut old_measurements.faults);
 
     new_traffic.record_fault("the old account and the old administrator go")?;

@@ -30,10 +30,8 @@ pub fn print_summary(testbed: &Testbed) {
     }
     for client in client_directories(testbed) {
         let log = client.join("client.log");
-        let is_recent = fs::metadata(&log)
-            .and_then(|log| log.modified())
-            .is_ok_and(|time| time.elapsed().is_ok_and(|age| age < MAX_LOG_AGE));
-        if is_recent {
+        let Ok(modified) = fs::metadata(&log).and_then(|metadata| metadata.modified()) else { continue };
+        if modified.elapsed().is_ok_and(|age| age < MAX_LOG_AGE) {
             log_progress(&format!("what {} complains of last:", log.display()));
             for line in last_warnings(&fs::read(&log).unwrap_or_default()) {
                 log_progress(&line);

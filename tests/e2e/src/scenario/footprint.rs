@@ -92,36 +92,38 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Returns, for each broker Pod, the process IDs of the container with this name.
 fn container_processes(release: &Release, name: &str) -> Result<Vec<Vec<Pid>>> {
-    let pids = release.pods("broker").into_iter().map(|pod| {
+    let mut pids_by_pod = Vec::new();
+    for pod in release.pods("broker") {
         let object = release.testbed.client().get_live(&pod.object_reference())?;
-        let mut containers = object["status"]["containerStatuses"].as_array().into_iter().flatten();
-        let id =
-            containers.find(|container| container["name"] == name).and_then(|status| status["containerID"].as_str());
-        let id = id.and_then(|id| id.rsplit('/').next()).with_context(|| format!("{} has no {name}", pod.name))?;
+        let mut statuses = object["status"]["containerStatuses"].as_array().into_iter().flatten();
+        let status = statuses.find(|status| status["name"] == name);
+        let uri = status.and_then(|status| status["containerID"].as_str());
+        let uri = uri.with_context(|| format!("{} has no {name}", pod.name))?;
+        // The URI has the form `containerd://ID`.
+        let id = uri.rsplit('/').next().unwrap_or(uri);
         let pids = container_pids(&[id.to_owned()]);
         ensure!(!pids.is_empty(), "container {name} of {} has no process", pod.name);
-        Ok(pids)
-    });
-    pids.collect()
+        pids_by_pod.push(pids);
+    }
+    Ok(pids_by_pod)
 }
 
 /// Returns the fields of /proc/PID/stat, starting at the third field (the process state).
 fn read_proc_stat(process: Pid) -> Result<Vec<String>> {
     let text = fs::read_to_string(format!("/proc/{process}/stat")).with_context(|| format!("{process} has exited"))?;
-    Ok(text.rsplit(')').next().unwrap_or_default().split_whitespace().map(str::to_owned).collect())
+    // The second field is the command name in parentheses, which can contain spaces.
+    let after_command = text.rsplit(')').next().unwrap_or_default();
+    Ok(after_command.split_whitespace().map(str::to_owned).collect())
 }
 
 /// Returns the user and system time of some processes and of their reaped children.
 fn cpu_time(processes: &[Pid]) -> Result<Duration> {
-    let mut ticks = 0;
+    let mut ticks: u32 = 0;
     for process in processes {
         // Sum `utime`, `stime`, `cutime` and `cstime`: fields 14 to 17 of the file, or 11 to 14 of this list.
-        ticks += read_proc_stat(*process)?
-            .iter()
-            .skip(11)
-            .take(4)
-            .map(|field| field.parse::<u32>())
-            .sum::<Result<u32, _>>()?;
+        for field in read_proc_stat(*process)?.iter().skip(11).take(4) {
+            ticks += field.parse::<u32>()?;
+        }
     }
     Ok(CPU_CLOCK_TICK * ticks)
 }

@@ -56,28 +56,27 @@ impl ClientKind {
 pub fn start_java_client(release: &Release, kind: &ClientKind, name: &str) -> Result<(Driver, Option<Arc<Host>>)> {
     let testbed = &release.testbed;
     let version = release.version();
-    let (jars, classes) = (
-        client_path_for_version(&testbed.tools.rocketmq, version)?,
-        client_path_for_version(&testbed.tools.driver, version)?,
-    );
+    let jars = client_path_for_version(&testbed.tools.rocketmq, version)?;
+    let classes = client_path_for_version(&testbed.tools.driver, version)?;
     let dir = testbed.scratch.dir(&format!("clients/{name}"))?;
     chown(&dir, Some(client_container::CLIENT_UID), Some(client_container::CLIENT_UID))?;
-    let (netns_path, host, name_servers, hosts) = match kind {
-        ClientKind::InCluster | ClientKind::DefaultSettings { .. } | ClientKind::Secured { .. } => {
-            let host = Arc::new(testbed.network.add_pod(name)?);
-            let addresses = match kind {
-                ClientKind::DefaultSettings { name_servers, .. } => name_servers.clone(),
-                _ => internal_name_servers(release),
-            };
-            (host.netns_path(), Some(host), addresses, String::new())
+    let (host, hosts_file) = match kind {
+        ClientKind::External { hosts, .. } => (None, hosts.clone()),
+        _ => (Some(Arc::new(testbed.network.add_pod(name)?)), String::new()),
+    };
+    let netns_path = match &host {
+        Some(pod_host) => pod_host.netns_path(),
+        None => testbed.network.external_client().netns_path(),
+    };
+    let name_servers = match kind {
+        ClientKind::External { name_servers, .. } | ClientKind::DefaultSettings { name_servers, .. } => {
+            name_servers.clone()
         }
-        ClientKind::External { name_servers, hosts } => {
-            (testbed.network.external_client().netns_path(), None, name_servers.clone(), hosts.clone())
-        }
+        ClientKind::InCluster | ClientKind::Secured { .. } => internal_name_servers(release),
     };
     let config = client_container::ClientConfig {
         netns_path: netns_path.into(),
-        hosts,
+        hosts: hosts_file,
         resolv_conf: host.as_ref().map(|_| crate::network::dns::resolv_conf(&release.namespace)),
         mounts: vec![jars.clone(), classes.clone(), dir.clone()],
         variables: match kind {

@@ -77,10 +77,13 @@ fn render_old_chart(testbed: &Testbed, name: &str, set_values: &str, replacement
         "--set",
         set_values,
     ];
-    // Make the brokers check open transactions every 5 s instead of once a minute.
-    let all_replacements = [["deleteWhen=04", "transactionCheckInterval=5000"]].iter().chain(replacements);
     let chart = Helm::v4(testbed)?.run(&args)?;
-    parse_objects(testbed, name, &all_replacements.fold(chart, |text, [old, new]| text.replace(old, new)))
+    // Make the brokers check open transactions every 5 s instead of once a minute.
+    let mut manifests = chart.replace("deleteWhen=04", "transactionCheckInterval=5000");
+    for [old, new] in replacements {
+        manifests = manifests.replace(old, new);
+    }
+    parse_objects(testbed, name, &manifests)
 }
 
 /// Migrates from a DLedger group. The strings passed to `run_steps` name the guide's code blocks.

@@ -144,13 +144,13 @@ fn fail_nodes_under_load(
     let mut traffic = Assertion::ExternalSends.label_error(Traffic::start(release, BROKER_GROUP, client_kind))?;
     traffic.max_send_gap = MAX_EXTERNAL_SEND_GAP;
     Assertion::ExternalSends.label_error(traffic.await_acknowledgements())?;
-    let (master_address, pod) = faults::await_master(release, BROKER_GROUP)?;
-    traffic.record_fault(&format!("{}, the leader's node, disappears", pod.node))?;
-    fail(release, &pod.node)?;
+    let (master_address, first_master) = faults::await_master(release, BROKER_GROUP)?;
+    traffic.record_fault(&format!("{}, the leader's node, disappears", first_master.node))?;
+    fail(release, &first_master.node)?;
     faults::await_failover(release, BROKER_GROUP, &master_address)?;
     traffic.await_acknowledgements()?;
-    traffic.record_fault(&format!("{} is back", pod.node))?;
-    restore(release, &pod.node)?;
+    traffic.record_fault(&format!("{} is back", first_master.node))?;
+    restore(release, &first_master.node)?;
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     let (_, master) = faults::await_master(release, BROKER_GROUP)?;
     let replica = release.pods("broker").into_iter().find(|pod| pod.node != master.node);

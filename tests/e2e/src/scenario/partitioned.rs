@@ -72,7 +72,8 @@ fn partition_from_name_server(harness: &mut Harness, measured: &mut Measurements
         clients.inject_under_load("the master loses its replicas and first name server", measured, |master| {
             let epoch = group_state(release, BROKER_GROUP)?.master_epoch;
             let replicas = release.pods("broker").into_iter().filter(|pod| pod.uid != master.uid);
-            let unreachable = network_hosts(replicas.chain(release.pods("namesrv").into_iter().take(1)))?;
+            let first_name_server = release.pods("namesrv").into_iter().take(1);
+            let unreachable = network_hosts(replicas.chain(first_name_server))?;
             with_partition(&[master.host()?], &unreachable, || {
                 sleep(PARTITION_TIME);
                 ensure_no_election(release, epoch, "although the master reached the controllers and two name servers")

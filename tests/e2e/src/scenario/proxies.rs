@@ -69,10 +69,13 @@ fn run_clients(release: &Release, run_name: &'static str, languages: &[&str]) ->
         authority: None,
     };
     // More parallel clients would starve the brokers of CPU and cause timeouts.
-    languages.chunks(2).try_for_each(|batch| {
-        let runs =
-            CLIENT_LOCATIONS.into_iter().flat_map(|location| batch.iter().map(move |language| (*language, location)));
+    for batch in languages.chunks(2) {
+        let mut runs = Vec::new();
+        for location in CLIENT_LOCATIONS {
+            runs.extend(batch.iter().map(|language| (*language, location)));
+        }
         let results = parallel::try_map(runs, |(language, location)| samples.expect_success(language, location, TOPIC));
-        Assertion::ExternalSends.label_error(results.map(drop))
-    })
+        Assertion::ExternalSends.label_error(results)?;
+    }
+    Ok(())
 }

@@ -69,7 +69,8 @@ impl<'a> Producers<'a> {
         // too high.
         faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
         let client = Traffic::connect(release, BROKER_GROUP, &ClientKind::InCluster)?;
-        let producers = Self { topics: client.start_load(BROKER_GROUP, PRODUCER_COUNT)?, client };
+        let topics = client.start_load(BROKER_GROUP, PRODUCER_COUNT)?;
+        let producers = Self { client, topics };
         producers.stop_and_report_rate(WARM_UP_TIME)?;
         Ok(producers)
     }

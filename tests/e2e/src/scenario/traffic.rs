@@ -256,8 +256,8 @@ impl<'a> Traffic<'a> {
         measured.record_reconciliation(&audit.reconciliation);
         Assertion::NothingLost
             .check(audit.reconciliation.lost.len() <= self.max_lost, || audit.reconciliation.describe_lost())?;
-        let damaged = audit.damaged;
-        Assertion::NothingLost.check(damaged == 0, || format!("{damaged} messages have another body than was sent"))?;
+        Assertion::NothingLost
+            .check(audit.damaged == 0, || format!("{} messages have another body than was sent", audit.damaged))?;
         // A position is a queue offset. Each must be acknowledged once, and must hold the acknowledged message.
         let has_valid_positions = audit.reconciliation.duplicate_positions.len() <= self.max_lost
             && audit.reconciliation.misplaced.is_empty();

@@ -119,11 +119,14 @@ impl Request {
         stream.write_all(&self.encode_frame()?)?;
         stream.set_read_timeout(Some(time_until(deadline)?))?;
         // Peek at the first byte, to tell a closed connection from a response.
-        match stream.peek(&mut [0]) {
-            Ok(0) => return Ok(None),
-            Err(error) if error.kind() == ErrorKind::ConnectionReset => return Ok(None),
-            peeked => peeked?,
+        let is_closed = match stream.peek(&mut [0]) {
+            Ok(byte_count) => byte_count == 0,
+            Err(error) if error.kind() == ErrorKind::ConnectionReset => true,
+            Err(error) => return Err(error.into()),
         };
+        if is_closed {
+            return Ok(None);
+        }
         Response::read(&mut DeadlineStream { stream, deadline }).map(Some)
     }
 

@@ -68,10 +68,11 @@ pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     release.applied = Instant::now();
     await_cluster_ready(&release, measured)?;
     proxies::await_ready(&release)?;
-    let mut watcher =
-        AlertWatcher { prometheus: Assertion::Alerts.label_error(Prometheus::start(&release))?, allowed: Vec::new() };
+    let prometheus = Assertion::Alerts.label_error(Prometheus::start(&release))?;
+    let mut watcher = AlertWatcher { prometheus, allowed: Vec::new() };
     let traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
-    let (driver, topic) = (traffic.driver(), create_topic(&release, BROKER_GROUP, TOPIC_TIMEOUT)?);
+    let driver = traffic.driver();
+    let topic = create_topic(&release, BROKER_GROUP, TOPIC_TIMEOUT)?;
     driver.start_producing(&topic, Duration::from_millis(20), None)?;
     driver.start_consuming(&topic, "leaving")?;
     watcher.check_no_unexpected_alerts(NO_ALERT_PERIOD)?;
@@ -99,10 +100,11 @@ pub fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     watcher.await_firing(NO_MASTER_ALERTS, measured)?;
 
     log_progress("everything is down");
-    ["proxy", "controller"]
-        .iter()
-        .flat_map(|component| release.pods(component))
-        .for_each(|pod| kill_without_restart(&pod));
+    for component in ["proxy", "controller"] {
+        for pod in release.pods(component) {
+            kill_without_restart(&pod);
+        }
+    }
     watcher.await_firing(ALL_DOWN_ALERTS, measured)?;
     harness.testbed.force_drain_namespace(&release.namespace)
 }
@@ -157,7 +159,7 @@ struct AlertWatcher {
 
 impl AlertWatcher {
     /// Returns the firing alerts. Fails if one of them is not in `allowed`.
-    fn firing_alerts(&self) -> Result<BTreeSet<Alert>> {
+    fn check_firing_alerts(&self) -> Result<BTreeSet<Alert>> {
         let firing = self.prometheus.firing_alerts()?;
         let is_allowed = |alert: &Alert| self.allowed.contains(&(&alert.name, &alert.severity));
         let unexpected: Vec<&Alert> = firing.iter().filter(|alert| !is_allowed(alert)).collect();
@@ -168,7 +170,7 @@ impl AlertWatcher {
     fn check_no_unexpected_alerts(&self, duration: Duration) -> Result<()> {
         let begin = Instant::now();
         while begin.elapsed() < duration {
-            self.firing_alerts()?;
+            self.check_firing_alerts()?;
             std::thread::sleep(Duration::from_secs(1));
         }
         Ok(())
@@ -180,7 +182,7 @@ impl AlertWatcher {
         self.allowed.extend(expected);
         let mut missing = expected.to_vec();
         let fired = wait_for("alert", FIRING_TIMEOUT, || {
-            let firing = self.firing_alerts()?;
+            let firing = self.check_firing_alerts()?;
             let mut still_missing = Vec::new();
             for &(name, severity) in &missing {
                 let Some(alert) = firing.iter().find(|alert| alert.name == name && alert.severity == severity) else {

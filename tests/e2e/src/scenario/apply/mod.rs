@@ -57,12 +57,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements, sample_interval: usiz
     let examples = example_paths(testbed)?;
     for (index, example) in examples.iter().enumerate() {
         let stem = example.trim_start_matches("examples/").trim_end_matches(".yaml");
-        let mut accepted = apply_to_empty_namespace(testbed, example, &format!("empty-{sample_interval}-{stem}"));
+        let result = apply_to_empty_namespace(testbed, example, &format!("empty-{sample_interval}-{stem}"));
+        Assertion::ApiServer.label_error(result.with_context(|| example.clone()))?;
         if index % sample_interval == 0 {
-            accepted = accepted
-                .and_then(|()| apply_to_used_namespace(testbed, example, &format!("used-{sample_interval}-{stem}")));
+            let result = apply_to_used_namespace(testbed, example, &format!("used-{sample_interval}-{stem}"));
+            Assertion::ApiServer.label_error(result.with_context(|| example.clone()))?;
         }
-        Assertion::ApiServer.label_error(accepted.with_context(|| example.clone()))?;
     }
     measured.notes.push(format!("{} examples", examples.len()));
     let hardened = Assertion::ApiServer.label_error(streams::dry_run_hardened_manifests(testbed))?;

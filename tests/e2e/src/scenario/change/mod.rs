@@ -30,26 +30,30 @@ const NAMESPACE: &str = "change";
 
 /// Installs the old values file, changes to the new one under load, and records what happens.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let files = harness.inputs.change.clone().context("no files; call it by `change OLD NEW`")?;
+    let [old_arg, new_arg] = harness.inputs.change.clone().context("no files; call it by `change OLD NEW`")?;
     harness.delete_shared_cluster()?;
     let testbed = &harness.testbed;
-    let [old, new] = files.map(|file| file.canonicalize().with_context(|| file.display().to_string()));
-    let files = [old?, new?];
-    measured.notes.push(format!("rmq plan: {}", Plan::run(&testbed.tools, &files, &[])?.summary));
+    let old_file = old_arg.canonicalize().with_context(|| old_arg.display().to_string())?;
+    let new_file = new_arg.canonicalize().with_context(|| new_arg.display().to_string())?;
+    let plan = Plan::run(&testbed.tools, &[&old_file, &new_file], &[])?;
+    measured.notes.push(format!("rmq plan: {}", plan.summary));
     let small_values = manifest::small_values_path(&testbed.tools).display().to_string();
-    let [old, new] = files.map(|file| {
+    let prepare_release = |file: &std::path::Path| -> Result<Release> {
         // The user's values file comes last, so that it overrides the reduced resource sizes of the test cluster.
         let arguments = ["-f", &small_values, "-f", &file.display().to_string()];
         let objects = manifest::render(&testbed.tools, Release::DEFAULT_NAME, NAMESPACE, &arguments)?;
         let release = Release::from_objects(testbed, NAMESPACE, objects);
-        release.create_volume_directories().map(|()| release)
-    });
-    let (old, new) = (old?, new?);
+        release.create_volume_directories()?;
+        Ok(release)
+    };
+    let old = prepare_release(&old_file)?;
+    let new = prepare_release(&new_file)?;
     testbed.create_namespace_for(&[&old.objects[..], &new.objects].concat(), NAMESPACE)?;
     Assertion::ApiServer.label_error(old.apply(&old.objects))?;
     let groups: Vec<_> = old.objects.iter().filter(|object| manifest::is_broker_group(object)).collect();
     let names: Vec<&str> = groups.iter().filter_map(|group| group["metadata"]["name"].as_str()).collect();
-    await_groups(&old, &names, replica_count(groups.first().context("no brokers")?)?, measured)?;
+    let first_group = groups.first().context("no brokers")?;
+    await_groups(&old, &names, replica_count(first_group)?, measured)?;
     await_replicas_in_sync(&old)?;
 
     let mut traffic = Traffic::start(&old, BROKER_GROUP, &ClientKind::InCluster)?;
@@ -58,8 +62,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let mut test = ValuesChangeTest { traffic, on_rejection: harness.inputs.on_rejection, notes: &mut measured.notes };
     let change_result = test.run(&old, &new);
     let verify_result = test.traffic.verify(measured);
-    let redeliveries = measured.given_again;
-    measured.notes.extend(redeliveries.map(|count| format!("{count} messages were read twice")));
+    if let Some(redeliveries) = measured.given_again {
+        measured.notes.push(format!("{redeliveries} messages were read twice"));
+    }
     if let (Err(_), Err(error)) = (&change_result, &verify_result) {
         measured.notes.push(format!("also failed: {error:#}"));
     }

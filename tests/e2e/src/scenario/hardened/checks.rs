@@ -164,7 +164,8 @@ impl HardenedChart {
     fn check_config_triggers_rollout(&self) -> Result<()> {
         let dry_run = stream::dry_run_apply(&self.release.testbed, &self.changed_yaml)?;
         let changed_template = &find(&dry_run, "StatefulSet", BROKER_GROUP)?["spec"]["template"];
-        let live = self.release.testbed.client().get_live(find(&self.release.objects, "StatefulSet", BROKER_GROUP)?)?;
+        let applied = find(&self.release.objects, "StatefulSet", BROKER_GROUP)?;
+        let live = self.release.testbed.client().get_live(applied)?;
         ensure!(*changed_template != live["spec"]["template"], "the brokers would go on with the old file");
         Ok(())
     }

@@ -104,7 +104,7 @@ fn test_mutant(harness: &Harness, mutant: &Mutant) -> Result<Duration> {
     log_progress(&format!("{} must fail at {}: {}", mutant.name, mutant.assertion, mutant.description));
     let namespace = format!("mutant-{}", mutant.name);
     let attempt = run_checks(harness, mutant, &namespace);
-    // Clean up even if the cluster could not be set up, which is the error of `attempt`.
+    // Clean up even if `attempt` failed to inject the fault.
     harness.testbed.drain_namespace(&namespace)?;
     let (check_result, detection_time) = attempt?;
     let expected = mutant.assertion;

@@ -41,12 +41,12 @@ pub fn run_in_host_namespace<T: Send>(source: Option<&Host>, action: impl FnOnce
 
 /// Connects from a host, or from the harness if `source` is `None`. Connecting and reading each get `timeout`.
 pub fn dial(source: Option<&Host>, (address, port): (Ipv4Addr, u16), timeout: Duration) -> Result<DialOutcome> {
-    let reply = run_in_host_namespace(source, || -> std::io::Result<String> {
+    let attempt = run_in_host_namespace(source, || -> std::io::Result<String> {
         let mut reply = String::new();
         connect((address, port), timeout)?.read_to_string(&mut reply)?;
         Ok(reply)
     })?;
-    match reply {
+    match attempt {
         Ok(reply) => Ok(DialOutcome::Reply(reply)),
         Err(error) => match error.kind() {
             ErrorKind::ConnectionRefused => Ok(DialOutcome::Refused),

@@ -46,9 +46,12 @@ pub struct Fixture<'a> {
 impl<'a> Fixture<'a> {
     /// Creates the three hosts with their servers, and the Services with their endpoints.
     pub fn new(testbed: &'a Testbed) -> Result<Self> {
-        let host = |name: &str| testbed.network.add_pod(name);
-        let (pod_a, pod_b, pod_c) = (host("net-a")?, host("net-b")?, host("net-c")?);
-        [&pod_a, &pod_b, &pod_c].iter().try_for_each(|host| dial::start_identity_server(host, PORT))?;
+        let pod_a = testbed.network.add_pod("net-a")?;
+        let pod_b = testbed.network.add_pod("net-b")?;
+        let pod_c = testbed.network.add_pod("net-c")?;
+        for host in [&pod_a, &pod_b, &pod_c] {
+            dial::start_identity_server(host, PORT)?;
+        }
         dial::start_echo_server(&pod_a, ECHO_PORT)?;
         testbed.create_namespace(NAMESPACE)?;
         let mut fixture = Self { testbed, pod_a, pod_b, pod_c, cluster_ips: BTreeMap::new() };

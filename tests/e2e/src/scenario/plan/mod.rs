@@ -65,8 +65,10 @@ struct Effect {
 impl Plan {
     /// Runs `rmq plan` with additional flags. `files` holds the old file and then the new file.
     pub fn run(tools: &Tools, files: &[impl AsRef<Path>; 2], flags: &[&str]) -> Result<Self> {
-        let [old, new] = files.each_ref().map(|file| file.as_ref().to_str().context("a path that is no text"));
-        let printed = manifest::run_rmq(tools, &[&["plan", old?, new?, "-o", "json"], flags].concat(), "")?;
+        let [old_file, new_file] = files;
+        let old = old_file.as_ref().to_str().context("a path that is no text")?;
+        let new = new_file.as_ref().to_str().context("a path that is no text")?;
+        let printed = manifest::run_rmq(tools, &[&["plan", old, new, "-o", "json"], flags].concat(), "")?;
         serde_json::from_str(&printed).context("rmq plan prints something else")
     }
 

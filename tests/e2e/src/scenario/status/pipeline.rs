@@ -97,8 +97,9 @@ impl<'a> StatusPipeline<'a> {
         loop {
             let is_last_attempt = begin.elapsed() > REPORT_TIMEOUT;
             let run = self.run()?;
-            if is_last_attempt || is_reached(&run) {
-                run.check(expected, is_reached(&run))?;
+            let is_accepted = is_reached(&run);
+            if is_accepted || is_last_attempt {
+                run.check(expected, is_accepted)?;
                 return Ok(run);
             }
             std::thread::sleep(POLL_INTERVAL);
