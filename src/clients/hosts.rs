@@ -87,8 +87,8 @@ pub fn upsert(access: &Access, sources: &Sources, file: SourceId) -> Result<Stri
     let records = records_with_addresses(access)?;
     let text = validated_text(sources, file)?;
     let markers = Markers::new(&access.release);
-    let managed_range =
-        markers.block_range(text).map_err(|marker| broken_marker_error(file, &marker, &markers))?.unwrap_or(0..0);
+    let existing_block = markers.block_range(text).map_err(|marker| broken_marker_error(file, &marker, &markers))?;
+    let managed_range = existing_block.unwrap_or(0..0);
     let user_lines = managed_block::lines(text).filter(|(_, range)| !managed_range.contains(&range.start));
     let conflicts: Diagnostics =
         user_lines.filter_map(|(line, range)| find_conflict(&records, line, range.start, file)).collect();

@@ -51,8 +51,16 @@ impl Markers {
 
     /// Wraps lines in the markers, and applies this indentation and line ending to each line.
     pub fn around(&self, lines: &[String], indent: &str, line_end: &str) -> String {
-        let all = [&self.begin].into_iter().chain(lines).chain([&self.end]);
-        all.flat_map(|line| [if line.is_empty() { "" } else { indent }, line, line_end]).collect()
+        let block_lines = [&self.begin].into_iter().chain(lines).chain([&self.end]);
+        let mut block = String::new();
+        for line in block_lines {
+            if !line.is_empty() {
+                block.push_str(indent);
+            }
+            block.push_str(line);
+            block.push_str(line_end);
+        }
+        block
     }
 
     /// Returns `text` with `lines` as the content of its managed block. Appends the block if `text` has none.
@@ -66,10 +74,13 @@ impl Markers {
         let old = self.block_range(text)?.unwrap_or(text.len()..text.len());
         let (before, after) = (text.get(..old.start).unwrap_or(text), text.get(old.end..).unwrap_or(""));
         let needs_line_break = !before.is_empty() && !before.ends_with('\n');
+        let separator = if needs_line_break { line_end } else { "" };
         // Preserve a missing final line break, so that removing the block restores the original text.
-        let omits_final_break = needs_line_break || (after.is_empty() && !text.is_empty() && !text.ends_with('\n'));
+        let lacks_final_break = !text.is_empty() && !text.ends_with('\n');
+        let is_block_last = after.is_empty();
+        let omits_final_break = needs_line_break || (is_block_last && lacks_final_break);
         let block = if omits_final_break { block.trim_end_matches(['\r', '\n']) } else { &block };
-        Ok([before, if needs_line_break { line_end } else { "" }, block, after].concat())
+        Ok([before, separator, block, after].concat())
     }
 
     /// Returns the text without the managed block and its markers, which undoes [`Self::upsert`].
@@ -78,7 +89,8 @@ impl Markers {
     ///
     /// The byte range of a misplaced, duplicated or unmatched marker.
     pub fn remove(&self, text: &str) -> Result<String, Range<usize>> {
-        Ok(remove_range(text, self.block_range(text)?.map(|block| include_added_line_break(text, block))))
+        let block = self.block_range(text)?;
+        Ok(remove_range(text, block.map(|range| include_added_line_break(text, range))))
     }
 
     /// Returns the byte range of the block, if there is one. The error is the range of a broken marker.
@@ -96,15 +108,15 @@ impl Markers {
         let mut complete: Option<Range<usize>> = None;
         for (line, range) in lines(text) {
             let line = line.trim_start_matches('\u{feff}').trim();
-            let is_begin = line == self.begin;
-            if !is_begin && line != self.end {
-                continue;
-            }
-            match (is_begin, open.take()) {
-                // The only valid sequence is one begin marker followed by one end marker.
-                (true, None) if complete.is_none() => open = Some(range),
-                (false, Some(begin)) => complete = Some(begin.start..range.end),
-                _ => return ManagedBlock::Broken(range),
+            // The only valid sequence is one begin marker followed by one end marker.
+            if line == self.begin {
+                if open.is_some() || complete.is_some() {
+                    return ManagedBlock::Broken(range);
+                }
+                open = Some(range);
+            } else if line == self.end {
+                let Some(begin) = open.take() else { return ManagedBlock::Broken(range) };
+                complete = Some(begin.start..range.end);
             }
         }
         match (open, complete) {

@@ -82,9 +82,11 @@ impl BrokerGroup {
 
     /// Returns a broker's VIP port, which the other replicas use to sync topics. Returns `None` in standalone mode.
     pub fn vip_port(&self, member: &Member) -> Option<u32> {
-        // Only a group with replicas has a replication port.
-        self.copy_port()?;
-        ports::vip(u16::try_from(member.port).ok()?).map(u32::from)
+        if matches!(self.replication, Replication::Standalone) {
+            return None;
+        }
+        let main_port = u16::try_from(member.port).ok()?;
+        ports::vip(main_port).map(u32::from)
     }
 
     /// Returns true if all replicas listen on the same main port.

@@ -65,7 +65,11 @@ pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
 /// Returns each node port with the path of the field that sets it. The cluster must be valid.
 pub fn in_use(cluster: &Cluster) -> Vec<(u16, String)> {
     let ports = node_ports(cluster).into_iter().map(|node_port| node_port.port);
-    ports.filter_map(|port| Some((u16::try_from(port.value).ok()?, port.field))).collect()
+    let number_and_field = |port: Fact<u32>| {
+        let number = u16::try_from(port.value).ok()?;
+        Some((number, port.field))
+    };
+    ports.filter_map(number_and_field).collect()
 }
 
 /// Returns true if at least one node port is in the configured range but outside the default range of kube-apiserver.
@@ -73,7 +77,7 @@ pub fn needs_other_range(cluster: &Cluster) -> bool {
     let range = &cluster.external.node_port_range;
 
     let is_outside_default = |port: u16| range.contains(port) && !DEFAULT_NODE_PORT_RANGE.contains(port);
-    node_ports(cluster).iter().any(|port| u16::try_from(port.port.value).is_ok_and(is_outside_default))
+    node_ports(cluster).iter().any(|node_port| u16::try_from(node_port.port.value).is_ok_and(is_outside_default))
 }
 
 /// Returns the replication (or Raft) port and the metrics port of a broker Pod, each with a description.

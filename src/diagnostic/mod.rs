@@ -265,7 +265,7 @@ impl<T> Report<T> {
         }
     }
 
-    /// Like [`Self::and_then`], for a step that returns a `Result`.
+    /// Runs a fallible step on the result, if there is one. An `Err` drops the result and adds its diagnostics.
     pub fn try_map<U>(self, next: impl FnOnce(T) -> Result<U, Diagnostics>) -> Report<U> {
         self.and_then(|value| next(value).into())
     }

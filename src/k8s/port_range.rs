@@ -13,12 +13,15 @@ pub struct PortRange {
 }
 
 impl PortRange {
-    /// Parses `A-B`, where both are ports and A is not greater than B.
+    /// Parses `A-B`, where both are non-zero ports and A is not greater than B.
     pub fn parse(text: &str) -> Option<Self> {
         let (first, last) = text.split_once('-')?;
         // Check for digits first, because `parse` would also accept a leading `+`.
-        let port = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit()).then(|| text.parse().ok())?;
-        let range = Self { first: port(first)?, last: port(last)? };
+        let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
+        if !is_digits(first) || !is_digits(last) {
+            return None;
+        }
+        let range = Self { first: first.parse().ok()?, last: last.parse().ok()? };
         (range.first > 0 && range.first <= range.last).then_some(range)
     }
 

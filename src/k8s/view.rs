@@ -80,8 +80,9 @@ impl<'a> PodSpec<'a> {
     pub(crate) fn find_at(object: &'a Node, paths: &[&[&str]]) -> Option<(FieldPath, Self)> {
         paths.iter().find_map(|keys| {
             let spec = keys.iter().try_fold(object, |node, key| node.get(key))?;
-            spec.get("containers")?.as_sequence()?;
-            Some((keys.iter().fold(FieldPath::root(), |path, key| path.key(*key)), Self(spec)))
+            let has_containers = spec.get("containers").and_then(Node::as_sequence).is_some();
+            let spec_path = || keys.iter().fold(FieldPath::root(), |path, key| path.key(*key));
+            if has_containers { Some((spec_path(), Self(spec))) } else { None }
         })
     }
 

@@ -17,7 +17,8 @@ pub fn table(addresses: &[Address], translate: Translate) -> String {
     table_in(addresses, Translator::from_text(translate))
 }
 
-/// Like [`table`], but takes a [`Translator`], which can also translate messages that have arguments.
+/// Returns the tables of in-cluster and external addresses, followed by commands that test external connectivity.
+/// Unlike [`table`], this also translates messages that have arguments.
 pub fn table_in(addresses: &[Address], translator: Translator) -> String {
     let translate_text = |english: &str| translator.translate_text(english);
     let suffix = common_domain(addresses);
@@ -31,10 +32,10 @@ pub fn table_in(addresses: &[Address], translator: Translator) -> String {
     }
     let external =
         format_table(["COMPONENT", "EXTERNAL ADDRESS", "EXPOSED AT", "SOURCE", "PURPOSE"].map(translate_text), rows);
-    let tests = port_test_commands(addresses);
+    let commands = port_test_commands(addresses);
     let heading = translate_text("Run these checks from the client machines; each must succeed:");
-    let tests = if tests.is_empty() { tests } else { format!("\n{heading}\n{tests}") };
-    format!("{internal}\n{}\n{external}{tests}", translate_text("External addresses:"))
+    let checks = if commands.is_empty() { String::new() } else { format!("\n{heading}\n{commands}") };
+    format!("{internal}\n{}\n{external}{checks}", translate_text("External addresses:"))
 }
 
 /// Returns the cells of an in-cluster address: component, address without the domain `suffix`, source and purpose.
@@ -64,17 +65,16 @@ fn external_row(address: &Address, translator: Translator) -> Option<[String; 5]
 
 /// Returns the longest domain suffix that all in-cluster hosts share, including its leading dot.
 fn common_domain(addresses: &[Address]) -> String {
-    let hosts = addresses.iter().filter_map(|address| Some(address.inside.rsplit_once(':')?.0));
-    // Drops leading labels from `suffix` until `host` ends with it.
-    let shorten_to_fit = |suffix: String, host: &str| {
-        let mut rest = suffix.as_str();
-        while !host.ends_with(rest) {
-            rest = rest.get(1..).and_then(from_first_dot).unwrap_or_default();
+    let hosts = addresses.iter().filter_map(|address| address.inside.rsplit_once(':')).map(|(host, _port)| host);
+    let first_host = hosts.clone().next();
+    let mut domain = first_host.and_then(from_first_dot).unwrap_or_default();
+    for host in hosts {
+        while !host.ends_with(domain) {
+            // Drop the first label: `.a.b` becomes `.b`.
+            domain = domain.strip_prefix('.').and_then(from_first_dot).unwrap_or_default();
         }
-        rest.to_owned()
-    };
-    let first_domain = hosts.clone().next().and_then(from_first_dot).unwrap_or_default();
-    hosts.fold(first_domain.to_owned(), shorten_to_fit)
+    }
+    domain.to_owned()
 }
 
 /// Returns a DNS name without its first label, such as `.b.c` for `a.b.c`; `None` if the name has no dot.
@@ -153,7 +153,8 @@ pub fn firewalld(addresses: &[Address], translate: Translate) -> String {
     firewalld_in(addresses, Translator::from_text(translate))
 }
 
-/// Like [`firewalld`], but takes a [`Translator`], which can also translate messages that have arguments.
+/// Returns firewalld commands grouped by node, or a comment if no node has a port to open.
+/// Unlike [`firewalld`], this also translates messages that have arguments.
 pub fn firewalld_in(addresses: &[Address], translator: Translator) -> String {
     let mut nodes: Vec<(&ExternalPort, Vec<&Address>)> = Vec::new();
     for (address, node) in addresses.iter().filter_map(with_node_port) {

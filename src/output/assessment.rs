@@ -43,20 +43,25 @@ const MAX_NOT_ASSESSED: usize = 50;
 
 /// Translates a message, and escapes it so that it prints as one line.
 fn translate_line(message: &Message, language: Language) -> String {
-    let text = (language == Language::Chinese).then(|| chinese::translate(message)).flatten();
-    one_line(text.as_deref().unwrap_or(message))
+    let translation = if language == Language::Chinese { chinese::translate(message) } else { None };
+    one_line(translation.as_deref().unwrap_or(message))
 }
 
 /// Formats an object or a change as one line, and translates the kind in a label such as `+ topic NAME`.
 fn translate_label(text: &str, language: Language) -> String {
+    one_line(translate_resource_label(text, language).as_deref().unwrap_or(text))
+}
+
+/// Translates the kind in `KIND NAME`, which may follow a `+`, `-` or `~`. Returns `None` for any other text.
+fn translate_resource_label(text: &str, language: Language) -> Option<String> {
     let sign = ["+ ", "- ", "~ "].into_iter().find(|sign| text.starts_with(sign)).unwrap_or_default();
-    let label = text.strip_prefix(sign).and_then(|label| label.split_once(' '));
-    // Only `KIND NAME` is translated. Text with more words is not a resource label.
-    let translated = label.filter(|(_, name)| !name.contains(' ')).and_then(|(word, name)| {
-        let kind = RESOURCE_KINDS.iter().find(|kind| kind.text(Language::English) == word)?;
-        Some(format!("{sign}{} {name}", kind.text(language)))
-    });
-    one_line(translated.as_deref().unwrap_or(text))
+    let label = text.strip_prefix(sign)?;
+    let (english_kind, name) = label.split_once(' ')?;
+    if name.contains(' ') {
+        return None;
+    }
+    let kind = RESOURCE_KINDS.iter().find(|kind| kind.text(Language::English) == english_kind)?;
+    Some(format!("{sign}{} {name}", kind.text(language)))
 }
 
 /// Translates a message and ends it with a period.
@@ -73,15 +78,16 @@ fn summary(assessment: &Assessment, language: Language) -> String {
     let effects = [worst_effect, other_notable_effect];
     let mut parts: Vec<String> =
         effects.into_iter().flatten().map(|effect| translate_sentence(&effect.message, language)).collect();
-    let unknown = match assessment.not_assessed.len() {
+    let unassessed_sentence = match assessment.not_assessed.len() {
         0 => None,
         1 => Some(ONE_UNASSESSED_CHANGE.text(language).to_owned()),
         count => Some(MANY_UNASSESSED_CHANGES.format(language, &[&count.to_string()])),
     };
     // Unassessed changes come first unless the worst known effect is more severe than a restart.
     let is_severe = worst_effect.is_some_and(|effect| effect.severity > Severity::Restart);
-    if let Some(unknown) = unknown {
-        parts.insert(if is_severe { parts.len() } else { 0 }, unknown);
+    if let Some(sentence) = unassessed_sentence {
+        let index = if is_severe { parts.len() } else { 0 };
+        parts.insert(index, sentence);
     }
     if !parts.is_empty() {
         return parts.join(Localized(" ", "").text(language));
@@ -127,50 +133,50 @@ fn sections(assessment: &Assessment, language: Language) -> Vec<Section> {
 /// Returns the lines below an effect's heading: its objects, changes, help, commands and guide. Long lists end with
 /// `… +N`, the number of omitted entries.
 fn effect_detail_lines(effect: &Effect, language: Language) -> Vec<String> {
-    let overflow_note =
-        |count: usize| count.checked_sub(MAX_LISTED).filter(|rest| *rest > 0).map(|rest| format!("… +{rest}"));
-    let objects = effect
-        .objects
-        .iter()
-        .take(MAX_LISTED)
-        .map(|object| translate_label(object, language))
-        .chain(overflow_note(effect.objects.len()));
-    let changes = effect
-        .changes
-        .iter()
-        .take(MAX_LISTED)
-        .map(|change| translate_label(change, language))
-        .chain(overflow_note(effect.changes.len()));
-    let mut lines = vec![objects.collect::<Vec<_>>().join(", ")];
-    lines.retain(|line| !line.is_empty());
-    lines.extend(changes.map(|change| format!("  {change}")));
+    let mut lines = Vec::new();
+    let objects = truncated_labels(&effect.objects, language).collect::<Vec<_>>().join(", ");
+    if !objects.is_empty() {
+        lines.push(objects);
+    }
+    lines.extend(truncated_labels(&effect.changes, language).map(|change| format!("  {change}")));
     lines.extend(effect.help.iter().map(|help| translate_sentence(help, language)));
     lines.extend(effect.commands.iter().map(|command| format!("  {}", one_line(command))));
     lines.extend(effect.guide.map(|guide| GUIDE_LINK.format(language, &[guide])));
     lines
 }
 
+/// Translates the first `MAX_LISTED` labels. If there are more, the last item is `… +N`, the number of omitted labels.
+fn truncated_labels(labels: &[String], language: Language) -> impl Iterator<Item = String> {
+    let omitted = labels.len().saturating_sub(MAX_LISTED);
+    let overflow_note = (omitted > 0).then(|| format!("… +{omitted}"));
+    labels.iter().take(MAX_LISTED).map(move |label| translate_label(label, language)).chain(overflow_note)
+}
+
 /// Lists the unassessed changes, each indented below its object.
 fn not_assessed_lines(notes: &[ChangeNote], language: Language) -> Vec<String> {
-    let (mut lines, mut object) = (Vec::new(), "");
+    let mut lines = Vec::new();
+    let mut previous_object = "";
     for note in notes.iter().take(MAX_NOT_ASSESSED) {
-        if note.object != object && !note.object.is_empty() {
+        let has_object = !note.object.is_empty();
+        if has_object && note.object != previous_object {
             lines.push(translate_label(&note.object, language));
         }
-        object = &note.object;
-        let indent = if object.is_empty() { "" } else { "  " };
-        let reason = note.reason.as_ref().map(|reason| translate_line(reason, language));
-        match (translate_label(&note.change, language), reason) {
+        previous_object = &note.object;
+        let indent = if has_object { "  " } else { "" };
+        let change = translate_label(&note.change, language);
+        let detail = match note.reason.as_ref().map(|reason| translate_line(reason, language)) {
             // The object's own line, printed above, is all that there is to say.
-            (change, None) if change.is_empty() => {}
-            (change, Some(reason)) if change.is_empty() => lines.push(format!("{indent}{reason}")),
-            (change, None) => lines.push(format!("{indent}{change}")),
-            (change, Some(reason)) => {
-                lines.push(format!("{indent}{}", CHANGE_WITH_REASON.format(language, &[&change, &reason])));
-            }
-        }
+            None if change.is_empty() => continue,
+            None => change,
+            Some(reason) if change.is_empty() => reason,
+            Some(reason) => CHANGE_WITH_REASON.format(language, &[&change, &reason]),
+        };
+        lines.push(format!("{indent}{detail}"));
     }
-    lines.extend(notes.len().checked_sub(MAX_NOT_ASSESSED).filter(|rest| *rest > 0).map(|rest| format!("… +{rest}")));
+    let omitted = notes.len().saturating_sub(MAX_NOT_ASSESSED);
+    if omitted > 0 {
+        lines.push(format!("… +{omitted}"));
+    }
     lines
 }
 

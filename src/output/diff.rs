@@ -9,6 +9,7 @@ use crate::diagnostic::redact::{TextKind, hide};
 const CONTEXT_LINES: usize = 3;
 
 /// Returns the diff between two versions of the file `name`. It is empty if they are equal.
+/// Secrets are masked, and control characters are replaced.
 pub fn unified(name: &str, before: &str, after: &str) -> String {
     let diff = TextDiff::from_lines(before, after);
     let name = super::one_line(name);
@@ -16,8 +17,11 @@ pub fn unified(name: &str, before: &str, after: &str) -> String {
     let unified = diff.unified_diff().context_radius(CONTEXT_LINES).header(&old, &new).to_string();
     let escape = |character| if matches!(character, '\t' | '\n') { character } else { replace_control(character) };
     let mask_line = |line: &str| {
-        let (line, end) = line.strip_suffix('\r').map_or((line, "\n"), |line| (line, "\r\n"));
-        hide(line, TextKind::Lines).chars().map(escape).collect::<String>() + end
+        let (content, line_ending) = match line.strip_suffix('\r') {
+            Some(content) => (content, "\r\n"),
+            None => (line, "\n"),
+        };
+        hide(content, TextKind::Lines).chars().map(escape).collect::<String>() + line_ending
     };
     unified.split_terminator('\n').map(mask_line).collect()
 }

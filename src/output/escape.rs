@@ -27,11 +27,12 @@ pub(super) fn csv(text: &str) -> String {
 }
 
 /// Escapes a line of GitHub or GitLab Markdown. Code spans in single backticks are kept.
+/// If a backtick is unpaired or doubled, the entire line is escaped.
 #[cfg(feature = "chinese")]
 pub(super) fn markdown(text: &str) -> String {
     let text = one_line(text);
-    let has_spans = text.matches('`').count().is_multiple_of(2) && !text.contains("``");
-    if !has_spans {
+    let has_unpaired_backtick = !text.matches('`').count().is_multiple_of(2);
+    if has_unpaired_backtick || text.contains("``") {
         return escape_markdown_text(&text);
     }
     // Splitting at backticks puts the code spans at odd indexes.

@@ -56,11 +56,12 @@ pub(super) fn extract(source: &Source, spans: &[Span], secrets: &[Span], find_ma
     let mut start = first.line_start;
     for line_number in first.line_number..=last.line_number {
         let masked = masked_line(&source.text, start, secrets, find_masks)?;
-        for (located, range) in
-            located_spans.iter().zip(&mut excerpt.ranges).filter(|(located, _)| located.line_number == line_number)
-        {
-            let span = masked_range(&masked, start, located.span);
-            *range = excerpt.text.len() + span.start..excerpt.text.len() + span.end;
+        let line_offset = excerpt.text.len();
+        for (located, range) in located_spans.iter().zip(&mut excerpt.ranges) {
+            if located.line_number == line_number {
+                let range_in_line = masked_range(&masked, start, located.span);
+                *range = line_offset + range_in_line.start..line_offset + range_in_line.end;
+            }
         }
         excerpt.text.extend([&masked.text, "\n"]);
         start = next_line_start(&source.text, start);
@@ -82,18 +83,26 @@ fn next_line_start(text: &str, start: usize) -> usize {
     rest.find('\n').map_or(text.len(), |newline| start + newline + 1)
 }
 
+/// Returns the offset in `line` at which the first of the `secrets` begins; `None` if only whitespace would be masked.
+/// `line_start` is the offset of `line` in its source.
+fn first_secret_offset(line: &str, line_start: usize, secrets: &[Span]) -> Option<usize> {
+    let line_end = line_start + line.len();
+    let indent = line.len() - line.trim_start_matches(' ').len();
+    let ranges = secrets.iter().map(|secret| secret.range());
+    let overlapping = ranges.filter(|secret| secret.start < line_end && secret.end > line_start);
+    // A secret that starts in an earlier line is masked from the end of this line's indentation.
+    let offset = overlapping.map(|secret| secret.start.checked_sub(line_start).unwrap_or(indent)).min()?;
+    let secret_text = line.get(offset..)?;
+    if secret_text.trim().is_empty() { None } else { Some(offset) }
+}
+
 /// Returns the line at offset `start` with its secrets masked, and without its line break.
 ///
 /// A span in `secrets` is masked to the end of the line. Returns `None` if the line is too long to show.
 fn masked_line(text: &str, start: usize, secrets: &[Span], find_masks: FindMasks<'_>) -> Option<MaskedLine> {
     let (before, rest) = text.split_at_checked(start)?;
     let line = rest.split(['\n', '\r']).next().unwrap_or_default();
-    let indent = line.len() - line.trim_start_matches(' ').len();
-    let overlapping = secrets.iter().map(|secret| secret.range()).filter(|secret| secret.start < start + line.len());
-    let overlapping = overlapping.filter(|secret| secret.end > start);
-    // A secret that starts in an earlier line is masked from the end of this line's indentation.
-    let secret_start = overlapping.map(|secret| secret.start.checked_sub(start).unwrap_or(indent)).min();
-    let secret_start = secret_start.filter(|from| line.get(*from..).is_some_and(|secret| !secret.trim().is_empty()));
+    let secret_start = first_secret_offset(line, start, secrets);
     let visible_length = secret_start.unwrap_or(line.len());
     if visible_length > MAX_LINE_BYTES {
         return None;
@@ -119,25 +128,20 @@ fn masked_line(text: &str, start: usize, secrets: &[Span], find_masks: FindMasks
 /// Maps a source span to its range in the masked line. `start` is the offset of that line in the source.
 /// A span that overlaps a mask covers the whole mask.
 fn masked_range(masked: &MaskedLine, start: usize, span: Span) -> Range<usize> {
-    let to_masked_offset = |offset: u32, is_end: bool| {
-        let offset = (offset as usize).saturating_sub(start);
-        // The end of a span is exclusive, so a mask that starts exactly there does not affect it.
-        let last_mask_before = masked
-            .masks
-            .iter()
-            .rfind(|(hidden, _)| if is_end { hidden.start < offset } else { hidden.start <= offset });
-        let moved = match last_mask_before {
-            Some((hidden, mask_start)) if is_end || offset >= hidden.end => {
-                mask_start + MASK.len() + offset.saturating_sub(hidden.end)
-            }
-            // The span starts inside the hidden text.
-            Some((_, mask_start)) => *mask_start,
-            None => offset,
-        };
-        masked.text.floor_char_boundary(moved)
+    let span_start = (span.start as usize).saturating_sub(start);
+    let span_end = (span.end as usize).saturating_sub(start);
+    let masked_start = match masked.masks.iter().rfind(|(hidden, _)| hidden.start <= span_start) {
+        Some((hidden, mask_start)) if span_start < hidden.end => *mask_start,
+        Some((hidden, mask_start)) => mask_start + MASK.len() + (span_start - hidden.end),
+        None => span_start,
     };
-    let from = to_masked_offset(span.start, false);
-    from..to_masked_offset(span.end, true).max(from)
+    // The end of a span is exclusive, so a mask that starts exactly there does not affect it.
+    let masked_end = match masked.masks.iter().rfind(|(hidden, _)| hidden.start < span_end) {
+        Some((hidden, mask_start)) => mask_start + MASK.len() + span_end.saturating_sub(hidden.end),
+        None => span_end,
+    };
+    let from = masked.text.floor_char_boundary(masked_start);
+    from..masked.text.floor_char_boundary(masked_end).max(from)
 }
 
 #[cfg(test)]

@@ -22,18 +22,18 @@ pub struct ManifestFile {
 /// If names collide, ignoring case, the namespace and API group are appended after a `_`. If they still collide, a
 /// number is appended.
 pub fn files(objects: &[Rendered]) -> Vec<ManifestFile> {
-    let short: Vec<String> = objects.iter().map(short_name).collect();
-    let mut uses: BTreeMap<String, usize> = BTreeMap::new();
-    for name in &short {
-        *uses.entry(name.to_ascii_lowercase()).or_default() += 1;
+    let short_names: Vec<String> = objects.iter().map(short_name).collect();
+    let mut name_counts: BTreeMap<String, usize> = BTreeMap::new();
+    for name in &short_names {
+        *name_counts.entry(name.to_ascii_lowercase()).or_default() += 1;
     }
-    let names = objects.iter().zip(&short).map(|(object, short)| match uses.get(&short.to_ascii_lowercase()) {
-        Some(1) => short.clone(),
-        _ => long_name(object, short),
-    });
     let mut reserved = BTreeSet::new();
-    let files = objects.iter().zip(names.map(|name| reserve_unique_name(name, &mut reserved)));
-    files.map(|(object, name)| ManifestFile { name, text: manifest::document(object) }).collect()
+    let files = objects.iter().zip(&short_names).map(|(object, short)| {
+        let is_unique = name_counts.get(&short.to_ascii_lowercase()) == Some(&1);
+        let preferred_name = if is_unique { short.clone() } else { long_name(object, short) };
+        ManifestFile { name: reserve_unique_name(preferred_name, &mut reserved), text: manifest::document(object) }
+    });
+    files.collect()
 }
 
 /// Returns `KIND-NAME`, made safe for use as a file name.

@@ -54,12 +54,19 @@ impl<'a> ExcerptMasker<'a> {
 /// Returns the YAML, JSON and properties keys of a line, each with the offset after it.
 fn keys_in_line(line: &str) -> impl Iterator<Item = (&str, usize)> {
     word_ranges(line).into_iter().filter_map(move |range| {
-        let (word, rest) = (line.get(range.clone())?, line.get(range.end..)?);
-        // A properties key is written as `key=value` or as `key = value`.
-        let properties_key =
-            || word.split_once('=').map(|(key, _)| key).or(rest.trim_start().starts_with('=').then_some(word));
-        Some((parse_yaml_key(word, rest).or_else(properties_key)?, range.end))
+        let word = line.get(range.clone())?;
+        let rest = line.get(range.end..)?;
+        let key = parse_yaml_key(word, rest).or_else(|| parse_properties_key(word, rest))?;
+        Some((key, range.end))
     })
+}
+
+/// Returns the key if `word` starts `key=value` or `key = value`. `rest` is the text after `word`.
+fn parse_properties_key<'a>(word: &'a str, rest: &str) -> Option<&'a str> {
+    match word.split_once('=') {
+        Some((key, _)) => Some(key),
+        None => rest.trim_start().starts_with('=').then_some(word),
+    }
 }
 
 /// Finds the first key in `line` whose value is free text, and returns the offset after that key.
@@ -71,19 +78,22 @@ fn free_text_start(line: &str) -> Option<usize> {
 
 /// Returns true if a line is nested, by its indentation, below a key that holds free text.
 fn is_below_free_text(preceding_text: &str, line: &str) -> bool {
-    // A YAML list item may have the same indentation as its parent key, so the item counts as half a level deeper.
+    // Depth is twice the indentation, plus 1 for a list item, because an item may be indented like its parent key.
     let depth =
         |line: &str| 2 * (line.len() - line.trim_start().len()) + usize::from(line.trim_start().starts_with('-'));
     let is_blank_or_comment = |line: &str| matches!(line.trim_start().as_bytes(), [] | [b'#', ..]);
+    // Walk upwards. A key encloses `line` if it is shallower than `line` and than every line in between.
     let mut min_depth = depth(line);
     for above in preceding_text.rsplit('\n').filter(|above| !is_blank_or_comment(above)) {
         let key = above.trim_start_matches([' ', '\t', '-']);
         let key_depth = 2 * (above.len() - key.len());
-        if key_depth < min_depth && free_text_start(above).is_some() {
+        let encloses_line = key_depth < min_depth;
+        if encloses_line && free_text_start(above).is_some() {
             return true;
         }
         let is_object_start = key_depth <= min_depth && key.trim_start_matches('"').starts_with("apiVersion");
-        if min_depth == 0 || is_object_start {
+        let is_at_top_level = min_depth == 0;
+        if is_at_top_level || is_object_start {
             break;
         }
         min_depth = min_depth.min(depth(above));

@@ -18,13 +18,11 @@ fn workflow_command(positions: &Positions<'_>, diagnostic: &Diagnostic) -> Strin
         Severity::Warning => "warning",
         Severity::Error => "error",
     };
-    let location = positions.get(diagnostic.location);
-    let location =
-        location.map(|(name, at)| format!("file={},line={},col={},", github_property(name), at.line, at.column));
+    let location_properties = match positions.get(diagnostic.location) {
+        Some((name, at)) => format!("file={},line={},col={},", github_property(name), at.line, at.column),
+        None => String::new(),
+    };
     let title = format!("{} {}", diagnostic.code, diagnostic.code.name);
-    format!(
-        "::{level} {}title={title}::{}\n",
-        location.unwrap_or_default(),
-        github_message(&message_and_help(diagnostic))
-    )
+    let message = github_message(&message_and_help(diagnostic));
+    format!("::{level} {location_properties}title={title}::{message}\n")
 }

@@ -51,31 +51,38 @@ pub(crate) fn merge_groups(sources: &Sources, groups: &[Group<'_>], language: La
     let listed = groups
         .iter()
         .flat_map(|group| [&group.first].into_iter().chain(group.others.iter().take(MAX_LISTED_LOCATIONS)));
-    let listed: Diagnostics = listed.map(|finding| (*finding).clone()).collect();
-    let listed = if language == Language::Chinese { chinese::translate_diagnostics(&listed) } else { listed };
-    let positions = Positions::new(sources, &listed);
+    let english: Diagnostics = listed.map(|finding| (*finding).clone()).collect();
+    let translated = if language == Language::Chinese { chinese::translate_diagnostics(&english) } else { english };
+    let positions = Positions::new(sources, &translated);
     // The findings are in the order of `groups`, so each group takes its own from this iterator.
-    let mut listed = listed.iter();
+    let mut remaining = translated.iter();
     let merge = |group: &Group<'_>| {
-        let first = listed.next()?;
+        let first = remaining.next()?;
+        let mut combined = first.clone();
         // Omit the field path if the source excerpt already shows the field.
-        let path = first.path.clone().filter(|_| first.secret || first.location.is_none());
-        let mut combined = Diagnostic { path, ..first.clone() };
-        for other in listed.by_ref().take(group.others.len().min(MAX_LISTED_LOCATIONS)) {
-            let (name, at) = positions.get(other.location)?;
-            let location = format!("{name}:{}:{}", at.line, at.column);
-            // Show only the notes and help that differ from those of the first finding.
-            let notes = other.notes.iter().filter(|note| !first.notes.contains(note));
-            let distinct: Vec<&str> =
-                notes.chain(other.help.iter().filter(|_| other.help != first.help)).map(String::as_str).collect();
-            let template = if distinct.is_empty() { ALSO_AT } else { ALSO_AT_WITH_DETAILS };
-            combined
-                .notes
-                .push(template.format(language, &[&location, &distinct.join(Localized("; ", "；").text(language))]));
+        let has_excerpt = first.location.is_some() && !first.secret;
+        if has_excerpt {
+            combined.path = None;
         }
-        let rest = group.others.len().checked_sub(MAX_LISTED_LOCATIONS).filter(|rest| *rest > 0);
-        combined.notes.extend(rest.map(|rest| MORE_LOCATIONS.format(language, &[&rest.to_string()])));
+        for other in remaining.by_ref().take(group.others.len().min(MAX_LISTED_LOCATIONS)) {
+            let (file, position) = positions.get(other.location)?;
+            let location = format!("{file}:{}:{}", position.line, position.column);
+            combined.notes.push(also_at_note(&location, other, first, language));
+        }
+        let omitted = group.others.len().saturating_sub(MAX_LISTED_LOCATIONS);
+        if omitted > 0 {
+            combined.notes.push(MORE_LOCATIONS.format(language, &[&omitted.to_string()]));
+        }
         Some(combined)
     };
     groups.iter().filter_map(merge).collect()
+}
+
+/// Returns the note that `other` occurs at `location`, with the notes and help in which `other` differs from `first`.
+fn also_at_note(location: &str, other: &Diagnostic, first: &Diagnostic, language: Language) -> String {
+    let distinct_notes = other.notes.iter().filter(|note| !first.notes.contains(note));
+    let distinct_help = if other.help == first.help { None } else { other.help.as_ref() };
+    let details: Vec<&str> = distinct_notes.chain(distinct_help).map(String::as_str).collect();
+    let template = if details.is_empty() { ALSO_AT } else { ALSO_AT_WITH_DETAILS };
+    template.format(language, &[location, &details.join(Localized("; ", "；").text(language))])
 }

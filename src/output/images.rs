@@ -58,11 +58,17 @@ fn copy_commands(image: &ImageUse, tool: CopyTool, registry: Option<&str>) -> Op
     let Some((from, to)) = Reference::parse(source).zip(Reference::parse(&target)) else {
         return Some(format!("# cannot copy {}: invalid image reference\n", write::scalar(source)));
     };
-    let (pull_from, tagged_source, to) = (pull_reference(&from), push_reference(&from), push_reference(&to));
-    (tagged_source != to).then(|| match tool {
-        CopyTool::Skopeo => skopeo_command(&pull_from, &to),
-        CopyTool::Nerdctl => pull_tag_push("nerdctl", "pull --all-platforms", "push --all-platforms", &pull_from, &to),
-        CopyTool::Ctr => pull_tag_push("ctr", "images pull --all-platforms", "images push", &pull_from, &to),
+    let push_to = push_reference(&to);
+    if push_reference(&from) == push_to {
+        return None;
+    }
+    let pull_from = pull_reference(&from);
+    Some(match tool {
+        CopyTool::Skopeo => skopeo_command(&pull_from, &push_to),
+        CopyTool::Nerdctl => {
+            pull_tag_push("nerdctl", "pull --all-platforms", "push --all-platforms", &pull_from, &push_to)
+        }
+        CopyTool::Ctr => pull_tag_push("ctr", "images pull --all-platforms", "images push", &pull_from, &push_to),
     })
 }
 

@@ -140,7 +140,8 @@ fn arg_entry(arg: &MessageArg) -> ArgEntry<'_> {
 }
 
 fn label_to_note<'a>(positions: &Positions<'a>, label: &'a Label) -> Option<Note<'a>> {
-    Some(Note { place: file_location(positions, label.location)?, text: &label.text })
+    let location = file_location(positions, label.location)?;
+    Some(Note { place: location, text: &label.text })
 }
 
 fn file_location<'a>(positions: &Positions<'a>, location: Location) -> Option<FileLocation<'a>> {

@@ -31,15 +31,19 @@ impl<'a> Positions<'a> {
                 None => (0, Position { line: 1, column: 1 }),
             };
             let between = text.get(start_offset..offset(location)).unwrap_or_default();
-            let position = match between.rsplit_once('\n') {
-                Some((_, last)) => {
-                    Position { line: start.line + between.matches('\n').count(), column: last.chars().count() + 1 }
-                }
-                None => Position { column: start.column + between.chars().count(), ..start },
-            };
-            resolved.push((*location, position));
+            resolved.push((*location, Self::advance(start, between)));
         }
         Self { sources, resolved }
+    }
+
+    /// Returns the position at the end of `text`, which begins at `start`.
+    fn advance(start: Position, text: &str) -> Position {
+        match text.rsplit_once('\n') {
+            Some((_, last_line)) => {
+                Position { line: start.line + text.matches('\n').count(), column: last_line.chars().count() + 1 }
+            }
+            None => Position { column: start.column + text.chars().count(), ..start },
+        }
     }
 
     /// Returns the file name and position of a location, which must belong to one of the diagnostics.
@@ -66,10 +70,14 @@ mod tests {
     fn batch_positions_match_single_lookups() {
         let mut sources = Sources::new();
         let files = [sources.add("a", "ab\n\n中文: x\r\ny"), sources.add("b", "值: 1\n")];
-        let at = |(source, start)| Location { source, span: Span::new(start, start + 1) };
-        let locations = files.into_iter().flat_map(|source| (0..20).map(move |start| (source, start))).map(at);
-        let locations: Vec<Location> = locations.rev().collect();
-        let findings = locations.iter().map(|at| Diagnostic::error(code::INVALID_YAML, "").at(*at)).collect();
+        // The offsets run backwards and past the end of both texts.
+        let mut locations = Vec::new();
+        for source in files {
+            locations.extend((0..20).map(|start| Location { source, span: Span::new(start, start + 1) }));
+        }
+        locations.reverse();
+        let error_at = |location: &Location| Diagnostic::error(code::INVALID_YAML, "").at(*location);
+        let findings = locations.iter().map(error_at).collect();
         let positions = Positions::new(&sources, &findings);
         for location in locations {
             let source = sources.get(location.source).unwrap();

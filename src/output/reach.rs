@@ -14,9 +14,9 @@ pub fn text(reach: &Reach, language: Language) -> String {
 pub fn answer_text(answer: &Answer, language: Language) -> String {
     let separator = Localized(", ", "、").text(language);
     let sources: Vec<String> = answer.only_from.iter().map(|source| source_label(source, language)).collect();
-    let restriction = Localized("works only from {}", "仅以下来源可以连接：{}")
+    let only_from = Localized("works only from {}", "仅以下来源可以连接：{}")
         .format(language, &[&one_line(&sources.join(separator))]);
-    let restriction = (!sources.is_empty()).then_some(restriction.as_str());
+    let restriction = if sources.is_empty() { None } else { Some(only_from.as_str()) };
     let mut text = verdict_lines(&answer.reach, restriction, language);
     text.extend(answer.extra_note.map(|extra_note| SENTENCE_TEMPLATE.format(language, &[extra_note.text(language)])));
     if !answer.objects.is_empty() {

@@ -18,17 +18,18 @@ pub fn resource_list(sources: &Sources, source_id: SourceId, result: &Report<Pos
     let objects: Vec<&Node> = list.items().iter().chain(list.function_config()).collect();
     let mut entries: Vec<Entry> =
         result.diagnostics.iter().map(|diagnostic| diagnostic_entry(&objects, diagnostic)).collect();
-    if let Some(result) = &result.value {
-        entries.extend(result.expanded.iter().map(|item| expansion_entry(&objects, item)));
-        entries.extend(result.objects.iter().flat_map(|object| change_entries(&objects, object)));
+    if let Some(output) = &result.value {
+        entries.extend(output.expanded.iter().map(|item| expansion_entry(&objects, item)));
+        entries.extend(output.objects.iter().flat_map(|object| change_entries(&objects, object)));
     }
     if entries.is_empty() {
         return None;
     }
-    let results = serde_json::to_string(&entries).and_then(|json| serde_json::from_str::<Node>(&json)).ok()?;
+    let entries_json = serde_json::to_string(&entries).ok()?;
+    let results_node = serde_json::from_str::<Node>(&entries_json).ok()?;
     match &result.value {
-        Some(result) => documents::with_results(&result.texts(text).collect::<String>(), results),
-        None => documents::with_results(text, results),
+        Some(output) => documents::with_results(&output.texts(text).collect::<String>(), results_node),
+        None => documents::with_results(text, results_node),
     }
 }
 

@@ -33,8 +33,9 @@ pub fn text(status: &Status, language: crate::i18n::Language, colour: super::tex
         findings = crate::i18n::chinese::translate_diagnostics(&findings);
     }
     let context = super::text::Context { sources: &Sources::new(), secrets: &[], language };
-    let (translator, findings) = (Translator::new(language), super::text::blocks(context, &findings, colour));
-    paragraphs(&[overview(status, translator), findings, coverage(status, translator)])
+    let translator = Translator::new(language);
+    let findings_text = super::text::blocks(context, &findings, colour);
+    paragraphs(&[overview(status, translator), findings_text, coverage(status, translator)])
 }
 
 /// Returns the verdict line and the table of broker groups.
@@ -42,7 +43,10 @@ pub fn overview(status: &Status, translator: Translator) -> String {
     let mut verdict = String::new();
     for sentence in &status.summary {
         // Chinese has no space between sentences.
-        verdict.extend([if verdict.ends_with('.') { " " } else { "" }, &translator.message(sentence)]);
+        if verdict.ends_with('.') {
+            verdict.push(' ');
+        }
+        verdict.push_str(&translator.message(sentence));
     }
     let titles = [msg!("BROKER GROUP"), msg!("MASTER"), msg!("IN SYNC"), msg!("DISK"), msg!("OLDEST MESSAGE")];
     let rows = status.broker_groups.iter().map(|group| table_row(group, translator));
@@ -53,20 +57,26 @@ pub fn overview(status: &Status, translator: Translator) -> String {
 /// Formats one broker group. `?` marks an unknown value.
 fn table_row(group: &BrokerGroupStatus, translator: Translator) -> [String; 5] {
     let or_unknown = |value: Option<String>| value.unwrap_or_else(|| "?".to_owned());
-    let masters = group.masters.as_ref().map(|masters| match masters.join(", ") {
-        _ if masters.is_empty() => translator.message(&msg!("(no master)")),
-        names if group.read_only == Some(true) => format!("{names} {}", translator.message(&msg!("(read-only)"))),
-        names => names,
+    let masters = group.masters.as_ref().map(|masters| {
+        let names = masters.join(", ");
+        if masters.is_empty() {
+            translator.message(&msg!("(no master)"))
+        } else if group.read_only == Some(true) {
+            format!("{names} {}", translator.message(&msg!("(read-only)")))
+        } else {
+            names
+        }
     });
     let in_sync = msg!("{} of {}", or_unknown(group.in_sync.map(|count| count.to_string())), group.replicas);
-    let oldest = group.oldest_message_seconds.map_or_else(|| "-".into(), duration);
-    let oldest = group.retention_hours.map(|hours| translator.message(&msg!("{} (retention: {} h)", oldest, hours)));
+    let oldest_age = group.oldest_message_seconds.map_or_else(|| "-".into(), duration);
+    let age_and_retention =
+        group.retention_hours.map(|hours| translator.message(&msg!("{} (retention: {} h)", oldest_age, hours)));
     [
         group.name.clone(),
         or_unknown(masters),
         translator.message(&in_sync),
         or_unknown(group.disk_percent.map(|percent| format!("{percent}%"))),
-        or_unknown(oldest),
+        or_unknown(age_and_retention),
     ]
 }
 
@@ -80,7 +90,9 @@ pub fn coverage(status: &Status, translator: Translator) -> String {
     let mut failures: Vec<Message> =
         status.failed_requests.iter().take(MAX_LISTED_FAILURES).map(failure_line).collect();
     let omitted = status.failed_requests.len().saturating_sub(MAX_LISTED_FAILURES);
-    failures.extend((omitted > 0).then(|| msg!("{} more failures are not shown", omitted)));
+    if omitted > 0 {
+        failures.push(msg!("{} more failures are not shown", omitted));
+    }
     failures.extend(status.hints.iter().map(|hint| msg!("help: {}", hint)));
     let ignored = status.checks.iter().filter(|check| check.state == CheckState::Ignored);
     paragraphs(&[

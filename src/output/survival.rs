@@ -140,14 +140,14 @@ fn join_clauses(clauses: &[String], language: Language) -> String {
 /// Returns the verdict: what fails, whether producers can still send, and whether messages are lost.
 /// Without `assessment`, the verdict omits the length of the pause and the codes of findings that risk message loss.
 fn format_verdict(failure: &Failure, outcome: &Outcome, assessment: Option<&Assessment>, language: Language) -> String {
-    let sending = match outcome.sending {
+    let producers_template = match outcome.sending {
         Sending::Stops => PRODUCERS_STOP,
         Sending::GoesOn if outcome.pause == 0 => PRODUCERS_CONTINUE,
         Sending::GoesOn if assessment.is_some_and(Assessment::is_pause_measured) => PRODUCERS_RESUME_WITHIN,
         Sending::GoesOn => PRODUCERS_RESUME,
     };
     let risks = assessment.map_or_else(Vec::new, risk_codes);
-    let messages = match outcome.messages {
+    let messages_template = match outcome.messages {
         Messages::Kept if risks.is_empty() => NO_LOSS,
         Messages::Kept if outcome.affects_no_broker() => NO_BROKER_FAILS,
         Messages::Kept => MESSAGES_AT_RISK,
@@ -155,20 +155,25 @@ fn format_verdict(failure: &Failure, outcome: &Outcome, assessment: Option<&Asse
         Messages::Wait => UNAVAILABLE_OR_LOST,
         Messages::Lost => MESSAGES_LOST,
     };
-    let failure = match failure {
-        _ if assessment.is_some_and(|assessment| assessment.any_zone.is_some()) => {
-            IF_ONE_ZONE_FAILS.format(language, &[])
-        }
+    let is_any_zone = assessment.is_some_and(|assessment| assessment.any_zone.is_some());
+    let condition = if is_any_zone { IF_ONE_ZONE_FAILS.format(language, &[]) } else { if_clause(failure, language) };
+    let producers = producers_template.format(language, &[&outcome.pause.to_string()]);
+    let messages = messages_template.format(language, &[&join_names(&risks, language)]);
+    let verdict = VERDICT_TEMPLATE.format(language, &[&condition, &producers, &messages]);
+    let disconnects_some_clients = !outcome.cut_off.is_empty() && outcome.sending == Sending::GoesOn;
+    if disconnects_some_clients { verdict + DISCONNECT_CAVEAT.text(language) } else { verdict }
+}
+
+/// Returns the start of the verdict, such as "If any two nodes fail".
+fn if_clause(failure: &Failure, language: Language) -> String {
+    match failure {
         Failure::OneNode => IF_ONE_NODE_FAILS.format(language, &[]),
         Failure::TwoNodes => IF_TWO_NODES_FAIL.format(language, &[]),
-        Failure::Named(names) => (if names.len() == 1 { IF_NAMED_FAILS } else { IF_SEVERAL_NAMED_FAIL })
-            .format(language, &[&join_names(names, language)]),
-    };
-    let sending = sending.format(language, &[&outcome.pause.to_string()]);
-    let verdict = VERDICT_TEMPLATE
-        .format(language, &[&failure, &sending, &messages.format(language, &[&join_names(&risks, language)])]);
-    let is_cut_off = !outcome.cut_off.is_empty() && outcome.sending == Sending::GoesOn;
-    verdict + if is_cut_off { DISCONNECT_CAVEAT.text(language) } else { "" }
+        Failure::Named(names) => {
+            let template = if names.len() == 1 { IF_NAMED_FAILS } else { IF_SEVERAL_NAMED_FAIL };
+            template.format(language, &[&join_names(names, language)])
+        }
+    }
 }
 
 fn risk_codes(assessment: &Assessment) -> Vec<String> {
@@ -185,13 +190,13 @@ fn detail_lines(outcome: &Outcome, language: Language) -> impl Iterator<Item = S
 fn format_group_outcome(outcome: &GroupOutcome, language: Language) -> String {
     let (remaining, brokers) = (outcome.left.to_string(), outcome.brokers.to_string());
     // The English text counts the other groups, and the Chinese text counts all of them.
-    let others =
-        if language == Language::English { outcome.count.saturating_sub(1) } else { outcome.count }.to_string();
+    let displayed_count = if language == Language::English { outcome.count.saturating_sub(1) } else { outcome.count };
+    let displayed_count = displayed_count.to_string();
     let first = join_names(std::slice::from_ref(&outcome.group), language);
     let name = match outcome.count {
         1 => first,
-        2 => ONE_OTHER_GROUP.format(language, &[&first, &others]),
-        _ => OTHER_GROUPS.format(language, &[&first, &others]),
+        2 => ONE_OTHER_GROUP.format(language, &[&first, &displayed_count]),
+        _ => OTHER_GROUPS.format(language, &[&first, &displayed_count]),
     };
     GROUP_OUTCOME_TEMPLATE
         .format(language, &[&name, &remaining, &brokers, describe_reason(outcome.reason).text(language)])
@@ -203,10 +208,11 @@ const MAX_NAMES: usize = 6;
 /// Joins names into a list, and escapes their control characters.
 fn join_names(names: &[String], language: Language) -> String {
     let mut text = String::new();
-    for (number, name) in names.iter().take(MAX_NAMES).enumerate() {
-        if number > 0 {
-            text += if number + 1 == names.len() { Localized(" and ", " 和 ") } else { Localized(", ", "、") }
-                .text(language);
+    for (index, name) in names.iter().take(MAX_NAMES).enumerate() {
+        if index > 0 {
+            let is_last = index + 1 == names.len();
+            let separator = if is_last { Localized(" and ", " 和 ") } else { Localized(", ", "、") };
+            text += separator.text(language);
         }
         text += &one_line(name);
     }

@@ -130,14 +130,13 @@ fn excerpt_elements<'a>(
     locations: &[LabelledLocation<'a>],
     diagnostic: &Diagnostic,
 ) -> Vec<Element<'a>> {
-    let source =
-        locations.first().and_then(|(location, _)| Some((location.source, context.sources.get(location.source)?)));
-    let Some((id, source)) = source else { return Vec::new() };
-    let secrets = context.secrets.iter().filter(|secret| secret.source == id);
-    let secrets: Vec<Span> = secrets.map(|secret| secret.span).collect();
+    let Some((first_location, _)) = locations.first() else { return Vec::new() };
+    let Some(source) = context.sources.get(first_location.source) else { return Vec::new() };
+    let secrets = context.secrets.iter().filter(|secret| secret.source == first_location.source);
+    let secret_spans: Vec<Span> = secrets.map(|secret| secret.span).collect();
     let spans: Vec<Span> = locations.iter().map(|(location, _)| location.span).collect();
-    let free_text = ExcerptMasker::new(diagnostic);
-    match excerpt::extract(source, &spans, &secrets, &|before, line| free_text.ranges_to_mask(before, line)) {
+    let masker = ExcerptMasker::new(diagnostic);
+    match excerpt::extract(source, &spans, &secret_spans, &|before, line| masker.ranges_to_mask(before, line)) {
         Some(excerpt) if !diagnostic.secret => {
             let annotations = locations.iter().zip(excerpt.ranges).map(|((_, text), range)| annotation(*text, range));
             let snippet = Snippet::source(excerpt.text).line_start(excerpt.first_line).annotations(annotations);

@@ -57,8 +57,11 @@ pub fn plugin(name: &str) -> Option<Diagnostic> {
 
 /// Returns a diagnostic if a built-in plugin does not accept the option.
 pub fn option(plugin: &str, name: &str) -> Option<Diagnostic> {
-    let known = OPTIONS.iter().find_map(|line| line.strip_prefix(plugin)?.strip_prefix(' '))?;
-    check_name(name, &format!("{plugin} {name}"), &msg!("option `{}` in `{}`", name, plugin), known)
+    // Each line starts with the name of its plugin. Options of other plugins are not checked.
+    let known_options = OPTIONS.iter().find_map(|line| line.strip_prefix(plugin)?.strip_prefix(' '))?;
+    let qualified_name = format!("{plugin} {name}");
+    let description = msg!("option `{}` in `{}`", name, plugin);
+    check_name(name, &qualified_name, &description, known_options)
 }
 
 /// Reports a plugin or option if `name` is not in the space-separated `known_names`.

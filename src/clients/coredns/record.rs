@@ -57,7 +57,7 @@ pub fn records_with_addresses(access: &Access) -> Result<Vec<(Ipv4Addr, Record)>
     if !errors.is_empty() {
         return Err(errors);
     }
-    Ok(all_records.into_iter().filter_map(|record| Some((record.address?, record))).collect())
+    Ok(all_records.into_iter().filter_map(|record| record.address.map(|address| (address, record))).collect())
 }
 
 /// Returns the error for a node whose address is a host name. Hosts entries need an IP address.
@@ -73,11 +73,11 @@ fn host_name_error(node: &ClusterNode) -> Diagnostic {
 
 /// Returns the DNS record of an endpoint; `None` if the endpoint is not exposed or has no advertised DNS name.
 fn endpoint_record(access: &Access, endpoint: &Endpoint) -> Option<Record> {
-    let ExternalEndpoint { name, address, port, .. } = endpoint.outside.clone()?;
+    let ExternalEndpoint { name: Some(name), address, port, .. } = endpoint.outside.clone()? else { return None };
     let service = naming::service_fqdn(&endpoint.service, &access.release.namespace, &access.cluster_domain);
     Some(Record {
         role: endpoint.role,
-        name: name?,
+        name,
         address: address.parse().ok(),
         node: address,
         port,

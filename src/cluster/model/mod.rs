@@ -52,8 +52,11 @@ impl Model {
     /// Lists the sets of brokers whose config keys could not be checked. Each entry has the form `label: reason`.
     pub fn unchecked_configs(&self) -> Vec<String> {
         // The check needs both the config and the RocketMQ version's key list. An `Err` says why one is unknown.
-        let reason = |brokers: &Brokers| brokers.config.as_ref().err().or(brokers.keys.as_ref().err()).cloned();
-        self.brokers.iter().filter_map(|brokers| Some(format!("{}: {}", brokers.label, reason(brokers)?))).collect()
+        let describe_if_unchecked = |brokers: &Brokers| match (&brokers.config, &brokers.keys) {
+            (Err(reason), _) | (_, Err(reason)) => Some(format!("{}: {}", brokers.label, reason)),
+            (Ok(_), Ok(_)) => None,
+        };
+        self.brokers.iter().filter_map(describe_if_unchecked).collect()
     }
 }
 
@@ -72,7 +75,7 @@ impl ModelSource {
         if self == Self::Values { for_values.into() } else { for_manifests.into() }
     }
 
-    /// Like [`Self::select_text`], for translatable messages.
+    /// Returns `for_values` if the model was built from values, and `for_manifests` otherwise.
     pub(crate) fn select_message(self, for_values: impl Into<Message>, for_manifests: impl Into<Message>) -> Message {
         if self == Self::Values { for_values.into() } else { for_manifests.into() }
     }

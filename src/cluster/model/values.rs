@@ -81,7 +81,10 @@ fn name_server_pods(cluster: &Cluster) -> PodGroup {
 fn model_proxies(cluster: &Cluster, proxies: &crate::cluster::Proxies) -> Proxies {
     let address = proxies.entrance.as_ref().filter(|external| external.is_node).map(|external| &external.address);
     let mut nodes = cluster.nodes.iter().filter(|node| Some(&node.address.value) == address);
-    let only_node = nodes.next().filter(|_| nodes.next().is_none());
+    let only_node = match (nodes.next(), nodes.next()) {
+        (Some(node), None) => Some(node),
+        _ => None,
+    };
     let name = naming::proxies(&cluster.release.name);
     let pods = pod_names(&name, *proxies.replicas);
     // Proxies always have preferred anti-affinity (`is_apart`), but no required anti-affinity group (`circle`).
@@ -99,11 +102,11 @@ fn requires_anti_affinity(cluster: &Cluster) -> bool {
 /// Returns the Pods of a broker group. A local volume pins a broker to its node.
 fn broker_pods(cluster: &Cluster, group: &BrokerGroup) -> PodGroup {
     let is_pinned = cluster.brokers.persistence.r#type == PersistenceType::Local;
-    let nodes = group.members.iter().filter_map(|member| cluster.nodes.get(member.node?));
+    let nodes = group.members.iter().filter_map(|member| member.node).filter_map(|index| cluster.nodes.get(index));
     let pod_group = PodGroup {
         name: group.stateful_set.clone(),
         pods: group.members.iter().map(|member| member.pod.clone()).collect(),
-        nodes: nodes.filter(|_| is_pinned).map(|node| node.name.value.clone()).collect(),
+        nodes: if is_pinned { nodes.map(|node| node.name.value.clone()).collect() } else { Vec::new() },
         is_apart: requires_anti_affinity(cluster),
         // No anti-affinity group: these Pods may share a node with other broker groups.
         circle: None,

@@ -150,9 +150,10 @@ fn name_server_endpoint(cluster: &Cluster, ordinal: u32) -> Endpoint {
 
 /// Returns a name server's node port endpoint. Nodes are assigned round-robin, because every node serves the port.
 fn name_server_node_endpoint(cluster: &Cluster, pod: &str, ordinal: u32) -> Option<ExternalEndpoint> {
-    let node = usize::try_from(ordinal).ok().and_then(|ordinal| cluster.nodes.iter().cycle().nth(ordinal))?;
-    let first = u32::from(**cluster.name_servers.first_node_port.as_ref()?);
-    Some(external_endpoint(cluster, pod, &node_address(node), first + ordinal))
+    let node_index = usize::try_from(ordinal).ok()?;
+    let node = cluster.nodes.iter().cycle().nth(node_index)?;
+    let first_port = cluster.name_servers.first_node_port.as_ref()?;
+    Some(external_endpoint(cluster, pod, &node_address(node), u32::from(first_port.value) + ordinal))
 }
 
 fn node_address(node: &ClusterNode) -> ExternalAddress {

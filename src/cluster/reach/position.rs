@@ -217,11 +217,12 @@ impl Access {
         if lacks_external_port && !self.has_chosen_ports {
             return (Fails, reasons::NAME_SERVERS_NOT_EXPOSED, Some(reasons::EXPOSE_NAME_SERVERS));
         }
-        let has_brokers = self.has_brokers();
-        if lacks_external_port || !has_brokers {
-            let reason =
-                if has_brokers { reasons::REPLACE_NODE_PLACEHOLDER } else { reasons::ADVERTISED_ADDRESS_UNKNOWN };
-            return (Works, reason, lacks_external_port.then_some(reasons::LOOK_UP_NODE_PORT));
+        if !self.has_brokers() {
+            let remedy = lacks_external_port.then_some(reasons::LOOK_UP_NODE_PORT);
+            return (Works, reasons::ADVERTISED_ADDRESS_UNKNOWN, remedy);
+        }
+        if lacks_external_port {
+            return (Works, reasons::REPLACE_NODE_PLACEHOLDER, Some(reasons::LOOK_UP_NODE_PORT));
         }
         let has_domain = !self.external.domain.is_empty();
         match (advertise, position) {
@@ -257,7 +258,7 @@ impl Access {
             return Some(cluster_dns_name(&endpoint.fqdn, &endpoint.pod));
         }
         let outside = endpoint.outside.as_ref()?;
-        let advertised = outside.name.as_ref().filter(|_| !is_name_server);
+        let advertised = if is_name_server { None } else { outside.name.as_ref() };
         let Some(name) = advertised else { return network_dns_name(outside) };
         let service = naming::service_fqdn(&endpoint.service, &self.release.namespace, &self.cluster_domain);
         // Without a domain, the advertised name is that of a Service in the client's own namespace.
@@ -330,10 +331,12 @@ fn name_server_endpoints(endpoints: &[Endpoint]) -> impl Iterator<Item = &Endpoi
 
 /// Returns `host:port` of a name server. External clients get the node or load balancer address, not a Pod DNS name.
 fn name_server_address(server: &Endpoint, position: Position) -> String {
+    if position.is_in_cluster() {
+        return format!("{}:{}", server.fqdn, server.port);
+    }
     match &server.outside {
-        Some(ExternalEndpoint { address, port, .. }) if !position.is_in_cluster() => format!("{address}:{port}"),
+        Some(ExternalEndpoint { address, port, .. }) => format!("{address}:{port}"),
         // The input does not show the external address, so print placeholders for the user to replace.
-        None if !position.is_in_cluster() => format!("{}:PORT", ExternalEndpoint::NODE),
-        _ => format!("{}:{}", server.fqdn, server.port),
+        None => format!("{}:PORT", ExternalEndpoint::NODE),
     }
 }

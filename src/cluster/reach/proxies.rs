@@ -21,7 +21,8 @@ impl Access {
     /// Returns how a remoting client at `position` connects through a proxy; `None` if no proxy is reachable.
     pub(crate) fn reach_by_proxy(&self, position: Position) -> Option<Reach> {
         let is_grpc = false;
-        let reach = reach_via_proxy(self.find_proxy_endpoint(is_grpc)?, position)?;
+        let remoting_endpoint = self.find_proxy_endpoint(is_grpc)?;
+        let reach = reach_via_proxy(remoting_endpoint, position)?;
         let Localized(reason, reason_zh) = reasons::REMOTING_THROUGH_PROXY;
         Some(Reach { reason, reason_zh, ..reach })
     }
@@ -36,12 +37,11 @@ impl Access {
 /// Returns how a client at `position` connects to `proxy`; `None` if the client is external and the proxy is not
 /// exposed.
 fn reach_via_proxy(proxy: &Endpoint, position: Position) -> Option<Reach> {
-    let (host, port, name, reason) = match &proxy.outside {
-        _ if position.is_in_cluster() => {
-            (&proxy.fqdn, proxy.port, Some(cluster_dns_name(&proxy.fqdn, &proxy.pod)), reasons::VIA_PROXY_SERVICE)
-        }
-        Some(outside) => (&outside.address, outside.port, network_dns_name(outside), reasons::PROXY_EXPOSED),
-        None => return None,
+    let (host, port, name, reason) = if position.is_in_cluster() {
+        (&proxy.fqdn, proxy.port, Some(cluster_dns_name(&proxy.fqdn, &proxy.pod)), reasons::VIA_PROXY_SERVICE)
+    } else {
+        let external = proxy.outside.as_ref()?;
+        (&external.address, external.port, network_dns_name(external), reasons::PROXY_EXPOSED)
     };
     Some(Reach {
         // Clients use the proxy's address in place of the name server list.

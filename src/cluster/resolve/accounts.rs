@@ -44,9 +44,9 @@ fn check_acl_rules(input: &ResolveInput<'_>, user_index: usize, user: &User, dia
 /// Returns the command that creates an ACL user's Secret with a random password.
 /// With `is_admin`, the Secret also holds `username=admin`.
 pub fn secret_command(namespace: &str, secret: &str, is_admin: bool) -> String {
-    let name = if is_admin { " --from-literal=username=admin" } else { "" };
+    let username_flag = if is_admin { " --from-literal=username=admin" } else { "" };
     format!(
-        "kubectl -n {namespace} create secret generic {secret}{name} --from-literal=password={}",
+        "kubectl -n {namespace} create secret generic {secret}{username_flag} --from-literal=password={}",
         password_command()
     )
 }

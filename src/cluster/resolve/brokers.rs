@@ -164,7 +164,7 @@ impl GroupBuilder<'_> {
         match *self.external.exposure {
             Exposure::Inside => None,
             Exposure::NodePort | Exposure::HostNetwork => {
-                let node = self.input.values.nodes.get(node?)?;
+                let node = node.and_then(|index| self.input.values.nodes.get(index))?;
                 Some(ExternalAddress { at: node.name.clone(), address: node.address.clone(), is_node: true })
             }
             Exposure::LoadBalancer => self.external.load_balancer_at(pod),
@@ -175,12 +175,10 @@ impl GroupBuilder<'_> {
     /// only if the `external.type` needs a distinct port per group or per replica.
     fn main_port(&self, group: u32, ordinal: u32) -> u32 {
         let (broker, exposure) = (&self.input.values.broker, &self.external.exposure);
-        let group = if exposure.is_exposed() { group } else { 0 };
-        let ordinal = if exposure.has_port_per_replica() { ordinal } else { 0 };
         let offset = |count: u32, step: u16| count.saturating_mul(u32::from(step));
-        self.first_port
-            .saturating_add(offset(group, broker.group_port_stride))
-            .saturating_add(offset(ordinal, broker.port_step))
+        let group_offset = if exposure.is_exposed() { offset(group, broker.group_port_stride) } else { 0 };
+        let replica_offset = if exposure.has_port_per_replica() { offset(ordinal, broker.port_step) } else { 0 };
+        self.first_port.saturating_add(group_offset).saturating_add(replica_offset)
     }
 }
 

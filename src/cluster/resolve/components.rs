@@ -119,14 +119,11 @@ pub(super) fn console(input: &ResolveInput<'_>, version: &Fact<Version>) -> Opti
 fn console_login(values: &Values) -> Login {
     let auth = &values.console.auth;
     let allows_anonymous_access = auth.open;
-    if values.acl.enabled && !allows_anonymous_access {
-        Login::Accounts
-    } else if !values.acl.enabled && !auth.existing_secret.is_empty() {
-        Login::Users(auth.existing_secret.clone())
-    } else {
-        // No login is required.
-        Login::Nobody
+    // `Login::Nobody` means that no login is required.
+    if values.acl.enabled {
+        return if allows_anonymous_access { Login::Nobody } else { Login::Accounts };
     }
+    if auth.existing_secret.is_empty() { Login::Nobody } else { Login::Users(auth.existing_secret.clone()) }
 }
 
 /// Selects the source of metrics: the brokers if this version has built-in metrics, else the exporter if its image is

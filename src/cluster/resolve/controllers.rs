@@ -7,9 +7,11 @@ use crate::values::{Mode, Placement};
 
 /// Resolves the controllers; `None` unless the cluster uses `mode: controller`.
 pub(super) fn controllers(input: &ResolveInput<'_>, image: &Image, release: &Release) -> Option<Controllers> {
+    if input.values.mode != Mode::Controller {
+        return None;
+    }
     let values = &input.values.controller;
     let (stateful_set, replicas, process) = match values.placement {
-        _ if input.values.mode != Mode::Controller => return None,
         Placement::NameServers => {
             let replicas = input.field_fact("namesrv.replicas", input.values.namesrv.replicas);
             (naming::name_servers(&release.name), replicas, None)

@@ -192,9 +192,9 @@ fn resolve_nodes(input: &ResolveInput<'_>) -> Fact<Vec<ClusterNode>> {
 /// Reports each node that has no address, if external clients connect through nodes. Every node needs an address,
 /// because clients may use it to reach a broker, a name server or the console.
 fn check_node_addresses(cluster: &Cluster) -> impl Iterator<Item = Diagnostic> {
-    let nodes =
-        cluster.nodes.iter().filter(|node| cluster.external.exposure.uses_node_addresses() && node.address.is_empty());
-    nodes.map(|node| {
+    let needs_addresses = cluster.external.exposure.uses_node_addresses();
+    let nodes_without_address = cluster.nodes.iter().filter(move |node| needs_addresses && node.address.is_empty());
+    nodes_without_address.map(|node| {
         node.address
             .error(code::INVALID_VALUE, msg!("node `{}` has no address for external clients", *node.name))
             .at(node.address.location.or(node.name.location))

@@ -89,10 +89,9 @@ pub(super) fn release(
             return None;
         }
     };
-    let (name_must_start_with_letter, namespace_must_start_with_letter) = (true, false);
     let errors = [
-        check_dns_label("name", &release.name, loaded.name.as_ref(), name_must_start_with_letter),
-        check_dns_label("namespace", &release.namespace, loaded.namespace.as_ref(), namespace_must_start_with_letter),
+        check_dns_label("name", &release.name, loaded.name.as_ref()),
+        check_dns_label("namespace", &release.namespace, loaded.namespace.as_ref()),
         check_name_lengths(input, &release),
     ];
     let is_valid = errors.iter().all(Option::is_none);
@@ -124,15 +123,15 @@ fn requested_or_declared(
 /// Validates a DNS label. A Service name must start with a letter (RFC 1035), but a namespace need not (RFC 1123).
 ///
 /// `field` is `name` or `namespace`. `declared` gives the error its location, if the document sets the value.
-fn check_dns_label(
-    field: &str,
-    value: &str,
-    declared: Option<&Located>,
-    must_start_with_letter: bool,
-) -> Option<Diagnostic> {
+fn check_dns_label(field: &str, value: &str, declared: Option<&Located>) -> Option<Diagnostic> {
+    // The cluster name is the prefix of Service names.
+    let must_start_with_letter = field == "name";
     let allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
-    let has_valid_start =
-        value.starts_with(|c: char| c.is_ascii_lowercase() || (!must_start_with_letter && c.is_ascii_digit()));
+    let has_valid_start = if must_start_with_letter {
+        value.starts_with(|c: char| c.is_ascii_lowercase())
+    } else {
+        value.starts_with(|c: char| c.is_ascii_lowercase() || c.is_ascii_digit())
+    };
     let has_valid_end = value.ends_with(|c: char| c.is_ascii_lowercase() || c.is_ascii_digit());
     if value.chars().all(allowed) && has_valid_start && has_valid_end && value.len() <= naming::LABEL_LIMIT {
         return None;

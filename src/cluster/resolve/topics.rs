@@ -56,21 +56,22 @@ fn check_acl_topics(input: &ResolveInput<'_>, cluster: &Cluster, topics: &[Topic
         return;
     }
     let users = cluster.acl.iter().flat_map(|acl| acl.users.iter().enumerate());
-    let rules = users.flat_map(|(index, user)| user.rules.iter().enumerate().map(move |rule| (index, rule)));
     // The topic is empty in a rule for a consumer group, and `*` in a rule for all topics.
     let is_known = |name: &str| ["", "*"].contains(&name) || topics.iter().any(|topic| topic.name == name);
-    for (user, (rule_index, rule)) in rules {
-        if is_known(&rule.topic) {
-            continue;
+    for (user_index, user) in users {
+        for (rule_index, rule) in user.rules.iter().enumerate() {
+            if is_known(&rule.topic) {
+                continue;
+            }
+            let suggestion = nearest(&rule.topic, topics.iter().map(|topic| topic.name.as_str()));
+            let help = match suggestion {
+                Some(suggestion) => msg!("did you mean `{}`?", suggestion),
+                None => "add the topic to `topics`, or ignore this warning if it is created elsewhere".into(),
+            };
+            let field = input.field_fact(&format!("acl.users[{user_index}].rules[{rule_index}].topic"), ());
+            let message = msg!("an ACL rule refers to topic `{}`, which is not in `topics`", rule.topic);
+            diagnostics.push(field.warning(code::CONTRADICTION, message).help(help));
         }
-        let suggestion = nearest(&rule.topic, topics.iter().map(|topic| topic.name.as_str()));
-        let help = match suggestion {
-            Some(suggestion) => msg!("did you mean `{}`?", suggestion),
-            None => "add the topic to `topics`, or ignore this warning if it is created elsewhere".into(),
-        };
-        let field = input.field_fact(&format!("acl.users[{user}].rules[{rule_index}].topic"), ());
-        let message = msg!("an ACL rule refers to topic `{}`, which is not in `topics`", rule.topic);
-        diagnostics.push(field.warning(code::CONTRADICTION, message).help(help));
     }
 }
 

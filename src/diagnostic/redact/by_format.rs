@@ -20,7 +20,8 @@ const MAX_PASSWORD_LENGTH: usize = 512;
 
 /// Returns the byte range of a secret that starts in `word` or directly follows it. `word` is a byte range in `text`.
 pub(super) fn find_secret(text: &str, word: &Range<usize>) -> Option<Range<usize>> {
-    let (word_text, rest) = (text.get(word.clone())?, text.get(word.end..)?);
+    let word_text = text.get(word.clone())?;
+    let rest = text.get(word.end..)?;
     if word_text.ends_with(PEM_BEGIN) {
         return private_key_length(rest).map(|length| word.end - PEM_BEGIN.len()..word.end + length);
     }
@@ -50,9 +51,9 @@ fn private_key_length(rest: &str) -> Option<usize> {
         return None;
     }
     // The key ends with the dashes that close `-----END LABEL-----`. A truncated key extends to the end of the text.
-    let end_label_start = rest.find("-----END").map(|offset| offset + "-----END".len());
-    let key_end = end_label_start.and_then(|start| Some(start + rest.get(start..)?.find("-----")? + "-----".len()));
-    Some(key_end.unwrap_or(rest.len()))
+    let after_end_keyword = rest.split_once("-----END").map_or("", |(_, after)| after);
+    let after_key = after_end_keyword.split_once("-----").map_or("", |(_, after)| after);
+    Some(rest.len() - after_key.len())
 }
 
 /// Returns the length of the base64 text at the start of `rest`. Later lines are included only if they are entirely
@@ -60,7 +61,9 @@ fn private_key_length(rest: &str) -> Option<usize> {
 fn base64_length(rest: &str) -> usize {
     let is_allowed = |ch: char| ch.is_ascii_alphanumeric() || ch.is_whitespace() || "+/=".contains(ch);
     let Some(end) = rest.find(|ch| !is_allowed(ch)) else { return rest.len() };
-    rest.get(..end).and_then(|part| part.rfind('\n')).unwrap_or(end)
+    // The character at `end` is not base64, so its line is excluded, unless that is the first line.
+    let previous_line_end = rest.get(..end).and_then(|base64| base64.rfind('\n'));
+    previous_line_end.unwrap_or(end)
 }
 
 /// Returns the offset of the first whitespace or delimiter in `rest`, or the length of `rest` if it has none.
@@ -94,7 +97,8 @@ fn find_url_password(rest: &str) -> Option<Range<usize>> {
     let start = match before_host.find("://") {
         Some(scheme_end) => {
             let name_start = scheme_end + "://".len();
-            name_start + before_host.get(name_start..)?.find(':')? + 1
+            let (user_name, _) = before_host.get(name_start..)?.split_once(':')?;
+            name_start + user_name.len() + 1
         }
         // Without a scheme, the password starts after the leading colon.
         None => ":".len(),
@@ -102,5 +106,6 @@ fn find_url_password(rest: &str) -> Option<Range<usize>> {
     let password = before_host.get(start..)?;
     // Ignore image references such as `registry:5000/image:tag@sha256:…`, which resemble `user:password@host`.
     let is_port = password.split_once('/').is_some_and(|(port, _)| port.bytes().all(|digit| digit.is_ascii_digit()));
-    (!is_port && !host.starts_with("sha256:")).then_some(start..before_host.len())
+    let is_image_reference = is_port || host.starts_with("sha256:");
+    if is_image_reference { None } else { Some(start..before_host.len()) }
 }

@@ -10,26 +10,34 @@ const WHITESPACE: [char; 2] = [' ', '\t'];
 
 /// Returns the range of the value after `word`, if `word` is the key of a secret.
 pub(super) fn find_secret(text: &str, word: &Range<usize>, kind: TextKind) -> Option<Range<usize>> {
-    let (name, rest) = (text.get(word.clone())?, text.get(word.end..)?);
+    let name = text.get(word.clone())?;
+    let rest = text.get(word.end..)?;
     let value = value_after_key(name, rest, kind)?;
     // In a file, any `value:` field may hold a secret, as in the `env` of a container.
     let may_be_secret = is_secret_name(name) || (kind == TextKind::Lines && name == "value");
+    if !may_be_secret {
+        return None;
+    }
     // A mapping such as `secret: {secretName: a}` only refers to a secret.
-    if !may_be_secret || (is_secret_reference_key(name) && is_collection(value)) {
+    if is_secret_reference_key(name) && is_collection(value) {
         return None;
     }
     let start = text.len() - value.len();
     // In JSON that is embedded in a string, backslashes precede the opening quote.
     let escape_depth = value.len() - value.trim_start_matches('\\').len();
-    let secret = match value.get(escape_depth..)?.chars().next().filter(|first| QUOTES.contains(first)) {
+    let opening_quote = value.trim_start_matches('\\').chars().next().filter(|first| QUOTES.contains(first));
+    let secret = match opening_quote {
         Some(quote) => {
             let after_quote = start + escape_depth + 1;
             after_quote..find_closing_quote(text, after_quote, escape_depth, quote)
         }
         None => start..unquoted_value_end(text, word.start, start),
     };
-    let is_public = !is_secret_name(name) && text.get(secret.clone()).is_some_and(is_jvm_options);
-    (!is_public).then_some(secret)
+    if is_secret_name(name) {
+        return Some(secret);
+    }
+    // The key is `value`, which is safe to show if it holds only JVM options.
+    if text.get(secret.clone()).is_some_and(is_jvm_options) { None } else { Some(secret) }
 }
 
 /// Returns true if the value consists only of JVM options. Such a value is not masked as a whole: each option is
@@ -55,7 +63,8 @@ fn value_after_key<'a>(name: &str, rest: &'a str, kind: TextKind) -> Option<&'a 
     if !name.starts_with('-') {
         // In a file, whitespace alone can separate a key from its value, as in a Corefile.
         let has_whitespace = after_whitespace.len() < after_key.len();
-        return (kind == TextKind::Lines && name != "value" && has_whitespace).then_some(after_whitespace);
+        let allows_whitespace_separator = kind == TextKind::Lines && name != "value";
+        return (allows_whitespace_separator && has_whitespace).then_some(after_whitespace);
     }
     // The argument of a command-line option may be a separate list item.
     let next_item = after_key.trim_start_matches([' ', '\t', '\r', '\n', ',']);
@@ -80,14 +89,15 @@ fn is_collection(value: &str) -> bool {
 fn find_closing_quote(text: &str, value_start: usize, escape_depth: usize, quote: char) -> usize {
     let rest = text.get(value_start..).unwrap_or_default();
     let is_closing = |offset: &usize| {
-        let (inside, after) = rest.split_at_checked(*offset).unwrap_or_default();
+        let (inside, from_quote) = rest.split_at_checked(*offset).unwrap_or_default();
         let backslashes = inside.len() - inside.trim_end_matches('\\').len();
+        let is_escaped_like_opening =
+            if escape_depth == 0 { backslashes % 2 == 0 } else { backslashes == escape_depth };
         // If word characters or another quote directly follow a quote, that quote is part of the secret.
-        let after_quote = after.chars().nth(1);
         let continues_value =
             |next: char| next == quote || !next.is_ascii() || next.is_ascii_alphanumeric() || "_-./:=".contains(next);
-        let matches_opening = if escape_depth == 0 { backslashes % 2 == 0 } else { backslashes == escape_depth };
-        !after_quote.is_some_and(continues_value) && matches_opening
+        let ends_value = !from_quote.chars().nth(1).is_some_and(continues_value);
+        is_escaped_like_opening && ends_value
     };
     let end = rest.match_indices(quote).map(|(offset, _)| offset).find(is_closing);
     end.map_or(text.len(), |end| value_start + end - escape_depth)
@@ -99,9 +109,9 @@ fn unquoted_value_end(text: &str, key_start: usize, value_start: usize) -> usize
     let before = text.get(..key_start).unwrap_or_default().trim_end_matches(QUOTES);
     let key_column = before.len() - before.rfind('\n').map_or(0, |newline| newline + 1);
     let mut lines = text.get(value_start..).unwrap_or_default().split_inclusive('\n');
-    let mut line_end = value_start + lines.next().map_or(0, str::len);
-    let mut end =
-        value_start + text.get(value_start..line_end).unwrap_or_default().trim_end_matches(['\r', '\n']).len();
+    let first_line = lines.next().unwrap_or_default();
+    let mut line_end = value_start + first_line.len();
+    let mut end = value_start + first_line.trim_end_matches(['\r', '\n']).len();
     for line in lines {
         let content = line.trim_start_matches(' ');
         let indent = line.len() - content.len();

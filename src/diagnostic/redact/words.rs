@@ -166,17 +166,22 @@ fn is_option(word: &str) -> bool {
 /// variable reference, or the path of a script or config file.
 fn is_non_secret_word(word: &str) -> bool {
     let word = word.trim_end_matches(';');
-    let file = word.rsplit('/').next().unwrap_or_default();
-    let is_path = word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/._-$()".contains(&byte));
     let variable = word.strip_prefix('$').map(|name| name.trim_matches(['(', ')']));
     let is_variable = variable.is_some_and(|name| name.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_'));
     let is_small_number = word.len() <= 3 && is_number(word);
     // `-XX:OnError` and similar flags contain a shell command.
     let is_jvm_flag =
         ["-Xm", "-Xss", "-XX:"].iter().any(|prefix| word.starts_with(prefix)) && !word.starts_with("-XX:On");
-    let is_known_file = || {
-        NON_SECRET_COMMAND_WORDS.split(' ').any(|command| command == file)
-            || [".conf", ".json", ".properties", ".sh", ".xml", ".yml"].iter().any(|end| file.ends_with(end))
-    };
-    is_option(word) || is_small_number || is_jvm_flag || is_variable || (is_path && is_known_file())
+    is_option(word) || is_small_number || is_jvm_flag || is_variable || is_command_or_config_path(word)
+}
+
+/// Returns true for the name or path of a known command, a script or a config file.
+fn is_command_or_config_path(word: &str) -> bool {
+    let is_path = word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/._-$()".contains(&byte));
+    if !is_path {
+        return false;
+    }
+    let file = word.rsplit('/').next().unwrap_or_default();
+    NON_SECRET_COMMAND_WORDS.split(' ').any(|command| command == file)
+        || [".conf", ".json", ".properties", ".sh", ".xml", ".yml"].iter().any(|end| file.ends_with(end))
 }

@@ -33,28 +33,36 @@ pub(crate) fn translate_clap(english: &str) -> Option<String> {
 /// Translates `english` with the longest matching template in `tables`, and translates its arguments recursively.
 /// `depth` is the number of nesting levels that remain.
 fn translate_by_matching(tables: &[&'static str], english: &str, depth: usize) -> Option<String> {
-    let depth = depth.checked_sub(1)?;
+    let remaining_depth = depth.checked_sub(1)?;
+    let entries = tables.iter().copied().flat_map(parse_entries);
+    let matches = entries.filter_map(|(template, chinese)| {
+        let args = extract_template_args(template, english)?;
+        Some((template, chinese, args))
+    });
     // If several templates match, the longest is the most specific.
-    let matches =
-        tables.iter().copied().flat_map(parse_entries).filter_map(|(template, chinese)| {
-            Some((template.len(), chinese, extract_template_args(template, english)?))
-        });
-    let (_, chinese, args) = matches.max_by_key(|(length, ..)| *length)?;
-    Some(fill_placeholders(chinese, &args, |arg| translate_by_matching(tables, arg, depth)))
+    let (_, chinese, args) = matches.max_by_key(|(template, ..)| template.len())?;
+    Some(fill_placeholders(chinese, &args, |arg| translate_by_matching(tables, arg, remaining_depth)))
 }
 
 /// Matches `text` against `template`, and returns the substring that fills each placeholder; `None` if they do not
 /// match.
 fn extract_template_args<'a>(template: &str, text: &'a str) -> Option<Vec<&'a str>> {
-    let mut pieces = template.split("{}");
-    let mut rest = text.strip_prefix(pieces.next()?)?;
+    // The literals are the fixed text before, between and after the placeholders.
+    let mut literals = template.split("{}").peekable();
+    let prefix = literals.next()?;
+    let mut rest = text.strip_prefix(prefix)?;
     let mut args = Vec::new();
-    let mut pieces = pieces.peekable();
-    while let Some(piece) = pieces.next() {
-        let is_last = pieces.peek().is_none();
-        let (arg, after) = if is_last { (rest.strip_suffix(piece)?, "") } else { rest.split_once(piece)? };
+    while let Some(literal) = literals.next() {
+        let is_last = literals.peek().is_none();
+        if is_last {
+            let last_arg = rest.strip_suffix(literal)?;
+            args.push(last_arg);
+            return Some(args);
+        }
+        let (arg, after) = rest.split_once(literal)?;
         args.push(arg);
         rest = after;
     }
+    // A template without placeholders must equal the text.
     rest.is_empty().then_some(args)
 }

@@ -71,8 +71,11 @@ fn translate_diagnostic(mut diagnostic: Diagnostic) -> Diagnostic {
     let texts = std::iter::once(&mut diagnostic.message).chain(&mut diagnostic.notes).chain(&mut diagnostic.help);
     for text in texts.chain(diagnostic.labels.iter_mut().map(|label| &mut label.text)) {
         // The fields of `Diagnostic` are public, so a text may have been assigned directly and have no template.
-        let message = messages.iter().find(|message| message.as_str() == text.as_str());
-        if let Some(chinese) = message.map_or_else(|| translate_formatted(text), translate_or_match) {
+        let translation = match messages.iter().find(|message| message.as_str() == text.as_str()) {
+            Some(message) => translate_or_match(message),
+            None => translate_formatted(text),
+        };
+        if let Some(chinese) = translation {
             *text = chinese;
         }
     }
@@ -96,7 +99,8 @@ pub fn translate(message: &Message) -> Option<String> {
         MessageArg::Text(text) => text.clone(),
     });
     let args: Vec<String> = args.collect();
-    Some(fill_placeholders(lookup(message.template())?, &args, |arg| lookup(arg).map(str::to_owned)))
+    let chinese_template = lookup(message.template())?;
+    Some(fill_placeholders(chinese_template, &args, |arg| lookup(arg).map(str::to_owned)))
 }
 
 /// Returns the Chinese description of a code in the ranges 0xx and 1xx.
@@ -118,11 +122,13 @@ fn fill_placeholders(
     args: &[impl AsRef<str>],
     translate_arg: impl Fn(&str) -> Option<String>,
 ) -> String {
-    let (mut text, mut rest, mut next_index) = (CjkSpacingBuffer::default(), chinese, 0);
+    let mut text = CjkSpacingBuffer::default();
+    let mut rest = chinese;
+    let mut next_index = 0;
     while let Some((before, after)) = rest.split_once('{') {
         text.push(before);
-        let number = after.split_once('}').filter(|(number, _)| number.chars().all(|ch| ch.is_ascii_digit()));
-        let Some((number, remainder)) = number else {
+        let placeholder = after.split_once('}').filter(|(number, _)| number.chars().all(|ch| ch.is_ascii_digit()));
+        let Some((number, remainder)) = placeholder else {
             // This brace is literal text, not a placeholder.
             text.push("{");
             rest = after;
@@ -130,7 +136,9 @@ fn fill_placeholders(
         };
         // `{1}` names its argument; `{}` takes the next one.
         let index = number.parse().unwrap_or(next_index);
-        next_index += usize::from(number.is_empty());
+        if number.is_empty() {
+            next_index += 1;
+        }
         let arg = args.get(index).map_or("", AsRef::as_ref);
         // Text between backticks is user input.
         let translated = if text.is_inside_backticks() { None } else { translate_arg(arg) };
@@ -169,7 +177,11 @@ fn is_ideograph(ch: char) -> bool {
 /// Parses a catalogue file into pairs of English template and translation.
 fn parse_entries(table: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
     let mut lines = table.lines().filter(|line| !line.is_empty());
-    std::iter::from_fn(move || Some((lines.next()?, lines.next()?)))
+    std::iter::from_fn(move || {
+        let english = lines.next()?;
+        let chinese = lines.next()?;
+        Some((english, chinese))
+    })
 }
 
 #[cfg(test)]

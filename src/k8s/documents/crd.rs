@@ -25,7 +25,7 @@ pub fn is_crd(document: &str) -> bool {
     line_ends.all(|line_end| {
         let line = document.get(line_start..line_end).unwrap_or_default();
         line_start = line_end + 1;
-        is_conventional_line(line, &mut field_indent)
+        accept_line(line, &mut field_indent)
     })
 }
 
@@ -40,10 +40,11 @@ fn has_unusual_line_break(text: &[u8]) -> bool {
     memchr3_iter(b'\r', 0xc2, 0xe2, text).any(is_unusual)
 }
 
-/// Returns true if the line fits a `CustomResourceDefinition` in block style: it has only the expected top-level keys,
-/// and no second-level key that can hold a Pod spec. Deeper lines always fit. Updates `field_indent`, the indentation
-/// of the second-level keys in the current top-level section.
-fn is_conventional_line(line: &str, field_indent: &mut Option<usize>) -> bool {
+/// Reads the next line, and returns true if it fits a `CustomResourceDefinition` in block style.
+///
+/// A top-level key must be one of the expected ones. A second-level key must not be able to hold a Pod spec. Deeper
+/// lines always fit. `field_indent` tracks the indentation of the second-level keys in the current top-level section.
+fn accept_line(line: &str, field_indent: &mut Option<usize>) -> bool {
     let indentation = line.bytes().take_while(|byte| *byte == b' ').count();
     if field_indent.is_some_and(|field_indent| indentation > field_indent) {
         return true;

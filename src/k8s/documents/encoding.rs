@@ -121,7 +121,9 @@ pub fn decode_any(name: &str, mut bytes: Vec<u8>) -> Result<(String, Encoding), 
     let encoding = Encoding::detect(&bytes);
     let is_text = |byte: &u8| *byte >= b' ' || byte.is_ascii_whitespace();
     // `decode` handles UTF-16 and valid UTF-8, and reports binary input.
-    if encoding.charset != Charset::Utf8 || std::str::from_utf8(&bytes).is_ok() || !bytes.iter().all(is_text) {
+    let is_other_ascii_superset =
+        encoding.charset == Charset::Utf8 && std::str::from_utf8(&bytes).is_err() && bytes.iter().all(is_text);
+    if !is_other_ascii_superset {
         return decode(name, bytes);
     }
     bytes.drain(..encoding.bom().len());
@@ -202,10 +204,15 @@ fn placeholder_to_byte(character: char) -> Option<u8> {
 fn from_utf16(name: &str, bytes: &[u8], unit_from_bytes: impl Fn([u8; 2]) -> u16) -> Result<String, Diagnostics> {
     let (units, rest) = bytes.as_chunks();
     let mut is_valid = rest.is_empty();
-    let characters = char::decode_utf16(units.iter().map(|unit| unit_from_bytes(*unit)));
     let mut text = String::with_capacity(units.len());
-    // Stop at the first invalid character, so that `text` is the valid prefix for the error's position.
-    text.extend(characters.inspect(|result| is_valid &= result.is_ok()).map_while(Result::ok));
+    for decoded in char::decode_utf16(units.iter().map(|unit| unit_from_bytes(*unit))) {
+        let Ok(character) = decoded else {
+            // Stop at the first invalid character, so that `text` is the valid prefix for the error's position.
+            is_valid = false;
+            break;
+        };
+        text.push(character);
+    }
     if is_valid {
         return Ok(text);
     }

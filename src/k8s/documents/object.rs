@@ -89,8 +89,10 @@ impl Identity {
 impl Identity {
     /// Returns the same text as `Display`, as a translatable message.
     pub(crate) fn to_message(&self) -> Message {
+        if !self.kind.is_empty() {
+            return self.to_string().into();
+        }
         match &self.namespace {
-            _ if !self.kind.is_empty() => self.to_string().into(),
             Some(namespace) => msg!("object without a kind {}", format!("{namespace}/{}", self.name)),
             None if self.name.is_empty() => msg!("object without a kind"),
             None => msg!("object without a kind {}", self.name),

@@ -91,12 +91,15 @@ impl CleanedText {
     /// Converts CR-only line endings to LF. Kubernetes splits input only at LF, so it would otherwise read only the
     /// first document.
     fn convert_carriage_returns(&mut self) {
-        if self.text.trim_end().contains('\n') || !self.text.trim_end().contains('\r') {
+        let trimmed = self.text.trim_end();
+        let has_only_cr_line_endings = trimmed.contains('\r') && !trimmed.contains('\n');
+        if !has_only_cr_line_endings {
             return;
         }
         let is_content = |line: &str| !line.trim().is_empty() && !line.starts_with('#') && !line.starts_with("---");
         // Find the `---` between the first two documents. An earlier `---` may only open the first document.
-        let separator_offset = self.text.match_indices("\r---").take(2).map(|(cr, _)| cr + 1).find(|offset| {
+        let mut first_two_separators = self.text.match_indices("\r---").take(2).map(|(cr, _)| cr + 1);
+        let separator_offset = first_two_separators.find(|offset| {
             let (before, after) = self.text.split_at(*offset);
             before.split('\r').any(is_content) && after.split('\r').any(is_content)
         });
@@ -106,27 +109,31 @@ impl CleanedText {
         self.text = self.text.replace('\r', "\n");
     }
 
-    /// Overwrites prompts and log lines with text of the same length, so that byte offsets do not change.
+    /// Blanks out prompts and log lines. The replacements have the same length, so that byte offsets do not change.
     fn remove_terminal_lines(&mut self) {
         let removed = terminal::find_terminal_lines(&self.text);
         if removed.is_empty() {
             return;
         }
-        // `is_json` stays `None` until the first character of real content shows the format.
-        let (mut cleaned, mut is_json) = (String::with_capacity(self.text.len()), None);
+        let mut cleaned = String::with_capacity(self.text.len());
+        // The first character of real content shows whether the input is JSON or YAML.
+        let mut first_content_char: Option<char> = None;
         for (range, line_kind) in removed {
             let kept = self.text.get(cleaned.len()..range.start).unwrap_or_default();
             let starts_object =
                 || self.text.get(range.end..).is_some_and(|rest| rest.trim_start().starts_with("apiVersion:"));
-            is_json = is_json.or(kept.trim_start().chars().next().map(|first| matches!(first, '{' | '[')));
+            first_content_char = first_content_char.or(kept.trim_start().chars().next());
+            let is_yaml = first_content_char.is_some_and(|first| !matches!(first, '{' | '['));
+            let fits_separator = range.len() >= "---".len();
             // JSON has no comments, so fill the line with spaces. In YAML, turn the line into a comment or a separator,
             // because a line of spaces could continue a block scalar.
-            let fits_separator = range.len() >= "---".len();
-            let marker = match is_json {
+            let marker = if !is_yaml {
+                ""
+            } else if line_kind == TerminalLineKind::Prompt && fits_separator && starts_object() {
                 // A prompt before an object separates the output of two commands.
-                Some(false) if line_kind == TerminalLineKind::Prompt && fits_separator && starts_object() => "---",
-                Some(false) => "#",
-                _ => "",
+                "---"
+            } else {
+                "#"
             };
             cleaned.extend([kept, marker, &" ".repeat(range.len().saturating_sub(marker.len()))]);
             self.record_problem(range, PasteProblem::TerminalLine(line_kind));
@@ -149,12 +156,16 @@ impl CleanedText {
 
 /// Returns the offsets of the brackets and commas of a JSON array of Kubernetes objects; `None` for any other text.
 fn array_punctuation_offsets(text: &str) -> Option<Vec<usize>> {
-    let mut rest = text.trim_start().strip_prefix('[').filter(|rest| rest.contains("\"apiVersion\""))?;
-    let mut offsets = vec![text.len() - rest.len() - 1];
+    let mut rest = text.trim_start().strip_prefix('[')?;
+    if !rest.contains("\"apiVersion\"") {
+        return None;
+    }
+    let opening_bracket = text.len() - rest.len() - 1;
+    let mut offsets = vec![opening_bracket];
     while rest.trim_start().starts_with('{') {
         // Skip one JSON object, then record the `,` or `]` after it.
         let mut values = serde_json::Deserializer::from_str(rest).into_iter::<IgnoredAny>();
-        values.next()?.ok()?;
+        let Some(Ok(IgnoredAny)) = values.next() else { return None };
         rest = rest.get(values.byte_offset()..)?.trim_start();
         offsets.push(text.len() - rest.len());
         if rest.trim_end() == "]" {

@@ -106,9 +106,10 @@ impl ResourceList<'_> {
 
 /// Returns true if the item is local config, which stays in the list but is never applied.
 pub fn is_local_config(item: &Node) -> bool {
-    let is_marked = |(name, expected): &(&str, Option<&str>)| match annotation(item, name) {
-        Some(actual) => expected.is_none_or(|expected| expected == actual),
-        None => false,
+    let is_marked = |(name, required_value): &(&str, Option<&str>)| match (annotation(item, name), *required_value) {
+        (None, _) => false,
+        (Some(_), None) => true,
+        (Some(actual), Some(required)) => actual == required,
     };
     LOCAL_CONFIG_ANNOTATIONS.iter().any(is_marked)
 }

@@ -43,7 +43,8 @@ pub fn is_empty(stream: &[u8]) -> bool {
 pub fn is_without_objects(stream: &[u8]) -> bool {
     // Fast path: nearly every input has a `kind` key near its start.
     let is_json = stream.trim_ascii_start().starts_with(b"{");
-    if stream.starts_with(b"kind:") || memmem::find(stream, if is_json { b"\"kind\"" } else { b"\nkind:" }).is_some() {
+    let kind_key = if is_json { b"\"kind\"" } else { b"\nkind:" };
+    if stream.starts_with(b"kind:") || memmem::find(stream, kind_key).is_some() {
         return false;
     }
     let text = String::from_utf8_lossy(stream);

@@ -76,34 +76,43 @@ const SHELL_COMMAND_NAMES: [&str; 7] = ["kubectl", "helm", "kustomize", "oc", "c
 /// The ranges exclude line endings.
 pub(super) fn find_terminal_lines(text: &str) -> Vec<(Range<usize>, TerminalLineKind)> {
     let has_manifest_section = ["\nMANIFEST:\n", "\nMANIFEST:\r\n"].iter().any(|title| text.contains(title));
-    let (mut matches, mut end) = (Vec::new(), 0);
-    let (mut in_helm_section, mut is_continued) = (false, false);
+    let mut terminal_lines = Vec::new();
+    let mut next_line_start = 0;
+    let mut in_helm_section = false;
+    let mut continues_command = false;
     for raw_line in text.split_inclusive('\n') {
-        let (start, line) = (end, raw_line.trim_end());
-        end += raw_line.len();
+        let line = raw_line.trim_end();
+        let line_start = next_line_start;
+        next_line_start += raw_line.len();
         // If a JSON file has no final line feed, the next prompt follows its closing brace on the same line.
-        let brace_len = usize::from(line.strip_prefix('}').is_some_and(is_prompt));
+        let has_prompt_after_brace = line.strip_prefix('}').is_some_and(is_prompt);
         // Helm's status starts at `NAME: ` and its notes at `NOTES:`. Both last until `HOOKS:` or `MANIFEST:`.
         let starts_helm_section = has_manifest_section && (line == "NOTES:" || line.starts_with("NAME: "));
-        let kind = match line {
-            "HOOKS:" | "MANIFEST:" if has_manifest_section => {
-                in_helm_section = false;
-                Some(TerminalLineKind::HelmSection)
-            }
-            _ if in_helm_section || starts_helm_section => {
-                in_helm_section = true;
-                Some(TerminalLineKind::HelmSection)
-            }
-            "USER-SUPPLIED VALUES:" | "COMPUTED VALUES:" => Some(TerminalLineKind::HelmSection),
-            // After a pasted command, `EOF` ends its here-document.
-            "EOF" if !matches.is_empty() => Some(TerminalLineKind::Prompt),
-            _ if is_continued || brace_len > 0 => Some(TerminalLineKind::Prompt),
-            _ => classify_line(line),
+        let ends_helm_section = has_manifest_section && matches!(line, "HOOKS:" | "MANIFEST:");
+        if starts_helm_section {
+            in_helm_section = true;
+        } else if ends_helm_section {
+            in_helm_section = false;
+        }
+        let is_helm_heading = ends_helm_section || matches!(line, "USER-SUPPLIED VALUES:" | "COMPUTED VALUES:");
+        // After a pasted command, `EOF` ends its here-document.
+        let ends_here_document = line == "EOF" && !terminal_lines.is_empty();
+        let kind = if in_helm_section || is_helm_heading {
+            Some(TerminalLineKind::HelmSection)
+        } else if ends_here_document || continues_command || has_prompt_after_brace {
+            Some(TerminalLineKind::Prompt)
+        } else {
+            classify_line(line)
         };
-        is_continued = kind == Some(TerminalLineKind::Prompt) && line.ends_with(" \\");
-        matches.extend(kind.filter(|_| !line.is_empty()).map(|kind| (start + brace_len..start + line.len(), kind)));
+        continues_command = kind == Some(TerminalLineKind::Prompt) && line.ends_with(" \\");
+        if let Some(kind) = kind
+            && !line.is_empty()
+        {
+            let start = line_start + usize::from(has_prompt_after_brace);
+            terminal_lines.push((start..line_start + line.len(), kind));
+        }
     }
-    matches
+    terminal_lines
 }
 
 /// Returns the kind of terminal output that a line is, or `None` if the line may be file content.

@@ -40,21 +40,18 @@ pub(super) fn read_operation(path: &str, node: &Node, diagnostics: &mut Diagnost
         // The values schema has already rejected unknown operations, so only `add` remains.
         _ => OperationKind::Add,
     };
-    let requires_field = |name| match name {
-        "value" => matches!(kind, OperationKind::Add | OperationKind::Replace | OperationKind::Test),
-        // The other field is `from`.
-        _ => matches!(kind, OperationKind::Move | OperationKind::Copy),
-    };
-    for name in ["value", "from"] {
+    let requires_value = matches!(kind, OperationKind::Add | OperationKind::Replace | OperationKind::Test);
+    let requires_from = matches!(kind, OperationKind::Move | OperationKind::Copy);
+    for (name, is_required) in [("value", requires_value), ("from", requires_from)] {
         let entry = node.as_mapping().and_then(|mapping| mapping.get(name));
         let field = format!("{path}.{name}");
         match entry {
-            None if requires_field(name) => {
+            None if is_required => {
                 let message = msg!("`{}` is missing `{}`, which `{}` requires", path, name, text("op"));
                 let error = Diagnostic::error(code::INVALID_VALUE, message).at(node.location);
                 diagnostics.push(error.path(field).help(msg!("add `{}`", name)));
             }
-            Some(entry) if !requires_field(name) => {
+            Some(entry) if !is_required => {
                 let message = msg!("`{}` is ignored: `{}` does not use `{}`", field, text("op"), name);
                 let info = Diagnostic::info(code::IGNORED_KEY, message).at(entry.key_location.or(node.location));
                 diagnostics.push(info.path(field).help("remove the field"));
@@ -96,11 +93,14 @@ impl Operation {
                 let value = self.resolve_pointer(object, &self.from)?.clone();
                 self.add(object, value)
             }
-            OperationKind::Test if self.resolve_pointer(object, &self.path)?.is_same(&self.value) => Ok(()),
-            OperationKind::Test => Err(self.error(
-                msg!("`test` failed: `{}` has a different value", format_pointer(&self.path)),
-                "check the output of `rmq render` without the patch",
-            )),
+            OperationKind::Test => {
+                let actual = self.resolve_pointer(object, &self.path)?;
+                if actual.is_same(&self.value) {
+                    return Ok(());
+                }
+                let reason = msg!("`test` failed: `{}` has a different value", format_pointer(&self.path));
+                Err(self.error(reason, "check the output of `rmq render` without the patch"))
+            }
         }
     }
 

@@ -40,9 +40,10 @@ const DIRECTIVE_KEY: &str = "$patch";
 
 /// Applies a strategic merge patch.
 pub(super) fn merge(object: &Node, patch: &Node) -> Result<Node, PatchError> {
-    let group = object.get("apiVersion").and_then(Node::as_str).and_then(|version| version.split_once('/'));
+    let api_version = object.get("apiVersion").and_then(Node::as_str).unwrap_or_default();
+    let group = api_version.split_once('/').map_or("", |(group, _)| group);
     // The core group has no name, and the other built-in groups have no dot, as in `apps`, or end in `.k8s.io`.
-    let is_built_in = group.is_none_or(|(group, _)| !group.contains('.') || group.ends_with(".k8s.io"));
+    let is_built_in = !group.contains('.') || group.ends_with(".k8s.io");
     let merger = Merger { is_built_in, kind: object.get("kind").and_then(Node::as_str).unwrap_or_default() };
     if parse_directive(patch)? == Some(Directive::Delete) {
         return Err(PatchError {
@@ -52,7 +53,8 @@ pub(super) fn merge(object: &Node, patch: &Node) -> Result<Node, PatchError> {
         });
     }
     // The root has neither a field name nor a parent field.
-    Ok(merger.merge_value(Some(object), patch, "", "")?.unwrap_or_else(|| object.clone()))
+    let patched = merger.merge_value(Some(object), patch, "", "")?;
+    Ok(patched.unwrap_or_else(|| object.clone()))
 }
 
 /// Applies a strategic merge patch to one object, whose `kind` selects the merge rules.
@@ -94,9 +96,11 @@ impl Merger<'_> {
         };
         for change in patch.as_mapping().into_iter().flatten().filter(|change| change.key != DIRECTIVE_KEY) {
             let before = new.get(&change.key).map(|entry| &entry.value);
-            match self.merge_value(before, &change.value, field, &change.key)? {
-                Some(value) => set_field(&mut new, change, value),
-                None => drop(new.remove(&change.key)),
+            let after = self.merge_value(before, &change.value, field, &change.key)?;
+            if let Some(value) = after {
+                set_field(&mut new, change, value);
+            } else {
+                new.remove(&change.key);
             }
         }
         Ok(Node { value: new.into(), location: old.map_or(patch.location, |old| old.location) })
@@ -117,9 +121,8 @@ impl Merger<'_> {
         let mut changes = Vec::new();
         for item in items {
             // An item with nothing but `$patch: replace` empties the list.
-            if item.as_mapping().is_some_and(|item| item.len() == 1)
-                && parse_directive(item)? == Some(Directive::Replace)
-            {
+            let has_one_key = item.as_mapping().is_some_and(|fields| fields.len() == 1);
+            if has_one_key && parse_directive(item)? == Some(Directive::Replace) {
                 existing = &[];
             } else {
                 changes.push(item);
@@ -135,8 +138,10 @@ impl Merger<'_> {
                 .iter()
                 .position(|old_item| old_item.get(key).is_some_and(|old_key| old_key.is_same(key_value)));
             if parse_directive(item)? != Some(Directive::Delete) {
-                let old = position.and_then(|position| existing.get(position));
-                patched.extend(self.merge_value(old, item, field, field)?.map(|new| (position, new)));
+                let old_item = position.and_then(|position| existing.get(position));
+                if let Some(merged_item) = self.merge_value(old_item, item, field, field)? {
+                    patched.push((position, merged_item));
+                }
             }
             patched_indexes.extend(position);
         }

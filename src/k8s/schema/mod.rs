@@ -61,5 +61,7 @@ fn check_object(object: &Node, path: &str) -> Diagnostics {
 }
 
 fn api_version_and_kind(object: &Node) -> Option<(&str, &str)> {
-    Some((object.get("apiVersion")?.as_str()?, object.get("kind")?.as_str()?))
+    let api_version = object.get("apiVersion").and_then(Node::as_str);
+    let kind = object.get("kind").and_then(Node::as_str);
+    api_version.zip(kind)
 }

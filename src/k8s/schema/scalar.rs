@@ -40,16 +40,22 @@ fn is_rfc3339_time(text: &str) -> bool {
     }
     let Some((date, rest)) = text.split_once('T') else { return false };
     let Some((clock, rest)) = rest.split_at_checked("HH:MM:SS".len()) else { return false };
-    let after_fraction =
-        rest.strip_prefix(['.', ',']).map(|rest| rest.trim_start_matches(|ch: char| ch.is_ascii_digit()));
-    // A fraction needs at least one digit after its separator.
-    let zone = after_fraction.filter(|zone| zone.len() + 1 < rest.len()).unwrap_or(rest);
-    let is_zone = zone == "Z"
-        || zone
-            .strip_prefix(['+', '-'])
-            .is_some_and(|offset| parse_two_digit_numbers(offset, ':').is_some_and(|[h, m]| h < 24 && m < 60));
     let is_clock = parse_two_digit_numbers(clock, ':').is_some_and(|[h, m, s]| h < 24 && m < 60 && s < 60);
-    is_date(date) && is_clock && is_zone
+    is_date(date) && is_clock && is_utc_offset(strip_fraction(rest))
+}
+
+/// Removes leading fractional seconds: a `.` or `,` and at least one digit.
+fn strip_fraction(text: &str) -> &str {
+    let Some(after_separator) = text.strip_prefix(['.', ',']) else { return text };
+    let after_digits = after_separator.trim_start_matches(|ch: char| ch.is_ascii_digit());
+    let has_digits = after_digits.len() < after_separator.len();
+    if has_digits { after_digits } else { text }
+}
+
+/// Returns true for `Z`, `+HH:MM` or `-HH:MM`.
+fn is_utc_offset(text: &str) -> bool {
+    let Some(offset) = text.strip_prefix(['+', '-']) else { return text == "Z" };
+    parse_two_digit_numbers(offset, ':').is_some_and(|[hours, minutes]| hours < 24 && minutes < 60)
 }
 
 /// Returns true for a valid calendar date in the form `YYYY-MM-DD`.
@@ -76,7 +82,7 @@ fn parse_two_digit_numbers<const COUNT: usize>(text: &str, separator: char) -> O
 
 /// Parses a number that consists only of digits. Unlike `str::parse`, rejects a leading `+`.
 fn parse_digits(text: &str) -> Option<u32> {
-    text.bytes().all(|byte| byte.is_ascii_digit()).then(|| text.parse().ok())?
+    if text.bytes().all(|byte| byte.is_ascii_digit()) { text.parse().ok() } else { None }
 }
 
 #[cfg(test)]

@@ -169,15 +169,21 @@ pub(crate) fn unquote(node: &mut Node, type_name: &str) {
         (Value::String(text), "boolean") => parse_bool(text).map(Value::Bool),
         (Value::String(text), "int32" | "int64") => parse_int(text).map(Value::Int),
         (Value::Sequence(items), _) => {
-            let type_name = type_name.strip_prefix("[]").unwrap_or_default();
-            return items.iter_mut().for_each(|item| unquote(item, type_name));
+            let item_type = type_name.strip_prefix("[]").unwrap_or_default();
+            for item in items {
+                unquote(item, item_type);
+            }
+            return;
         }
         (Value::Mapping(mapping), _) => {
             // `{}T` is a map with values of type `T`. Other types list their fields. An unknown type is `""`.
-            let (value_type, fields) = (type_name.strip_prefix("{}"), types::fields(type_name).unwrap_or_default());
-            return mapping.iter_mut().for_each(|entry| {
-                unquote(&mut entry.value, value_type.or_else(|| field_type(fields, &entry.key)).unwrap_or_default());
-            });
+            let map_value_type = type_name.strip_prefix("{}");
+            let fields = types::fields(type_name).unwrap_or_default();
+            for entry in mapping {
+                let entry_type = map_value_type.or_else(|| field_type(fields, &entry.key)).unwrap_or_default();
+                unquote(&mut entry.value, entry_type);
+            }
+            return;
         }
         _ => None,
     };

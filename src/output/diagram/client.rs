@@ -29,8 +29,10 @@ pub(super) fn verdict_label(client: &Client, language: Language) -> String {
     if let Some(outage) = client.outage {
         return outage.text(language);
     }
+    if client.is_uncertain {
+        return labels::MAY_WORK.text(language).to_owned();
+    }
     match client.verdict {
-        _ if client.is_uncertain => labels::MAY_WORK.text(language).to_owned(),
         Verdict::Works => labels::WORKS.text(language).to_owned(),
         Verdict::WorksWithNames if client.unconfigured_names == 1 => labels::WORKS_WITH_NAME.text(language).to_owned(),
         Verdict::WorksWithNames => labels::WORKS_WITH_NAMES.format(language, &[&client.unconfigured_names.to_string()]),
@@ -116,7 +118,9 @@ pub(super) fn draw(
     let direction = if cluster_edge_y > y { 1 } else { -1 };
     let box_height = 48;
     // The connection leaves the box on the side that faces the cluster.
-    let (line_x, from) = (x + 21, if direction > 0 { y + box_height } else { y });
+    let line_x = x + 21;
+    let start_y = if direction > 0 { y + box_height } else { y };
+    let (first_hop_y, second_hop_y) = (start_y + direction * 18, start_y + direction * 38);
     svg.open_group(&[("class", css_class(client)), ("data-from", client.position.as_str())]);
     svg.rect((x, y), (width, box_height), 6, "box");
     svg.text((x + 14, y + 20), &title(client, diagram, language), "head");
@@ -124,16 +128,15 @@ pub(super) fn draw(
     svg.text((x + 36, y + 38), &verdict_label(client, language), "sign");
     let [first_hop, second_hop] = client.hops.map(|hop| hop.text(language));
     if client.verdict == Verdict::Fails {
-        draw_blocked(svg, (line_x, from), direction);
-        svg.text((line_x + 15, from + direction * 18 + 4), first_hop, "small quiet");
+        draw_blocked(svg, (line_x, start_y), direction);
+        svg.text((line_x + 15, first_hop_y + 4), first_hop, "small quiet");
         return svg.close_group();
     }
-    let (first_hop_y, second_hop_y) = (from + direction * 18, from + direction * 38);
     // Unless an outage is shown, the first hop (to the name servers) is drawn as working.
-    let [first_path, first_dot] = if client.outage.is_none() { ["way good", "sign good"] } else { ["way", "sign"] };
-    svg.path(&format!("M{line_x} {from}V{first_hop_y}"), first_path);
+    let (line_class, dot_class) = if client.outage.is_none() { ("way good", "sign good") } else { ("way", "sign") };
+    svg.path(&format!("M{line_x} {start_y}V{first_hop_y}"), line_class);
     draw_arrow(svg, (line_x, first_hop_y), cluster_edge_y, client.verdict);
-    svg.circle((line_x, first_hop_y), 4, first_dot);
+    svg.circle((line_x, first_hop_y), 4, dot_class);
     if client.verdict == Verdict::Works {
         svg.circle((line_x, second_hop_y), 4, "sign");
     } else {

@@ -21,31 +21,20 @@ impl Diagram {
         if !entries.iter().any(|entry| entry.key.starts_with("broker") && entry.key != "broker") {
             return None;
         }
-        let value = |key: &str| Some(entries.iter().rfind(|entry| entry.key == key)?.value.trim());
-        let entry_of = |finding: &Diagnostic| {
-            let start = finding.location?.span.range().start;
-            entries.iter().find(|entry| entry.lines.contains(&start))
-        };
-        // A finding on a `namesrvAddr` or `controllerAddr` line is shown on those servers. Other findings are shown on
-        // the broker.
-        let findings_for = |key: Option<&str>| {
-            let server_key =
-                |entry: &Entry| SERVER_ADDRESS_KEYS.iter().map(|(key, ..)| *key).find(|key| *key == entry.key);
-            let matching = findings.iter().filter(|finding| entry_of(finding).and_then(server_key) == key);
-            let with_line_numbers: Vec<_> =
-                matching.map(|finding| (finding, entry_of(finding).map_or(1, |entry| entry.line))).collect();
-            PodFinding::from_diagnostics(&with_line_numbers)
-        };
+        let value = |key: &str| entries.iter().rfind(|entry| entry.key == key).map(|entry| entry.value.trim());
         let row = |(key, role, title)| {
-            let pod =
-                |address: &str| Pod { findings: findings_for(Some(key)), ..Pod::new(address.trim().to_owned(), 1) };
-            Some(Row { role, title, pods: value(key)?.split_terminator(';').map(pod).collect() })
+            let addresses = value(key)?.split_terminator(';');
+            let pod = |address: &str| Pod {
+                findings: findings_on_key(&entries, findings, Some(key)),
+                ..Pod::new(address.trim().to_owned(), 1)
+            };
+            Some(Row { role, title, pods: addresses.map(pod).collect() })
         };
         let listen_port = value("listenPort").and_then(|port| port.parse().ok()).unwrap_or(u32::from(ports::BROKER));
         let name = value("brokerName").unwrap_or("broker").to_owned();
         let broker = Pod {
             ports: vec![Port { container: listen_port, external: None }],
-            findings: findings_for(None),
+            findings: findings_on_key(&entries, findings, None),
             ..Pod::new(name, 1)
         };
         Some(Self {
@@ -56,4 +45,19 @@ impl Diagram {
             ..Self::default()
         })
     }
+}
+
+/// Returns the findings on the lines that set `server_key` (`namesrvAddr` or `controllerAddr`), which are shown on
+/// those servers. With `None`, returns all other findings, which are shown on the broker.
+fn findings_on_key(entries: &[Entry], findings: &Diagnostics, server_key: Option<&str>) -> Vec<PodFinding> {
+    let server_key_of = |entry: &Entry| SERVER_ADDRESS_KEYS.iter().map(|(key, ..)| *key).find(|key| *key == entry.key);
+    let mut with_line_numbers = Vec::new();
+    for finding in findings.iter() {
+        let offset = finding.location.map(|location| location.span.range().start);
+        let entry = offset.and_then(|offset| entries.iter().find(|entry| entry.lines.contains(&offset)));
+        if entry.and_then(server_key_of) == server_key {
+            with_line_numbers.push((finding, entry.map_or(1, |entry| entry.line)));
+        }
+    }
+    PodFinding::from_diagnostics(&with_line_numbers)
 }

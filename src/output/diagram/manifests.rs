@@ -33,8 +33,8 @@ impl Diagram {
             brokers = vec![brokers.concat()];
         }
         let name_servers = &model.registries;
-        let storage_type =
-            common_value(model.brokers.iter().map(|workload| Some(storage_label(**workload.store.as_ref().ok()?))));
+        let store_label = |workload: &Brokers| workload.store.as_ref().ok().map(|store| storage_label(store.value));
+        let storage_type = common_value(model.brokers.iter().map(store_label));
         let storage_bytes = common_value(model.brokers.iter().map(|workload| workload.claim_size.as_deref().copied()));
         let diagram = Self {
             version: common_value(
@@ -87,22 +87,19 @@ impl<'a> PodBuilder<'a> {
     /// Returns one row for the name servers and one for the standalone controllers. Empty rows are omitted.
     fn build_rows(&self, model: &Model, nodes: &[String]) -> Vec<Row> {
         // `registries` holds the name server Pods, and `team` holds the Pods of a set of controllers.
+        let name_servers = &model.registries;
+        let controllers = model.controllers.iter().map(|set| &set.team);
+        let is_embedded = |group: &PodGroup| name_servers.iter().any(|name_server| name_server.name == group.name);
+        let has_embedded_controllers = controllers.clone().any(is_embedded);
+        let name_server_title =
+            if has_embedded_controllers { labels::NAME_SERVERS_WITH_CONTROLLERS } else { labels::NAME_SERVERS };
+        let name_server_pods = name_servers.iter().flat_map(|group| self.build_pods(group, nodes)).collect();
+        let standalone_controllers = controllers.filter(|group| !is_embedded(group));
+        let controller_pods = standalone_controllers.flat_map(|group| self.build_pods(group, nodes)).collect();
         let rows = [
-            (Role::NameServer, labels::NAME_SERVERS, model.registries.iter().collect::<Vec<&PodGroup>>()),
-            (Role::Controller, labels::CONTROLLERS, model.controllers.iter().map(|set| &set.team).collect()),
+            Row { role: Role::NameServer, title: name_server_title, pods: name_server_pods },
+            Row { role: Role::Controller, title: labels::CONTROLLERS, pods: controller_pods },
         ];
-        // A controller is standalone unless it is embedded in a name server.
-        let is_standalone = |group: &&PodGroup| model.registries.iter().all(|other| other.name != group.name);
-        let has_embedded_controllers = model.controllers.iter().any(|set| !is_standalone(&&set.team));
-        let rows = rows.map(|(role, title, groups)| {
-            let matching = groups.into_iter().filter(|group| role == Role::NameServer || is_standalone(group));
-            let title = if role == Role::NameServer && has_embedded_controllers {
-                labels::NAME_SERVERS_WITH_CONTROLLERS
-            } else {
-                title
-            };
-            Row { role, title, pods: matching.flat_map(|group| self.build_pods(group, nodes)).collect() }
-        });
         rows.into_iter().filter(|row| !row.pods.is_empty()).collect()
     }
 
@@ -138,17 +135,22 @@ impl<'a> PodBuilder<'a> {
     /// Returns one box per workload that runs no name server, controller or broker. Sidecar containers are not drawn.
     fn unpinned_pods(&self, model: &Model) -> Vec<Pod> {
         let is_server = |role| matches!(role, Role::NameServer | Role::Controller | Role::Broker);
-        // Containers are named after their workload. Servers are drawn elsewhere, and `insert` skips repeated names.
-        let mut drawn = BTreeSet::new();
-        drawn.extend(model.containers.iter().filter(|container| is_server(container.role)).map(|server| &server.name));
-        let matching =
-            model.containers.iter().zip(&self.workloads).filter(|(container, _)| drawn.insert(&container.name));
-        let count = |name: &String| {
+        let replica_count = |name: &String| {
             // Only proxies have a known replica count. `team` holds their Pods.
             let group = model.proxies.iter().map(|proxies| &proxies.team).find(|group| group.name == *name);
             group.map_or(1, |group| u32::try_from(group.pods.len()).unwrap_or(u32::MAX))
         };
-        matching.map(|(_, name)| self.build_pod(name, count(name))).collect()
+        // Containers are named after their workload. Server workloads are drawn elsewhere.
+        let mut drawn = BTreeSet::new();
+        drawn.extend(model.containers.iter().filter(|container| is_server(container.role)).map(|server| &server.name));
+        let mut pods = Vec::new();
+        for (container, workload_name) in model.containers.iter().zip(&self.workloads) {
+            let is_new_workload = drawn.insert(&container.name);
+            if is_new_workload {
+                pods.push(self.build_pod(workload_name, replica_count(workload_name)));
+            }
+        }
+        pods
     }
 
     fn pod_findings(&self, pod: &str) -> Vec<PodFinding> {
@@ -171,11 +173,11 @@ fn owns_pod(workload: &str, pod: &str) -> bool {
 
 /// Returns the longest hyphen-separated prefix that all names share. It is empty for fewer than two names.
 fn common_prefix(names: &[String]) -> String {
-    let [first, rest @ ..] = names else { return String::new() };
+    let [first, _, ..] = names else { return String::new() };
     let mut segments: Vec<&str> = first.split('-').collect();
     while !segments.is_empty() {
         let prefix = format!("{}-", segments.join("-"));
-        if !rest.is_empty() && names.iter().all(|name| name.starts_with(&prefix)) {
+        if names.iter().all(|name| name.starts_with(&prefix)) {
             return segments.join("-");
         }
         segments.pop();
@@ -213,7 +215,7 @@ fn may_share_node(brokers: &[&PodGroup], name_servers: &[PodGroup]) -> bool {
 
 /// Returns the value that all items share. Returns `None` if the items differ, or if one of them is `None`.
 fn common_value<T: PartialEq>(mut values: impl Iterator<Item = Option<T>>) -> Option<T> {
-    let first = values.next()??;
+    let first = values.next().flatten()?;
     values.all(|other| other.as_ref() == Some(&first)).then_some(first)
 }
 
@@ -229,10 +231,12 @@ fn weakest_replication(model: &Model) -> Option<Replication> {
     let controllers = model.controllers.iter().map(|controllers| *controllers.replicas).min();
     let mut weakest: Option<Replication> = None;
     for brokers in &model.brokers {
-        let (groups, mode) = (brokers.known_pod_groups().ok()?, *brokers.mode.as_ref().ok()?);
-        let min_acks = brokers.acknowledged.as_ref().ok()?.needs;
+        let groups = brokers.known_pod_groups().ok()?;
+        let mode = *brokers.mode.as_ref().ok()?;
+        let write_quorum = brokers.acknowledged.as_ref().ok()?;
         for group in groups {
-            let replication = Replication::new(mode, u32::try_from(group.pods.len()).ok()?, min_acks, controllers);
+            let replicas = u32::try_from(group.pods.len()).ok()?;
+            let replication = Replication::new(mode, replicas, write_quorum.needs, controllers);
             let strength = |candidate: Replication| (candidate.tolerated_failures, candidate.count);
             if weakest.is_none_or(|weakest| strength(replication) < strength(weakest)) {
                 weakest = Some(replication);

@@ -234,8 +234,9 @@ impl Diagram {
     /// If the input names no nodes, there are also enough columns for all name servers and for all controllers.
     pub(super) fn column_count(&self) -> usize {
         let largest_group = self.groups.brokers.iter().map(Vec::len).max().unwrap_or(0);
-        let longest_row = self.rows.iter().map(|row| row.pods.len()).max().filter(|_| self.nodes.is_empty());
-        largest_group.max(self.nodes.len()).max(longest_row.unwrap_or(1)).max(self.zoned_node_count).max(1)
+        let longest_row = self.rows.iter().map(|row| row.pods.len()).max().unwrap_or(0);
+        let node_columns = if self.nodes.is_empty() { longest_row } else { self.nodes.len() };
+        largest_group.max(node_columns).max(self.zoned_node_count).max(1)
     }
 
     /// Returns the number of nodes that the diagram shows.
@@ -289,9 +290,11 @@ impl Replication {
     pub(super) fn new(mode: Mode, count: u32, min_acks: u32, controllers: Option<u32>) -> Self {
         let has_failover = matches!(mode, Mode::Dledger | Mode::Controller);
         let spare_brokers = if has_failover { count.saturating_sub(min_acks) } else { 0 };
-        let spare_controllers = controllers.filter(|_| mode == Mode::Controller).map(|all| all.saturating_sub(1) / 2);
-        let tolerated_failures = spare_brokers.min(spare_controllers.unwrap_or(spare_brokers));
-        Self { count, tolerated_failures, has_failover }
+        let spare_controllers = match controllers {
+            Some(controllers) if mode == Mode::Controller => controllers.saturating_sub(1) / 2,
+            _ => u32::MAX,
+        };
+        Self { count, tolerated_failures: spare_brokers.min(spare_controllers), has_failover }
     }
 
     pub(super) fn text(self, language: Language) -> String {
@@ -315,7 +318,8 @@ fn fits_one_node(cluster: &Cluster) -> bool {
 /// Returns the replica count and fault tolerance of the cluster's broker groups.
 fn cluster_replication(cluster: &Cluster) -> Replication {
     let controllers = cluster.controllers.as_ref().map(|controllers| *controllers.replicas);
-    Replication::new(*cluster.mode, *cluster.brokers.replicas, WriteQuorum::from(cluster).needs, controllers)
+    let min_acks = WriteQuorum::from(cluster).needs;
+    Replication::new(*cluster.mode, *cluster.brokers.replicas, min_acks, controllers)
 }
 
 fn diagram_node(node: &crate::cluster::ClusterNode) -> Node {
@@ -372,14 +376,12 @@ fn unpinned_pods(cluster: &Cluster, access: &Access) -> Vec<Pod> {
     let release = &cluster.release.name;
     let proxies =
         cluster.proxies.iter().map(|workload| workload_pod(Role::Proxy, naming::proxies(release), *workload.replicas));
-    let consoles = cluster
-        .console
-        .iter()
-        .map(|workload| workload_pod(Role::Console, naming::console(release), *workload.replicas));
+    let console_replicas = cluster.console.as_ref().map(|console| *console.replicas);
+    let console = console_replicas.map(|replicas| workload_pod(Role::Console, naming::console(release), replicas));
     let is_exporter = matches!(cluster.metrics, crate::cluster::Metrics::Exporter(_));
     let exporter = is_exporter.then(|| workload_pod(Role::Exporter, naming::exporter(release), 1));
     let toolbox = cluster.toolbox.iter().map(|_| workload_pod(Role::Toolbox, naming::toolbox(release), 1));
-    proxies.chain(consoles).chain(exporter).chain(toolbox).collect()
+    proxies.chain(console).chain(exporter).chain(toolbox).collect()
 }
 
 /// Formats a size with the largest binary unit that keeps the number at or above 1, such as `1.5Gi` or `20Gi`.
@@ -388,9 +390,6 @@ pub(super) fn format_bytes(bytes: u64) -> String {
     let units = [("Pi", 50), ("Ti", 40), ("Gi", 30), ("Mi", 20), ("Ki", 10)];
     let Some((unit, shift)) = units.into_iter().find(|(_, shift)| bytes >> shift > 0) else { return bytes.to_string() };
     let tenths = (u128::from(bytes) * 10) >> shift;
-    match (tenths / 10, tenths % 10) {
-        (integer, 0) => format!("{integer}{unit}"),
-        (integer, _) if integer >= 10 => format!("{integer}{unit}"),
-        (integer, tenth) => format!("{integer}.{tenth}{unit}"),
-    }
+    let (integer, tenth) = (tenths / 10, tenths % 10);
+    if integer < 10 && tenth > 0 { format!("{integer}.{tenth}{unit}") } else { format!("{integer}{unit}") }
 }

@@ -126,15 +126,12 @@ fn draw_node(panel: &mut Panel, node_index: usize) -> Option<[i32; 2]> {
 fn draw_node_header(panel: &mut Panel, node_index: usize) {
     let y = panel.y;
     let (max_address_width, total_text_width) = (150, 278);
-    let (address, font, classes) = panel.node_note(node_index, max_address_width, panel.unnamed_node_note());
-    let name = truncate(
-        &panel.diagram.node_label(node_index, panel.language),
-        total_text_width - width(&address, font),
-        Font::Proportional(13),
-    );
+    let (note, note_font, classes) = panel.node_note(node_index, max_address_width, panel.unnamed_node_note());
+    let max_name_width = total_text_width - width(&note, note_font);
+    let name = truncate(&panel.diagram.node_label(node_index, panel.language), max_name_width, Font::Proportional(13));
     panel.open_node_group(node_index, 18, (324, 32));
     panel.svg.text((26, y + 19), &name, "head");
-    panel.svg.text((312, y + 19), &address, classes);
+    panel.svg.text((312, y + 19), &note, classes);
     panel.svg.close_group();
 }
 

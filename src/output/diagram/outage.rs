@@ -87,10 +87,12 @@ impl Diagram {
         failed.clone_into(&mut self.failed);
         let Some(outcome) = outcome else { return self };
         for client in self.clients.iter_mut().filter(|client| client.verdict != Verdict::Fails) {
-            client.outage = match (client.outage, client_outage(client, outcome, median_pause)) {
-                // Keep an existing outage if it is worse than the effect of the simulated failure.
-                (Some(before @ Outage::Broken(_)), _) | (Some(before), None | Some(Outage::Pause(..))) => Some(before),
-                (_, after) => after,
+            let simulated = client_outage(client, outcome, median_pause);
+            // Keep an existing outage if it is worse than the effect of the simulated failure.
+            client.outage = match (client.outage, simulated) {
+                (None, _) => simulated,
+                (Some(Outage::Broken(_)), _) | (_, None | Some(Outage::Pause(..))) => client.outage,
+                (Some(_), Some(outage)) => Some(outage),
             };
         }
         let all_affected_groups_fail_over =
@@ -105,19 +107,15 @@ impl Diagram {
     /// Returns a broker group after a failover, assuming the worst case: the failed broker was its master.
     fn after_failover(&self, brokers_in_group: &[Pod]) -> Vec<Pod> {
         let is_failed = |(index, pod): (usize, &Pod)| self.is_failed(pod, Some(self.node_index((index, pod))));
-        let first_index_where =
-            |has_failed: bool| brokers_in_group.iter().enumerate().position(|member| is_failed(member) == has_failed);
-        let (first_failed, first_running) = (first_index_where(true), first_index_where(false));
-        let demoted_and_promoted = first_failed.zip(first_running);
-        let role_change = |index| match demoted_and_promoted? {
-            (demoted, _) if demoted == index => Some(RoleChange::Demoted),
-            (_, promoted) => (promoted == index).then_some(RoleChange::Promoted),
+        let first_failed = brokers_in_group.iter().enumerate().position(is_failed);
+        let first_running = brokers_in_group.iter().enumerate().position(|broker| !is_failed(broker));
+        let role_change = |index| match (first_failed, first_running) {
+            (Some(failed), Some(_)) if index == failed => Some(RoleChange::Demoted),
+            (Some(_), Some(running)) if index == running => Some(RoleChange::Promoted),
+            _ => None,
         };
-        brokers_in_group
-            .iter()
-            .enumerate()
-            .map(|(index, pod)| Pod { role_change: role_change(index), ..pod.clone() })
-            .collect()
+        let brokers = brokers_in_group.iter().enumerate();
+        brokers.map(|(index, pod)| Pod { role_change: role_change(index), ..pod.clone() }).collect()
     }
 
     /// Returns true if the Pod or its node has failed. `node` is the index of the Pod's node, if it has one.
@@ -141,11 +139,11 @@ fn client_outage(client: &Client, outcome: &Outcome, median_pause: Option<u32>) 
         CutOff::NoProxy => uses_proxy,
         CutOff::NoNameServer => true,
     });
-    let max_pause_seconds = outcome.pause;
-    match (outcome.sending, max_pause_seconds) {
-        (Sending::Stops, _) => Some(Outage::Stops),
-        _ if is_cut_off => Some(Outage::CutOff),
-        (Sending::GoesOn, 0) => None,
-        (Sending::GoesOn, max) => Some(Outage::Pause(median_pause.map(|median| (max, median)))),
+    let max_pause = outcome.pause;
+    match outcome.sending {
+        Sending::Stops => Some(Outage::Stops),
+        Sending::GoesOn if is_cut_off => Some(Outage::CutOff),
+        Sending::GoesOn if max_pause == 0 => None,
+        Sending::GoesOn => Some(Outage::Pause(median_pause.map(|median| (max_pause, median)))),
     }
 }

@@ -84,10 +84,10 @@ impl<'a> Panel<'a> {
         box_width: i32,
         unnamed_note: &str,
     ) -> (String, Font, &'static str) {
+        if self.diagram.is_node_failed(node_index) {
+            return (labels::NODE_FAILED.text(self.language).to_owned(), Font::Proportional(13), "head shut sign end");
+        }
         match self.diagram.nodes.get(node_index) {
-            _ if self.diagram.is_node_failed(node_index) => {
-                (labels::NODE_FAILED.text(self.language).to_owned(), Font::Proportional(13), "head shut sign end")
-            }
             Some(node) => (truncate(&node.address, box_width, Font::Mono(12)), Font::Mono(12), "mono quiet end"),
             None => (unnamed_note.to_owned(), Font::Proportional(12), "quiet end"),
         }
@@ -95,8 +95,9 @@ impl<'a> Panel<'a> {
 
     /// Returns the note for an unnamed node, which says that the scheduler picks the node.
     pub(super) fn unnamed_node_note(&self) -> &'static str {
-        if self.diagram.may_share_node { labels::SCHEDULER_PICKS_NODES } else { labels::SCHEDULER_PICKS_NODE }
-            .text(self.language)
+        let note =
+            if self.diagram.may_share_node { labels::SCHEDULER_PICKS_NODES } else { labels::SCHEDULER_PICKS_NODE };
+        note.text(self.language)
     }
 
     /// Opens the SVG `<g>` element of a Pod. `node` is the index of the Pod's node, if it has one.
@@ -167,13 +168,13 @@ impl<'a> Panel<'a> {
     /// Draws the code of the first finding and the count of the remaining findings, right-aligned.
     pub(super) fn draw_row_findings(&mut self, findings: &[&Diagnostic], (right, y): Point) {
         let [first, rest @ ..] = findings else { return };
-        let rest = if rest.is_empty() { String::new() } else { format!(" +{}", rest.len()) };
+        let more = if rest.is_empty() { String::new() } else { format!(" +{}", rest.len()) };
         self.svg.open_group(&[("class", css_class(first.severity)), ("data-finding", &first.code.to_string())]);
         self.svg.push_tooltip(&first.message);
         // A warning triangle, and its exclamation mark.
         self.svg.path(&format!("M{} {}l7 12h-14z", right - 7, y - 10), "sign");
         self.svg.path(&format!("M{} {}v4m0 1.2v1.4", right - 7, y - 6), "cut");
-        self.svg.text((right - 20, y), &format!("{} {}{rest}", first.code, first.code.name), "small sign end");
+        self.svg.text((right - 20, y), &format!("{} {}{more}", first.code, first.code.name), "small sign end");
         self.svg.close_group();
     }
 
@@ -199,8 +200,11 @@ impl<'a> Panel<'a> {
 pub(super) fn brokers_title(panel: &Panel, is_collapsed: bool) -> String {
     let groups = &panel.diagram.groups;
     let count = groups.brokers.len().to_string();
+    let shows_failover = groups.brokers.iter().flatten().any(|pod| pod.role_change.is_some());
+    if shows_failover {
+        return labels::WORST_CASE_FAILOVER.text(panel.language).to_owned();
+    }
     let label = match groups.mode {
-        _ if groups.brokers.iter().flatten().any(|pod| pod.role_change.is_some()) => labels::WORST_CASE_FAILOVER,
         Some(Mode::Standalone) if is_collapsed => return labels::STANDALONE_GROUPS.format(panel.language, &[&count]),
         Some(_) if is_collapsed => return labels::BROKER_GROUP_COUNT.format(panel.language, &[&count]),
         Some(Mode::Dledger) => labels::MODE_DLEDGER,

@@ -14,8 +14,11 @@ const RANGE_BADGE_WIDTH: i32 = 86;
 
 /// Returns the width that a port occupies in a Pod's box. If both port numbers are equal, only the badge is drawn.
 pub(super) fn port_width(port: Port) -> i32 {
-    let container = if port.external == Some(port.container) { 0 } else { CONTAINER_PORT_WIDTH };
-    container + if port.external.is_some() { EXTERNAL_PORT_WIDTH } else { 0 }
+    match port.external {
+        None => CONTAINER_PORT_WIDTH,
+        Some(external) if external == port.container => EXTERNAL_PORT_WIDTH,
+        Some(_) => CONTAINER_PORT_WIDTH + EXTERNAL_PORT_WIDTH,
+    }
 }
 
 /// Returns the width that remains for the Pod name in a box of this width, after its ports are drawn.
@@ -50,13 +53,13 @@ fn draw_badge(svg: &mut SvgWriter, (right, y): Point, text: &str, width: i32) {
 
 /// Draws the ports of several brokers as a range, from the port of `first` to the port of `last`.
 pub(super) fn draw_port_range(svg: &mut SvgWriter, position: Point, first: &Pod, last: &Pod) {
-    let (Some(first), Some(last)) = (first.ports.first(), last.ports.first()) else { return };
-    let text = |first: u32, last: u32| if first == last { first.to_string() } else { format!("{first}–{last}") };
-    match first.external.zip(last.external) {
+    let (Some(first_port), Some(last_port)) = (first.ports.first(), last.ports.first()) else { return };
+    let range_text = |from: u32, to: u32| if from == to { from.to_string() } else { format!("{from}–{to}") };
+    match first_port.external.zip(last_port.external) {
         Some((from, to)) => {
             let badge_width = if from == to { BADGE_WIDTH } else { RANGE_BADGE_WIDTH };
-            draw_badge(svg, position, &text(from, to), badge_width);
+            draw_badge(svg, position, &range_text(from, to), badge_width);
         }
-        None => svg.text(position, &text(first.container, last.container), "mono small quiet end"),
+        None => svg.text(position, &range_text(first_port.container, last_port.container), "mono small quiet end"),
     }
 }

@@ -86,7 +86,7 @@ fn column_of(panel: &Panel, node: usize) -> usize {
 /// Returns the zone of a column. Returns `None` if there are no zones, or if the column represents several zones.
 fn zone_of_column(panel: &Panel, column: usize) -> Option<usize> {
     let shows_several_zones = column + 1 == MAX_COLUMNS && panel.diagram.zone_count > MAX_COLUMNS;
-    panel.diagram.zone_of(node_index(panel, column)).filter(|_| !shows_several_zones)
+    if shows_several_zones { None } else { panel.diagram.zone_of(node_index(panel, column)) }
 }
 
 /// Returns the left and right edge of each column.
@@ -121,16 +121,21 @@ fn pods_in_column<'a>(panel: &Panel, pods: &'a [Pod], column: usize) -> Vec<&'a 
 
 /// Returns the index of the first node in a column. If the brokers may share a node, every column shows node 0.
 fn node_index(panel: &Panel, column: usize) -> usize {
-    let first = (0..panel.columns).find(|node| column_of(panel, *node) == column);
-    first.filter(|_| !panel.diagram.may_share_node).unwrap_or(0)
+    if panel.diagram.may_share_node {
+        return 0;
+    }
+    (0..panel.columns).find(|node| column_of(panel, *node) == column).unwrap_or(0)
 }
 
 /// Returns the node that decides whether a box is drawn as failed. In a zone column, a box can have Pods of several
 /// nodes, and fails only with all of them.
 fn box_node(panel: &Panel, pods: &[&Pod], column: usize) -> usize {
-    let nodes = pods.iter().filter_map(|pod| pod.column).filter(|_| has_zone_columns(panel));
-    // `false` sorts first, so this picks a running node if there is one.
-    nodes.min_by_key(|node| panel.diagram.is_node_failed(*node)).unwrap_or_else(|| node_index(panel, column))
+    if !has_zone_columns(panel) {
+        return node_index(panel, column);
+    }
+    let mut nodes = pods.iter().filter_map(|pod| pod.column);
+    let running_node = nodes.clone().find(|node| !panel.diagram.is_node_failed(*node));
+    running_node.or_else(|| nodes.next()).unwrap_or_else(|| node_index(panel, column))
 }
 
 /// Draws one line with the cluster name, the subtitle and the replication summary. The numbers are pixels.
@@ -213,17 +218,14 @@ fn draw_zone_borders(panel: &mut Panel, top: i32, bottom: i32) {
 fn draw_node(panel: &mut Panel, node_index: usize, (begin, end): (i32, i32)) {
     let (diagram, y, max_width) = (panel.diagram, panel.y + 22, end - begin - 28);
     let unnamed_note = if has_wide_columns(panel) && node_index == 0 { panel.unnamed_node_note() } else { "" };
-    let (address, font, classes) = panel.node_note(node_index, max_width, unnamed_note);
-    let address = truncate(&address, max_width * 65 / 100, font);
-    let name = truncate(
-        &diagram.node_label(node_index, panel.language),
-        max_width - width(&address, font) - 8,
-        Font::Proportional(13),
-    );
+    let (full_note, note_font, classes) = panel.node_note(node_index, max_width, unnamed_note);
+    let note = truncate(&full_note, max_width * 65 / 100, note_font);
+    let max_name_width = max_width - width(&note, note_font) - 8;
+    let name = truncate(&diagram.node_label(node_index, panel.language), max_name_width, Font::Proportional(13));
     panel.open_node_group(node_index, begin, (end - begin, 34));
     panel.svg.text((begin + 14, y), &name, "head");
-    if !address.is_empty() {
-        panel.svg.text((end - 14, y), &address, classes);
+    if !note.is_empty() {
+        panel.svg.text((end - 14, y), &note, classes);
     }
     panel.svg.close_group();
 }
@@ -283,17 +285,18 @@ fn draw_group(panel: &mut Panel, group_index: usize, is_collapsed: bool) {
         0 => column < members.len(),
         _ => !pods_in_column(panel, members, column).is_empty(),
     };
-    let connected: Vec<_> = boxes.iter().enumerate().filter(|(column, _)| is_connected(*column)).collect();
+    let connected_boxes = boxes.iter().enumerate().filter(|(column, _)| is_connected(*column));
+    let left_edges: Vec<i32> = connected_boxes.map(|(_, (x, _))| *x).collect();
     // Draw the replication line from the group's first box to its last.
     if groups.is_replicated()
-        && let [(_, (first_x, _)), .., (_, (last_x, _))] = connected.as_slice()
+        && let [first_x, .., last_x] = left_edges.as_slice()
     {
         panel.svg.path(&format!("M{} {}H{}", first_x + 40, panel.y + 22, last_x + 9), "copies");
     }
-    let shown =
+    let rows =
         if is_collapsed { &groups.brokers } else { groups.brokers.get(group_index..=group_index).unwrap_or_default() };
     for (column, (x, width)) in boxes.into_iter().enumerate() {
-        let column_pods: Vec<&Pod> = shown.iter().flat_map(|members| pods_in_column(panel, members, column)).collect();
+        let column_pods: Vec<&Pod> = rows.iter().flat_map(|row| pods_in_column(panel, row, column)).collect();
         if let (Some(first), Some(last)) = (column_pods.first(), column_pods.last()) {
             panel.open_pod_group(first, Some(box_node(panel, &column_pods, column)));
             draw_broker_stack(panel, (x, width), (first, last), column_pods.len());
@@ -329,15 +332,19 @@ fn draw_broker_stack(panel: &mut Panel, (x, width): (i32, i32), (first, last): (
     }
 }
 
-/// Returns the label with the total storage and memory of `count` brokers.
+/// Returns the label with the total storage and memory of `count` brokers. The label is empty if the storage type is
+/// unknown, and omits the memory in narrow columns.
 fn resources_label(panel: &Panel, count: usize) -> String {
     let groups = &panel.diagram.groups;
     let total = |bytes: u64| format_bytes(bytes.saturating_mul(u64::try_from(count).unwrap_or(1)));
-    let total_or_empty = |bytes: Option<u64>| bytes.map(total).unwrap_or_default();
-    let store = groups.store.map(|(label, bytes)| label.format(panel.language, &[&total_or_empty(bytes)]));
-    let memory = groups.memory.filter(|_| has_wide_columns(panel) && store.is_some());
-    let memory = memory.map(|memory| labels::MEMORY.format(panel.language, &[&total(memory)]));
-    (store.unwrap_or_default() + &memory.unwrap_or_default()).trim().to_owned()
+    let Some((store_label, store_bytes)) = groups.store else { return String::new() };
+    let mut label = store_label.format(panel.language, &[&store_bytes.map(total).unwrap_or_default()]);
+    if has_wide_columns(panel)
+        && let Some(memory_bytes) = groups.memory
+    {
+        label += &labels::MEMORY.format(panel.language, &[&total(memory_bytes)]);
+    }
+    label.trim().to_owned()
 }
 
 /// Draws one square per broker group, in blocks of ten. Above 100 groups, each square represents several groups.

@@ -15,11 +15,11 @@ pub(super) fn push_components(out: &mut ReportWriter, sources: &Sources, invento
     let positions = EvidencePositions::new(sources, inventory);
     for (component, workload) in components(inventory) {
         let label = label_with_template(&workload.identity, workload.template.as_deref());
-        let container = component.container.as_ref();
-        let container =
-            container.map(|container| out.translator.format(", container {}", &[&one_line(&container.name)]));
+        let container = match &component.container {
+            Some(container) => out.translator.format(", container {}", &[&one_line(&container.name)]),
+            None => String::new(),
+        };
         let why = evidence_text(out.translator, &positions, &component.evidence);
-        let container = container.unwrap_or_default();
         match role_message_template(component.role) {
             Some(template) => out.push(template, &[&label, &container, &why]),
             None => out.push("found {}: {}{}, because {}", &[component.role.as_str(), &label, &container, &why]),
@@ -28,8 +28,8 @@ pub(super) fn push_components(out: &mut ReportWriter, sources: &Sources, invento
     let unclassified_containers = &inventory.unsure;
     for unclassified in unclassified_containers {
         let label = label_with_template(&unclassified.identity, unclassified.template.as_deref());
-        let (container, why) =
-            (one_line(&unclassified.container), evidence_text(out.translator, &positions, &unclassified.evidence));
+        let container = one_line(&unclassified.container);
+        let why = evidence_text(out.translator, &positions, &unclassified.evidence);
         out.push("unclassified: {}, container {}: {}, but its RocketMQ role is unknown", &[&label, &container, &why]);
     }
 }
@@ -48,7 +48,7 @@ fn role_message_template(role: Role) -> Option<&'static str> {
 /// Returns each discovered component with the workload that runs it.
 pub(super) fn components(inventory: &Inventory) -> impl Iterator<Item = (&DiscoveredComponent, &Workload)> {
     let discovered = &inventory.parts;
-    discovered.iter().filter_map(|component| Some((component, inventory.workload(component)?)))
+    discovered.iter().filter_map(|component| inventory.workload(component).map(|workload| (component, workload)))
 }
 
 /// Looks up the line and column of the evidence that identified a component.
@@ -62,13 +62,14 @@ impl<'a> EvidencePositions<'a> {
         let (components, unclassified) = (&inventory.parts, &inventory.unsure);
         let evidence = components.iter().flat_map(|component| &component.evidence);
         let mut evidence = evidence.chain(unclassified.iter().flat_map(|container| &container.evidence));
-        let source_id = evidence.find_map(|item| item.location).map(|location| location.source);
-        Self(source_id.and_then(|source_id| Some((source_id, LineIndex::new(sources.get(source_id)?)))))
+        let Some(location) = evidence.find_map(|item| item.location) else { return Self(None) };
+        Self(sources.get(location.source).map(|source| (location.source, LineIndex::new(source))))
     }
 
     /// Returns the line and column of a piece of evidence, or `None` if it has no location in the indexed source.
     fn get(&self, item: &Evidence) -> Option<Position> {
-        let (location, (source_id, lines)) = (item.location?, self.0.as_ref()?);
+        let location = item.location?;
+        let (source_id, lines) = self.0.as_ref()?;
         (location.source == *source_id).then(|| lines.position(location.span.start))
     }
 }
@@ -79,13 +80,13 @@ pub(super) fn evidence_text(
     positions: &EvidencePositions<'_>,
     evidence: &[Evidence],
 ) -> String {
-    let reason = |item: &Evidence| {
+    let format_item = |item: &Evidence| {
         let line = positions.get(item).map(|position| translator.format(" (line {})", &[&position.line.to_string()]));
         translator.message(&item.text) + &line.unwrap_or_default()
     };
     // Without an argument the `{}` is dropped, which leaves the translated comma.
     let separator = translator.format(", {}", &[]);
-    evidence.iter().map(reason).collect::<Vec<_>>().join(&separator)
+    evidence.iter().map(format_item).collect::<Vec<_>>().join(&separator)
 }
 
 /// A discovered component, or a RocketMQ container whose role is unknown.

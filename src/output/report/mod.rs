@@ -34,21 +34,24 @@ pub fn text(sources: &Sources, output: &Report<PostRendered>, translate: Transla
     text_in(sources, output, Translator::from_text(translate))
 }
 
-/// Like [`text`], but takes a [`Translator`], which can also translate messages that have arguments.
+/// Returns the report as text: skipped restarts, diagnostics, discovered components, lint findings and changes.
+/// Unlike [`text`], this also translates messages that have arguments.
 pub fn text_in(sources: &Sources, output: &Report<PostRendered>, translator: Translator) -> String {
     let mut out = ReportWriter { text: String::new(), translator };
-    output.value.iter().for_each(|output| out.push_skipped_restarts(output));
+    if let Some(rendered) = &output.value {
+        out.push_skipped_restarts(rendered);
+    }
     out.push_findings(sources, &output.diagnostics);
     match &output.value {
         None => out.push("failed: no manifests were written", &[]),
-        Some(output) => {
-            components::push_components(&mut out, sources, &output.found);
-            out.push_findings(sources, &output.lint(sources));
-            if output.expanded.is_empty() && output.objects.is_empty() {
+        Some(rendered) => {
+            components::push_components(&mut out, sources, &rendered.found);
+            out.push_findings(sources, &rendered.lint(sources));
+            if rendered.expanded.is_empty() && rendered.objects.is_empty() {
                 out.push("no changes were made", &[]);
             }
-            output.expanded.iter().for_each(|expansion| out.push_expansion(expansion));
-            output.objects.iter().for_each(|object| out.push_object(object));
+            rendered.expanded.iter().for_each(|expansion| out.push_expansion(expansion));
+            rendered.objects.iter().for_each(|object| out.push_object(object));
         }
     }
     out.text
@@ -124,19 +127,18 @@ impl ReportWriter {
     fn push_object(&mut self, object: &ChangedObject) {
         let (label, translator) = (object_label(&object.identity, &object.origin), self.translator);
         for change in &object.changes {
-            let (before, after) = (
-                translator.format_change_value(change.before.as_deref()),
-                translator.format_change_value(change.after.as_deref()),
-            );
-            let why = change.why.as_ref().map(|why| translator.format(": {}", &[&translator.message(why)]));
-            let (path, effect) = (one_line(&change.path), translator.translate_text(describe_effect(change.effect)));
-            let args = [&label, &path, &before, &after, &why.unwrap_or_default(), change.pass, &effect];
+            let path = one_line(&change.path);
+            let before = translator.format_change_value(change.before.as_deref());
+            let after = translator.format_change_value(change.after.as_deref());
+            let reason = change.why.as_ref().map(|why| translator.format(": {}", &[&translator.message(why)]));
+            let effect = translator.translate_text(describe_effect(change.effect));
+            let args = [&label, &path, &before, &after, &reason.unwrap_or_default(), change.pass, &effect];
             self.push("changed {}: {}: {} -> {}{} ({}; {})", &args);
         }
         for added in &object.added {
-            let (new, effect) =
-                (one_line(&added.identity.to_string()), translator.translate_text(describe_effect(added.effect)));
-            self.push("added {} for {} ({}; {})", &[&new, &label, added.pass, &effect]);
+            let added_label = one_line(&added.identity.to_string());
+            let effect = translator.translate_text(describe_effect(added.effect));
+            self.push("added {} for {} ({}; {})", &[&added_label, &label, added.pass, &effect]);
         }
         let reserialize_reason = object.anew;
         self.push_rewrite_note(&label, reserialize_reason);
@@ -193,19 +195,19 @@ pub(super) fn display_value(value: Option<&str>) -> String {
 
 /// Returns the report as one JSON object.
 pub fn json(sources: &Sources, output: &Report<PostRendered>) -> String {
-    let result = output.value.as_ref();
-    let lint = result.map(|output| output.lint(sources)).unwrap_or_default();
-    let objects = result.map_or(&[][..], |output| &output.objects);
+    let rendered = output.value.as_ref();
+    let lint = rendered.map(|rendered| rendered.lint(sources)).unwrap_or_default();
+    let objects = rendered.map_or(&[][..], |rendered| &rendered.objects);
     let (discovered, unclassified) =
-        result.map(|output| components::json_entries(sources, &output.found)).unwrap_or_default();
-    let edit = |(range, new): &Edit| ByteEdit { start: range.start, end: range.end, inserted_bytes: new.len() };
-    let expansions = result.iter().flat_map(|output| &output.expanded);
+        rendered.map(|rendered| components::json_entries(sources, &rendered.found)).unwrap_or_default();
+    let byte_edit = |(range, new): &Edit| ByteEdit { start: range.start, end: range.end, inserted_bytes: new.len() };
+    let expansions = rendered.iter().flat_map(|rendered| &rendered.expanded);
     let expanded = expansions.map(|expansion| ExpandedEntry {
         object: object_entry(&expansion.identity, &expansion.origin),
         objects: &expansion.objects,
     });
     let report = JsonReport {
-        ok: result.is_some(),
+        ok: rendered.is_some(),
         findings: json::findings(sources, &output.diagnostics),
         found: discovered,
         lint: json::findings(sources, &lint),
@@ -214,7 +216,7 @@ pub fn json(sources: &Sources, output: &Report<PostRendered>) -> String {
         added: objects.iter().flat_map(added_entries).collect(),
         changed: objects.iter().flat_map(changed_entries).collect(),
         left_alone: objects.iter().flat_map(skipped_entries).collect(),
-        edits: result.iter().flat_map(|output| &output.edits).map(edit).collect(),
+        edits: rendered.iter().flat_map(|rendered| &rendered.edits).map(byte_edit).collect(),
     };
     json::document(&report)
 }

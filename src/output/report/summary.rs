@@ -21,7 +21,11 @@ pub(crate) fn hardening_summary(output: &PostRendered, report: Option<&str>) -> 
     for object in &output.objects {
         let mut passes =
             object.changes.iter().map(|change| change.pass).chain(object.added.iter().map(|added| added.pass));
-        if passes.any(is_hardening) && unchanged.remove(&object.identity.key()) {
+        if !passes.any(is_hardening) {
+            continue;
+        }
+        let is_rocketmq_workload = unchanged.remove(&object.identity.key());
+        if is_rocketmq_workload {
             changed += 1;
             let has_skipped_pass = object.left.iter().any(|skipped| is_hardening(skipped.pass));
             partly_changed += usize::from(has_skipped_pass);

@@ -90,8 +90,9 @@ fn insert_position(
     // New entries go before the first option, or else before the closing brace. That token must start its own line.
     let anchor = hosts.entries.iter().find(|entry| entry.is_option()).map_or(close, |entry| entry.first);
     let anchor_start = anchor.span.range().start;
-    let Some(indent) = splice::indent_before(context.text, anchor_start).filter(|_| anchor.line > open.line) else {
-        return Err(layout_error(context, anchor.span, hosts::MISPLACED_BRACE));
+    let indent = match splice::indent_before(context.text, anchor_start) {
+        Some(indent) if anchor.line > open.line => indent,
+        _ => return Err(layout_error(context, anchor.span, hosts::MISPLACED_BRACE)),
     };
     let entry_indent = match hosts.entries.first() {
         Some(entry) => splice::indent_before(context.text, entry.first.span.range().start).unwrap_or(indent).to_owned(),
@@ -157,12 +158,13 @@ fn reject_block_imports(context: &MergeContext<'_>) -> Result<(), Diagnostics> {
 
 /// Fails if the `hosts` directive at `directive_span` imports files, because `rmq` cannot check their entries.
 fn reject_nested_import(context: &MergeContext<'_>, directive_span: Span) -> Result<(), Diagnostics> {
-    let level = ImportPlace::Directive(context.target.index);
+    let in_directive = ImportPlace::Directive(context.target.index);
     let starts = context.target.block.directives.iter().map(|directive| directive.span().start);
     let next_directive_start = starts.filter(|start| *start > directive_span.start).min().unwrap_or(u32::MAX);
-    let is_inside = |span: Span| span.start > directive_span.start && span.start < next_directive_start;
-    let inside = context.corefile.imports.iter().find(|import| import.place == level && is_inside(import.span));
-    let Some(import) = inside else { return Ok(()) };
+    let is_in_hosts = |span: Span| span.start > directive_span.start && span.start < next_directive_start;
+    let imports = &context.corefile.imports;
+    let nested = imports.iter().find(|import| import.place == in_directive && is_in_hosts(import.span));
+    let Some(import) = nested else { return Ok(()) };
     let message = msg!("`import {}` adds `hosts` entries that rmq cannot check", import.pattern);
     Err(context.source_map.error(import.span, code::COREFILE_UNSEEN, message, OTHER_STRATEGIES_HELP))
 }
@@ -174,8 +176,6 @@ fn layout_error(context: &MergeContext<'_>, span: Span, (message, help): LayoutE
 fn duplicate_hosts_error(context: &MergeContext<'_>, first: &Directive, second: &Directive) -> Diagnostics {
     let message = "duplicate `hosts` in this server block: CoreDNS fails to start";
     let error = Diagnostic::error(code::HOSTS_UNFIT, message).help("merge the two blocks");
-    context
-        .source_map
-        .add_label(first.span(), "first defined here", context.source_map.locate_diagnostic(second.span(), error))
-        .into()
+    let error = context.source_map.locate_diagnostic(second.span(), error);
+    context.source_map.add_label(first.span(), "first defined here", error).into()
 }

@@ -71,7 +71,8 @@ pub fn find_corefile(source: SourceId, input: &str) -> Result<CorefileInput<'_>,
         }
     }
     if candidates.is_empty() {
-        Err(not_found::no_corefile_in_manifests_error(source, input)?.into())
+        let error = not_found::no_corefile_in_manifests_error(source, input)?;
+        Err(error.into())
     } else {
         select_corefile(candidates)
     }
@@ -101,6 +102,11 @@ fn select_corefile(mut candidates: Vec<(Identity, CorefileInput<'_>)>) -> Result
     if candidates.iter().filter(|(identity, _)| is_default(identity)).count() == 1 {
         candidates.retain(|(identity, _)| is_default(identity));
     }
+    if candidates.len() == 1
+        && let Some((_, only)) = candidates.pop()
+    {
+        return Ok(only);
+    }
     let names: Vec<String> = candidates.iter().map(|(identity, _)| identity.to_string()).collect();
     let message = msg!(
         "the input contains {} Corefiles: {}",
@@ -109,8 +115,7 @@ fn select_corefile(mut candidates: Vec<(Identity, CorefileInput<'_>)>) -> Result
     );
     let error =
         Diagnostic::error(code::NO_COREFILE, message).help("pass only the Corefile that serves the Pods' DNS queries");
-    match candidates.pop() {
-        Some((_, only)) if names.len() == 1 => Ok(only),
+    match candidates.last() {
         Some((_, last)) => {
             let source_map = &last.places;
             Err(source_map.locate_diagnostic(Span::new(0, 0), error).into())

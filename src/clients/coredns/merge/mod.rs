@@ -66,26 +66,30 @@ pub fn merge(
     port: Option<u16>,
 ) -> Report<String> {
     let mut diagnostics = Diagnostics::new();
-    let merged = try_merge(access, text, source_map, action, port, &mut diagnostics);
-    let merged = merged
-        .and_then(|text| if text.len() > MAX_COREFILE_BYTES { Err(too_large_error(source_map)) } else { Ok(text) });
-    // A `{` without a preceding space, as in `.:53{`, is only a warning if the merge succeeded despite it.
+    let result = match try_merge(access, text, source_map, action, port, &mut diagnostics) {
+        Ok(merged) if merged.len() > MAX_COREFILE_BYTES => Err(too_large_error(source_map)),
+        result => result,
+    };
     let unspaced_brace = if text.len() <= MAX_COREFILE_BYTES { find_unspaced_brace(text) } else { None };
-    if let Some(ParseError { span, message, help, .. }) = unspaced_brace.clone().filter(|_| merged.is_ok()) {
-        diagnostics
-            .push(source_map.locate_diagnostic(span, Diagnostic::warning(code::COREFILE_SYNTAX, message).help(help)));
+    // A `{` without a preceding space, as in `.:53{`, is only a warning if the merge succeeded despite it.
+    if result.is_ok()
+        && let Some(ParseError { span, message, help, .. }) = unspaced_brace.clone()
+    {
+        let warning = Diagnostic::warning(code::COREFILE_SYNTAX, message).help(help);
+        diagnostics.push(source_map.locate_diagnostic(span, warning));
     }
-    let merged = merged.map_err(|errors| {
-        let is_parse_error = |error: &Diagnostic| PARSE_ERROR_CODES.contains(&error.code);
-        if errors.iter().all(is_parse_error)
-            && let Some(wrong_input) = not_found::not_a_corefile_error(text, source_map)
-        {
-            return Diagnostics::from(wrong_input);
-        }
-        // A `{` without a preceding space opens no block and causes misleading errors, so report only that brace.
-        unspaced_brace.map_or(errors, |brace_error| syntax_error(source_map, brace_error))
-    });
-    Report::from(merged).prepend(diagnostics).fail_on_errors()
+    let result = result.map_err(|errors| root_cause(errors, text, source_map, unspaced_brace));
+    Report::from(result).prepend(diagnostics).fail_on_errors()
+}
+
+/// Replaces `errors` with their cause if the text is not a Corefile, or has a `{` without a preceding space.
+fn root_cause(errors: Diagnostics, text: &str, source_map: &SourceMap, brace: Option<ParseError>) -> Diagnostics {
+    let has_only_parse_errors = errors.iter().all(|error| PARSE_ERROR_CODES.contains(&error.code));
+    if has_only_parse_errors && let Some(wrong_input) = not_found::not_a_corefile_error(text, source_map) {
+        return Diagnostics::from(wrong_input);
+    }
+    // Such a brace opens no block, so the errors that follow from it are misleading.
+    brace.map_or(errors, |brace_error| syntax_error(source_map, brace_error))
 }
 
 /// Removes the cluster's old managed block and, unless `action` is `Remove`, inserts the new one. Findings that do not
@@ -173,13 +177,18 @@ impl Insertion<'_> {
     /// Returns the Corefile with the lines inserted. Tries `previous_offset`, where the old managed block was, and then
     /// `self.offset`. Returns `None` if neither result is valid.
     fn apply(&self, context: &MergeContext<'_>, previous_offset: Option<usize>) -> Option<String> {
-        let offsets = previous_offset
-            .into_iter()
-            .chain([self.offset])
-            .filter(|offset| splice::enclosing_block_marker(context.text, *offset).is_none());
-        let mut candidates =
-            offsets.filter_map(|offset| splice::insert(context.text, offset, &self.lines, context.line_end));
-        candidates.find_map(|(text, inserted)| self.is_valid(context, &text, &inserted).then_some(text))
+        for offset in previous_offset.into_iter().chain([self.offset]) {
+            let is_in_other_managed_block = splice::enclosing_block_marker(context.text, offset).is_some();
+            if is_in_other_managed_block {
+                continue;
+            }
+            if let Some((text, inserted)) = splice::insert(context.text, offset, &self.lines, context.line_end)
+                && self.is_valid(context, &text, &inserted)
+            {
+                return Some(text);
+            }
+        }
+        None
     }
 
     /// Returns true if the merged `text` has the expected change, and removing the managed block restores the original.
@@ -197,7 +206,7 @@ fn lowercase_fqdn(name: &str) -> String {
     with_trailing_dot(name).to_ascii_lowercase()
 }
 
-/// Returns a name without the trailing dot, for diagnostics.
+/// Returns a name without the trailing dot, for diagnostics. The root zone `.` is returned unchanged.
 fn display_name(name: &str) -> &str {
     name.strip_suffix('.').filter(|name| !name.is_empty()).unwrap_or(name)
 }
@@ -221,10 +230,12 @@ fn check_plugins(corefile: &Corefile, source_map: &SourceMap) -> Diagnostics {
     let findings = directives.flat_map(|directive| {
         // The token differs from the name if it contains an environment variable, whose value is unknown.
         let name_token = directive.tokens.first().filter(|token| token.text == directive.name);
-        let plugin_finding = name_token.and_then(|token| Some((token, plugins::plugin(&token.text)?)));
+        let plugin_finding = name_token.and_then(|token| plugins::plugin(&token.text).map(|finding| (token, finding)));
         let options = directive.options().filter(|option| !option.has_variable);
-        let option_findings =
-            options.filter_map(|option| Some((option, plugins::option(&directive.name, &option.text)?)));
+        let option_findings = options.filter_map(|option| {
+            let finding = plugins::option(&directive.name, &option.text)?;
+            Some((option, finding))
+        });
         plugin_finding.into_iter().chain(option_findings)
     });
     findings

@@ -29,7 +29,9 @@ const HELP_BY_OBJECT_NAME: [(&str, &str); 2] = [
 /// RMQ001 if the manifests cannot be parsed.
 pub(super) fn no_corefile_in_manifests_error(source: SourceId, input: &str) -> Result<Diagnostic, Diagnostics> {
     let start = Location { source, span: Span::new(0, 0) };
-    let (mut descriptions, mut location, mut help) = (Vec::new(), Some(start), EXPECTED_INPUT_HELP);
+    let mut descriptions = Vec::new();
+    let mut location = Some(start);
+    let mut help = EXPECTED_INPUT_HELP;
     for document in documents::split(source, input)? {
         let tree = document.read()?;
         for object in documents::objects(&tree) {
@@ -39,7 +41,9 @@ pub(super) fn no_corefile_in_manifests_error(source: SourceId, input: &str) -> R
             if descriptions.is_empty() || known_object.is_some() {
                 location = name.unwrap_or(object.node).location;
             }
-            help = known_object.map_or(help, |(_, help)| help);
+            if let Some(&(_, object_help)) = known_object {
+                help = object_help;
+            }
             descriptions.push(describe_object(&object.identity, object.node));
         }
     }

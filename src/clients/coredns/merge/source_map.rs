@@ -92,10 +92,12 @@ impl SourceMap {
             Layout::Plain => span,
             Layout::QuotedScalar(scalar_span, _) => *scalar_span,
             Layout::BlockScalar(lines) => {
+                // The span starts in the last line that begins at or before it.
                 let index = lines.partition_point(|(line_start, _)| *line_start <= start).checked_sub(1);
-                let (line_start, input_offset) = index.and_then(|index| lines.get(index)).copied().unwrap_or_default();
-                let input_offset = input_offset + (start - line_start);
-                Span::new(input_offset, input_offset + (end - start))
+                let line = index.and_then(|index| lines.get(index));
+                let (line_start_in_corefile, line_start_in_input) = line.copied().unwrap_or_default();
+                let start_in_input = line_start_in_input + (start - line_start_in_corefile);
+                Span::new(start_in_input, start_in_input + (end - start))
             }
         };
         Location { source: self.source, span }

@@ -56,7 +56,7 @@ pub(super) fn insert(text: &str, offset: usize, lines: &str, line_end: &str) -> 
     is_line_start.then(|| (format!("{head}{lines}{tail}"), offset..offset + lines.len()))
 }
 
-/// Returns the `# BEGIN` marker of another cluster, if the offset is inside its managed block.
+/// Returns the `# BEGIN` marker of the managed block that contains `offset`. An unclosed block does not count.
 pub(super) fn enclosing_block_marker(text: &str, offset: usize) -> Option<&str> {
     let mut open = None;
     for line in text.get(..offset)?.split_inclusive('\n').map(str::trim) {

@@ -132,9 +132,8 @@ fn ambiguous_error(source_map: &SourceMap, name: &str, candidates: &[CandidateBl
     let message = msg!("{} server blocks serve `{}` on the same port", candidates.len(), display_name(name));
     let help =
         "only `view` or `bind` distinguishes them: add the output of `rmq coredns hosts` to the right block manually";
-    error_with_labels(source_map, &candidates.iter().map(|(.., key)| *key).collect::<Vec<_>>(), message)
-        .help(help)
-        .into()
+    let keys: Vec<&Key> = candidates.iter().map(|(.., key)| *key).collect();
+    error_with_labels(source_map, &keys, message).help(help).into()
 }
 
 /// Returns the error for advertised DNS names that are split across two server blocks.

@@ -57,15 +57,20 @@ fn resolves_record(hosts: &Hosts<'_>, record: &Record) -> bool {
 /// For each server block, the text of its keys and the token texts of each directive.
 type BlockTokens = Vec<(Vec<String>, Vec<Vec<String>>)>;
 
-/// Returns the token texts of all server blocks. Omits the tokens for which `is_excluded` returns true.
+/// Returns the token texts of all server blocks. Omits the tokens for which `is_excluded` returns true, and the
+/// directives and blocks that have no tokens left.
 fn block_tokens(corefile: &Corefile, is_excluded: impl Fn(&Token) -> bool) -> BlockTokens {
-    let texts = |tokens: &mut dyn Iterator<Item = &Token>| -> Vec<String> {
-        tokens.filter(|token| !is_excluded(token)).map(|token| token.text.clone()).collect()
-    };
+    let kept_text = |token: &Token| if is_excluded(token) { None } else { Some(token.text.clone()) };
     let blocks = corefile.blocks.iter().map(|block| {
-        let directives = block.directives.iter().map(|directive| texts(&mut directive.tokens.iter()));
-        let directives: Vec<_> = directives.filter(|texts| !texts.is_empty()).collect();
-        (texts(&mut block.keys.iter().map(|key| &key.token)), directives)
+        let keys: Vec<String> = block.keys.iter().map(|key| &key.token).filter_map(kept_text).collect();
+        let mut directives = Vec::new();
+        for directive in &block.directives {
+            let texts: Vec<String> = directive.tokens.iter().filter_map(kept_text).collect();
+            if !texts.is_empty() {
+                directives.push(texts);
+            }
+        }
+        (keys, directives)
     });
     blocks.filter(|(keys, directives)| !keys.is_empty() || !directives.is_empty()).collect()
 }
