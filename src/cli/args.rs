@@ -168,10 +168,12 @@ fn print_clap_error(mut error: clap::Error) -> u8 {
     // Drop clap's other tips: for `lint -f FILE`, clap would explain how to name a file called `-f`.
     error.remove(ContextKind::Suggested);
     // clap repeats the user's arguments, so redact any secrets in them.
-    let text = error.context().fold(error.render().to_string(), |text, (_, value)| match value {
-        ContextValue::String(given) => text.replace(given, &hide(given, TextKind::Value)),
-        _ => text,
-    });
+    let mut text = error.render().to_string();
+    for (_, value) in error.context() {
+        if let ContextValue::String(given) = value {
+            text = text.replace(given, &hide(given, TextKind::Value));
+        }
+    }
     let text = language::translate_clap_output(&text);
     if error.use_stderr() {
         io::write_stderr(&text);

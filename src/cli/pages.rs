@@ -55,8 +55,8 @@ pub(crate) fn summary_and_page(code: &str, language: Language) -> [String; 2] {
     let page = documentation(code, language).unwrap_or_default();
     let is_body_line = |line: &&str| !["#", "Severity: ", "级别："].iter().any(|start| line.starts_with(start));
     // The summary is the first line of prose after the title, without the "Fix:" part.
-    let summary = page.lines().skip(1).filter(is_body_line).find(|line| !line.is_empty());
-    let summary = summary.and_then(|line| line.split(language.pick("Fix: ", "解决办法：")).next());
+    let first_line = page.lines().skip(1).filter(is_body_line).find(|line| !line.is_empty());
+    let summary = first_line.and_then(|line| line.split(language.pick("Fix: ", "解决办法：")).next());
     [summary.unwrap_or(code).trim_end().to_owned(), page]
 }
 

@@ -184,19 +184,24 @@ pub(super) fn selected_workloads<'a>(
     object: &'a Object,
     selector: &'a Selector,
 ) -> impl Iterator<Item = &'a Workload> {
+    let workloads = &side.inventory.workloads;
     let workloads_by_label = &side.references().workloads_by_label;
-    let candidates = selector
+    let indexes_per_label = selector
         .labels
         .iter()
         .map(|(key, value)| workloads_by_label.get(&format!("{key}={value}")).map_or(&[][..], Vec::as_slice));
     // Check only the workloads that have the selector's rarest label. If it has no `matchLabels`, check all workloads.
-    let smallest_candidates = candidates.min_by_key(|indexes| indexes.len());
-    let indexed = smallest_candidates.into_iter().flatten().filter_map(|index| side.inventory.workloads.get(*index));
-    let all_if_no_labels = side.inventory.workloads.iter().take_while(move |_| smallest_candidates.is_none());
-    indexed.chain(all_if_no_labels).filter(|workload| {
-        let (selector_namespace, workload_namespace) = (&object.identity.namespace, &workload.identity.namespace);
-        (selector_namespace == workload_namespace || selector_namespace.is_none() || workload_namespace.is_none())
-            && selector.matches(&workload.labels)
+    let (rarest_label_indexes, all_indexes) = match indexes_per_label.min_by_key(|indexes| indexes.len()) {
+        Some(indexes) => (indexes, 0..0),
+        None => (&[][..], 0..workloads.len()),
+    };
+    let candidates = rarest_label_indexes.iter().copied().chain(all_indexes);
+    candidates.filter_map(move |index| workloads.get(index)).filter(move |workload| {
+        let may_share_namespace = match (&object.identity.namespace, &workload.identity.namespace) {
+            (Some(selector_namespace), Some(workload_namespace)) => selector_namespace == workload_namespace,
+            _ => true,
+        };
+        may_share_namespace && selector.matches(&workload.labels)
     })
 }
 

@@ -59,7 +59,8 @@ impl Traffic {
 
     /// Returns the bytes per second that each broker in `side` stores.
     fn broker_bytes_per_second(&self, side: &Side<'_>) -> u64 {
-        self.bytes_per_second.div_ceil(u64::try_from(self.group_names(side).count()).unwrap_or(1).max(1))
+        let group_count = u64::try_from(self.group_names(side).count()).unwrap_or(1);
+        self.bytes_per_second.div_ceil(group_count.max(1))
     }
 
     /// Returns a plan line for each `traffic` field that differs from `old`.
@@ -89,7 +90,8 @@ impl RetentionSettings {
     /// Returns `None` if the config file is unknown. Unset keys have RocketMQ's defaults. Only RocketMQ 5 without
     /// DLedger reads the keys for the deletion batch and the disk usage limit, which it clamps to 30-85%.
     fn read(resource: &ObjectVersion<'_>) -> Option<Self> {
-        let (side, component) = (resource.side, resource.component(Role::Broker)?);
+        let side = resource.side;
+        let component = resource.component(Role::Broker)?;
         let config = config_entries(&side.inventory, side.sources, component).ok()?;
         let number = |key| config.number(key).map(u64::from);
         let volume = side.inventory.store_volume(component).ok().and_then(|(_, volume)| volume);
@@ -146,11 +148,14 @@ pub(super) fn assess_larger_batch(pair: &ObjectPair<'_>) -> Verdict {
     harmful(Severity::Loss, message)
 }
 
-/// Returns a warning if a rejected StatefulSet leaves the brokers with a deletion batch for a larger volume.
+/// Returns a warning if the new deletion batch is sized for a larger volume, and is too large for the old one. The
+/// brokers keep the old volume, because their StatefulSet is rejected.
 pub(super) fn unexpanded_volume_warning(pair: &ObjectPair<'_>) -> Option<Message> {
-    let (old, new) = (RetentionSettings::read(&pair.old)?.retention, RetentionSettings::read(&pair.new)?.retention);
-    let is_too_large = !is_batch_small(Retention { volume_bytes: old.volume_bytes, ..new });
-    (new.volume_bytes > old.volume_bytes && new.batch_files > old.batch_files && is_too_large).then(|| {
+    let old = RetentionSettings::read(&pair.old)?.retention;
+    let new = RetentionSettings::read(&pair.new)?.retention;
+    let batch_grows_with_volume = new.volume_bytes > old.volume_bytes && new.batch_files > old.batch_files;
+    let suits_old_volume = is_batch_small(Retention { volume_bytes: old.volume_bytes, ..new });
+    (batch_grows_with_volume && !suits_old_volume).then(|| {
         msg!("The ConfigMap is still applied, and its `deleteFileBatchMax` assumes the new size: expand the PVCs first")
     })
 }

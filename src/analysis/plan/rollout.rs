@@ -39,13 +39,18 @@ impl Strategy {
             json::resolve_int_or_percent(strategy.at("rollingUpdate.maxUnavailable"), replicas, rounds_up);
         let has_surge = json::resolve_int_or_percent(strategy.at("rollingUpdate.maxSurge"), replicas, true)
             .map_or(is_deployment, |surge| surge > 0);
-        let unavailable = match strategy.text("type") {
-            _ if workload.at("spec.paused") == true || (partition > 0 && partition >= replicas) => return Self::Manual,
-            Some("OnDelete") => return Self::Manual,
-            Some("Recreate") => replicas,
-            // The default is 25% for a Deployment, and otherwise one Pod. Without surge, at least one Pod must stop.
-            _ => max_unavailable.unwrap_or(if is_deployment { replicas / 4 } else { 1 }).max(u32::from(!has_surge)),
-        };
+        let is_paused = workload.at("spec.paused") == true;
+        let partition_excludes_all_pods = partition > 0 && partition >= replicas;
+        if is_paused || partition_excludes_all_pods || strategy.text("type") == Some("OnDelete") {
+            return Self::Manual;
+        }
+        if strategy.text("type") == Some("Recreate") {
+            return Self::Rolling { partition, unavailable: replicas };
+        }
+        // The default is 25% for a Deployment, and otherwise one Pod. Without surge, at least one Pod must stop.
+        let default_unavailable = if is_deployment { replicas / 4 } else { 1 };
+        let configured = max_unavailable.unwrap_or(default_unavailable);
+        let unavailable = if has_surge { configured } else { configured.max(1) };
         Self::Rolling { partition, unavailable }
     }
 
@@ -332,7 +337,8 @@ pub(super) fn assess(comparison: &Comparison<'_>, rollouts: &[Rollout<'_>], coll
     let outage = RolloutOutage::new(comparison, rollouts);
     let (controllers, controllers_up) = outage.total_and_running_pods(Role::Controller);
     let (_, name_servers_up) = outage.total_and_running_pods(Role::NameServer);
-    let show_measured_pause = controllers == controllers_up
+    let are_all_controllers_up = controllers == controllers_up;
+    let show_measured_pause = are_all_controllers_up
         && name_servers_up > 0
         && collector.result.not_assessed.is_empty()
         && collector.worst_severity().is_none_or(|worst| worst < Severity::Clients);

@@ -255,6 +255,20 @@ fn is_metrics_port(port: &ServicePort) -> bool {
     port.name.as_deref().is_some_and(|name| name.contains("metrics"))
 }
 
+/// Returns the effect of losing some or all of the external or the in-cluster addresses of a role.
+fn lost_address_effect(are_all_lost: bool, is_external: bool) -> Effect {
+    if !are_all_lost {
+        let message = msg!("These addresses stop working, so clients that use them must be reconfigured");
+        return Effect::new(Severity::Clients, message);
+    }
+    let message = if is_external {
+        msg!("External clients can no longer connect: all of these addresses stop working")
+    } else {
+        msg!("Clients can no longer connect: all of these addresses stop working")
+    };
+    Effect::new(Severity::Stop, message)
+}
+
 /// Reports the addresses of name servers and proxies that stop working.
 fn report_lost_addresses(
     comparison: &Comparison<'_>,
@@ -271,22 +285,9 @@ fn report_lost_addresses(
         let old_addresses = client_addresses(comparison.old, role);
         for is_external in [false, true] {
             let old = old_addresses.iter().filter(|address| address.is_external == is_external);
-            let (lost, working): (Vec<&ClientAddress>, Vec<_>) =
-                old.partition(|address| !address.keys.iter().any(|key| new_primary_keys.contains(key)));
-            let effect = match (working.is_empty(), is_external) {
-                (true, true) => Effect::new(
-                    Severity::Stop,
-                    msg!("External clients can no longer connect: all of these addresses stop working"),
-                ),
-                (true, false) => Effect::new(
-                    Severity::Stop,
-                    msg!("Clients can no longer connect: all of these addresses stop working"),
-                ),
-                (false, _) => Effect::new(
-                    Severity::Clients,
-                    msg!("These addresses stop working, so clients that use them must be reconfigured"),
-                ),
-            };
+            let (working, lost): (Vec<&ClientAddress>, Vec<_>) =
+                old.partition(|address| address.keys.iter().any(|key| new_primary_keys.contains(key)));
+            let effect = lost_address_effect(working.is_empty(), is_external);
             for address in lost {
                 transition.broken_services.extend(address.service);
                 collector.add(

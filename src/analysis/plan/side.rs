@@ -92,12 +92,11 @@ impl<'a> Side<'a> {
         (new_sources, new_file): (&'a Sources, SourceId),
     ) -> Result<[Self; 2], Diagnostics> {
         // Memory use peaks during an analysis, so both analyses run before any objects are stored.
-        let (old_analysis, new_analysis) =
-            (run_analyses(old_sources, &[old_file], None)?, run_analyses(new_sources, &[new_file], None)?);
-        Ok([
-            Self::read_filtered(old_sources, &[old_file], None, old_analysis)?,
-            Self::read_filtered(new_sources, &[new_file], None, new_analysis)?,
-        ])
+        let old_analysis = run_analyses(old_sources, &[old_file], None)?;
+        let new_analysis = run_analyses(new_sources, &[new_file], None)?;
+        let old = Self::read_filtered(old_sources, &[old_file], None, old_analysis)?;
+        let new = Self::read_filtered(new_sources, &[new_file], None, new_analysis)?;
+        Ok([old, new])
     }
 
     /// Adds the `traffic` of the values from which these manifests were rendered.
@@ -242,9 +241,8 @@ impl<'a> Side<'a> {
     /// with [`sort_key`].
     fn search_objects(&self, compare: impl Fn(&Identity) -> Ordering) -> ObjectIter<'_> {
         let order = |index: &usize| self.objects.get(*index).map(|object| compare(&object.identity));
-        // `start` is the first match, and `end` is the first object after the matches.
-        let [start, end] = [Ordering::Equal, Ordering::Greater]
-            .map(|bound| self.index.partition_point(|index| order(index) < Some(bound)));
+        let start = self.index.partition_point(|index| order(index) < Some(Ordering::Equal));
+        let end = self.index.partition_point(|index| order(index) <= Some(Ordering::Equal));
         Box::new(self.index.get(start..end).into_iter().flatten().filter_map(|index| self.objects.get(*index)))
     }
 
@@ -286,9 +284,11 @@ impl<'a> Side<'a> {
 /// Runs the lint, survival and connectivity analyses on the objects that [`Side::read_filtered`] keeps.
 /// They need all objects in parsed form at once, so this is a separate pass over the input.
 fn run_analyses(sources: &Sources, files: &[SourceId], desired: Option<&Side<'_>>) -> Result<Analysis, Diagnostics> {
-    let (mut finder, mut trees) = (Finder::with_detail(DetailLevel::Analysis), Vec::new());
+    let mut finder = Finder::with_detail(DetailLevel::Analysis);
+    let mut trees = Vec::new();
     for_each_object(sources, files, &mut |document, mut tree| {
-        if is_compared(&Identity::from_object(&tree), &serde_json::to_value(&tree).unwrap_or(Value::Null), desired) {
+        let identity = Identity::from_object(&tree);
+        if is_compared(&identity, &serde_json::to_value(&tree).unwrap_or(Value::Null), desired) {
             remove_status(&mut tree);
             finder.add_document(trees.len(), document, &tree);
             // Cloning drops the spare capacity of the parsed object, which saves memory.

@@ -155,7 +155,7 @@ fn assess_setting(field: &str, [old, new]: [&str; 2], is_fifo: bool) -> Verdict 
             ),
             _ => NOT_ASSESSED,
         },
-        // RocketMQ 4 has no topic types.
+        // A type is set or unset (RocketMQ 4 has no topic types), or the topic ends up with both permissions.
         ("type", "" | "-", _) | ("type", _, "" | "-") | ("allow", "6", "") | ("allow", _, "6") => {
             Verdict::Harmless("no permission is removed")
         }

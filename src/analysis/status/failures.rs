@@ -31,7 +31,8 @@ pub(super) fn has_kind(snapshot: &Snapshot, kind: &str) -> bool {
 
 /// Returns advice for the failures that the user can avoid by running the collector differently.
 pub(super) fn hints(snapshot: &Snapshot) -> Vec<Message> {
-    let are_all_brokers_silent = !snapshot.brokers.is_empty() && snapshot.brokers.iter().all(|broker| !broker.responded);
+    let are_all_brokers_silent =
+        !snapshot.brokers.is_empty() && snapshot.brokers.iter().all(|broker| !broker.responded);
     let has_routes = snapshot.name_servers.iter().any(|server| server.groups.is_some());
     let hints = [
         has_kind(snapshot, "denied").then(|| {

@@ -14,7 +14,9 @@ pub(crate) fn printable(text: &str) -> String {
     let replace = |character: char| if character == '`' || character.is_control() { '\u{fffd}' } else { character };
     let mut characters = text.chars().map(replace);
     let mut printable: String = characters.by_ref().take(MAX_TEXT_CHARS).collect();
-    printable.extend(characters.next().map(|_| '…'));
+    if characters.next().is_some() {
+        printable.push('…');
+    }
     printable
 }
 

@@ -113,12 +113,14 @@ fn replica_state(
 /// so it counts as in sync if it has the messages that the master had a few seconds earlier. Returns `None` if a
 /// required sample is missing.
 fn compare_offsets(master: &Broker, replica: &Broker) -> Option<ReplicaState> {
-    let (target, reached) = (master.stats.as_ref()?.number(OFFSET_KEY)?, replica.stat(OFFSET_KEY)?);
-    if reached >= target {
+    let earlier_master_offset = master.stats.as_ref()?.number(OFFSET_KEY)?;
+    let replica_offset = replica.stat(OFFSET_KEY)?;
+    if replica_offset >= earlier_master_offset {
         return Some(ReplicaState::InSync);
     }
-    let lag = master.stat(OFFSET_KEY)?.max(target) - reached;
-    replica.later_stats.is_some().then_some(ReplicaState::Behind(lag))
+    let latest_master_offset = master.stat(OFFSET_KEY)?.max(earlier_master_offset);
+    // With only one sample, the replica may just not have had time to catch up.
+    replica.later_stats.is_some().then_some(ReplicaState::Behind(latest_master_offset - replica_offset))
 }
 
 /// Returns the size of the master's Raft group, or 0 if it does not use DLedger.

@@ -99,7 +99,8 @@ impl<'a> Topology<'a> {
         self.has_routes && !self.groups.is_empty()
     }
 
-    /// Returns the seconds from a store time to the snapshot. RocketMQ reports a missing time as 0 or -1.
+    /// Returns the seconds from `time`, in Unix milliseconds, to the snapshot. Returns `None` for a missing time, which
+    /// RocketMQ reports as 0 or -1.
     pub(super) fn age(&self, time: i64) -> Option<u64> {
         (time > 0).then(|| u64::try_from(self.snapshot.time.saturating_sub(time) / 1000).unwrap_or(0))
     }

@@ -46,13 +46,18 @@ pub(super) fn evaluate_worst_case(
     };
     let mut worst: Option<Evaluation> = None;
     for names in candidate_node_sets(model, status, node_count) {
-        let next = Evaluation { nodes: names.clone(), ..simulate(&names, node_count)? };
+        let simulated = simulate(&names, node_count)?;
+        let next = Evaluation { nodes: names, ..simulated };
         worst = Some(match worst {
             Some(worst) => worst.merge_worst(next),
             None => next,
         });
     }
-    worst.map_or_else(|| simulate(&[], node_count), Ok)
+    match worst {
+        Some(worst) => Ok(worst),
+        // Without candidate node sets, each Pod group gets its own worst-case nodes.
+        None => simulate(&[], node_count),
+    }
 }
 
 /// Returns the sets of one or two nodes whose failure is simulated. Only nodes that are known to run a Pod are used.

@@ -21,19 +21,19 @@ pub(super) struct Group<'a> {
 impl Group<'_> {
     /// Returns the outcome for the group, and the cause of any message loss.
     pub(super) fn outcome(&self, impact: Impact) -> Known<(GroupOutcome, Option<LossCause>)> {
-        // `acknowledged` is the write quorum.
-        let (mode, quorum) = (self.brokers.mode.clone()?, self.brokers.acknowledged.clone()?);
+        let mode = self.brokers.mode.clone()?;
+        let quorum = self.brokers.acknowledged.clone()?;
         let brokers = saturating_u32(self.workload.pods.len());
         let remaining = brokers - impact.unavailable_pod_count();
-        let local_reason = self.outcome_reason(impact, mode, quorum, remaining);
+        let reason_if_reachable = self.outcome_reason(impact, mode, quorum, remaining);
         // Sending continues if the group is unaffected, fails over (`TakenOver`) or keeps its master (`MasterLeft`).
         let keeps_sending = |reason| matches!(reason, Reason::Untouched | Reason::TakenOver | Reason::MasterLeft);
         // If brokers advertise a name, in-cluster clients still reach them through their Services.
         let advertises_address = matches!(self.brokers.advertised.as_deref(), Ok(Advertised::Address));
-        let reason = if keeps_sending(local_reason) && advertises_address && self.is_address_lost {
+        let reason = if keeps_sending(reason_if_reachable) && advertises_address && self.is_address_lost {
             Reason::AddressGone
         } else {
-            local_reason
+            reason_if_reachable
         };
         let sending = if keeps_sending(reason) { Sending::GoesOn } else { Sending::Stops };
         let pause = match (reason, impact.is_node_failure) {
@@ -42,7 +42,7 @@ impl Group<'_> {
             _ => 0,
         };
         let min_replicas = quorum.holders;
-        let (messages, cause) = self.assess_message_loss(impact, mode, min_replicas, local_reason)?;
+        let (messages, cause) = self.assess_message_loss(impact, mode, min_replicas, reason_if_reachable)?;
         let group = self.workload.name.clone();
         Ok((GroupOutcome { group, count: 1, brokers, left: remaining, sending, pause, messages, reason }, cause))
     }

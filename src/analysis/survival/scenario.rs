@@ -56,16 +56,16 @@ impl<'a> Scenario<'a> {
         // The status counts unready Pods without naming them. Assume the worst case: the unready Pods and the failed
         // Pods are different Pods.
         let mut failed = BTreeSet::new();
-        failed
-            .extend(model.pod_groups().flat_map(|pod_group| scenario.known_failed_pods(pod_group)).map(|(pod, _)| pod));
+        for pod_group in model.pod_groups() {
+            failed.extend(scenario.known_failed_pods(pod_group).map(|(pod, _)| pod));
+        }
         for unready_count in &status.unready_counts {
             let pods = unready_count.candidates.iter().map(String::as_str);
             let already_down = pods.clone().filter(|pod| scenario.down.contains(pod)).count();
             let other_candidates = pods.filter(|pod| !scenario.down.contains(pod));
-            let (affected, unaffected): (Vec<&str>, Vec<&str>) = other_candidates.partition(|pod| failed.contains(pod));
-            scenario
-                .down
-                .extend(unaffected.into_iter().chain(affected).take(unready_count.count.saturating_sub(already_down)));
+            let (failing, surviving): (Vec<&str>, Vec<&str>) = other_candidates.partition(|pod| failed.contains(pod));
+            let unidentified_count = unready_count.count.saturating_sub(already_down);
+            scenario.down.extend(surviving.into_iter().chain(failing).take(unidentified_count));
         }
         scenario
     }

@@ -73,9 +73,8 @@ impl From<&Cluster> for Setup {
                 && process.workload.affinity.as_mapping().is_some_and(|rules| rules.iter().next().is_some())
         });
         let unevaluated = [(!cluster.patches.is_empty()).then_some("patches"), has_affinity.then_some("affinity")];
-        setup
-            .assumptions
-            .extend(Assumption::with_subjects(AssumptionKind::UnreadValues, unevaluated.into_iter().flatten()));
+        let unevaluated_fields = unevaluated.into_iter().flatten();
+        setup.assumptions.extend(Assumption::with_subjects(AssumptionKind::UnreadValues, unevaluated_fields));
         setup
     }
 }
@@ -135,8 +134,8 @@ impl Setup {
         self
     }
 
-    /// Records which lint findings to report with an outcome. These are the findings with a code in
-    /// `message_loss_codes`, and other errors.
+    /// Records the lint findings to report with an outcome. Findings about message loss (`message_loss_codes` and
+    /// ephemeral storage) become risks. Other errors, except those about security, become one assumption.
     pub(crate) fn add_findings(&mut self, findings: &Diagnostics, message_loss_codes: &[Code]) {
         let mut errors = Vec::new();
         for finding in findings.iter() {
@@ -192,10 +191,10 @@ impl Setup {
                 return cluster.evaluate(&cluster.status, &failure, assumptions.clone());
             };
             // A Pod of another cluster must not be counted as an unknown node.
-            let is_relevant = |name: &&String| {
-                cluster.classify_name(name) == AssumptionKind::Pod || self.classify_name(name) != AssumptionKind::Pod
+            let is_pod_of_other_cluster = |name: &str| {
+                cluster.classify_name(name) != AssumptionKind::Pod && self.classify_name(name) == AssumptionKind::Pod
             };
-            let names = names.iter().filter(is_relevant).cloned().collect();
+            let names = names.iter().filter(|name| !is_pod_of_other_cluster(name)).cloned().collect();
             if zones.is_empty() {
                 cluster.evaluate(&cluster.status, &Failure::Named(names), assumptions.clone())
             } else {
@@ -234,13 +233,13 @@ impl Setup {
     ) -> Known<Assessment> {
         let evaluation = evaluate_worst_case(&self.model, status, failure, None)?;
         let outcome = evaluation.outcome;
-        let names_only_pods =
+        let fails_only_pods =
             !assumptions.is_empty() && assumptions.iter().all(|assumption| assumption.premise == AssumptionKind::Pod);
         assumptions.extend(self.anti_affinity_assumptions(status, failure, &outcome)?);
         assumptions.extend(self.missing_input_assumptions(&outcome));
         // The proxies' address is irrelevant if only Pods fail.
         let applies =
-            |assumption: &&Assumption| !(names_only_pods && assumption.premise == AssumptionKind::ProxyAddress);
+            |assumption: &&Assumption| !(fails_only_pods && assumption.premise == AssumptionKind::ProxyAddress);
         assumptions.extend(self.assumptions.iter().filter(applies).cloned());
         assumptions.extend(self.initial_state_assumptions());
         let is_degraded = assumptions.iter().any(|assumption| {
@@ -252,15 +251,12 @@ impl Setup {
                     | AssumptionKind::TooFewZones
             )
         });
+        let failed_names = if let Failure::Named(names) = failure { names } else { &evaluation.nodes };
         Ok(Assessment {
             is_pause_measured: self.has_coordinator && !is_degraded && pause::is_measured(&self.model),
             causes: evaluation.causes,
             risks: self.risks.clone(),
-            pending: self.pods_left_pending(if let Failure::Named(names) = failure {
-                names
-            } else {
-                &evaluation.nodes
-            }),
+            pending: self.pods_left_pending(failed_names),
             worst_nodes: if outcome.is_survived() { Vec::new() } else { evaluation.nodes },
             any_zone: None,
             assumptions,
@@ -320,9 +316,9 @@ impl Setup {
         let has_failover = outcome.groups.iter().any(|group| group.reason == Reason::TakenOver);
         let lacks_controllers =
             controllers.is_empty() && brokers.iter().any(|brokers| brokers.has_mode(Mode::Controller));
-        let may_have_defect = !outcome.affects_no_broker() && outcome.messages != Messages::Lost;
+        let could_defect_matter = !outcome.affects_no_broker() && outcome.messages != Messages::Lost;
         let unversioned = brokers.iter().filter(|brokers| {
-            may_have_defect
+            could_defect_matter
                 && brokers.version.is_err()
                 && (brokers.has_mode(Mode::Controller) || brokers.has_mode(Mode::Dledger))
         });

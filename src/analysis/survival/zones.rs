@@ -150,7 +150,9 @@ impl Setup {
         placer.place(&model.controllers.iter().map(|controllers| &controllers.team).collect::<Vec<_>>());
         placer.place(&model.registries.iter().collect::<Vec<_>>());
         placer.place(&model.proxies.iter().map(|proxies| &proxies.team).collect::<Vec<_>>());
-        names.extend(placer.failed_zone_node.is_none().then(|| FAILED_NODE.to_owned()));
+        if placer.failed_zone_node.is_none() {
+            names.push(FAILED_NODE.to_owned());
+        }
         // The node through which clients reach the proxies (`entrance`) fails too, if its zone is unknown.
         let entry_nodes = model.proxies.iter().filter_map(|proxies| proxies.entrance.as_ref());
         names.extend(entry_nodes.filter(|node| !placer.zone_of_node.contains_key(node.as_str())).cloned());
@@ -223,8 +225,10 @@ impl<'a> ZonePlacer<'a> {
             for (pod, node) in pod_placements(pod_group, self.input) {
                 let rule = self.input.zone_rules.get(pod);
                 let zone = node.and_then(|node| self.zone_of_node.get(node));
-                let is_failed =
-                    zone.map(|zone| self.failed_zones.contains(zone)).or_else(|| self.is_certain_to_fail(rule?));
+                let is_failed = match zone {
+                    Some(zone) => Some(self.failed_zones.contains(zone)),
+                    None => rule.and_then(|rule| self.failure_implied_by(rule)),
+                };
                 let Some(is_failed) = is_failed else {
                     undecided.push((*pod_group, pod, node, rule));
                     continue;
@@ -244,50 +248,73 @@ impl<'a> ZonePlacer<'a> {
             if self.status.unready.contains(pod) {
                 continue;
             }
-            let may_fail = if let Some((rule, spread)) = rule.and_then(|rule| Some((rule, rule.spread?))) {
-                self.fits_failed_zones(pod, rule, spread, usage.entry(spread.id).or_default())
+            let may_fail = if let Some(rule) = rule
+                && let Some(spread) = rule.spread
+            {
+                self.try_place_in_failed_zones(pod, rule, spread, usage.entry(spread.id).or_default())
             } else {
-                self.not_spread.extend(rule.is_none().then_some(pod_group.name.as_str()));
+                if rule.is_none() {
+                    self.not_spread.insert(pod_group.name.as_str());
+                }
                 true
             };
             // If the nodes of the zone are known, Pod anti-affinity still limits how many unscheduled Pods fail.
-            if !may_fail || node.is_some() || self.failed_zone_node.is_none() {
+            let stays_unassigned = may_fail && node.is_none() && self.failed_zone_node.is_some();
+            if !stays_unassigned {
                 self.assign(pod, may_fail);
             }
         }
     }
 
     /// Returns `Some(true)` if the rule allows only failed zones, `Some(false)` if it allows only healthy zones, and
-    /// `None` if it allows both.
-    fn is_certain_to_fail(&self, rule: &ZoneRule) -> Option<bool> {
+    /// `None` if it allows both or does not restrict the zones.
+    fn failure_implied_by(&self, rule: &ZoneRule) -> Option<bool> {
         let failed = rule.allowed.iter().filter(|zone| self.failed_zones.contains(&zone.as_str())).count();
-        (!rule.allowed.is_empty() && (failed == 0 || failed == rule.allowed.len())).then_some(failed > 0)
+        let healthy = rule.allowed.len() - failed;
+        match (failed, healthy) {
+            (1.., 0) => Some(true),
+            (0, 1..) => Some(false),
+            _ => None,
+        }
     }
 
-    /// Returns true if the spread rule allows one more Pod in the failed zones, and counts the Pod in `used`.
-    fn fits_failed_zones(&mut self, pod: &'a str, rule: &ZoneRule, spread: ZoneSpread, used: &mut SpreadUsage) -> bool {
+    /// Returns the number of zones in which a Pod with this rule can be scheduled.
+    fn usable_zone_count(&self, rule: &ZoneRule, spread: ZoneSpread) -> u32 {
         let has_nodes = !self.node_zones.is_empty();
-        // The number of zones that the Pod can be scheduled in.
-        let zones = match (rule.allowed.as_slice(), has_nodes) {
-            ([], false) if spread.min_domains > 1 => spread.min_domains,
-            ([], false) => ASSUMED_ZONE_COUNT,
-            ([], true) => saturating_u32(self.node_zones.len()),
-            (allowed, _) => {
-                let exists = |zone: &&String| !has_nodes || self.node_zones.contains(zone.as_str());
-                saturating_u32(allowed.iter().filter(exists).count())
-            }
-        };
+        if !rule.allowed.is_empty() {
+            let may_exist = |zone: &&String| !has_nodes || self.node_zones.contains(zone.as_str());
+            saturating_u32(rule.allowed.iter().filter(may_exist).count())
+        } else if has_nodes {
+            saturating_u32(self.node_zones.len())
+        } else if spread.min_domains > 1 {
+            spread.min_domains
+        } else {
+            ASSUMED_ZONE_COUNT
+        }
+    }
+
+    /// Counts the Pod in `used`, and returns true if the spread rule allows it in the failed zones. If the rule allows
+    /// the Pod in no zone, marks it as Pending and returns false.
+    fn try_place_in_failed_zones(
+        &mut self,
+        pod: &'a str,
+        rule: &ZoneRule,
+        spread: ZoneSpread,
+        used: &mut SpreadUsage,
+    ) -> bool {
+        let zones = self.usable_zone_count(rule, spread);
         let max_per_zone = spread.max_pods_per_zone(zones);
         used.scheduled += 1;
         // With fewer zones than `minDomains`, each zone accepts only `maxSkew` Pods.
-        let is_scheduled = self.input.placement.contains_key(pod);
-        if zones < spread.min_domains && !is_scheduled && used.scheduled > u64::from(zones) * u64::from(spread.max_skew)
-        {
+        let are_zones_full =
+            zones < spread.min_domains && used.scheduled > u64::from(zones) * u64::from(spread.max_skew);
+        if are_zones_full && !self.input.placement.contains_key(pod) {
             self.pending.insert(pod);
             self.status.unready.insert(pod.to_owned());
             return false;
         }
-        if (!has_nodes || rule.has_node_constraint) && max_per_zone < spread.max_pods_in_any_cluster() {
+        let is_zone_count_assumed = self.node_zones.is_empty() || rule.has_node_constraint;
+        if is_zone_count_assumed && max_per_zone < spread.max_pods_in_any_cluster() {
             self.assumed_zones = self.assumed_zones.max(Some(zones));
         }
         let fits = used.in_failed_zones < max_per_zone.saturating_mul(saturating_u32(self.failed_zones.len()).into());

@@ -74,7 +74,9 @@ fn print_diagram(matches: &ArgMatches, session: &mut Session) -> Result<(), Diag
     let cluster = session.report_to_result(report)?;
     // `is_alone` selects a standalone SVG file, which embeds its CSS.
     let options = SvgOptions { width: Width::Wide, language: io::language(), is_alone: true };
-    let cluster_diagram =
-        connectivity.iter().fold(Diagram::from_cluster(&cluster, &diagnostics), Diagram::with_connectivity);
+    let mut cluster_diagram = Diagram::from_cluster(&cluster, &diagnostics);
+    if let Some(connectivity) = &connectivity {
+        cluster_diagram = cluster_diagram.with_connectivity(connectivity);
+    }
     io::write_stdout(&diagram::svg(&cluster_diagram, options))
 }

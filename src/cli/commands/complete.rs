@@ -27,9 +27,10 @@ pub(crate) fn completions(mut definition: Command, args: &[OsString]) -> String 
         preceding_args.iter().fold(&definition, |command, arg| command.find_subcommand(arg).unwrap_or(command));
     // For `--flag=value`, complete only the value: cobra's shell scripts prepend `--flag=` to each candidate.
     if prefix.starts_with('-')
-        && let Some((flag, prefix)) = prefix.split_once('=')
+        && let Some((flag, value_prefix)) = prefix.split_once('=')
     {
-        return find_flag(subcommand, flag).map_or(DIRECTIVE_NO_FILES.to_owned(), |arg| complete_values(arg, prefix));
+        let Some(arg) = find_flag(subcommand, flag) else { return DIRECTIVE_NO_FILES.to_owned() };
+        return complete_values(arg, value_prefix);
     }
     match preceding_args.last().and_then(|flag| find_flag(subcommand, flag)) {
         Some(arg) => complete_values(arg, prefix),

@@ -230,6 +230,10 @@ fn read_set_file_contents(source: SourceId, expression: &str) -> Result<Vec<(Str
     let full_span = Location { source, span: Span::new(0, expression.len()) };
     let located = |error: &Diagnostic| error.clone().at(error.location.unwrap_or(full_span));
     let paths = set::file_paths(expression).map_err(|errors| errors.iter().map(located).collect::<Diagnostics>())?;
-    let contents = paths.into_iter().map(|path| Ok((path.clone(), io::read_file(Path::new(&path))?)));
-    contents.collect()
+    let mut contents = Vec::new();
+    for path in paths {
+        let text = io::read_file(Path::new(&path))?;
+        contents.push((path, text));
+    }
+    Ok(contents)
 }

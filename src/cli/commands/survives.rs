@@ -31,10 +31,10 @@ Exit codes: 0 producers can still send and no acknowledged message is lost; 1 pr
 
 /// Adds the input flags, and the flags that select the failure to assess.
 fn define(command: Command) -> Command {
-    let without = "Comma-separated zones, nodes or Pods that are assumed to fail; default: any one node";
+    let without_help = "Comma-separated zones, nodes or Pods that are assumed to fail; default: any one node";
     let output = flags::output_format("FORMAT", &["text", "json"], "Output format");
     let zone = flags::switch("zone", "Assume that any one zone fails; the default if the values set `zones`");
-    let without = flags::repeatable_option("without", "NAME", without).value_delimiter(',');
+    let without = flags::repeatable_option("without", "NAME", without_help).value_delimiter(',');
     inputs::define(command).args([without, zone.conflicts_with("without"), output])
 }
 

@@ -38,8 +38,9 @@ pub(crate) struct DirectoryListing {
 
 /// Searches a directory recursively, and sorts every path into a category. Linked directories are searched last.
 pub(crate) fn search_directory(root: &Path) -> Result<DirectoryListing, Diagnostics> {
-    let (mut listing, mut directories, mut directory_links) =
-        (DirectoryListing::default(), vec![root.to_owned()], Vec::new());
+    let mut listing = DirectoryListing::default();
+    let mut directories = vec![root.to_owned()];
+    let mut directory_links = Vec::new();
     while let Some(directory) = directories.pop() {
         let entries = read_sorted_entries(&directory).map_err(|error| {
             io_error(
@@ -82,8 +83,9 @@ pub(crate) fn search_directory(root: &Path) -> Result<DirectoryListing, Diagnost
 /// Searches the directory that `link` points to, and subtracts its entries from `remaining_entries`. Fails with the
 /// reason if a directory is unreadable or there are too many entries.
 fn search_linked_directory(link: &Path, remaining_entries: &mut usize) -> Result<DirectoryListing, String> {
-    let (mut listing, mut directories, mut directory_links) =
-        (DirectoryListing::default(), vec![link.to_owned()], Vec::new());
+    let mut listing = DirectoryListing::default();
+    let mut directories = vec![link.to_owned()];
+    let mut directory_links = Vec::new();
     while let Some(directory) = directories.pop() {
         let entries = read_sorted_entries(&directory).map_err(|error| describe_io_error(&error))?;
         let too_many = || msg!("linked directories contain more than {} entries", MAX_LINKED_ENTRIES).to_string();

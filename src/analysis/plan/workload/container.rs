@@ -103,10 +103,8 @@ fn assess_port(container: &Container<'_>, path: &[&str], change: &Change<'_>) ->
     let binds_node = matches!(path, ["hostPort" | "hostIP"])
         || [change.old, change.new].iter().any(|port| !port.at("hostPort").is_null());
     // The `routing` module checks the Service ports that refer to a container port by its name.
-    harmless_if(
-        !binds_node && !matches!(path, ["protocol"]) && !is_probed_port_changed(container),
-        "container ports are only informational",
-    )
+    let has_effect = binds_node || matches!(path, ["protocol"]) || is_probed_port_changed(container);
+    harmless_if(!has_effect, "container ports are only informational")
 }
 
 fn find_container<'a>(resource: &'a ObjectVersion<'_>, list_field: &str, name: &str) -> &'a Value {
@@ -118,15 +116,13 @@ fn find_container<'a>(resource: &'a ObjectVersion<'_>, list_field: &str, name: &
 fn assess_metrics_port(context: &Context<'_>, container: &Container<'_>) -> Verdict {
     let Some(component) = container.server.filter(|_| context.has_known_config) else { return NOT_ASSESSED };
     let setting = |key| context.pair.new.side.inventory.setting(*component.config_files_or_templates().first()?, key);
-    let configured_port =
-        setting("metricsPromExporterPort").filter(|_| setting("metricsExporterType").as_deref() == Some("PROM"));
+    let is_exported = setting("metricsExporterType").as_deref() == Some("PROM");
+    let configured_port = if is_exported { setting("metricsPromExporterPort") } else { None };
     let declared_port =
         container.new.items("ports").iter().find(|port| port.at("name") == "metrics" && port.at("hostPort").is_null());
-    let is_tcp = declared_port.is_none_or(|port| port.text("protocol").is_none_or(|protocol| protocol == "TCP"));
-    harmless_if(
-        is_tcp && declared_port.and_then(|port| scalar_to_string(port.at("containerPort"))) == configured_port,
-        "it is the configured metrics port",
-    )
+    let is_tcp = declared_port.and_then(|port| port.text("protocol")).is_none_or(|protocol| protocol == "TCP");
+    let declared_number = declared_port.and_then(|port| scalar_to_string(port.at("containerPort")));
+    harmless_if(is_tcp && declared_number == configured_port, "it is the configured metrics port")
 }
 
 /// Returns true if a probe refers to a named port that the change renumbers, adds or removes.

@@ -108,13 +108,15 @@ pub(super) fn is_versioned_path_change(
     container: &Container<'_>,
 ) -> bool {
     let [Some(old), Some(new)] = context.pair.versions() else { return false };
+    if old == new {
+        return false;
+    }
     let with_version_replaced =
         |value: &Value, from, to| value.to_string().replace(&install_directory(from), &install_directory(to));
     let has_mount = |container_spec: &Value, mount: String| {
         container_spec.items("volumeMounts").iter().map(ToString::to_string).any(|other| other == mount)
     };
     match path {
-        _ if old == new => false,
         // Mounts are keyed by their path, so a moved mount is one removal and one addition.
         ["volumeMounts", _] if change.is_removal() => {
             has_mount(container.new, with_version_replaced(change.old, old, new))

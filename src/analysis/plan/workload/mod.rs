@@ -39,12 +39,10 @@ type Verdicts = Vec<(String, Verdict)>;
 pub(super) fn assess<'a>(comparison: &'a Comparison<'a>, collector: &mut EffectCollector) -> Transition<'a> {
     let mut transition = Transition::default();
     for (old, new) in comparison.objects_to_apply() {
-        let Some(old) =
-            old.filter(|old| comparison.old.workload(old).is_some() && comparison.new.workload(new).is_some())
-        else {
-            continue;
-        };
-        assess_workload(&ObjectPair::new(comparison, old, new), &mut transition, collector);
+        let Some(old) = old else { continue };
+        if comparison.old.workload(old).is_some() && comparison.new.workload(new).is_some() {
+            assess_workload(&ObjectPair::new(comparison, old, new), &mut transition, collector);
+        }
     }
     transition
 }

@@ -43,10 +43,12 @@ pub(super) fn assess_change(context: &Context<'_>, path: &[&str], change: &Chang
 }
 
 /// Returns the item at `index` of a list in the new Pod spec. Returns `None` if there is no such item, or if the old
-/// list has the same item at any position. `rmq` appends its zone spread, so a user's constraint shifts that item.
+/// list has the same item at any position. Such an item has only moved: for example, `rmq` appends its zone spread
+/// after the user's constraints.
 fn new_list_item<'a>(context: &Context<'a>, list: &str, index: &str) -> Option<&'a Value> {
     let [old, new] = [&context.pair.old, &context.pair.new].map(|resource| resource.value.pod_spec().items(list));
-    new.get(index.parse::<usize>().ok()?).filter(|item| !old.contains(item))
+    let position: usize = index.parse().ok()?;
+    new.get(position).filter(|item| !old.contains(item))
 }
 
 /// Assesses a new required scheduling rule. `zone_rule` is `None` if the rule is not about zones, and its effect is
@@ -85,7 +87,8 @@ fn assess_node_constraint(context: &Context<'_>, change: &Change<'_>) -> Verdict
     };
     let is_bound_elsewhere = old.node.is_none()
         && (0..old.pods()).any(|ordinal| inventory.node_of(old, ordinal).is_some_and(|bound| bound != node));
-    if is_bound_elsewhere || (new.count() > 1 && new.has_anti_affinity(new)) {
+    let needs_several_nodes = new.count() > 1 && new.has_anti_affinity(new);
+    if is_bound_elsewhere || needs_several_nodes {
         let message = msg!(
             "The rollout stalls with a Pending Pod: its volume or anti-affinity prevents scheduling on node `{}`",
             node

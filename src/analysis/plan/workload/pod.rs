@@ -93,18 +93,15 @@ pub(super) fn is_coordinator_switched(pair: &ObjectPair<'_>) -> bool {
 /// Assesses a change that enables or disables the coordinator sidecar, or some of its features.
 fn assess_coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     // The sidecar's argument lists the disabled features, so an empty argument enables all features.
-    if !change.is_removal() && change.new.as_str().is_none_or(str::is_empty) {
+    let disables_features = change.new.as_str().is_some_and(|features| !features.is_empty());
+    if !change.is_removal() && !disables_features {
         return Verdict::Harmless("the coordinator only shortens failovers and repairs replication");
     }
     let [_, new_version] = context.pair.versions();
-    let has_failover = context
-        .pair
-        .new
-        .side
-        .analysis
-        .group_of_pod(context.new, &context.new.pod_name(0))
-        .is_none_or(|(_, group)| group.has_failover());
-    if !has_failover && new_version.is_some_and(|version| !version.replicas_miss_consumer_offsets()) {
+    let group = context.pair.new.side.analysis.group_of_pod(context.new, &context.new.pod_name(0));
+    let may_fail_over = group.is_none_or(|(_, group)| group.has_failover());
+    let replicates_offsets = new_version.is_some_and(|version| !version.replicas_miss_consumer_offsets());
+    if replicates_offsets && !may_fail_over {
         return Verdict::Harmless("this RocketMQ version replicates consumer offsets itself");
     }
     harmful(
@@ -116,7 +113,8 @@ fn assess_coordinator(context: &Context<'_>, change: &Change<'_>) -> Verdict {
 /// Assesses a change of the Pod volume `name`. `path` is relative to the volume, and is empty if the whole volume is
 /// added or removed.
 fn assess_volume(context: &Context<'_>, name: &str, path: &[&str], change: &Change<'_>) -> Verdict {
-    let (pair, is_rendered) = (context.pair, context.pair.is_rendered_by_rmq());
+    let pair = context.pair;
+    let is_rendered = pair.is_rendered_by_rmq();
     let has_secret = |volume: &Value| !volume.at("secret").is_null() || !volume.at("projected").is_null();
     match (name, path) {
         ("certificate", []) if is_rendered => reported_elsewhere_if(jvm::is_tls_switched(pair)),
@@ -126,22 +124,19 @@ fn assess_volume(context: &Context<'_>, name: &str, path: &[&str], change: &Chan
         ("secrets", ["projected", "sources", file, rest @ ..]) if is_rendered => assess_credentials(pair, file, rest),
         // The `objects` module compares the files of a renamed ConfigMap with those of the old ConfigMap.
         (_, ["configMap", "name"]) => {
-            let [Some(old), Some(new)] = change.values() else { return NOT_ASSESSED };
-            let (before, after) = (pair.old.side, pair.new.side);
-            reported_elsewhere_if(
-                context.has_known_config
-                    && before.has_object("ConfigMap", &old)
-                    && after.has_object("ConfigMap", &new)
-                    && !before.has_object("ConfigMap", &new),
-            )
+            let [Some(old_name), Some(new_name)] = change.values() else { return NOT_ASSESSED };
+            let is_renamed = pair.old.side.has_object("ConfigMap", &old_name)
+                && pair.new.side.has_object("ConfigMap", &new_name)
+                && !pair.old.side.has_object("ConfigMap", &new_name);
+            reported_elsewhere_if(context.has_known_config && is_renamed)
         }
         // `rmq` derives the log rotation limits from the size of the `logs` volume, so that volume may also shrink.
-        (_, ["emptyDir", "sizeLimit"]) => harmless_if(
-            change.is_increased()
-                || change.is_removal()
-                || (is_rendered && name == "logs" && !change.milli_quantities().contains(&None)),
-            "the volume stays large enough",
-        ),
+        (_, ["emptyDir", "sizeLimit"]) => {
+            let has_both_limits = matches!(change.milli_quantities(), [Some(_), Some(_)]);
+            let is_resized_log_volume = is_rendered && name == "logs" && has_both_limits;
+            let gains_space = change.is_increased() || change.is_removal();
+            harmless_if(gains_space || is_resized_log_volume, "the volume stays large enough")
+        }
         (_, ["secret" | "projected", ..]) => unknown_secret_verdict(),
         (_, []) if has_secret(change.old) || has_secret(change.new) => unknown_secret_verdict(),
         (_, ["persistentVolumeClaim" | "hostPath" | "nfs" | "emptyDir", ..]) => {
@@ -184,11 +179,10 @@ fn assess_credentials(pair: &ObjectPair<'_>, file: &str, path: &[&str]) -> Verdi
 pub(super) fn assess_security_context(context: &Context<'_>, path: &[&str], change: &Change<'_>) -> Verdict {
     let pod = context.pair.new.value.pod_spec();
     let security_contexts = || pod.items("containers").iter().chain([pod]).map(|owner| owner.at("securityContext"));
+    let requires_non_root = security_contexts().any(|security| security.at("runAsNonRoot") == true);
+    let lacks_uid = security_contexts().all(|security| security.at("runAsUser").is_null());
     match path {
-        ["runAsUser" | "runAsNonRoot"]
-            if security_contexts().any(|security| security.at("runAsNonRoot") == true)
-                && security_contexts().all(|security| security.at("runAsUser").is_null()) =>
-        {
+        ["runAsUser" | "runAsNonRoot"] if requires_non_root && lacks_uid => {
             let is_official =
                 context.pair.new.components().all(|component| component.image().is_some_and(Image::is_official));
             if !is_official {

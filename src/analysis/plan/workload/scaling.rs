@@ -71,15 +71,20 @@ pub(in crate::analysis::plan) fn mounts_pvc(side: &Side<'_>, pvc_name: &str) -> 
         || (references.is_pvc_mounted(pvc_name) && pvc_name.match_indices('-').filter_map(has_pod).any(|exists| exists))
 }
 
-/// Returns one line for each Pod of a StatefulSet, prefixed with `prefix`. `with_pvcs` adds the PVCs of the Pod.
+/// Returns one line for each Pod, prefixed with `prefix`. `with_pvcs` adds the PVCs of the Pod. Returns no lines for a
+/// workload other than a StatefulSet, whose Pod names are unpredictable.
 fn format_pod_lines(workload: &Workload, ordinals: Range<u32>, prefix: char, with_pvcs: bool) -> Vec<String> {
-    let templates = workload.volumes.iter().filter(|volume| with_pvcs && volume.source == VolumeSource::Claim(None));
+    if !workload.is_stateful() {
+        return Vec::new();
+    }
+    let pvc_templates =
+        workload.volumes.iter().filter(|volume| with_pvcs && volume.source == VolumeSource::Claim(None));
     let line = |ordinal| {
         let pod = workload.pod_name(ordinal);
-        let pvcs = templates.clone().map(|volume| format!(", PersistentVolumeClaim {}-{pod}", volume.name));
+        let pvcs = pvc_templates.clone().map(|volume| format!(", PersistentVolumeClaim {}-{pod}", volume.name));
         [format!("{prefix} Pod {pod}")].into_iter().chain(pvcs).collect()
     };
-    ordinals.filter(|_| workload.is_stateful()).map(line).collect()
+    ordinals.map(line).collect()
 }
 
 /// Assesses the new Pods with these `ordinals`: whether they can be scheduled, and whether new brokers join an existing

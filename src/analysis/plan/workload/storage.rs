@@ -28,11 +28,10 @@ pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
     let (Some([old_component, new_component]), Some([old_workload, new_workload])) =
         (pair.components(Role::Broker), pair.workloads())
     else {
-        return if pair.old.components().any(|component| old.inventory.needs_persistent_store(component)) {
-            StoreChange::Unknown
-        } else {
-            StoreChange::None
-        };
+        // Only the stores of brokers are compared.
+        let stores_data = pair.old.components().any(|component| old.inventory.needs_persistent_store(component));
+        return if stores_data { StoreChange::Unknown } else { StoreChange::None };
+    };
     };
     // Without Pods, no config file can be attributed to the workload.
     if old_workload.count() == 0 || new_workload.count() == 0 {
@@ -59,14 +58,13 @@ pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
     }
     let mut store = StoreChange::Unknown;
     for ordinal in 0..old_workload.pods().min(new_workload.pods()) {
-        let (old_directories, new_directories) = (
-            old.inventory.persistent_directories(old_component, ordinal),
-            new.inventory.persistent_directories(new_component, ordinal),
-        );
+        let old_directories = old.inventory.persistent_directories(old_component, ordinal);
+        let new_directories = new.inventory.persistent_directories(new_component, ordinal);
         if old_directories.iter().any(|directory| !new_directories.contains(directory)) {
             // `loss` is set if a restart can lose the workload's data.
-            let message = if new_workload.loss.is_some() && (old_workload.loss.is_none() || new_directories.is_empty())
-            {
+            let was_persistent = old_workload.loss.is_none();
+            let becomes_ephemeral = new_workload.loss.is_some() && (was_persistent || new_directories.is_empty());
+            let message = if becomes_ephemeral {
                 msg!("Messages are lost: the message store is no longer on a persistent volume")
             } else {
                 msg!(

@@ -77,7 +77,8 @@ pub(super) fn parse_node(answer: &str, existing_nodes: &[(String, String)]) -> R
     let Some((node, address)) = answer.split_once('=') else {
         return reject(msg!("expected NAME=ADDRESS, found `{}`", answer), "for example, `node1=192.168.1.176`");
     };
-    let (node, address) = (validate_format(node.trim(), &NAME)?, validate_format(address.trim(), &ADDRESS)?);
+    let node = validate_format(node.trim(), &NAME)?;
+    let address = validate_format(address.trim(), &ADDRESS)?;
     if existing_nodes.iter().any(|(other, _)| *other == node) {
         return reject(msg!("duplicate node `{}`", node), "specify each node only once");
     }

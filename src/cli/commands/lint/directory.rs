@@ -136,13 +136,15 @@ impl DirectoryReader<'_> {
                 let (file, notices) = cleaned.add_to_sources(sources, name);
                 // A Helm template repeats keys in its `if` and `else` branches, so drop the notices if the file is a
                 // template.
-                self.findings.extend(if is_template { Diagnostics::new() } else { notices });
+                if !is_template {
+                    self.findings.extend(notices);
+                }
                 self.files.push(file);
             }
         }
     }
 
-    /// Returns true for a `values*.yaml` next to a third-party `Chart.yaml`, or a file in that chart's `ci` directory.
+    /// Returns true for a `*values*` file next to a third-party `Chart.yaml`, or a file in that chart's `ci` directory.
     fn is_chart_values(&self, path: &Path) -> bool {
         let is_in_chart = |path: &Path| path.parent().is_some_and(|directory| self.chart_dirs.contains(directory));
         let is_values = path.file_name().is_some_and(|name| name.to_string_lossy().contains("values"));

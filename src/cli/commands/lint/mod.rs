@@ -61,7 +61,9 @@ fn define(command: Command) -> Command {
 
 /// Lints the files and directories on the command line, then prints the findings and a summary.
 fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
-    let (mut explicit_files, mut results, mut skipped) = (Vec::new(), Vec::new(), SkippedPaths::default());
+    let mut explicit_files = Vec::new();
+    let mut results = Vec::new();
+    let mut skipped = SkippedPaths::default();
     let mut report = LintReport::default();
     for path in ["file", "values"].into_iter().filter_map(|name| matches.get_many::<PathBuf>(name)).flatten() {
         if !inputs::is_stdin(path) && io::is_directory(path) {
@@ -140,10 +142,8 @@ fn filter_findings(
     let skipped_files = &report.left;
     for (file, skip) in skipped_files {
         let file_start = Location { source: *file, span: Span::new(0, 0) };
-        if !explicit_files.contains(file)
-            && *skip == SkippedFile::ChartValues
-            && lint::is_ambiguous_values(sources.text(*file))
-        {
+        let is_discovered_chart_values = !explicit_files.contains(file) && *skip == SkippedFile::ChartValues;
+        if is_discovered_chart_values && lint::is_ambiguous_values(sources.text(*file)) {
             let message =
                 msg!("this file was not checked: it has several unknown keys, and looks like values for another chart");
             let help = msg!("if these values are for `rmq`, run `rmq render -f FILE` to list the unknown keys");
@@ -151,14 +151,7 @@ fn filter_findings(
         }
     }
     let mut kept = lint::apply_ignores(sources, &sources.ids().collect::<Vec<_>>(), &reported);
-    let lists = string_args(matches, "ignore");
-    let names = lists.iter().flat_map(|list| list.split(|ch: char| ch.is_whitespace() || ",;，".contains(ch)));
-    for name in names.filter(|name| !name.is_empty()) {
-        match lint::find_code(name) {
-            Some(code) => kept.retain(|finding| finding.code != code),
-            None => kept.push(lint::unknown_code_warning(name)),
-        }
-    }
+    apply_ignore_flags(matches, &mut kept);
     let count_without_ignore_warnings =
         |findings: &Diagnostics| findings.iter().filter(|finding| finding.code != code::IGNORE_WITHOUT_EFFECT).count();
     let ignored = count_without_ignore_warnings(&reported) - count_without_ignore_warnings(&kept);
@@ -169,14 +162,30 @@ fn filter_findings(
     for (file, skip) in skipped_files.iter().filter(|(file, _)| explicit_files.contains(file)) {
         kept.push(skip.to_error(sources, Location { source: *file, span: Span::new(0, 0) }));
     }
-    // If a file contains pasted terminal output, report only that cause, and drop the resulting syntax errors.
-    let is_cause = |finding: &&Diagnostic| finding.code == code::PASTED_TEXT && finding.severity == Severity::Error;
-    let source = |finding: &Diagnostic| finding.location.map(|at| at.source);
-    let files_with_pasted_text = kept.iter().filter(is_cause).map(source).collect_set();
-    let symptoms = [code::INVALID_YAML, code::NOT_A_MAPPING, code::OTHER_FORMAT];
-    kept.retain(|finding| !symptoms.contains(&finding.code) || !files_with_pasted_text.contains(&source(finding)));
+    drop_errors_caused_by_pasted_text(&mut kept);
     kept.sort();
     (kept, ignored)
+}
+
+/// Removes the findings that `--ignore` names, and adds a warning for each name that is not a code or a rule.
+fn apply_ignore_flags(matches: &ArgMatches, findings: &mut Diagnostics) {
+    let lists = string_args(matches, "ignore");
+    let names = lists.iter().flat_map(|list| list.split(|ch: char| ch.is_whitespace() || ",;，".contains(ch)));
+    for name in names.filter(|name| !name.is_empty()) {
+        match lint::find_code(name) {
+            Some(code) => findings.retain(|finding| finding.code != code),
+            None => findings.push(lint::unknown_code_warning(name)),
+        }
+    }
+}
+
+/// Drops the syntax errors of each file that contains pasted terminal output, so that only their cause is reported.
+fn drop_errors_caused_by_pasted_text(findings: &mut Diagnostics) {
+    let is_cause = |finding: &&Diagnostic| finding.code == code::PASTED_TEXT && finding.severity == Severity::Error;
+    let source = |finding: &Diagnostic| finding.location.map(|at| at.source);
+    let files_with_pasted_text = findings.iter().filter(is_cause).map(source).collect_set();
+    let symptoms = [code::INVALID_YAML, code::NOT_A_MAPPING, code::OTHER_FORMAT];
+    findings.retain(|finding| !(symptoms.contains(&finding.code) && files_with_pasted_text.contains(&source(finding))));
 }
 
 /// Returns the last lines of the report: the objects with unchecked config keys, the skipped paths, and the counts.

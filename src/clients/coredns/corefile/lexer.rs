@@ -48,9 +48,10 @@ impl Lexer<'_> {
     /// A `#` starts a comment that runs to the end of the line. If the `#` is attached to a token, the comment ends at
     /// the next whitespace instead.
     fn next_token(&mut self) -> Option<Token> {
-        let (mut buffer, mut start, mut line) = (String::new(), 0, self.line);
+        let mut buffer = String::new();
+        let mut line = self.line;
+        let (mut start, mut end) = (0, 0);
         let mut is_comment = false;
-        let mut end = 0;
         while let Some((offset, c)) = self.chars.next() {
             match c {
                 '\r' => {}
@@ -136,7 +137,7 @@ mod tests {
             ("a\u{a0}b\u{2003}c", &[(1, "a"), (1, "b"), (1, "c")]),
         ] {
             let expected: Vec<(usize, String)> =
-                expected.iter().map(|(line, buffer)| (*line, (*buffer).to_owned())).collect();
+                expected.iter().map(|(line, token)| (*line, (*token).to_owned())).collect();
             assert_eq!(lines_and_texts(text), expected, "{text:?}");
         }
     }

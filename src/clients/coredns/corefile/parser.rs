@@ -97,7 +97,8 @@ impl Parser {
     /// Parses one top-level block, and adds it to `corefile.blocks` or, if it defines a snippet, to `snippets`.
     fn parse_server_block(&mut self) -> Result<(), ParseError> {
         self.block = ServerBlock::default();
-        if self.parse_keys()? {
+        let has_body = self.parse_keys()?;
+        if has_body {
             match self.snippet_name() {
                 Some(name) => {
                     self.parse_snippet(name)?;
@@ -152,7 +153,7 @@ impl Parser {
     }
 
     /// Handles the end of the file for `parse_keys`. Fails if a trailing comma requires another key, and otherwise
-    /// returns `Ok(false)`.
+    /// returns false, which tells the caller that no block body follows.
     fn end_keys_at_eof(&self, expects_key: bool) -> Result<bool, ParseError> {
         if expects_key {
             let message = "unexpected end of file after a comma";
@@ -165,8 +166,8 @@ impl Parser {
     /// Returns the snippet name if the current block defines a snippet: its only key has the form `(name)`.
     fn snippet_name(&self) -> Option<String> {
         let [key] = self.block.keys.as_slice() else { return None };
-        let name = key.token.text.strip_prefix('(')?;
-        key.token.text.ends_with(')').then(|| name.strip_suffix(')').unwrap_or(name).to_owned())
+        let name = key.token.text.strip_prefix('(')?.strip_suffix(')')?;
+        Some(name.to_owned())
     }
 
     /// Stores the tokens between the braces of the snippet `(name)`, for later `import` directives.
@@ -313,13 +314,13 @@ fn unclosed_error(open_brace: Span, subject: impl Into<Message>) -> ParseError {
 fn reject_self_import(name: &str, body: &[Token]) -> Result<(), ParseError> {
     let mut previous: Option<&Token> = None;
     for pair in body.windows(2) {
-        let [import, argument] = pair else { continue };
-        let is_first_on_line = previous.is_none_or(|previous| previous.line != import.line);
-        if import.text == "import" && is_first_on_line && variables::strip_variables(&argument.text) == name {
+        let [token, next] = pair else { continue };
+        let is_first_on_line = previous.is_none_or(|previous| previous.line != token.line);
+        if token.text == "import" && is_first_on_line && variables::strip_variables(&next.text) == name {
             let message = msg!("snippet `({})` imports itself", name);
-            return Err(ParseError::new(import.span, message, "remove this `import` from the snippet"));
+            return Err(ParseError::new(token.span, message, "remove this `import` from the snippet"));
         }
-        previous = Some(import);
+        previous = Some(token);
     }
     Ok(())
 }

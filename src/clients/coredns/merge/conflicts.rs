@@ -69,5 +69,6 @@ fn parse_exact_rewrite(directive: &Directive) -> Option<(String, String, Span)> 
         // Without a match type, the rule is exact and `from` is already the name.
         _ => {}
     }
-    Some((super::lowercase_fqdn(&from.text), super::lowercase_fqdn(&tokens.next()?.text), from.span))
+    let to = tokens.next()?;
+    Some((super::lowercase_fqdn(&from.text), super::lowercase_fqdn(&to.text), from.span))
 }

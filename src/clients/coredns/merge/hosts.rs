@@ -63,22 +63,25 @@ impl<'a> Hosts<'a> {
         if open.text != "{" || open.line != last_header_token.line {
             return Err((open.span, MISPLACED_BRACE));
         }
-        // `open` is a placeholder until the closing brace is found.
-        let mut close = open;
+        let mut close = None;
         for token in tokens {
+            if close.is_some() {
+                return Err((token.span, TOKEN_AFTER_BLOCK));
+            }
             match token.text.as_str() {
-                _ if close.text == "}" => return Err((token.span, TOKEN_AFTER_BLOCK)),
                 "{" => return Err((token.span, MISPLACED_BRACE)),
                 // The closing brace must not share a line with the last entry.
-                "}" if token.line == hosts.last_line().unwrap_or(0) => return Err((token.span, MISPLACED_BRACE)),
-                "}" => close = token,
+                "}" if hosts.last_line() == Some(token.line) => return Err((token.span, MISPLACED_BRACE)),
+                "}" => close = Some(token),
                 _ => hosts.push_token(token),
             }
         }
-        hosts.braces = Some((open, close));
-        let from_fallthrough = hosts.entries.iter().skip_while(|entry| entry.first.text != "fallthrough");
-        let late_entry = from_fallthrough.filter(|entry| !entry.is_option()).map(|entry| entry.first.span).next();
-        late_entry.map_or(Ok(hosts), |span| Err((span, ENTRY_AFTER_FALLTHROUGH)))
+        hosts.braces = Some((open, close.unwrap_or(open)));
+        let mut from_fallthrough = hosts.entries.iter().skip_while(|entry| entry.first.text != "fallthrough");
+        if let Some(late_entry) = from_fallthrough.find(|entry| !entry.is_option()) {
+            return Err((late_entry.first.span, ENTRY_AFTER_FALLTHROUGH));
+        }
+        Ok(hosts)
     }
 
     /// Returns the line number of the last token in `entries`.
@@ -100,6 +103,7 @@ impl<'a> Hosts<'a> {
     }
 
     /// Returns the first token of each ignored line. The plugin ignores entries that do not start with an IP address.
+    /// A line that starts with an environment variable is not returned, because its value may be an address.
     pub(super) fn ignored_lines(&self) -> impl Iterator<Item = &Token> {
         let lines = self.entries.iter().filter(|entry| !entry.is_option() && entry.address().is_none());
         lines.map(|entry| entry.first).filter(|first| !first.has_variable)

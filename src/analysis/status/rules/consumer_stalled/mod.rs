@@ -104,6 +104,7 @@ fn stall_finding(
     outcome: &mut Outcome,
 ) -> Option<Diagnostic> {
     let mut stalled = Vec::new();
+    // A positive lag without queues means that the snapshot lacks the details of the backlog.
     let mut is_unknown = group.lag.is_none_or(|lag| lag > 0 && group.queues.is_empty());
     for queue in group.queues.iter().filter(|queue| queue.lag > 0) {
         match (queue.wait(topology, STALL_SECONDS), queue.has_progressed) {
@@ -124,7 +125,10 @@ fn stall_finding(
         queue.lag,
         stalled.len()
     ));
-    Some(assignment_note(queue, clients).into_iter().fold(finding, Diagnostic::note))
+    Some(match assignment_note(queue, clients) {
+        Some(note) => finding.note(note),
+        None => finding,
+    })
 }
 
 /// Says which client a queue is assigned to; `None` if that is unknown.

@@ -63,10 +63,12 @@ fn check_raft_group(topology: &Topology<'_>, peers: &[&Controller], outcome: &mu
     let silent = peers.iter().filter(|peer| topology.is_silent(&peer.address));
     let silent: Vec<String> = silent.map(|peer| topology.name(&peer.address)).collect();
     let silent_names = || list(silent.iter().map(String::as_str));
-    let counts = msg!("{} of {} controllers respond", responding().count(), peers.len());
+    let responding_count = responding().count();
+    let counts = msg!("{} of {} controllers respond", responding_count, peers.len());
     let help = msg!("check the controller Pods and their nodes; do not delete their PVCs");
     let has_leader = responding().any(|peer| peer.is_leader == Some(true));
-    if responding().next().is_some() && !has_leader && responding().all(|peer| peer.leader.is_none()) {
+    let knows_of_leader = has_leader || responding().any(|peer| peer.leader.is_some());
+    if responding_count > 0 && !knows_of_leader {
         let message = msg!("the controllers have no leader: no new master can be elected");
         let finding = Diagnostic::error(CODE, message).note(counts).help(help);
         outcome.report(if silent.is_empty() {
@@ -78,7 +80,7 @@ fn check_raft_group(topology: &Topology<'_>, peers: &[&Controller], outcome: &mu
         let message = msg!("not all controllers respond: failover needs a quorum of them");
         let finding = Diagnostic::warning(CODE, message).note(counts).note(msg!("no response from {}", silent_names()));
         outcome.report(finding.help(help));
-    } else if has_leader && responding().count() == peers.len() {
+    } else if has_leader && responding_count == peers.len() {
         outcome.pass();
     } else {
         // A NetworkPolicy can hide healthy controllers from the collector.

@@ -21,9 +21,12 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for group in topology.groups.values() {
         for (address, broker) in &group.members {
             let name = topology.name(address);
-            match broker.and_then(|broker| Some((broker, broker.disk_percent()?))) {
-                Some((broker, percent)) => check_usage(group, broker, &name, percent, outcome),
-                None => outcome.unknown(msg!("these brokers did not report their statistics"), Some(&name)),
+            if let Some(broker) = *broker
+                && let Some(percent) = broker.disk_percent()
+            {
+                check_usage(group, broker, &name, percent, outcome);
+            } else {
+                outcome.unknown(msg!("these brokers did not report their statistics"), Some(&name));
             }
         }
         if let Some(master) = group.master() {

@@ -18,8 +18,11 @@ const GRACE_SECONDS: u64 = 60;
 pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for (group, clients) in consumers::assessable(topology, outcome) {
         let name = Some(group.name.as_str());
+        if !clients.is_empty() {
+            outcome.pass();
+            continue;
+        }
         match group.lag {
-            _ if !clients.is_empty() => outcome.pass(),
             None => outcome.unknown(msg!("the lag of these consumer groups is unknown"), name),
             Some(..=0) => outcome.pass(),
             // Clients of a proxy in cluster mode are not connected to the brokers.

@@ -19,17 +19,16 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
             continue;
         };
         let replication = Replication::new(topology, group, master);
+        let has_controllers = master.is_enabled("enableControllerMode");
+        let lists_its_replicas = has_controllers || master.is_enabled("enableDLegerCommitLog");
         if replication.required.is_none() {
             outcome.unknown(msg!("these brokers did not report their config"), Some(&topology.name(&master.address)));
-        } else if master.is_enabled("enableControllerMode") && group.sync_state.is_none() {
+        } else if has_controllers && group.sync_state.is_none() {
             // Only the controllers know the replicas that are no longer registered.
             outcome.unknown(msg!("the controllers did not report on these broker groups"), Some(group.name));
         } else if replication.expected == 1 {
             outcome.not_applicable(msg!("these broker groups have no registered replica"), Some(group.name));
-        } else if group.declared_size.is_none()
-            && !master.is_enabled("enableControllerMode")
-            && !master.is_enabled("enableDLegerCommitLog")
-        {
+        } else if group.declared_size.is_none() && !lists_its_replicas {
             let reason = msg!("a stopped slave in these groups is detected only with `RMQ_BROKER_GROUPS`");
             outcome.not_applicable(reason, Some(group.name));
         }

@@ -48,7 +48,9 @@ fn check_master(name: &str, master: &Broker, outcome: &mut Outcome) {
         let limit_millis = master.setting_number(limit.key).unwrap_or(limit.default_millis);
         let samples = [&master.stats, &master.later_stats].map(|stats| stats.as_ref()?.number(limit.statistic));
         // A single long wait can be a garbage collection, so both samples must reach half of the limit.
-        if samples.iter().flatten().any(|millis| *millis < (limit_millis / 2).max(1)) {
+        let threshold_millis = (limit_millis / 2).max(1);
+        let has_short_sample = samples.iter().flatten().any(|millis| *millis < threshold_millis);
+        if has_short_sample {
             outcome.pass();
             continue;
         }
