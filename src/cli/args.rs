@@ -99,7 +99,9 @@ fn expand_examples(examples: &str, program: &str) -> String {
 
 /// Selects the subcommand that `args` names, and parses its arguments. The first argument is the program name.
 fn parse(program: &str, mut args: &[OsString]) -> ParsedCommand {
-    let (mut command, mut parent_name, mut invocation) = (&ROOT_COMMAND, program.to_owned(), program.to_owned());
+    let mut command = &ROOT_COMMAND;
+    let mut parent_name = program.to_owned();
+    let mut invocation = program.to_owned();
     while let [_, arg, ..] = args
         && let Some(child) = arg.to_str().and_then(|arg| command.find(arg))
     {

@@ -194,8 +194,12 @@ impl Answer {
         let reach = &mut answer.reach;
         match effect {
             ObstacleEffect::Blocks => {
-                (reach.verdict, reach.is_unsure, reach.remedy, reach.remedy_zh) = (Verdict::Fails, false, None, None);
-                (reach.name_servers, reach.names, reach.connections) = (Vec::new(), Vec::new(), Vec::new());
+                reach.verdict = Verdict::Fails;
+                reach.is_unsure = false;
+                (reach.remedy, reach.remedy_zh) = (None, None);
+                reach.name_servers.clear();
+                reach.names.clear();
+                reach.connections.clear();
             }
             // A lesser obstacle changes nothing if the connection already fails, and otherwise makes it uncertain.
             _ if reach.verdict == Verdict::Fails => return answer,
@@ -204,8 +208,8 @@ impl Answer {
         let Localized(english_reason, chinese_reason) = reason.text;
         (reach.reason, reach.reason_zh) = (english_reason, chinese_reason);
         // The obstacle's remedy, if it has one, replaces the original remedy, which then becomes the extra note.
-        answer.extra_note = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| Localized(english, chinese));
-        if let Some(Localized(english, chinese)) = reason.remedy.or_else(|| answer.extra_note.take()) {
+        if let Some(Localized(english, chinese)) = reason.remedy {
+            answer.extra_note = reach.remedy.zip(reach.remedy_zh).map(|(english, chinese)| Localized(english, chinese));
             (reach.remedy, reach.remedy_zh) = (Some(english), Some(chinese));
         }
         if let ObstacleEffect::OnlyFrom(sources) = effect {

@@ -41,11 +41,13 @@ pub(super) fn changes_immutable_field(pair: &ObjectPair<'_>, change: &Change<'_>
             old.at("immutable") == true
         }
         ("Service", ["spec", "clusterIP"]) => {
-            let types = [old, new].map(|service| service.text("spec.type").unwrap_or("ClusterIP"));
+            let [old_type, new_type] = [old, new].map(|service| service.text("spec.type").unwrap_or("ClusterIP"));
+            if old_type == "ExternalName" || new_type == "ExternalName" {
+                return false;
+            }
             // If the manifest omits `clusterIP`, the Service keeps its old value. An old value of `None` is valid only
             // for the Service type `ClusterIP`.
-            !types.contains(&"ExternalName")
-                && (!change.is_removal() || (change.old == "None" && types.last() != Some(&"ClusterIP")))
+            if change.is_removal() { change.old == "None" && new_type != "ClusterIP" } else { true }
         }
         ("Service", ["spec", "loadBalancerClass"]) => {
             [old, new].iter().all(|service| service.at("spec.type") == "LoadBalancer")
@@ -60,7 +62,7 @@ pub(super) fn changes_immutable_field(pair: &ObjectPair<'_>, change: &Change<'_>
             | ["spec", "tolerations" | "activeDeadlineSeconds", ..],
         ) => false,
         // A live Pod has fields that the API server added, and omitting them is not a change.
-        ("Pod", ["spec", ..]) => !pair.comparison.old.is_live || !change.is_removal(),
+        ("Pod", ["spec", ..]) => !(pair.comparison.old.is_live && change.is_removal()),
         ("DaemonSet" | "Deployment" | "ReplicaSet", ["spec", "selector", ..])
         | ("ClusterRoleBinding" | "RoleBinding", ["roleRef", ..])
         | ("PriorityClass", ["value" | "preemptionPolicy"])
@@ -121,11 +123,11 @@ pub(super) fn describe_rejection(pair: &ObjectPair<'_>, rejected: &[Change<'_>])
 
 /// Returns a rejection effect if the new object violates the schema of its kind, and the violation is new.
 pub(super) fn find_schema_violation(old: Option<&ObjectVersion<'_>>, new: &ObjectVersion<'_>) -> Option<Effect> {
-    let error = new
-        .object
-        .schema_error
-        .as_deref()
-        .filter(|error| old.is_none_or(|old| old.object.schema_error.as_deref() != Some(error)))?;
+    let error = new.object.schema_error.as_deref()?;
+    let old_error = old.and_then(|old| old.object.schema_error.as_deref());
+    if old_error == Some(error) {
+        return None;
+    }
     Some(Effect::new(Severity::Refused, msg!("Kubernetes will reject this: {}", error)))
 }
 

@@ -47,10 +47,12 @@ impl References {
     /// Scans one set of manifests for selector keys, and for the objects and hosts that its RocketMQ workloads refer
     /// to.
     pub(super) fn new(side: &Side<'_>) -> Self {
-        let (mut references, mut indexed_services) = (Self::default(), BTreeSet::new());
-        for object in
-            side.objects.iter().filter(|object| !matches!(object.identity.kind.as_str(), "ConfigMap" | "Secret"))
-        {
+        let mut references = Self::default();
+        let mut indexed_services = BTreeSet::new();
+        for object in &side.objects {
+            if matches!(object.identity.kind.as_str(), "ConfigMap" | "Secret") {
+                continue;
+            }
             let value = object.value();
             visit_fields(value.at("spec"), &mut |key, field| match key {
                 "matchLabels" | "selector" => references.selector_keys.extend(json::parse_labels(field).into_keys()),
@@ -72,9 +74,8 @@ impl References {
             for service in side.inventory.services_of(workload) {
                 references.names.insert(service.identity.name.clone());
                 // Index each Service once, under one label of its selector. Every Pod that it selects has that label.
-                if let Some((key, value)) =
-                    service.selector.last_key_value().filter(|_| indexed_services.insert(service.place.document))
-                {
+                let is_first_visit = indexed_services.insert(service.place.document);
+                if is_first_visit && let Some((key, value)) = service.selector.last_key_value() {
                     references.services.entry(format!("{key}={value}")).or_default().push(service.place.document);
                 }
             }
@@ -209,28 +210,31 @@ fn selects_any_workload(side: &Side<'_>, object: &Object, selector: &Selector) -
     selected_workloads(side, object, selector).next().is_some()
 }
 
-/// Returns true for a non-server workload that runs a RocketMQ image, or shares a PVC or Service with a server.
+/// Returns true for a non-server workload that runs a RocketMQ image or `mqadmin`, or shares a PVC or Service with a
+/// server.
 fn is_related_workload(side: &Side<'_>, object: &Object, value: &Value) -> bool {
-    let references = side.references();
     let mut has_rocketmq_image = false;
     visit_fields(value, &mut |key, field| {
         has_rocketmq_image |= key == "image" && field.as_str().is_some_and(|image| image.contains("rocketmq"));
     });
-    let labels = json::parse_labels(value.at(if object.identity.kind == "Pod" {
-        "metadata.labels"
-    } else {
-        "spec.template.metadata.labels"
-    }));
-    let services =
+    if has_rocketmq_image || object.json.contains("mqadmin") {
+        return true;
+    }
+    let references = side.references();
+    let shares_pvc = required_objects(value)
+        .iter()
+        .any(|(kind, name)| *kind == "PersistentVolumeClaim" && references.is_pvc_mounted(name));
+    if shares_pvc {
+        return true;
+    }
+    let labels_path = if object.identity.kind == "Pod" { "metadata.labels" } else { "spec.template.metadata.labels" };
+    let labels = json::parse_labels(value.at(labels_path));
+    let service_indexes =
         labels.iter().filter_map(|(key, value)| references.services.get(&format!("{key}={value}"))).flatten();
-    has_rocketmq_image
-        || object.json.contains("mqadmin")
-        || required_objects(value)
-            .iter()
-            .any(|(kind, name)| *kind == "PersistentVolumeClaim" && references.is_pvc_mounted(name))
-        || services
-            .filter_map(|index| side.inventory.service_at(&side.objects.get(*index)?.place))
-            .any(|service| includes(&labels, &service.selector))
+    service_indexes
+        .filter_map(|index| side.objects.get(*index))
+        .filter_map(|service_object| side.inventory.service_at(&service_object.place))
+        .any(|service| includes(&labels, &service.selector))
 }
 
 /// Returns true if an object of an unfamiliar kind names a RocketMQ object or selects RocketMQ Pods.
@@ -239,14 +243,16 @@ fn refers_to_rocketmq(side: &Side<'_>, object: &Object, value: &Value) -> bool {
     let is_name = |text: &str| text.split('.').next().is_some_and(|name| names.contains(name));
     let mut is_mentioned = object.identity.api_version.contains("rocketmq");
     visit_fields(value, &mut |key, field| {
-        let mut texts =
-            field.as_array().map_or(std::slice::from_ref(field), Vec::as_slice).iter().filter_map(Value::as_str);
+        if is_mentioned {
+            return;
+        }
+        let items = field.as_array().map_or(std::slice::from_ref(field), Vec::as_slice);
         // Skip keys such as `release` and prefixed labels: unrelated objects share their values.
         let may_name_object = !key.contains('/') && !matches!(key, "namespace" | "release");
-        is_mentioned |= may_name_object && texts.any(is_name);
-        is_mentioned |= !is_mentioned
-            && !field.at("matchLabels").is_null()
-            && selects_any_workload(side, object, &json::parse_selector(field));
+        let names_object = may_name_object && items.iter().filter_map(Value::as_str).any(is_name);
+        let is_selector = !field.at("matchLabels").is_null();
+        is_mentioned =
+            names_object || (is_selector && selects_any_workload(side, object, &json::parse_selector(field)));
     });
     is_mentioned
 }

@@ -168,7 +168,8 @@ pub(super) fn assess_longer_retention(pair: &ObjectPair<'_>) -> Verdict {
     let Some(store) = RetentionSettings::read(&pair.new).filter(|store| store.retention.is_volume_size_known) else {
         return unknown_volume_size();
     };
-    let (retention, bytes_per_second) = (store.retention, traffic.broker_bytes_per_second(pair.new.side));
+    let retention = store.retention;
+    let bytes_per_second = traffic.broker_bytes_per_second(pair.new.side);
     let Some(seconds) = retention.shortened_seconds(bytes_per_second) else {
         return Verdict::Harmless("the volume holds the longer retention at the stated traffic");
     };
@@ -194,20 +195,20 @@ fn volume_effect(severity: Severity, message: Message, retention: Retention, byt
 pub(super) fn assess(comparison: &Comparison<'_>, collector: &mut EffectCollector) {
     for traffic in &comparison.new.traffic {
         // All broker groups of a cluster have the same volume size and config.
-        let groups = comparison.new.objects_named("StatefulSet", &naming::broker_group(&traffic.release, 0));
-        let new = groups.max_by_key(|object| object.identity.namespace.as_ref() == Some(&traffic.namespace));
-        let Some((old, new)) = new.and_then(|new| comparison.old.find_matching_object(&new.identity)).zip(new) else {
-            continue;
-        };
+        let first_groups = comparison.new.objects_named("StatefulSet", &naming::broker_group(&traffic.release, 0));
+        // If several namespaces have this release, prefer the cluster's own namespace.
+        let new = first_groups.max_by_key(|object| object.identity.namespace.as_ref() == Some(&traffic.namespace));
+        let Some(new) = new else { continue };
+        let Some(old) = comparison.old.find_matching_object(&new.identity) else { continue };
         // If the old input does not state the traffic, the traffic is assumed not to change.
         let old_traffic = Traffic::find(comparison.old, &old.identity).unwrap_or(traffic);
         let rates =
             [old_traffic.broker_bytes_per_second(comparison.old), traffic.broker_bytes_per_second(comparison.new)];
-        let mut verdict = compare_effective_retention(&ObjectPair::new(comparison, old, new), rates);
-        if let Some(Verdict::Harmful(effect)) = &mut verdict {
+        let pair = ObjectPair::new(comparison, old, new);
+        let Some(mut verdict) = compare_effective_retention(&pair, rates) else { continue };
+        if let Verdict::Harmful(effect) = &mut verdict {
             effect.changes = traffic.changes_from(old_traffic);
         }
-        let Some(verdict) = verdict else { continue };
         for name in traffic.group_names(comparison.new) {
             collector.record(&label("StatefulSet", &name), String::new(), verdict.clone());
         }

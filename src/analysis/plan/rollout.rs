@@ -128,28 +128,22 @@ impl<'a> Rollout<'a> {
 /// Returns true if a broker workload has the configuration of the failover benchmark in docs/modes.md.
 fn matches_failover_benchmark(resource: &ObjectVersion<'_>) -> bool {
     let Some((component, workload)) = resource.component(Role::Broker).zip(resource.workload()) else { return false };
+    let containers = resource.value.pod_spec().items("containers");
     let has_arg = |field: &str, arg: &str| {
-        resource
-            .value
-            .pod_spec()
-            .items("containers")
-            .iter()
-            .any(|container| container.items(field).iter().any(|item| item == arg))
+        containers.iter().any(|container| container.items(field).iter().any(|item| item == arg))
     };
     // The benchmark ran without TLS and ACL, both of which slow down a switchover.
     let has_acl = component
         .config_files_or_templates()
         .iter()
         .any(|file| resource.side.inventory.setting(*file, "authenticationEnabled").is_some());
-    resource.side.analysis.is_measured
+    let analysis = &resource.side.analysis;
+    let group = analysis.group_of_pod(workload, &workload.pod_name(0));
+    analysis.is_measured
         && has_arg("lifecycle.preStop.exec.command", "hand-over")
         && has_arg("args", "-Dtls.server.mode=disabled")
         && !has_acl
-        && resource
-            .side
-            .analysis
-            .group_of_pod(workload, &workload.pod_name(0))
-            .is_some_and(|(_, group)| group.quorum == 2)
+        && group.is_some_and(|(_, group)| group.quorum == 2)
 }
 
 /// Which servers are down at the worst moment of all concurrent rollouts.
@@ -188,14 +182,14 @@ impl<'a> RolloutOutage<'a> {
             // Without failover, the master has the lowest ordinal, so assume the worst case: the lowest ordinals are
             // down.
             let first_updated = if let Strategy::Rolling { partition, .. } = rollout.strategy { partition } else { 0 };
-            for pod in (first_updated..rollout.new.pods())
-                .chain(0..first_updated)
-                .take(usize::try_from(down).unwrap_or(usize::MAX))
-                .map(|ordinal| rollout.new.pod_name(ordinal))
-            {
+            let ordinals = (first_updated..rollout.new.pods()).chain(0..first_updated);
+            for ordinal in ordinals.take(usize::try_from(down).unwrap_or(usize::MAX)) {
+                let pod = rollout.new.pod_name(ordinal);
                 let Some((index, group)) = comparison.new.analysis.group_of_pod(rollout.new, &pod) else { continue };
                 *outage.down.entry(index).or_default() += 1;
-                outage.masterless_groups.extend(group.is_static_master(&pod).then_some(index));
+                if group.is_static_master(&pod) {
+                    outage.masterless_groups.insert(index);
+                }
             }
         }
         let groups = comparison.new.analysis.groups.iter().enumerate();
@@ -221,7 +215,7 @@ impl<'a> RolloutOutage<'a> {
     /// Returns the effect of one broker rollout on producers. `show_measured_pause` lets the message quote the
     /// benchmark.
     fn assess_broker_restart(&self, rollout: &Rollout<'_>, show_measured_pause: bool) -> (Severity, Message) {
-        let (new, unready) = (rollout.new, rollout.unready_pod_count(self.comparison));
+        let new = rollout.new;
         if rollout.strategy.max_unavailable() == 0 {
             return assess_broker_surge(self.comparison, new);
         }
@@ -240,44 +234,45 @@ impl<'a> RolloutOutage<'a> {
             };
         };
         let has_unwritable_group = groups.iter().any(|(index, group)| self.is_group_unwritable(*index, group));
-        let has_failover = groups.iter().all(|(_, group)| group.has_failover());
-        let has_writable_group = self.writable_namespaces.contains(&new.identity.namespace.as_ref());
-        match (has_unwritable_group, has_writable_group) {
-            (true, false) if unready > 0 => (
-                Severity::Stop,
-                msg!(
-                    "Producers cannot send while brokers restart, because some are already unready. Wait until all \
-                     are ready"
-                ),
-            ),
-            (true, false) => (Severity::Stop, msg!("Producers cannot send while brokers restart")),
-            (true, true) => (
-                Severity::Restart,
-                msg!(
-                    "These broker groups accept no messages while their brokers restart; producers use other groups \
-                     that have the topic"
-                ),
-            ),
-            (false, _) if !has_failover => {
-                (Severity::Restart, msg!("Broker replicas restart; their master keeps accepting messages"))
-            }
-            (false, _) if show_measured_pause && rollout.is_measured && rollout.max_pods_down(self.comparison) == 1 => {
-                (
-                    Severity::Restart,
-                    msg!(
-                        "Brokers restart one at a time. Producers pause when the master restarts: about 2 s, \
-                         sometimes up to 14 s, with the recommended client settings"
-                    ),
-                )
-            }
-            (false, _) => (
-                Severity::Restart,
-                msg!(
-                    "Brokers restart in a rolling update. Producers pause when the master restarts; the pause was not \
-                     measured for this configuration"
-                ),
-            ),
+        if has_unwritable_group {
+            return self.assess_unwritable_groups(rollout);
         }
+        let has_failover = groups.iter().all(|(_, group)| group.has_failover());
+        let message = if !has_failover {
+            msg!("Broker replicas restart; their master keeps accepting messages")
+        } else if show_measured_pause && rollout.is_measured && rollout.max_pods_down(self.comparison) == 1 {
+            msg!(
+                "Brokers restart one at a time. Producers pause when the master restarts: about 2 s, \
+                 sometimes up to 14 s, with the recommended client settings"
+            )
+        } else {
+            msg!(
+                "Brokers restart in a rolling update. Producers pause when the master restarts; the pause was not \
+                 measured for this configuration"
+            )
+        };
+        (Severity::Restart, message)
+    }
+
+    /// Returns the effect on producers of a rollout during which some of its broker groups accept no messages.
+    fn assess_unwritable_groups(&self, rollout: &Rollout<'_>) -> (Severity, Message) {
+        let has_writable_group = self.writable_namespaces.contains(&rollout.new.identity.namespace.as_ref());
+        if has_writable_group {
+            let message = msg!(
+                "These broker groups accept no messages while their brokers restart; producers use other groups \
+                 that have the topic"
+            );
+            return (Severity::Restart, message);
+        }
+        let message = if rollout.unready_pod_count(self.comparison) > 0 {
+            msg!(
+                "Producers cannot send while brokers restart, because some are already unready. Wait until all \
+                 are ready"
+            )
+        } else {
+            msg!("Producers cannot send while brokers restart")
+        };
+        (Severity::Stop, message)
     }
 
     /// Returns the effect of restarting name servers or controllers. Any other role is treated as a proxy.

@@ -109,24 +109,28 @@ impl ServiceRoute<'_> {
             new_service.selects(workload) && new_service.ordinal(workload).is_none_or(|ordinal| ordinal == self.ordinal)
         };
         let [selects_old_pods, selects_new_pods] = [self.old.workload, self.new.workload].map(selects);
-        let effect = match (selects_old_pods, selects_new_pods) {
-            (false, _) if self.is_rejected => {
-                let message = msg!(
-                    "These Services select no Pods: Kubernetes rejects the workload update, so the running Pods never \
-                     get the new labels"
-                );
-                Effect::new(Severity::Unread, message)
-                    .help(msg!("Keep the selectors, and keep the old labels when you add new ones"))
+        let effect = if self.is_rejected {
+            // The old Pods keep running, so the labels of the new Pods do not matter.
+            if selects_old_pods {
+                return None;
             }
-            (_, false) if !self.is_rejected => Effect::new(
-                Severity::Stop,
-                msg!("These Services no longer select their server Pods, so connections through them fail"),
-            ),
-            (false, true) => Effect::new(
-                Severity::Stop,
-                msg!("The selectors of these Services change immediately, and match a Pod only after it restarts"),
-            ),
-            _ => return None,
+            let message = msg!(
+                "These Services select no Pods: Kubernetes rejects the workload update, so the running Pods never \
+                 get the new labels"
+            );
+            Effect::new(Severity::Unread, message)
+                .help(msg!("Keep the selectors, and keep the old labels when you add new ones"))
+        } else {
+            let message = match (selects_old_pods, selects_new_pods) {
+                (true, true) => return None,
+                (_, false) => {
+                    msg!("These Services no longer select their server Pods, so connections through them fail")
+                }
+                (false, true) => {
+                    msg!("The selectors of these Services change immediately, and match a Pod only after it restarts")
+                }
+            };
+            Effect::new(Severity::Stop, message)
         };
         // The severity is lower if no server or client is known to depend on the Service.
         Some(if is_used { effect } else { Effect { severity: Severity::Clients, ..effect } })
@@ -223,30 +227,25 @@ fn headless_addresses(service: &Service, workload: &Workload) -> Vec<ClientAddre
 
 /// Returns the in-cluster and external addresses of a Service that is not headless. Skips metrics ports.
 fn service_addresses(service: &Service) -> Vec<ClientAddress> {
+    let address = |keys: Vec<String>, is_external: bool| ClientAddress {
+        text: keys.first().cloned().unwrap_or_default(),
+        keys,
+        is_external,
+        service: Some(service.place.document),
+    };
     let mut addresses = Vec::new();
     for port in service.ports.iter().filter(|port| !is_metrics_port(port)) {
         let internal = format!("{}:{}", service.identity.name, port.port);
-        let external_keys = match (service.kind.as_str(), port.node_port.as_deref()) {
-            ("LoadBalancer", _) => Some(vec![format!("LoadBalancer {internal}")]),
-            // Add a second key with the Service name, because a manifest that omits `nodePort` keeps the assigned node
-            // port.
-            ("NodePort", number) => Some(
-                number
-                    .map(|number| format!("NodePort {number}"))
-                    .into_iter()
-                    .chain([format!("NodePort {internal}")])
-                    .collect(),
-            ),
-            _ => None,
-        };
-        for (keys, is_external) in external_keys.map(|keys| (keys, true)).into_iter().chain([(vec![internal], false)]) {
-            addresses.push(ClientAddress {
-                text: keys.first().cloned().unwrap_or_default(),
-                keys,
-                is_external,
-                service: Some(service.place.document),
-            });
+        match (service.kind.as_str(), port.node_port.as_deref()) {
+            ("LoadBalancer", _) => addresses.push(address(vec![format!("LoadBalancer {internal}")], true)),
+            ("NodePort", None) => addresses.push(address(vec![format!("NodePort {internal}")], true)),
+            // The second key has the Service name, because a manifest that omits `nodePort` keeps the assigned port.
+            ("NodePort", Some(number)) => {
+                addresses.push(address(vec![format!("NodePort {number}"), format!("NodePort {internal}")], true));
+            }
+            _ => {}
         }
+        addresses.push(address(vec![internal], false));
     }
     addresses
 }

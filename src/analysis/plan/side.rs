@@ -138,7 +138,9 @@ impl<'a> Side<'a> {
             has_rmq_objects: false,
             references: OnceCell::new(),
         };
-        let (mut finder, mut config_maps) = (Finder::with_detail(DetailLevel::Comparison), Vec::with_capacity(objects));
+        let mut finder = Finder::with_detail(DetailLevel::Comparison);
+        // One slot per object, so that object indexes apply. Only ConfigMaps are kept, for `finder.finish`.
+        let mut config_maps = Vec::with_capacity(objects);
         finder.reserve(workloads, services);
         for_each_object(sources, files, &mut |document, mut tree| {
             if let Some(identity) = side.add(&mut tree, desired) {
@@ -185,18 +187,23 @@ impl<'a> Side<'a> {
         if self.find_matching_object(identity).is_some() {
             return true;
         }
-        let is_other_namespace = identity
-            .namespace
-            .as_ref()
-            .is_some_and(|name| !self.namespaces.is_empty() && !self.namespaces.contains(name));
-        let is_same_instance =
-            instance_label(live).map_or(self.instances.is_empty(), |name| self.instances.contains(name));
-        // These kinds count as managed only if a tool applied them: a PVC inherits its labels from its StatefulSet,
-        // and the other kinds are often created by hand.
-        let needs_apply_marker = identity.kind == "PersistentVolumeClaim"
-            || (instance_label(live).is_none()
-                && matches!(identity.kind.as_str(), "ConfigMap" | "Secret" | "ServiceAccount" | "PersistentVolume"));
-        !is_other_namespace && is_same_instance && (!needs_apply_marker || live::was_applied(live))
+        let is_in_known_namespace = self.namespaces.is_empty()
+            || identity.namespace.as_ref().is_none_or(|name| self.namespaces.contains(name));
+        let instance = instance_label(live);
+        let is_same_instance = instance.map_or(self.instances.is_empty(), |name| self.instances.contains(name));
+        if !is_in_known_namespace || !is_same_instance {
+            return false;
+        }
+        // Some kinds count as managed only if a tool applied them.
+        match identity.kind.as_str() {
+            // A PVC inherits its labels from its StatefulSet.
+            "PersistentVolumeClaim" => live::was_applied(live),
+            // These kinds are often created by hand.
+            "ConfigMap" | "Secret" | "ServiceAccount" | "PersistentVolume" => {
+                instance.is_some() || live::was_applied(live)
+            }
+            _ => true,
+        }
     }
 
     /// Returns true if the manifests contain a RocketMQ component.
@@ -268,7 +275,7 @@ impl<'a> Side<'a> {
             .filter_map(|component| Some((self.inventory.workload(component)?, component)))
     }
 
-    /// Returns the component label of an object that `rmq` rendered.
+    /// Returns the component label of an object that `rmq` rendered, or `""` if it has none; `None` for other objects.
     /// The `managed-by` label cannot identify such an object, because Helm overwrites that label.
     pub(super) fn component_label<'v>(&self, object: &'v Value) -> Option<&'v str> {
         let labels = object.at("metadata.labels");
@@ -306,7 +313,8 @@ fn is_live(object: &Value) -> bool {
     ["metadata.uid", "metadata.resourceVersion"].iter().any(|field| !object.at(field).is_null())
 }
 
-/// Returns false for generated objects, and for live ones that applying `desired` would not touch.
+/// Returns true if the plan compares an object. It skips objects without a kind, generated objects, and live objects
+/// that applying `desired` would not touch.
 fn is_compared(identity: &Identity, object: &Value, desired: Option<&Side<'_>>) -> bool {
     let is_live = is_live(object);
     let is_untouched = is_live && desired.is_some_and(|desired| !desired.would_update_or_prune(identity, object));

@@ -63,8 +63,9 @@ pub(super) fn read(name: &str, text: &str) -> Result<Snapshot, Diagnostics> {
     // `jq --sort-keys` moves the version key away from the start.
     let with_sorted_keys = || json_objects(text).next().filter(|json| json.contains(VERSION_KEY));
     let json = json_objects(text).find(|json| starts_with_version_key(json)).or_else(with_sorted_keys);
-    let Some(json) = json.filter(|_| !is_collector_script(text)) else {
-        return Err(no_snapshot_error(name, text).into());
+    let json = match json {
+        Some(json) if !is_collector_script(text) => json,
+        _ => return Err(no_snapshot_error(name, text).into()),
     };
     // A stream deserializer stops after the first JSON value, and reports where that value ends.
     let mut headers = serde_json::Deserializer::from_str(json).into_iter::<Header>();
@@ -73,12 +74,12 @@ pub(super) fn read(name: &str, text: &str) -> Result<Snapshot, Diagnostics> {
     if version != VERSION {
         return Err(version_error(name, version).into());
     }
-    let (json, rest) = json.split_at_checked(headers.byte_offset()).unwrap_or((json, ""));
+    let (snapshot_json, rest) = json.split_at_checked(headers.byte_offset()).unwrap_or((json, ""));
     if rest.contains(VERSION_KEY) {
         let error = Diagnostic::error(code::INVALID_SNAPSHOT, msg!("`{}` contains more than one snapshot", name));
         return Err(error.help(msg!("save each snapshot in its own file: use `>` instead of `>>`")).into());
     }
-    let snapshot: Snapshot = serde_json::from_str(json).map_err(|error| parse_error(name, &error))?;
+    let snapshot: Snapshot = serde_json::from_str(snapshot_json).map_err(|error| parse_error(name, &error))?;
     if snapshot.name_servers.len() > MAX_NAME_SERVERS {
         let message = msg!("the snapshot lists more than {} name servers", MAX_NAME_SERVERS);
         let help = msg!("pass the name servers of one cluster to `rmq status --collector --namesrv`");

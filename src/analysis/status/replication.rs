@@ -84,8 +84,8 @@ impl<'a> Replication<'a> {
     }
 }
 
-/// Returns the state of the replica at `address`. The controllers' `SyncStateSet` (`sync_set`) decides if it is known;
-/// otherwise the commit log offsets do. `replica` is `None` if the snapshot only lists the address.
+/// Returns the state of the replica at `address`. Uses the controllers' `SyncStateSet` (`sync_set`) if the snapshot has
+/// one, and otherwise the commit log offsets. `replica` is `None` if the snapshot only lists the address.
 fn replica_state(
     topology: &Topology<'_>,
     master: &Broker,
@@ -97,14 +97,14 @@ fn replica_state(
         return ReplicaState::Down;
     }
     // A DLedger peer has the broker ID -1 while it follows no leader.
-    let is_candidate =
+    let has_no_leader =
         |peer: &Broker| peer.is_enabled("enableDLegerCommitLog") && peer.setting("brokerId") == Some("-1");
     let by_offsets = replica.and_then(|replica| compare_offsets(master, replica));
     match (sync_set.map(|set| set.contains(address)), by_offsets) {
         (Some(true), _) => ReplicaState::InSync,
         (Some(false), Some(behind @ ReplicaState::Behind(_))) => behind,
         (Some(false), _) => ReplicaState::Excluded,
-        (None, _) if replica.is_some_and(is_candidate) => ReplicaState::WithoutLeader,
+        (None, _) if replica.is_some_and(has_no_leader) => ReplicaState::WithoutLeader,
         (None, state) => state.unwrap_or(ReplicaState::Unknown),
     }
 }

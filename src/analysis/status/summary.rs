@@ -81,13 +81,14 @@ pub(super) fn row(topology: &Topology<'_>, group: &Group<'_>) -> BrokerGroupStat
     let replication = master.map(|master| Replication::new(topology, group, master));
     let may_be_master = |address: &&str| group.is_master(address).is_none() && !topology.is_broker_down(address);
     let are_masters_known = master.is_some() || !group.registered_masters.iter().any(may_be_master);
+    let size_without_master = group.members.len().max(group.declared_size.unwrap_or(0));
     BrokerGroupStatus {
         name: printable(group.name),
         cluster: printable(group.cluster),
         masters: are_masters_known.then(|| group.masters.iter().map(|broker| topology.name(&broker.address)).collect()),
         read_only: master.and_then(Broker::is_read_only),
         in_sync: replication.as_ref().filter(|state| state.unknown == 0).map(|state| state.in_sync),
-        replicas: replication.map_or(group.members.len().max(group.declared_size.unwrap_or(0)), |state| state.expected),
+        replicas: replication.map_or(size_without_master, |state| state.expected),
         disk_percent: group.brokers().filter_map(Broker::disk_percent).max(),
         oldest_message_seconds: master.and_then(|master| topology.stat_age(master, "earliestMessageTimeStamp")),
         retention_hours: master.and_then(|master| master.setting_number("fileReservedTime")),

@@ -200,10 +200,15 @@ impl Broker {
 
     /// Returns whether the broker reports being the master; `None` if its role is unknown.
     pub(super) fn is_master(&self) -> Option<bool> {
-        let by_config = || Some(self.setting("brokerId")? == "0" && self.setting("brokerRole")? != "SLAVE");
-        // A broker that waits for an election has a master's role, but not yet the ID 0.
-        let has_other_id = self.setting("brokerId").is_some_and(|id| id != "0");
-        self.ha.as_ref().and_then(|ha| ha.is_master).map(|is_master| is_master && !has_other_id).or_else(by_config)
+        let id = self.setting("brokerId");
+        if let Some(has_master_role) = self.ha.as_ref().and_then(|ha| ha.is_master) {
+            // A broker that waits for an election has a master's role, but not yet the ID 0.
+            return Some(has_master_role && id.is_none_or(|id| id == "0"));
+        }
+        if id? != "0" {
+            return Some(false);
+        }
+        self.setting("brokerRole").map(|role| role != "SLAVE")
     }
 
     pub(super) fn is_read_only(&self) -> Option<bool> {

@@ -127,27 +127,31 @@ fn evaluate(model: &Model, scenario: &Scenario<'_>) -> Known<Evaluation> {
         let is_address_lost = is_address_lost(brokers, scenario);
         for pod_group in brokers.known_pod_groups()? {
             let group = Group { brokers, workload: pod_group, has_controller_quorum, has_name_server, is_address_lost };
-            results.push((group, group.outcome(scenario.impact(pod_group, Role::Broker))?));
+            let outcome = group.outcome(scenario.impact(pod_group, Role::Broker))?;
+            results.push((group, outcome));
         }
     }
     limit_affected_groups(&mut results, scenario)?;
-    let (mut groups, mut causes): (Vec<GroupOutcome>, Vec<LossCause>) = (Vec::new(), Vec::new());
+    let mut groups: Vec<GroupOutcome> = Vec::new();
+    let mut causes: Vec<LossCause> = Vec::new();
     for (_, (outcome, cause)) in results {
-        causes.extend(cause.filter(|cause| !causes.contains(cause)));
+        if let Some(cause) = cause
+            && !causes.contains(&cause)
+        {
+            causes.push(cause);
+        }
         match groups.iter_mut().find(|known| has_same_effect(known, &outcome)) {
             Some(known) => known.count += 1,
             None => groups.push(outcome),
         }
     }
+    // Producers can use any group that accepts messages.
+    let sending = groups.iter().map(|group| group.sending).min().ok_or("the input contains no brokers")?;
+    let writable_groups = groups.iter().filter(|group| group.sending == Sending::GoesOn);
+    let pause = writable_groups.map(|group| group.pause).max().unwrap_or(0);
     let outcome = Outcome {
-        // Producers can use any group that accepts messages.
-        sending: groups.iter().map(|group| group.sending).min().ok_or("the input contains no brokers")?,
-        pause: groups
-            .iter()
-            .filter(|group| group.sending == Sending::GoesOn)
-            .map(|group| group.pause)
-            .max()
-            .unwrap_or(0),
+        sending,
+        pause,
         messages: groups.iter().map(|group| group.messages).max().unwrap_or(Messages::Kept),
         cut_off: cut_off_reasons(model, scenario, has_name_server),
         groups,

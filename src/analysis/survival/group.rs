@@ -85,30 +85,33 @@ impl Group<'_> {
         if reason == Reason::Untouched || (!has_failover && !impact.includes_first_pod) {
             return Ok((Messages::Kept, None));
         }
-        let defect = durability::message_loss_defects(self.brokers).next().filter(|_| impact.failed > 0);
+        let defect = if impact.failed > 0 { durability::message_loss_defects(self.brokers).next() } else { None };
         // A replication defect loses messages only on failover. Without failover, the messages are only unavailable
         // until the master returns.
         if defect.is_some_and(|defect| has_failover || defect == LossCause::EphemeralStore) {
             return Ok((Messages::Lost, defect));
         }
-        let min_replicas = if defect.is_some() { 1 } else { min_replicas };
-        if impact.unavailable_pod_count() < min_replicas {
+        // With a defect, only the master is certain to have a message.
+        let reliable_replicas = if defect.is_some() { 1 } else { min_replicas };
+        if impact.unavailable_pod_count() < reliable_replicas {
             return Ok((Messages::Kept, None));
         }
         // The remaining cases depend on the store, so fail if its type is unknown.
         self.brokers.store.as_ref().map_err(Clone::clone)?;
         // When the old master returns, it truncates the messages that the new master lacks.
-        if matches!(reason, Reason::TakenOver | Reason::NoNameServer) && impact.failed >= min_replicas {
+        if matches!(reason, Reason::TakenOver | Reason::NoNameServer) && impact.failed >= reliable_replicas {
             return Ok((Messages::Lost, Some(LossCause::Unreplicated)));
         }
         let ready = saturating_u32(self.workload.pods.len()) - impact.down;
-        let all_replicas_fail = impact.failed > 0 && impact.failed >= min_replicas.min(ready);
+        let all_replicas_fail = impact.failed > 0 && impact.failed >= reliable_replicas.min(ready);
         // Unflushed messages in the page cache survive a process crash; those in the transient store pool do not.
         let is_memory_lost =
             impact.is_node_failure || durability::is_key_enabled(self.brokers, "transientStorePoolEnable");
         if all_replicas_fail && is_memory_lost && durability::flush_mode(self.brokers) != FlushMode::Sync {
             return Ok((Messages::Lost, Some(LossCause::Unflushed)));
         }
-        Ok((if reason == Reason::TakenOver { Messages::Kept } else { Messages::Wait }, None))
+        // Without a failover, the messages are unavailable (`Wait`) until their brokers return.
+        let messages = if reason == Reason::TakenOver { Messages::Kept } else { Messages::Wait };
+        Ok((messages, None))
     }
 }

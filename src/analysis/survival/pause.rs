@@ -54,7 +54,10 @@ pub(crate) fn is_measured(model: &Model) -> bool {
 fn has_measured_timers(config: &[ConfigEntry], source: ModelSource) -> bool {
     let is_unchanged = |(key, value): &(&str, &str)| {
         let mut entries = config.iter().filter(|entry| entry.key.value == *key).peekable();
-        (source == ModelSource::Values || entries.peek().is_some()) && entries.all(|entry| entry.value.trim() == *value)
+        if entries.peek().is_none() {
+            return source == ModelSource::Values;
+        }
+        entries.all(|entry| entry.value.trim() == *value)
     };
     FAILOVER_TIMERS.iter().all(is_unchanged)
         && !config.iter().any(|entry| DEFAULTED_TIMER_KEYS.contains(&entry.key.as_str()))

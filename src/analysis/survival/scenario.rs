@@ -166,16 +166,21 @@ pub(super) fn groups_with_required_anti_affinity(model: &Model) -> impl Iterator
 }
 
 /// Returns the Pods that stay Pending. Each is pinned to the same node as another Pod, and anti-affinity forbids
-/// sharing that node.
+/// sharing that node. Skips the groups for which the live status shows where a Pod runs.
 pub(super) fn unschedulable_pods<'a>(model: &'a Model, status: &Status) -> BTreeSet<&'a str> {
     let mut pending = BTreeSet::new();
-    for pod_group in groups_with_required_anti_affinity(model)
-        .filter(|pod_group| pod_group.pods.iter().all(|pod| !status.placement.contains_key(pod)))
-    {
+    for pod_group in groups_with_required_anti_affinity(model) {
+        let has_live_placement = pod_group.pods.iter().any(|pod| status.placement.contains_key(pod));
+        if has_live_placement {
+            continue;
+        }
         let mut occupied = BTreeSet::new();
-        let on_occupied_node =
-            pod_group.pods.iter().zip(&pod_group.nodes).filter(|(_, node)| !occupied.insert(node.as_str()));
-        pending.extend(on_occupied_node.map(|(pod, _)| pod.as_str()));
+        for (pod, node) in pod_group.pods.iter().zip(&pod_group.nodes) {
+            let was_free = occupied.insert(node.as_str());
+            if !was_free {
+                pending.insert(pod.as_str());
+            }
+        }
     }
     pending
 }

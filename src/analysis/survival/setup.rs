@@ -94,8 +94,8 @@ impl Setup {
         &self.model
     }
 
-    /// Adds each unknown name as a node on which every Pod is allowed to run. Diagrams use this for their example
-    /// nodes.
+    /// Adds each unknown name as a node on which every Pod is allowed to run. Adding a node discards the live Pod
+    /// placement. Diagrams use this for their example nodes.
     #[must_use]
     pub fn with_nodes(mut self, names: &[String]) -> Self {
         for name in names {
@@ -118,10 +118,10 @@ impl Setup {
         // If the proxies' external address is not that of a listed node, assume that it stays reachable.
         let is_listed =
             |external: &ExternalAddress| cluster.nodes.iter().any(|node| node.address.value == external.address);
-        let unlisted = cluster.proxies.iter().filter(|proxies| {
-            *proxies.service == ServiceType::NodePort && !proxies.entrance.as_ref().is_some_and(is_listed)
-        });
-        let unlisted = unlisted.map(|_| naming::proxies(&cluster.release.name));
+        let on_node_port = cluster.proxies.iter().filter(|proxies| *proxies.service == ServiceType::NodePort);
+        let unlisted = on_node_port
+            .filter(|proxies| !proxies.entrance.as_ref().is_some_and(is_listed))
+            .map(|_| naming::proxies(&cluster.release.name));
         self.assumptions.extend(Assumption::with_subjects(AssumptionKind::ProxyAddress, unlisted));
         // With anti-affinity (`is_apart`), a group with more brokers than nodes leaves the extra brokers Pending
         // (RMQ310).

@@ -74,7 +74,8 @@ impl Setup {
                 });
                 assessments.push(assessment);
             }
-            let severity = |next: &Assessment| (!next.outcome.is_survived(), next.outcome.severity_key());
+            // If several zones are equally bad, the first one is reported.
+            let severity = |result: &Assessment| (!result.outcome.is_survived(), result.outcome.severity_key());
             assessments.into_iter().rev().max_by_key(severity).ok_or_else(|| "the input contains no brokers".into())
         })
     }
@@ -127,10 +128,13 @@ impl Setup {
                 // A failed Pod adds no zone.
                 AssumptionKind::Pod => {}
                 AssumptionKind::Zone => zones.extend(self.nodes_in_zone(name).map(|node| node.zone.as_deref())),
-                AssumptionKind::UnknownName if is_allowed_zone(name) => zones.extend([Some(name.as_str())]),
+                AssumptionKind::UnknownName if is_allowed_zone(name) => {
+                    zones.insert(Some(name.as_str()));
+                }
                 _ => return Vec::new(),
             }
         }
+        // A node of a failed region that has no zone label could be in any zone, so the result is then empty.
         zones.into_iter().collect::<Option<_>>().unwrap_or_default()
     }
 
@@ -193,17 +197,22 @@ struct SpreadUsage {
 impl<'a> ZonePlacer<'a> {
     /// Prepares to place the Pods of `setup` for the failure of `failed_zones`.
     fn new(setup: &'a Setup, failed_zones: &'a [&'a str]) -> Self {
-        let (input, node_zones) = (&setup.status, setup.node_zones());
+        let input = &setup.status;
+        let node_zones = setup.node_zones();
         let mut zone_of_node = BTreeMap::new();
         zone_of_node.extend(input.nodes.iter().filter_map(|node| Some((node.name.as_str(), node.zone.as_deref()?))));
-        let failed_zone_node = zone_of_node.iter().find(|(_, zone)| failed_zones.contains(zone)).map(|(node, _)| *node);
+        let failed_zone_node = if failed_zones.iter().all(|zone| node_zones.contains(zone)) {
+            zone_of_node.iter().find(|(_, zone)| failed_zones.contains(zone)).map(|(node, _)| *node)
+        } else {
+            None
+        };
         let mut status = input.clone();
-        // The placeholders would hide Pods that are pinned to the same node, so record those Pods first.
+        // Record the unschedulable Pods first: once Pods are placed on placeholder nodes, their conflicts are hidden.
         status.unready.extend(unschedulable_pods(&setup.model, input).into_iter().map(str::to_owned));
         Self {
             input,
             failed_zones,
-            failed_zone_node: failed_zone_node.filter(|_| failed_zones.iter().all(|zone| node_zones.contains(zone))),
+            failed_zone_node,
             zone_of_node,
             node_zones,
             status,

@@ -61,8 +61,13 @@ fn run(matches: &ArgMatches, _: &mut Session) -> Result<(), Diagnostics> {
         },
         _ => Err(unknown_client_error()),
     };
-    let client_error = || client_errors::section(&arguments.join(" "), language);
-    io::write_stdout(&text.or_else(|error| client_error().ok_or(error))?)
+    match text {
+        Ok(text) => io::write_stdout(&text),
+        Err(error) => match client_errors::section(&arguments.join(" "), language) {
+            Some(section) => io::write_stdout(&section),
+            None => Err(error),
+        },
+    }
 }
 
 /// Returns the error for an unrecognised client error. The message does not repeat the arguments, because a pasted log

@@ -53,7 +53,8 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     let Some(path) = matches.get_one::<PathBuf>("apply") else {
         let os = string_arg(matches, "os").and_then(Os::parse).unwrap_or(Os::Linux);
         let form = if matches.get_flag("block") { Form::Block } else { Form::Lines };
-        return io::write_stdout(&session.report_to_result(access.try_map(|access| hosts::lines(&access, os, form)))?);
+        let lines = session.report_to_result(access.try_map(|access| hosts::lines(&access, os, form)))?;
+        return io::write_stdout(&lines);
     };
     let (name, text, encoding) = inputs::read_with_encoding(path)?;
     let file = session.sources.add(name, text);

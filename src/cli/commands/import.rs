@@ -58,16 +58,14 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     }
     let report = import(&session.sources, &files, string_arg(matches, "name").unwrap_or_default());
     let Imported { values, secrets } = session.report_to_result(report)?;
-    match secrets_path {
-        Some(path) if !secrets.is_empty() => io::write_secret_file(path, &secrets)?,
-        None if !secrets.is_empty() => {
+    if !secrets.is_empty() {
+        if let Some(path) = secrets_path {
+            io::write_secret_file(path, &secrets)?;
+        } else {
             // Use a plain string: `Message` would mask the word `FILE` as a secret, because it follows `--secrets`.
             let hint = "The passwords were not saved. Use `--secrets FILE`, or create the Secrets yourself.\n";
             session.print_hint(&language::translate_lines(hint));
         }
-        _ => {}
-    }
-    if !secrets.is_empty() {
         session.print_hint_message(&msg!(
             "RocketMQ 5.5.0 lets every ACL user change broker settings and consumer groups. ACL 1.0 required `admin: \
              true` for both."

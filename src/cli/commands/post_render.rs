@@ -84,19 +84,16 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
     // If the input is a KRM function `ResourceList`, the output is one too. It is printed even on failure, because it
     // carries the findings.
     let resource_list = results::resource_list(&session.sources, manifests, &result);
-    let result = match (session.report_to_result(result), resource_list) {
-        (result, Some(resource_list)) => {
-            io::write_stdout_encoded(encoding, [resource_list.as_str()])?;
-            result?
-        }
-        (result, None) => {
-            let result = result?;
-            io::write_stdout_encoded(encoding, result.texts(session.sources.text(manifests)))?;
-            result
-        }
-    };
+    let outcome = session.report_to_result(result);
+    if let Some(resource_list) = &resource_list {
+        io::write_stdout_encoded(encoding, [resource_list.as_str()])?;
+    }
+    let rendered = outcome?;
+    if resource_list.is_none() {
+        io::write_stdout_encoded(encoding, rendered.texts(session.sources.text(manifests)))?;
+    }
     if is_hardening {
-        print_summary(matches, session, &result);
+        print_summary(matches, session, &rendered);
     }
     Ok(())
 }
@@ -105,12 +102,11 @@ fn run(matches: &ArgMatches, session: &mut Session) -> Result<(), Diagnostics> {
 fn print_summary(matches: &ArgMatches, session: &Session, result: &PostRendered) {
     let path = report_path(matches);
     // `is_stdin` tests for the path `-`, which means stderr for the report.
-    if !path.as_deref().is_some_and(inputs::is_stdin) {
-        session.print_summary(&report::summary::hardening_summary(
-            result,
-            path.as_deref().map(Path::to_string_lossy).as_deref(),
-        ));
+    if path.as_deref().is_some_and(inputs::is_stdin) {
+        return;
     }
+    let report_file = path.as_deref().map(Path::to_string_lossy);
+    session.print_summary(&report::summary::hardening_summary(result, report_file.as_deref()));
 }
 
 /// Returns the path of the report file, from `--report` or else from the variable that `REPORT_ENV_VAR` names.
@@ -152,7 +148,8 @@ fn try_pass_through(
         None => Config::default(),
     };
     let config = apply_flags(config, matches);
-    Some((pipeline::try_pass_through(bytes, &config)?, config.harden))
+    let result = pipeline::try_pass_through(bytes, &config)?;
+    Some((result, config.harden))
 }
 
 /// Enables the settings that `--harden` and `--allow-empty` request, in addition to those of the config file.

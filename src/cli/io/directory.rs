@@ -96,9 +96,10 @@ fn ensure_replaceable(
 
 /// Returns true if the file starts with `TEMPLATE_SOURCE_PREFIX`, as the manifests that `rmq` writes do.
 fn is_rendered_manifest(path: &Path) -> bool {
+    let Ok(file) = File::open(path) else { return false };
     let mut start = String::new();
-    let file = File::open(path).map(|file| file.take(TEMPLATE_SOURCE_PREFIX.len() as u64));
-    file.and_then(|mut file| file.read_to_string(&mut start)).is_ok() && start == TEMPLATE_SOURCE_PREFIX
+    let is_read = file.take(TEMPLATE_SOURCE_PREFIX.len() as u64).read_to_string(&mut start).is_ok();
+    is_read && start == TEMPLATE_SOURCE_PREFIX
 }
 
 /// Returns the names of manifests that an earlier run wrote, but this run did not. `kubectl apply -f DIR` would still

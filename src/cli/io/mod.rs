@@ -167,11 +167,13 @@ fn io_error(message: impl Into<Message>, help: &str) -> Diagnostics {
 }
 
 /// The OS error code for a symlink loop, for which Rust has no stable `ErrorKind` yet. Windows has no such code.
-const ELOOP: i32 = match () {
-    () if cfg!(target_os = "linux") => 40,
-    () if cfg!(target_os = "wasi") => 32,
+const ELOOP: i32 = if cfg!(target_os = "linux") {
+    40
+} else if cfg!(target_os = "wasi") {
+    32
+} else {
     // macOS and the BSDs.
-    () => 62,
+    62
 };
 
 /// Describes an I/O error with the same wording on every operating system.

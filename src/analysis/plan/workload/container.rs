@@ -202,11 +202,12 @@ fn assess_env_var(context: &Context<'_>, container: &Container<'_>, name: &str) 
         return NOT_ASSESSED;
     }
     let values = variables.map(|variable| variable?.text("value").map(str::to_owned));
+    let [_, new_value] = &values;
     let is_rendered = context.pair.is_rendered_by_rmq();
     match name {
         "TZ" => Verdict::Harmless("it shifts log timestamps and the hour of `deleteWhen`"),
         "ROCKSDB_SHAREDLIB_DIR" if is_rendered => harmless_if(
-            values.last().is_some_and(|new| new.as_deref().is_none_or(|directory| directory == "/tmp")),
+            new_value.as_deref().is_none_or(|directory| directory == "/tmp"),
             "RocksDB extracts its library into the same volume",
         ),
         "NAMESRV_ADDR" => config::assess_name_server_list(context.pair.comparison, &values),
@@ -220,7 +221,7 @@ fn assess_env_var(context: &Context<'_>, container: &Container<'_>, name: &str) 
             let configured = container.server.and_then(|component| {
                 context.pair.new.side.inventory.setting(*component.config_files_or_templates().first()?, key)
             });
-            reported_elsewhere_if(configured.is_some() && values.last() == Some(&configured))
+            reported_elsewhere_if(configured.is_some() && *new_value == configured)
         }
         _ => NOT_ASSESSED,
     }

@@ -38,40 +38,42 @@ pub(super) fn assess_change(context: &Context<'_>, container: &Container<'_>) ->
     let (Some(old_version), Some(new_version)) = (old.version(), new.version()) else {
         return unknown(msg!("the image tag contains no RocketMQ version"));
     };
-    let is_broker = server.role == Role::Broker;
-    match () {
-        () if is_broker && old_version.is_v5() && !new_version.is_v5() => {
-            let message = msg!(
-                "Brokers are downgraded from {} to {} on the same store: pending timer messages are never delivered",
-                old_version,
-                new_version
-            );
-            Effect::new(Severity::Unread, message)
-                .help(msg!("RocketMQ does not guarantee that older versions can read newer data"))
-                .with_guide("move.md")
-                .into()
-        }
-        () if old_version != new_version && container.new.to_string().contains(&install_directory(old_version)) => {
-            unknown(msg!(
-                "the container still uses the directory `{}`, which the new image does not have",
-                install_directory(old_version)
-            ))
-        }
-        // `rmq` has no list of config keys for this minor version.
-        () if keys::for_version(new_version).table().is_none_or(|table| {
-            (table.version().major, table.version().minor) != (new_version.major, new_version.minor)
-        }) =>
-        {
-            unknown(msg!("RocketMQ {} is unknown to `rmq`", new_version))
-        }
-        () if (new_version.major, new_version.minor) < (old_version.major, old_version.minor) => unknown(msg!(
-            "this is a downgrade, and RocketMQ does not guarantee that older versions can read newer data"
-        )),
-        () if new_version.major > old_version.major && is_broker => {
-            unknown(msg!("an in-place upgrade to a new major version is not tested; see docs/guides/move.md"))
-        }
-        () => Verdict::Harmless("the versions are compatible, provided that the image can be pulled"),
+    assess_version_change(container, server.role == Role::Broker, old_version, new_version)
+}
+
+/// Assesses a server whose image changes its tag or digest, but not its repository. The versions may be equal.
+fn assess_version_change(container: &Container<'_>, is_broker: bool, old: Version, new: Version) -> Verdict {
+    if is_broker && old.is_v5() && !new.is_v5() {
+        let message = msg!(
+            "Brokers are downgraded from {} to {} on the same store: pending timer messages are never delivered",
+            old,
+            new
+        );
+        return Effect::new(Severity::Unread, message)
+            .help(msg!("RocketMQ does not guarantee that older versions can read newer data"))
+            .with_guide("move.md")
+            .into();
     }
+    if old != new && container.new.to_string().contains(&install_directory(old)) {
+        return unknown(msg!(
+            "the container still uses the directory `{}`, which the new image does not have",
+            install_directory(old)
+        ));
+    }
+    let series = |version: Version| (version.major, version.minor);
+    let has_key_list = keys::for_version(new).table().is_some_and(|table| series(table.version()) == series(new));
+    if !has_key_list {
+        return unknown(msg!("RocketMQ {} is unknown to `rmq`", new));
+    }
+    if series(new) < series(old) {
+        return unknown(msg!(
+            "this is a downgrade, and RocketMQ does not guarantee that older versions can read newer data"
+        ));
+    }
+    if is_broker && new.major > old.major {
+        return unknown(msg!("an in-place upgrade to a new major version is not tested; see docs/guides/move.md"));
+    }
+    Verdict::Harmless("the versions are compatible, provided that the image can be pulled")
 }
 
 /// Returns true if the two repositories differ at most in their registry, or in a prefix that a mirror adds. In

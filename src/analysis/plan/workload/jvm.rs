@@ -67,13 +67,14 @@ pub(super) fn assess_options_variable(
     values: &[Option<String>; 2],
 ) -> Verdict {
     let mut options: BTreeMap<&str, [Option<String>; 2]> = BTreeMap::new();
-    for (side_index, text) in values.iter().enumerate() {
-        for argument in text.iter().flat_map(|text| text.split_whitespace()) {
-            let name = option_name(argument).unwrap_or(argument);
-            if let Some(value) = options.entry(name).or_default().get_mut(side_index) {
-                *value = Some(argument.to_owned());
-            }
-        }
+    let [old_text, new_text] = values;
+    for argument in old_text.as_deref().unwrap_or_default().split_whitespace() {
+        let [old, _] = options.entry(option_name(argument).unwrap_or(argument)).or_default();
+        *old = Some(argument.to_owned());
+    }
+    for argument in new_text.as_deref().unwrap_or_default().split_whitespace() {
+        let [_, new] = options.entry(option_name(argument).unwrap_or(argument)).or_default();
+        *new = Some(argument.to_owned());
     }
     let changed = options.into_iter().filter(|(_, [old, new])| old != new);
     let verdicts = changed.map(|(name, values)| assess_option(context, container, name, &values));

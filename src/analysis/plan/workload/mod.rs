@@ -112,11 +112,12 @@ fn assess_restart<'a>(
     let reasons: Vec<String> =
         listed.map(|change| change.text()).chain(settings.iter().map(|(text, _)| text.clone())).collect();
     // `is_reloaded` means that Stakater Reloader restarts the Pods when a ConfigMap changes.
-    let is_replaced = !template_changes.is_empty() || (context.new.is_reloaded && !settings.is_empty());
+    let triggers_rollout = !template_changes.is_empty() || (context.new.is_reloaded && !settings.is_empty());
     let strategy = Strategy::new(&pair.new.value, context.new.count());
-    let is_restarted = is_replaced && strategy != Strategy::Manual;
+    let is_restarted = triggers_rollout && strategy != Strategy::Manual;
     record_verdicts(&label, if is_restarted { settings } else { mark_as_deferred(settings) }, collector);
-    if !reasons.is_empty() && (!is_restarted || strategy.is_partial()) {
+    let keeps_old_pods = !is_restarted || strategy.is_partial();
+    if keeps_old_pods && !reasons.is_empty() {
         let message =
             msg!("Some or all of these Pods are not restarted, so the change takes effect only at their next restart");
         collector.add(Rank::Routine, &label, Effect::new(Severity::Behind, message).with_changes(reasons.clone()));
@@ -129,12 +130,12 @@ fn assess_restart<'a>(
         collector.add(Rank::Routine, &label, auxiliary_restart_effect().with_changes(reasons));
         return None;
     }
-    for verdict in
-        storage::assess_restart_data_loss(context).into_iter().chain(placement::assess_cordoned_nodes(context))
-    {
+    let risks = [storage::assess_restart_data_loss(context), placement::assess_cordoned_nodes(context)];
+    for verdict in risks.into_iter().flatten() {
         collector.record(&label, String::new(), verdict);
     }
-    Some(Rollout::new(pair, pair.workloads()?, strategy, template_changes, reasons))
+    let workloads = pair.workloads()?;
+    Some(Rollout::new(pair, workloads, strategy, template_changes, reasons))
 }
 
 fn record_verdicts(label: &str, verdicts: Verdicts, collector: &mut EffectCollector) {
@@ -186,6 +187,7 @@ fn path_in_pod_template<'p, 's>(pair: &ObjectPair<'_>, path: &'p [&'s str]) -> O
 fn assess_field(context: &Context<'_>, change: &Change<'_>) -> Verdict {
     let pair = context.pair;
     let path = change.path();
+    let non_rolling_type = if context.new.identity.kind == "Deployment" { "Recreate" } else { "OnDelete" };
     match path.as_slice() {
         ["apiVersion"] => metadata::assess_api_version(pair),
         ["metadata", rest @ ..] => metadata::object_verdict(pair, rest),
@@ -206,14 +208,7 @@ fn assess_field(context: &Context<'_>, change: &Change<'_>) -> Verdict {
             harmless_if(change.old == "Delete", "it protects the data")
         }
         // The `type` of `strategy` or `updateStrategy` has a value that this kind does not support.
-        ["spec", _, "type"]
-            if !change.is_unset_or_in(&[
-                "RollingUpdate",
-                if context.new.identity.kind == "Deployment" { "Recreate" } else { "OnDelete" },
-            ]) =>
-        {
-            NOT_ASSESSED
-        }
+        ["spec", _, "type"] if !change.is_unset_or_in(&["RollingUpdate", non_rolling_type]) => NOT_ASSESSED,
         ["spec", "updateStrategy" | "strategy" | "paused", ..] => assess_update_strategy(context),
         _ => NOT_ASSESSED,
     }

@@ -80,12 +80,8 @@ fn assess_spec_field(context: &Context<'_>, path: &[&str], change: &Change<'_>) 
 /// Returns true if `rmq` adds or removes the coordinator sidecar, which also changes the broker's probes.
 pub(super) fn is_coordinator_switched(pair: &ObjectPair<'_>) -> bool {
     let has_coordinator = |resource: &ObjectVersion<'_>| {
-        resource
-            .value
-            .pod_spec()
-            .items("containers")
-            .iter()
-            .any(|container| container.text("name").is_some_and(|name| COORDINATOR_NAMES.contains(&name)))
+        let containers = resource.value.pod_spec().items("containers");
+        containers.iter().filter_map(|container| container.text("name")).any(|name| COORDINATOR_NAMES.contains(&name))
     };
     pair.is_rendered_by_rmq() && has_coordinator(&pair.old) != has_coordinator(&pair.new)
 }

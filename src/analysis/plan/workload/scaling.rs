@@ -61,14 +61,18 @@ pub(in crate::analysis::plan) fn assess_removed(
 /// Returns true if a RocketMQ Pod in these manifests mounts the PVC.
 pub(in crate::analysis::plan) fn mounts_pvc(side: &Side<'_>, pvc_name: &str) -> bool {
     // A StatefulSet's PVC is named `TEMPLATE-STATEFULSET-ORDINAL`. Any hyphen may be the one that ends `TEMPLATE`.
-    let has_pod = |(hyphen_index, _): (usize, &str)| {
-        let (name, ordinal) = pvc_name.get(hyphen_index + 1..)?.rsplit_once('-')?;
-        let workload = side.workload(side.objects_named("StatefulSet", name).next()?)?;
-        Some(ordinal.parse::<u32>().ok()? < workload.count())
-    };
+    let mut pod_names = pvc_name.match_indices('-').filter_map(|(hyphen, _)| pvc_name.get(hyphen + 1..));
     let references = side.references();
     references.objects.contains(&label("PersistentVolumeClaim", pvc_name))
-        || (references.is_pvc_mounted(pvc_name) && pvc_name.match_indices('-').filter_map(has_pod).any(|exists| exists))
+        || (references.is_pvc_mounted(pvc_name) && pod_names.any(|pod| has_stateful_pod(side, pod)))
+}
+
+/// Returns true if a RocketMQ StatefulSet in these manifests runs the Pod named `STATEFULSET-ORDINAL`.
+fn has_stateful_pod(side: &Side<'_>, pod: &str) -> bool {
+    let Some((name, ordinal)) = pod.rsplit_once('-') else { return false };
+    let Ok(ordinal) = ordinal.parse::<u32>() else { return false };
+    let Some(stateful_set) = side.objects_named("StatefulSet", name).next() else { return false };
+    side.workload(stateful_set).is_some_and(|workload| ordinal < workload.count())
 }
 
 /// Returns one line for each Pod, prefixed with `prefix`. `with_pvcs` adds the PVCs of the Pod. Returns no lines for a
@@ -193,6 +197,7 @@ impl RemovedPods<'_> {
     /// remains.
     fn assess_controller_removal(&self) -> Verdict {
         if self.resource.component(Role::Proxy).is_some() {
+            // A proxy is stateful only if it embeds a broker.
             return unknown(msg!("these proxies run a broker in the same process"));
         }
         // If the list of Raft peers shrinks too, the `config` module reports the effect during the rollout.
@@ -208,12 +213,8 @@ impl RemovedPods<'_> {
             peer_list.and_then(|list| u32::try_from(list.split(';').count()).ok()).unwrap_or(self.workload.count());
         let remaining_pods = self.ordinals.start;
         if remaining_pods > peer_count / 2 {
-            return self
-                .effect(
-                    Severity::Restart,
-                    msg!("Controllers are removed, so the remaining ones tolerate fewer failures"),
-                )
-                .into();
+            let message = msg!("Controllers are removed, so the remaining ones tolerate fewer failures");
+            return self.effect(Severity::Restart, message).into();
         }
         self.effect(Severity::Stop, msg!("The controllers lose their quorum, so no master can be elected")).into()
     }

@@ -84,7 +84,10 @@ pub(super) fn compare(pair: &ObjectPair<'_>) -> StoreChange {
 /// Assesses the data loss from restarting Pods whose store is not on a persistent volume.
 /// Returns `None` if a restart is safe, or if the change moves the store, which is reported separately.
 pub(super) fn assess_restart_data_loss(context: &Context<'_>) -> Option<Verdict> {
-    let data_loss_reason = context.old.loss.clone().filter(|_| !matches!(context.store, StoreChange::Moved(_)))?;
+    if matches!(context.store, StoreChange::Moved(_)) {
+        return None;
+    }
+    let data_loss_reason = context.old.loss.clone()?;
     let (resource, inventory) = (&context.pair.old, &context.pair.old.side.inventory);
     let component = resource.components().find(|component| inventory.needs_persistent_store(component))?;
     let is_broker = !matches!(component.role, Role::Controller | Role::NameServer);

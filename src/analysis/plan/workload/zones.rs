@@ -147,11 +147,14 @@ fn may_ignore_nodes(context: &Context<'_>, rule: &ZoneRule<'_>) -> bool {
 /// Returns the RocketMQ workloads whose Pods the rule counts. Returns `None` if it does not count the workload's own
 /// Pods, or if it reaches into other namespaces.
 fn selected_workloads<'a>(context: &Context<'a>, rule: &ZoneRule<'_>) -> Option<Vec<&'a Workload>> {
-    let has_other_scope = ["namespaces", "namespaceSelector", "mismatchLabelKeys"].map(|field| rule.has_field(field));
+    let has_other_scope =
+        ["namespaces", "namespaceSelector", "mismatchLabelKeys"].into_iter().any(|field| rule.has_field(field));
+    if has_other_scope || !rule.selects(context.new) {
+        return None;
+    }
     let is_selected =
         |other: &&Workload| other.identity.namespace == context.new.identity.namespace && rule.selects(other);
-    (rule.selects(context.new) && !has_other_scope.contains(&true))
-        .then(|| context.pair.new.side.inventory.workloads.iter().filter(is_selected).collect())
+    Some(context.pair.new.side.inventory.workloads.iter().filter(is_selected).collect())
 }
 
 /// Checks whether each Pod can return to its current zone. Returns `None` if the live objects do not decide that.
@@ -201,7 +204,8 @@ fn assess_stateless_pods(context: &Context<'_>, rule: &ZoneRule<'_>) -> Verdict 
     // A surge Pod counts together with the old Pods, unless `matchLabelKeys` separates the revisions.
     let strategy = Strategy::new(&context.pair.new.value, context.new.count());
     let has_surge = matches!(strategy, Strategy::Rolling { unavailable: 0, .. }) && !rule.has_field("matchLabelKeys");
-    let pods = workloads.iter().map(|workload| workload.count()).fold(u32::from(has_surge), u32::saturating_add);
+    let surge_pods = u32::from(has_surge);
+    let pods = workloads.iter().map(|workload| workload.count()).fold(surge_pods, u32::saturating_add);
     // With fewer zones than `minDomains`, each zone accepts only `maxSkew` Pods.
     let needed_zones = pods.div_ceil(rule.max_skew).min(rule.min_domains).max(1);
     let has_enough_zones = u32::try_from(status.zone_count()).is_ok_and(|zones| zones >= needed_zones);

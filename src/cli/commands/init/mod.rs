@@ -176,12 +176,10 @@ fn collect_zones(
 /// Returns the storage that `--storage`, `--storage-class` and `--path` select; `None` if none of them is given.
 fn storage_from_flags(matches: &ArgMatches) -> Result<Option<Storage>, InvalidAnswer> {
     match (string_arg(matches, "storage"), string_arg(matches, "storage-class"), string_arg(matches, "path")) {
-        (Some("local"), _, path) | (_, _, path @ Some(_)) => {
-            answer::parse_local_path(path.unwrap_or_default()).map(Some)
-        }
-        (Some(_), class, _) | (_, class @ Some(_), _) => {
-            answer::parse_storage_class(class.unwrap_or_default()).map(Some)
-        }
+        (_, _, Some(path)) => answer::parse_local_path(path).map(Some),
+        (Some("local"), _, None) => answer::parse_local_path("").map(Some),
+        (_, Some(class), None) => answer::parse_storage_class(class).map(Some),
+        (Some(_), None, None) => answer::parse_storage_class("").map(Some),
         (None, None, None) => Ok(None),
     }
 }

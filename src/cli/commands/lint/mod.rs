@@ -191,7 +191,8 @@ fn drop_errors_caused_by_pasted_text(findings: &mut Diagnostics) {
 /// Returns the last lines of the report: the objects with unchecked config keys, the skipped paths, and the counts.
 fn summary_lines(report: &LintReport, skipped: &SkippedPaths, counts: &LintCounts<'_>) -> Vec<String> {
     let mut printed = BTreeSet::new();
-    let (objects_with_unchecked_config, checked_count) = (&report.unseen_said, report.seen);
+    let objects_with_unchecked_config = &report.unseen_said;
+    let checked_count = report.seen;
     let unchecked = objects_with_unchecked_config.iter().filter(|object| printed.insert(object.as_str()));
     let mut lines: Vec<String> = unchecked
         .map(|object| language::translate_message(&msg!("Config keys were not checked in {}.", object)))

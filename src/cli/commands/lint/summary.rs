@@ -123,15 +123,15 @@ impl LintCounts<'_> {
     pub(super) fn summary_line(&self, language: Language) -> String {
         // `plural` is only the English text. Chinese has no plural, so it reuses the Chinese text of `singular`.
         let format_count = |number: usize, singular: Localized, plural: &'static str| {
-            let chinese = singular.1;
+            let Localized(_, chinese) = singular;
             let template = if number == 1 { singular } else { Localized(plural, chinese) };
             template.format(language, &[&number.to_string()])
         };
         let mut files =
             vec![format_count(self.checked, Localized("Checked {} file", "已检查 {} 个文件"), "Checked {} files")];
-        files.extend(
-            (self.skipped > 0).then(|| format_count(self.skipped, Localized("skipped {}", "跳过 {} 个"), "skipped {}")),
-        );
+        if self.skipped > 0 {
+            files.push(format_count(self.skipped, Localized("skipped {}", "跳过 {} 个"), "skipped {}"));
+        }
         let groups = grouped::group_findings(self.findings);
         let mut parts = Vec::new();
         for (severity, singular, plural) in [
@@ -140,7 +140,9 @@ impl LintCounts<'_> {
             (Severity::Info, Localized("{} info", "{} 条提示"), "{} info"),
         ] {
             let number = groups.iter().filter(|group| group.first.severity == severity).count();
-            parts.extend((number > 0).then(|| format_count(number, singular, plural)));
+            if number > 0 {
+                parts.push(format_count(number, singular, plural));
+            }
         }
         let locations = self.findings.iter().count();
         if locations == 0 {
@@ -148,10 +150,9 @@ impl LintCounts<'_> {
         } else if locations > groups.len() {
             parts.push(Localized("at {} locations", "共 {} 处").format(language, &[&locations.to_string()]));
         }
-        parts.extend(
-            (self.ignored > 0)
-                .then(|| format_count(self.ignored, Localized("{} ignored", "已忽略 {} 处"), "{} ignored")),
-        );
+        if self.ignored > 0 {
+            parts.push(format_count(self.ignored, Localized("{} ignored", "已忽略 {} 处"), "{} ignored"));
+        }
         let comma = Localized(", ", "，").text(language);
         Localized("{}: {}.", "{}：{}。").format(language, &[&files.join(comma), &parts.join(comma)])
     }

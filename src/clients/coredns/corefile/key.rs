@@ -133,7 +133,8 @@ pub(crate) fn with_trailing_dot(name: &str) -> String {
     if is_qualified { name.to_owned() } else { format!("{name}.") }
 }
 
-/// Returns true if CoreDNS accepts this domain name: non-empty labels of at most 63 arbitrary bytes.
+/// Returns true if CoreDNS accepts this domain name: non-empty labels of at most 63 arbitrary bytes, within the length
+/// limit of a DNS name, and not ending in an unfinished escape.
 fn is_domain(name: &str) -> bool {
     if name.is_empty() {
         return false;

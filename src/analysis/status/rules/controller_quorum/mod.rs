@@ -24,13 +24,14 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
     for group in topology.groups.values().filter(|group| group.sync_state.is_none()) {
         let broker_with_config = group.brokers().find(|broker| broker.config.is_some());
         let uses_controllers = broker_with_config.map(|broker| broker.is_enabled("enableControllerMode"));
-        match uses_controllers {
-            Some(false) if snapshot.controllers.is_empty() => {
-                outcome.not_applicable(msg!("the brokers use no controllers"), None);
-            }
+        let has_controllers = !snapshot.controllers.is_empty();
+        match (uses_controllers, has_controllers) {
             // The controllers were checked above.
-            Some(_) if !snapshot.controllers.is_empty() => {}
-            _ => outcome.unknown(msg!("the controllers of these broker groups are unknown"), Some(group.name)),
+            (Some(_), true) => {}
+            (Some(false), false) => outcome.not_applicable(msg!("the brokers use no controllers"), None),
+            (Some(true), false) | (None, _) => {
+                outcome.unknown(msg!("the controllers of these broker groups are unknown"), Some(group.name));
+            }
         }
     }
     if snapshot.controllers.is_empty() && !snapshot.sync_states.is_empty() {

@@ -60,9 +60,15 @@ fn check_routes(
     let own_routes = registrations.iter().flat_map(routes).collect_set();
     let own_clusters = registrations.iter().map(|registration| registration.cluster.as_str()).collect_set();
     let all_servers = topology.snapshot.name_servers.iter().map(|other| other.address.as_str()).collect_set();
-    let (mut missing, mut checked_addresses) = (BTreeSet::new(), BTreeSet::new());
+    let mut missing = BTreeSet::new();
+    let mut checked_addresses = BTreeSet::new();
     for (route @ (group, _, address), cluster) in all_routes {
-        if own_routes.contains(route) || !checked_addresses.insert(address) {
+        if own_routes.contains(route) {
+            continue;
+        }
+        // A broker can appear in several routes, such as under its old and its new ID. Report it only once.
+        let is_first_missing_route = checked_addresses.insert(address);
+        if !is_first_missing_route {
             continue;
         }
         let broker = topology.groups.get(group).and_then(|group| group.members.get(address).copied().flatten());

@@ -42,7 +42,9 @@ pub(super) fn check(topology: &Topology<'_>, outcome: &mut Outcome) {
 /// Reports a broker group that has too few in-sync replicas, unregistered brokers, or disconnected replicas.
 fn check_group(group: &Group<'_>, replication: &Replication<'_>, outcome: &mut Outcome) {
     let name = printable(group.name);
-    if let Some(required) = replication.required.filter(|_| replication.blocks_producers()) {
+    if replication.blocks_producers()
+        && let Some(required) = replication.required
+    {
         let message = msg!("broker group `{}` has too few in-sync replicas: producers get errors", name);
         let finding = Diagnostic::error(CODE, message)
             .note(msg!("in sync, including the master: {}; required: {}", replication.in_sync, required))
