@@ -97,14 +97,15 @@ fn examples_match_the_golden_files() {
 /// Describes the first line in which `text` differs from the golden file.
 fn describe_first_mismatch(path: &Path, text: &str) -> String {
     let golden = std::fs::read_to_string(path).unwrap_or_default();
-    // `None` marks the end of a text, so that a missing or an extra line is a mismatch too.
-    let golden_lines = golden.lines().map(Some).chain(std::iter::repeat(None));
-    let actual_lines = text.lines().map(Some).chain([None]);
-    let mut pairs = actual_lines.zip(golden_lines).enumerate();
-    match pairs.find(|(_, (new, old))| new != old) {
-        Some((index, (new, old))) => format!("line {}: expected {old:?}, found {new:?}", index + 1),
-        None => "only the line breaks differ".to_owned(),
+    let golden_lines: Vec<&str> = golden.lines().collect();
+    let actual_lines: Vec<&str> = text.lines().collect();
+    for index in 0..golden_lines.len().max(actual_lines.len()) {
+        let (expected, actual) = (golden_lines.get(index), actual_lines.get(index));
+        if expected != actual {
+            return format!("line {}: expected {expected:?}, found {actual:?}", index + 1);
+        }
     }
+    "only the line breaks differ".to_owned()
 }
 
 #[test]

@@ -238,36 +238,26 @@ fn no_module_uses_the_path_attribute() {
 
 #[test]
 fn unsafe_code_is_confined_and_has_a_safety_comment() {
+    let patterns = ["unsafe {", "unsafe(", "unsafe fn", "unsafe extern", "unsafe impl"];
+    let allowed_prefixes =
+        ["edges/helm-wasm/", "edges/launcher/", "src/sys/closed.rs", "src/cli/io/buffer.rs", "src/cli/io/sandbox.rs"];
     for path in files_under("", ".rs") {
         let text = read(&path);
         let lines: Vec<&str> = text.lines().map(str::trim_start).collect();
         for (number, line) in lines.iter().enumerate() {
-            // Ignore comments, and string literals such as the patterns below.
-            let is_code = !line.starts_with("//") && !line.contains(concat!("\"", "unsafe"));
-            if !is_code
-                || !["unsafe {", "unsafe(", "unsafe fn", "unsafe extern", "unsafe impl"]
-                    .iter()
-                    .any(|pattern| line.contains(*pattern))
-            {
+            // Ignore comments, and string literals such as the patterns above.
+            if line.starts_with("//") || line.contains(concat!("\"", "unsafe")) {
                 continue;
             }
-            let is_allowed = [
-                "edges/helm-wasm/",
-                "edges/launcher/",
-                "src/sys/closed.rs",
-                "src/cli/io/buffer.rs",
-                "src/cli/io/sandbox.rs",
-            ]
-            .iter()
-            .any(|prefix| path.starts_with(prefix));
+            if !patterns.iter().any(|pattern| line.contains(*pattern)) {
+                continue;
+            }
+            let is_allowed = allowed_prefixes.iter().any(|prefix| path.starts_with(prefix));
             assert!(is_allowed, "{path}:{} is unsafe", number + 1);
-            let preamble =
-                lines.iter().take(number).rev().take_while(|line| line.starts_with("//") || line.starts_with("#["));
-            assert!(
-                preamble.into_iter().any(|line| line.starts_with("// SAFETY: ")),
-                "{path}:{} gives no reason",
-                number + 1
-            );
+            let lines_above = lines.iter().take(number).rev();
+            let mut preamble = lines_above.take_while(|above| above.starts_with("//") || above.starts_with("#["));
+            let has_safety_comment = preamble.any(|above| above.starts_with("// SAFETY: "));
+            assert!(has_safety_comment, "{path}:{} gives no reason", number + 1);
         }
     }
 }

@@ -49,9 +49,12 @@ fn files_have_their_annotated_findings() {
     for entry in fs::read_dir(data_directory()).unwrap() {
         let path = entry.unwrap().path();
         if path.extension().is_some_and(|extension| extension == "yaml") {
-            let (name, text) = (path.file_name().unwrap().to_str().unwrap(), fs::read_to_string(&path).unwrap());
-            let lines = describe_mismatches(&lint_findings(name, &text), &annotated_findings(&text));
-            failures.extend((!lines.is_empty()).then(|| format!("{name}\n{}", lines.join("\n"))));
+            let name = path.file_name().unwrap().to_str().unwrap();
+            let text = fs::read_to_string(&path).unwrap();
+            let mismatches = describe_mismatches(&lint_findings(name, &text), &annotated_findings(&text));
+            if !mismatches.is_empty() {
+                failures.push(format!("{name}\n{}", mismatches.join("\n")));
+            }
             count += 1;
         }
     }

@@ -135,8 +135,9 @@ fn changing_resource_requests_changes_the_job_name() {
         let jobs = render_objects(&format!("{{topics: [{{name: orders}}], {extra_values}}}"), "Job");
         jobs.iter().map(|job| job["metadata"]["name"].clone()).collect::<Vec<_>>()
     };
-    let none = "{resources: {requests: {cpu: null, memory: null}}}";
-    let (old, new) = (job_names(&format!("topicsJob: {none}, smokeTest: {none}")), job_names(""));
+    let no_requests = "{resources: {requests: {cpu: null, memory: null}}}";
+    let old = job_names(&format!("topicsJob: {no_requests}, smokeTest: {no_requests}"));
+    let new = job_names("");
     assert!(new.len() == 2 && new.iter().all(|name| !old.contains(name)), "{old:?} {new:?}");
 }
 

@@ -82,8 +82,8 @@ fn every_component_is_discovered_once() {
         assert_eq!(example.components(Role::Proxy).len(), usize::from(cluster.proxies.is_some()), "{name}");
         // `unsure` lists the containers whose role could not be determined.
         assert!(example.inventory.unsure.is_empty(), "{name}: {:?}", example.inventory.unsure);
-        // `Role` sorts name servers and brokers first.
-        for component in example.inventory.parts.iter().filter(|component| component.role <= Role::Broker) {
+        let is_server = |role: &Role| matches!(role, Role::NameServer | Role::Broker);
+        for component in example.inventory.parts.iter().filter(|component| is_server(&component.role)) {
             assert_eq!(component.image().and_then(Image::version), Some(*cluster.version), "{name}");
             assert!(matches!(component.config, Config::Files(_)), "{name}: {:?}", component.config);
         }

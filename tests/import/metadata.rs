@@ -8,7 +8,7 @@ fn topic_table_json(entries: &str) -> String {
 
 /// Returns whether `warnings` contains `expected`. If `expected` is empty, `warnings` must be empty too.
 fn warnings_match(warnings: &str, expected: &str) -> bool {
-    warnings.contains(expected) && warnings.is_empty() == expected.is_empty()
+    if expected.is_empty() { warnings.is_empty() } else { warnings.contains(expected) }
 }
 
 /// Each row is `(topic fields, extra lines in the values, part of the warning)`. `perm` is a bit mask: 4 is read, and 2
@@ -80,12 +80,17 @@ fn only_real_system_topics_are_skipped() {
     let v4_system_topics =
         [("TBW102", 7, 8), ("prod", 7, 16), ("prod_REPLY_TOPIC", 6, 1), ("b-a", 7, 1), ("%RETRY%g", 6, 1)];
     let v5_system_topics = [("rmq_sys_REVIVE_LOG_prod", 6, 8), ("rmq_sys_SYNC_BROKER_MEMBER_b-a", 1, 1)];
-    let similar = [("DefaultHeartBeatSyncerTopic2", 6, 1), ("pay_REPLY_TOPIC", 6, 1)];
+    // These two user topics only resemble system topics.
+    let (syncer_lookalike, reply_lookalike) = (("DefaultHeartBeatSyncerTopic2", 6, 1), ("pay_REPLY_TOPIC", 6, 1));
     let pay = [("pay", 7, 1)];
     for (rows, expected, warning) in [
-        ([&v4_system_topics[..], &similar].concat(), "DefaultHeartBeatSyncerTopic2 pay_REPLY_TOPIC", ""),
         (
-            [&v4_system_topics[..], &v5_system_topics, &pay, &similar[1..]].concat(),
+            [&v4_system_topics[..], &[syncer_lookalike, reply_lookalike]].concat(),
+            "DefaultHeartBeatSyncerTopic2 pay_REPLY_TOPIC",
+            "",
+        ),
+        (
+            [&v4_system_topics[..], &v5_system_topics, &pay, &[reply_lookalike]].concat(),
             "pay pay_REPLY_TOPIC",
             "imported: `pay` (perm: 7)",
         ),

@@ -18,9 +18,14 @@ fn code_blocks<'a>(text: &'a str, fence: &str) -> Vec<&'a str> {
 
 /// Returns the last YAML example in a Markdown text. A code block that begins with `---` continues the previous block.
 fn last_yaml_example(text: &str) -> String {
-    let continue_or_restart =
-        |stream: String, block: &str| if block.starts_with("---") { stream + block } else { block.to_owned() };
-    code_blocks(text, "```yaml\n").into_iter().fold(String::new(), continue_or_restart)
+    let mut example = String::new();
+    for block in code_blocks(text, "```yaml\n") {
+        if !block.starts_with("---") {
+            example.clear();
+        }
+        example.push_str(block);
+    }
+    example
 }
 
 /// Returns the lines of `stream` plus the lines of `diff` that start with `sign` (`+` or `-`), sorted.

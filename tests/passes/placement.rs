@@ -263,10 +263,10 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
     let affinity = |kind: &str, rule: &str| {
         with_pod_field(&format!("affinity: {{{kind}: {{requiredDuringSchedulingIgnoredDuringExecution: {rule}}}}}"))
     };
-    let node_affinity = |list: &str, key: &str, names: &str| {
+    let node_affinity = |match_kind: &str, key: &str, names: &str| {
         affinity(
             "nodeAffinity",
-            &format!("{{nodeSelectorTerms: [{{{list}: [{{key: {key}, operator: In, values: [{names}]}}]}}]}}"),
+            &format!("{{nodeSelectorTerms: [{{{match_kind}: [{{key: {key}, operator: In, values: [{names}]}}]}}]}}"),
         )
     };
     let local_volume = |ordinal: u32, node: &str| {
@@ -303,9 +303,10 @@ fn pods_that_must_share_a_node_get_no_anti_affinity() {
         assert!(!hardened.text.contains("podAntiAffinity") && hardened.report.contains(reason), "{}", hardened.report);
         assert!(run_pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
-    for stream in
-        [with_pod_field("nodeSelector: {pool: mq}"), unpinned + &local_volume(0, "n1") + &local_volume(1, "n2")]
-    {
+    // A node pool, and local volumes on different nodes, do not force the Pods onto one node.
+    let in_node_pool = with_pod_field("nodeSelector: {pool: mq}");
+    let on_distinct_nodes = unpinned + &local_volume(0, "n1") + &local_volume(1, "n2");
+    for stream in [in_node_pool, on_distinct_nodes] {
         assert!(run_pass("placement", &stream).text.contains("podAntiAffinity"), "{stream}");
     }
 }

@@ -235,8 +235,9 @@ fn an_unknown_store_path_is_assumed_to_be_the_default() {
         ("corp/rocketmq:1", "        - {name: gone, mountPath: /root}\n", false),
         ("corp/rocketmq:1", "", false),
     ] {
-        let stream = Broker { image, container, ..Broker::default() }.to_yaml();
-        for stream in [stream.replace("-c, /etc/mq/broker.conf", "-c, /run/broker.conf"), stream] {
+        let known_config = Broker { image, container, ..Broker::default() }.to_yaml();
+        let unknown_config = known_config.replace("-c, /etc/mq/broker.conf", "-c, /run/broker.conf");
+        for stream in [unknown_config, known_config] {
             let output = run_pass("security", &stream);
             assert_eq!(output.text.contains("seccompProfile"), is_store_persistent, "{container}: {}", output.report);
         }

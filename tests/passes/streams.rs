@@ -18,9 +18,15 @@ fn read_input_streams() -> Vec<(String, String)> {
     let mut paths: Vec<PathBuf> =
         std::fs::read_dir(streams_dir()).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.sort();
-    let name = |path: &PathBuf| path.file_name().unwrap().to_str().unwrap().strip_suffix(".yaml").map(str::to_owned);
-    let named = paths.iter().filter_map(|path| Some((name(path)?, std::fs::read_to_string(path).unwrap())));
-    let streams: Vec<_> = named.filter(|(name, _)| !name.ends_with(".hardened")).collect();
+    let mut streams = Vec::new();
+    for path in &paths {
+        let file_name = path.file_name().unwrap().to_str().unwrap();
+        let Some(name) = file_name.strip_suffix(".yaml") else { continue };
+        let is_golden_file = name.ends_with(".hardened");
+        if !is_golden_file {
+            streams.push((name.to_owned(), std::fs::read_to_string(path).unwrap()));
+        }
+    }
     assert!(streams.len() > 3, "{streams:?}");
     streams
 }
@@ -33,7 +39,8 @@ fn hardened_streams_match_the_golden_files() {
         let output = harden(&stream);
         for (extension, text) in [("hardened.yaml", &output.text), ("report.txt", &output.report)] {
             let path = streams_dir().join(format!("{name}.{extension}"));
-            if std::fs::read_to_string(&path).ok().as_ref() != Some(text) {
+            let matches_golden = std::fs::read_to_string(&path).is_ok_and(|golden| golden == *text);
+            if !matches_golden {
                 changed.push(path.display().to_string());
                 if updates_golden_files {
                     std::fs::write(&path, text).unwrap();

@@ -86,9 +86,9 @@ fn check_edit_cases(before: &str, cases: &[EditCase]) {
     for (edits, severity, must_be_assessed, expected) in cases {
         let result = assess(before, &apply_replacements(before, edits));
         let text = plan_text(&result);
-        let is_as_expected =
-            worst_severity(&result) == *severity && (result.not_assessed.is_empty() || !must_be_assessed);
-        if !is_as_expected || !text.lines().next().unwrap().contains(expected) {
+        let has_wrong_severity = worst_severity(&result) != *severity;
+        let lacks_assessment = *must_be_assessed && !result.not_assessed.is_empty();
+        if has_wrong_severity || lacks_assessment || !text.lines().next().unwrap().contains(expected) {
             failures.push(format!("{edits:?}:\n{text}"));
         }
     }

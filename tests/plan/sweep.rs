@@ -88,30 +88,38 @@ fn every_field_of_the_values_gets_a_verdict() {
     for line in table.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         // Each line has the form `PATHS BASE VALUE`, where `BASE` names a values file.
         let (paths, rest) = line.split_once(' ').unwrap();
-        let (base, value) = rest.trim_start().split_once(' ').unwrap();
-        let base_path = format!("tests/rules/bases/{base}.yaml");
-        let base =
-            read(&if std::path::Path::new(&base_path).is_file() { base_path } else { format!("examples/{base}.yaml") });
-        cases.extend(
-            expand_braces(paths).into_iter().map(|path| (base.clone(), format!("{path}={}", value.trim_start()))),
-        );
+        let (base_name, value) = rest.trim_start().split_once(' ').unwrap();
+        let base_values = read_base_values(base_name);
+        for path in expand_braces(paths) {
+            cases.push((base_values.clone(), format!("{path}={}", value.trim_start())));
+        }
     }
     // A lower bound, so that the test cannot pass on a table that is mostly unparsed.
     assert!(cases.len() > 250, "{}", cases.len());
     cases.sort();
-    let lines = collect_verdicts(&cases, |cases| {
-        let compare_with_base = |cases: &[(String, String)]| {
-            // Values that do not render, and changes that leave the manifests equal, give `plan` nothing to assess.
-            let (shared_base, _) = &cases[0];
-            let Some(old) = try_render(shared_base, None) else { return Vec::new() };
-            let mutants = cases
-                .iter()
-                .filter_map(|(base, set)| Some((set.clone(), try_render(base, Some(set)).filter(|new| *new != old)?)));
-            list_harmless_mutations(&old, mutants)
-        };
-        cases.chunk_by(|(left_base, _), (right_base, _)| left_base == right_base).flat_map(compare_with_base).collect()
+    let lines = collect_verdicts(&cases, |chunk| {
+        let groups = chunk.chunk_by(|(left_base, _), (right_base, _)| left_base == right_base);
+        groups.flat_map(list_harmless_settings).collect()
     });
     assert_golden("tests/data/plan/harmless-values.txt", &lines.into_iter().collect::<String>());
+}
+
+/// Reads the values file with this name from `tests/rules/bases`, or from `examples` if it is not there.
+fn read_base_values(name: &str) -> String {
+    let base_path = format!("tests/rules/bases/{name}.yaml");
+    if std::path::Path::new(&base_path).is_file() { read(&base_path) } else { read(&format!("examples/{name}.yaml")) }
+}
+
+/// Returns one line per harmless `(base values, --set-json expression)` case. All cases must have the same base.
+fn list_harmless_settings(cases: &[(String, String)]) -> Vec<String> {
+    let (base_values, _) = &cases[0];
+    // Values that do not render, and changes that leave the manifests equal, give `plan` nothing to assess.
+    let Some(old) = try_render(base_values, None) else { return Vec::new() };
+    let mutants = cases.iter().filter_map(|(_, expression)| {
+        let new = try_render(base_values, Some(expression))?;
+        (new != old).then(|| (expression.clone(), new))
+    });
+    list_harmless_mutations(&old, mutants)
 }
 
 /// Appends a named, mutated copy of `root` for each scalar below the JSON pointer `pointer`, and for each line of a

@@ -19,7 +19,8 @@ fn changes_match_the_case_file() {
     for case in cases {
         let mut lines = case.lines();
         let title = lines.next().unwrap();
-        let [old, new] = ["- ", "+ "].map(|prefix| lines.next().and_then(|line| line.strip_prefix(prefix)).unwrap());
+        let old = lines.next().unwrap().strip_prefix("- ").unwrap();
+        let new = lines.next().unwrap().strip_prefix("+ ").unwrap();
         let result = try_assess(old, new).unwrap_or_else(|error| panic!("{title}: {error}"));
         let chinese = output::assessment::text(&result, Language::Chinese);
         for effect in &result.plan.effects {

@@ -70,13 +70,15 @@ pub fn capture_stdout(command: &mut Command) -> Result<Vec<u8>> {
     Ok(output.stdout)
 }
 
-/// Runs a command with this text on stdin, and returns its stdout. Otherwise like [`capture_stdout`].
+/// Runs a command with this text on stdin, and returns its stdout. On failure, the error contains its stderr.
 pub fn output_with_stdin(command: &mut Command, stdin: &str) -> Result<Vec<u8>> {
     let name = command.get_program().to_string_lossy().into_owned();
     let piped = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = piped.spawn().with_context(|| format!("cannot start {name}"))?;
     // Ignore write errors: the child may close stdin early, and its exit status decides the result.
-    let _ = child.stdin.take().map(|mut pipe| pipe.write_all(stdin.as_bytes()));
+    if let Some(mut pipe) = child.stdin.take() {
+        let _ = pipe.write_all(stdin.as_bytes());
+    }
     let output = child.wait_with_output()?;
     if !output.status.success() {
         bail!("{name} failed: {}\n{}", output.status, String::from_utf8_lossy(&output.stderr).trim_end());

@@ -192,13 +192,17 @@ impl Release {
 
     /// Returns (Pod name, advertised `host:port`) for each broker, according to its config file.
     fn advertised_addresses(&self) -> Vec<(String, String)> {
-        let configs = self.objects.iter().filter(|object| object["kind"] == "ConfigMap");
-        let parse_file = |(file, text): (&String, &Value)| {
-            let value = |key: &str| text.as_str()?.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
-            let pod_name = file.strip_suffix(".conf")?.to_owned();
-            Some((pod_name, format!("{}:{}", value("brokerIP1")?, value("listenPort")?)))
-        };
-        configs.filter_map(|object| object["data"].as_object()).flatten().filter_map(parse_file).collect()
+        let config_maps = self.objects.iter().filter(|object| object["kind"] == "ConfigMap");
+        let mut addresses = Vec::new();
+        for (file_name, content) in config_maps.filter_map(|object| object["data"].as_object()).flatten() {
+            let Some(pod_name) = file_name.strip_suffix(".conf") else { continue };
+            let Some(text) = content.as_str() else { continue };
+            let setting = |prefix: &str| text.lines().find_map(|line| line.strip_prefix(prefix));
+            if let (Some(host), Some(port)) = (setting("brokerIP1="), setting("listenPort=")) {
+                addresses.push((pod_name.to_owned(), format!("{host}:{port}")));
+            }
+        }
+        addresses
     }
 
     /// Runs the smoke test Job and returns whether it succeeded, with its log.

@@ -21,8 +21,8 @@ pub fn check(text: &str) {
     let objects = manifests.objects.iter().map(parse_rendered).collect::<Vec<_>>();
     // Special characters must not change the structure, so replacing them must give objects of the same shape.
     let Some(sanitized) = render(&write::document(&sanitize(&node))) else { return };
-    for (object, sanitized) in objects.iter().zip(sanitized.objects.iter().map(parse_rendered)) {
-        assert!(has_same_shape(object, &sanitized), "a string injected structure:\n{}", write::document(object));
+    for (object, plain) in objects.iter().zip(sanitized.objects.iter().map(parse_rendered)) {
+        assert!(has_same_shape(object, &plain), "a string injected structure:\n{}", write::document(object));
     }
 }
 
@@ -48,8 +48,10 @@ fn render(text: &str) -> Option<Manifests> {
 /// Checks that the diagnostic is not a template failure, and that it has a valid location if it is an error.
 fn check_finding(sources: &Sources, diagnostic: &Diagnostic) {
     assert_ne!(diagnostic.code, code::TEMPLATE_FAILURE, "{diagnostic:?}");
-    let has_location = diagnostic.location.is_some_and(|location| sources.slice(location).is_some());
-    assert!(has_location || diagnostic.severity != Severity::Error, "no location: {diagnostic:?}");
+    if diagnostic.severity == Severity::Error {
+        let has_location = diagnostic.location.is_some_and(|location| sources.slice(location).is_some());
+        assert!(has_location, "no location: {diagnostic:?}");
+    }
 }
 
 fn parse_rendered(object: &Rendered) -> Node {

@@ -49,8 +49,8 @@ pub fn run(file: &Path) -> Result<()> {
     ensure!(std::process::id() == 1, "`e2e {SUBCOMMAND}` is not for the shell: run `cargo xtask e2e --real`");
     let spec: NodeSpec = serde_json::from_slice(&fs::read(file)?)?;
     isolate_from_host(&spec)?;
-    let path = spec.tools.programs.iter().cloned().chain(["/usr/sbin", "/usr/bin", "/sbin", "/bin"].map(PathBuf::from));
-    let path = std::env::join_paths(path)?;
+    let system_dirs = ["/usr/sbin", "/usr/bin", "/sbin", "/bin"].map(PathBuf::from);
+    let path = std::env::join_paths(spec.tools.programs.iter().cloned().chain(system_dirs))?;
     // Keep the caller's proxy settings and credentials out of the node.
     let prepare = |command: &mut Command| {
         command.env_clear().env("PATH", &path).stdin(Stdio::null());
@@ -60,7 +60,9 @@ pub fn run(file: &Path) -> Result<()> {
         let log = spec.logs.join(format!("{}-{}.log", spec.name, command.get_program().display()));
         let file = File::create(&log)?;
         prepare(&mut command);
-        Ok((command.stdout(file.try_clone()?).stderr(file).spawn().with_context(|| format!("{command:?}"))?.id(), log))
+        command.stdout(file.try_clone()?).stderr(file);
+        let child = command.spawn().with_context(|| format!("{command:?}"))?;
+        Ok((child.id(), log))
     };
     let ctr = |args: &[&str]| {
         let mut command = Command::new("ctr");
@@ -74,7 +76,9 @@ pub fn run(file: &Path) -> Result<()> {
     let containerd = start(config::configure_containerd(&spec)?)?;
     wait_for("answer of containerd", Duration::from_secs(30), || Ok(ctr(&["version"]).ok()))?;
     ctr(&["images", "import", &spec.tools.images.to_string_lossy()])?;
-    let programs = [containerd, start(config::configure_kubelet(&spec)?)?, start(config::kube_proxy_command(&spec))?];
+    let kubelet = start(config::configure_kubelet(&spec)?)?;
+    let kube_proxy = start(config::kube_proxy_command(&spec))?;
+    let programs = [containerd, kubelet, kube_proxy];
     // As PID 1, reap every orphaned process. Fail if one of the node's own programs exits.
     loop {
         let status = wait()?;

@@ -75,11 +75,12 @@ fn relabel_configs(selector: &Selector, endpoint: &Endpoint, job: &str) -> Vec<V
     let phase =
         json!({"action": "drop", "source_labels": ["__meta_kubernetes_pod_phase"], "regex": "(Failed|Succeeded)"});
     let mut configs = vec![phase];
-    configs.extend(selector.match_labels.iter().map(|(key, value)| {
-        let key = sanitize_label_name(key);
-        let labels = ["label", "labelpresent"].map(|kind| format!("__meta_kubernetes_pod_{kind}_{key}"));
-        keep(&labels, &format!("({value});true"))
-    }));
+    for (key, value) in &selector.match_labels {
+        let name = sanitize_label_name(key);
+        let labels = ["label", "labelpresent"].map(|kind| format!("__meta_kubernetes_pod_{kind}_{name}"));
+        // Prometheus joins the values of the source labels with `;`.
+        configs.push(keep(&labels, &format!("({value});true")));
+    }
     configs.push(keep(&["__meta_kubernetes_pod_container_port_name".to_owned()], &endpoint.port));
     configs.extend([
         copy("__meta_kubernetes_namespace", "namespace"),

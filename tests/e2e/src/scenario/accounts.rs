@@ -190,7 +190,8 @@ fn check_exposed_ports(release: &Release) -> Result<()> {
         [("broker", 10911, true), ("broker", 10912, false), ("controller", 9878, false), ("namesrv", 9876, true)]
     {
         let pod = release.pods(component).into_iter().next().with_context(|| format!("no {component}"))?;
-        let address = SocketAddr::new(pod.snapshot().address.context("a Pod without an address")?.into(), port);
+        let ip = pod.snapshot().address.context("a Pod without an address")?;
+        let address = SocketAddr::new(ip.into(), port);
         let response = unrelated_pod.in_namespace(|| TcpStream::connect_timeout(&address, Duration::from_secs(2)))?;
         ensure!(response.is_ok() == should_connect, "a stranger who dials {port} of {}: {response:?}", pod.name);
     }

@@ -160,12 +160,12 @@ impl<'a> InstallTest<'a> {
     /// manifests in the Git repository.
     fn run_argo_cd_steps(&self) -> Result<()> {
         // The first step is a script that fills the Git repository, and the second is the `Application` manifest.
-        let [repository, application] = self.method.steps.as_slice() else {
+        let [fill_repository, application] = self.method.steps.as_slice() else {
             bail!("{} steps", self.method.steps.len())
         };
         self.shell.run("git init -q .", EXIT_SUCCESS)?;
-        self.shell.run(repository, EXIT_SUCCESS)?;
-        self.shell.run(repository, EXIT_SUCCESS).context("a second time")?;
+        self.shell.run(fill_repository, EXIT_SUCCESS)?;
+        self.shell.run(fill_repository, EXIT_SUCCESS).context("a second time")?;
         let staged = self.shell.run("git diff --cached --name-only", EXIT_SUCCESS)?;
         ensure!(staged.lines().any(|file| file == "manifests/manifests.yaml"), "staged is\n{staged}");
 

@@ -64,20 +64,20 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let proxied = Traffic::connect_to_topic(&release, java_proxy_topic, &proxy)?;
     let produce =
         |client: &Traffic| client.driver().start_producing(client.topic(), SEND_INTERVAL, None).map(|sent| sent.file);
-    let go = [
-        GoProducer::start(&release, "remoting", go_direct_topic, &name_server_addresses(&release))?,
-        GoProducer::start(&release, "grpc", go_proxy_topic, &["rocketmq-proxy:8081".to_owned()])?,
-    ];
-    let journals = [produce(&direct)?, produce(&proxied)?, go[0].journal.clone(), go[1].journal.clone()];
+    let go_direct = GoProducer::start(&release, "remoting", go_direct_topic, &name_server_addresses(&release))?;
+    let go_proxied = GoProducer::start(&release, "grpc", go_proxy_topic, &["rocketmq-proxy:8081".to_owned()])?;
+    // The journals are in the order of `TOPICS`.
+    let journals = [produce(&direct)?, produce(&proxied)?, go_direct.journal.clone(), go_proxied.journal.clone()];
 
     let faults = inject_faults(&release, &journals, measured)?;
     let stopped_ms = unix_millis(SystemTime::now())?;
-    drop((go, proxied));
+    drop((go_direct, go_proxied, proxied));
     direct.driver().stop_producing(direct.topic())?;
     for (topic, journal) in TOPICS.iter().zip(&journals) {
         let ack_times_ms: Vec<u64> = ledger::parse_acked_messages(journal)?.iter().map(|message| message.at).collect();
         let gaps = longest_gap_per_fault(&ack_times_ms, 0, stopped_ms, &faults);
         let seconds: Vec<f64> = gaps.iter().map(|gap| gap.length().as_secs_f64()).collect();
+        // Each fault was injected once per offset, so each chunk holds the gaps of one fault.
         for ((name, _), rounds) in MASTER_FAULTS.iter().zip(seconds.chunks(FAULT_OFFSETS_SECONDS.len())) {
             report_median_gap(measured, &format!("{topic}, {name}"), rounds.to_vec());
         }

@@ -77,9 +77,9 @@ fn is_writable(clients: &Traffic) -> Result<bool> {
 
 /// Returns how many bytes must be written for the disk usage to reach `DISK_FULL_PERCENT`.
 fn bytes_until_full(directory: &Path) -> Result<u64> {
-    let table =
-        String::from_utf8(capture_stdout(Command::new("df").args(["-B1", "--output=size,used"]).arg(directory))?)?;
-    let mut numbers = table.split_whitespace().filter_map(|word| word.parse::<u64>().ok());
-    let (size, used) = numbers.next().zip(numbers.next()).with_context(|| format!("df printed {table}"))?;
+    let stdout = capture_stdout(Command::new("df").args(["-B1", "--output=size,used"]).arg(directory))?;
+    let table = String::from_utf8(stdout)?;
+    let numbers: Vec<u64> = table.split_whitespace().filter_map(|token| token.parse().ok()).collect();
+    let [size, used, ..] = numbers[..] else { anyhow::bail!("df printed {table}") };
     (size * DISK_FULL_PERCENT / 100).checked_sub(used).context("the disk is already full")
 }

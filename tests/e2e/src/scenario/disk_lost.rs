@@ -29,7 +29,8 @@ const FAILED_BROKER: &str = "rocketmq-broker-1";
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let guide = GuideSession::open(&harness.testbed, GUIDE_PATH)?;
-    let release = guide.install_cluster(&fs::read_to_string(small_values_path(&harness.testbed.tools))?)?;
+    let values = fs::read_to_string(small_values_path(&harness.testbed.tools))?;
+    let release = guide.install_cluster(&values)?;
     await_cluster_ready(&release, measured)?;
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;
@@ -51,8 +52,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         traffic.await_acknowledgements()?;
         killed_masters.push(faults::kill_master(&release, BROKER_GROUP)?);
     }
-    for broker in killed_masters {
-        broker.allow_restart();
+    for killed_master in killed_masters {
+        killed_master.allow_restart();
     }
     // All acknowledged messages are now read from the resynced broker.
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;

@@ -98,9 +98,11 @@ fn run_documented_commands(
     shell.run("git init", EXIT_SUCCESS)?;
     for page in pages {
         let text = std::fs::read_to_string(project.join(page)).with_context(|| format!("cannot read {page}"))?;
-        let dry_runs =
-            code_blocks_after(&text, DRY_RUN_MARKER).concat().into_iter().map(|command| command + " --dry-run=server");
-        let commands: Vec<String> = dry_runs.chain(code_blocks_after(&text, RUN_MARKER).concat()).collect();
+        let mut commands = code_blocks_after(&text, DRY_RUN_MARKER).concat();
+        for command in &mut commands {
+            command.push_str(" --dry-run=server");
+        }
+        commands.extend(code_blocks_after(&text, RUN_MARKER).concat());
         ensure!(!commands.is_empty(), "{page} has no block behind {RUN_MARKER}");
         for command in &commands {
             let result = run_command(&harness.testbed, &shell, command).with_context(|| format!("{page}: {command}"));

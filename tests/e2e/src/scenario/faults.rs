@@ -70,16 +70,16 @@ pub fn await_healthy(release: &Release, group: &str, broker_count: usize) -> Res
 pub fn await_catch_up(release: &Release, group: &str) -> Result<()> {
     let result = release.with_admin_client(|cluster| {
         let broker_group = cluster.wait_for_brokers(group, BROKERS_PER_GROUP, REJOIN_TIMEOUT)?;
-        let max_offset = |address: &str| -> Result<u64> {
-            // A broker that has just started has no statistics yet.
-            let table = cluster.broker_runtime_stats(address).unwrap_or_default();
-            Ok(table.get("commitLogMaxOffset").and_then(|offset| offset.parse().ok()).unwrap_or_default())
+        let max_offset = |address: &str| -> u64 {
+            // A broker that has just started has no statistics yet, and counts as being at offset 0.
+            let stats = cluster.broker_runtime_stats(address).unwrap_or_default();
+            stats.get("commitLogMaxOffset").and_then(|offset| offset.parse().ok()).unwrap_or(0)
         };
-        let master_offset = max_offset(broker_group.master().unwrap_or_default())?;
+        let master_offset = max_offset(broker_group.master().unwrap_or_default());
         wait_for(&format!("members at {master_offset}"), REJOIN_TIMEOUT, || {
-            let addresses = broker_group.brokers.values();
-            let offsets = addresses.map(|address| max_offset(address)).collect::<Result<Vec<_>>>()?;
-            Ok(offsets.iter().all(|offset| *offset >= master_offset).then_some(()))
+            let lagging_count =
+                broker_group.brokers.values().filter(|address| max_offset(address) < master_offset).count();
+            Ok((lagging_count == 0).then_some(()))
         })
     });
     Assertion::OneMaster.label_error(result)

@@ -71,13 +71,15 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     )?;
     traffic.await_first_message()?;
     let traffic = traffic.start_workload()?;
-    let (epoch, restart_counts) =
-        (group_state(&release, BROKER_GROUP)?.master_epoch, faults::pod_restart_counts(&release));
+    let epoch = group_state(&release, BROKER_GROUP)?.master_epoch;
+    let restart_counts = faults::pod_restart_counts(&release);
     let sidecars = container_processes(&release, "coordinator")?;
     sleep(PHASE_DURATION);
     let cpu_result = check_cpu_budget(&sidecars, measured);
 
-    load_topics.iter().try_for_each(|topic| traffic.driver().start_producing(topic, Duration::ZERO, None).map(drop))?;
+    for topic in load_topics {
+        traffic.driver().start_producing(topic, Duration::ZERO, None)?;
+    }
     sleep(PHASE_DURATION);
     ensure_no_election(&release, epoch, "under full load")?;
     throttle_cpu(&sidecars)?;

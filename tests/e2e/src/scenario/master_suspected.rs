@@ -50,11 +50,11 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         let (_, pod) = faults::await_master(&release, BROKER_GROUP)?;
         traffic.record_fault(&format!("{} reaches no replica", pod.name))?;
         let replicas = release.pods("broker").into_iter().filter(|broker| broker.name != pod.name);
-        let replicas = replicas.map(|broker| broker.host()).collect::<Result<Vec<_>>>()?;
-        let host = pod.host()?;
-        host.partition_from(&replicas)?;
+        let replica_hosts = replicas.map(|broker| broker.host()).collect::<Result<Vec<_>>>()?;
+        let master_host = pod.host()?;
+        master_host.partition_from(&replica_hosts)?;
         std::thread::sleep(PARTITION_TIME);
-        host.heal_partition(&replicas)?;
+        master_host.heal_partition(&replica_hosts)?;
         await_recovery(&release, measured, "without replicas")?;
     }
     traffic.await_acknowledgements()?;
@@ -68,8 +68,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 fn await_recovery(release: &Release, measured: &mut Measurements, fault_name: &str) -> Result<()> {
     std::thread::sleep(Duration::from_secs(3));
     faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;
-    measured
-        .notes
-        .push(format!("{fault_name}: {} masters until now", group_state(release, BROKER_GROUP)?.master_epoch));
+    let epoch = group_state(release, BROKER_GROUP)?.master_epoch;
+    measured.notes.push(format!("{fault_name}: {epoch} masters until now"));
     Ok(())
 }

@@ -58,8 +58,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     traffic.await_acknowledgements()?;
     killed.allow_restart();
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
-    await_replication(&release, &revive_offsets.into_iter().chain(large_table).collect())
-        .context("after the failover")?;
+    let all_offsets: ConsumerOffsets = revive_offsets.into_iter().chain(large_table).collect();
+    await_replication(&release, &all_offsets).context("after the failover")?;
     traffic.verify(measured)?;
     harness.delete_release(&release)
 }
@@ -127,26 +127,34 @@ fn fill_offset_table(cluster: &Cluster, master: &str) -> Result<ConsumerOffsets>
 
 /// Waits until every broker has reached these offsets.
 fn await_replication(release: &Release, expected: &ConsumerOffsets) -> Result<()> {
-    // Flatten the table to `(name, (queue ID, offset))`. Each name identifies a topic and a consumer group.
-    let expected: Vec<_> =
-        expected.iter().flat_map(|(name, queues)| queues.iter().map(move |entry| (name, entry))).collect();
+    let total: usize = expected.values().flatten().count();
     let reached = release.with_admin_client(|cluster| {
-        for broker in cluster.wait_for_brokers(BROKER_GROUP, BROKERS_PER_GROUP, REPLICATION_TIMEOUT)?.brokers.values() {
-            let mut missing = expected.len();
+        let group = cluster.wait_for_brokers(BROKER_GROUP, BROKERS_PER_GROUP, REPLICATION_TIMEOUT)?;
+        for broker in group.brokers.values() {
+            let mut missing = total;
             let polled = wait_for("replication", REPLICATION_TIMEOUT, || {
                 // Poll slowly, because each request makes the broker serialize its whole offset table.
                 std::thread::sleep(Duration::from_secs(1));
-                let actual = cluster.consumer_offsets(broker)?;
-                let is_behind = |(name, (queue, offset)): &&(&String, _)| {
-                    // A missing offset (`None`) compares as less than any offset.
-                    actual.get(*name).and_then(|queues| queues.get::<u32>(*queue)) < Some(*offset)
-                };
-                missing = expected.iter().filter(is_behind).count();
+                missing = count_unreached_offsets(expected, &cluster.consumer_offsets(broker)?);
                 Ok((missing == 0).then_some(()))
             });
-            polled.with_context(|| format!("{broker} lacks {missing} of {} offsets", expected.len()))?;
+            polled.with_context(|| format!("{broker} lacks {missing} of {total} offsets"))?;
         }
         Ok(())
     });
     Assertion::ConsumerOffsetsKept.label_error(reached)
+}
+
+/// Counts the `expected` offsets that are missing or lower in `actual`.
+fn count_unreached_offsets(expected: &ConsumerOffsets, actual: &ConsumerOffsets) -> usize {
+    let mut count = 0;
+    for (topic_and_group, expected_queues) in expected {
+        for (queue, expected_offset) in expected_queues {
+            let actual_offset = actual.get(topic_and_group).and_then(|queues| queues.get(queue));
+            if actual_offset.is_none_or(|offset| offset < expected_offset) {
+                count += 1;
+            }
+        }
+    }
+    count
 }

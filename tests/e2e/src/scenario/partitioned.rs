@@ -160,6 +160,7 @@ impl<'a> PartitionClients<'a> {
         let initial_epoch = group_state(release, BROKER_GROUP)?.master_epoch;
         let (_, master) = faults::await_master(release, BROKER_GROUP)?;
         log_progress(name);
+        // Report a failure of `fault` only at the end, together with any message loss.
         let fault_result = fault(&master);
         sleep(SETTLE_TIME);
         faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP)?;

@@ -63,9 +63,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let allows_abort_file = has_controllers;
     for uid in &old_uids {
         let termination = testbed.kubelet.last_termination(uid);
-        // A JVM that stops on SIGTERM exits with 143 (128 + 15).
         let is_clean = termination.as_ref().is_some_and(|termination| {
-            termination.exit_code == 143 && (allows_abort_file || !termination.has_abort_file)
+            termination.exit_code == faults::SIGTERM_EXIT_CODE && (allows_abort_file || !termination.has_abort_file)
         });
         Assertion::CleanStop.check(is_clean, || format!("a broker ended like this: {termination:?}"))?;
     }

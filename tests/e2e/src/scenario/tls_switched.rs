@@ -23,8 +23,8 @@ pub const SCENARIO: Scenario = Scenario {
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let release = harness.install_dedicated_cluster("mq", &["-f", "examples/minimal.yaml"], measured)?;
-    let secret_data =
-        CertificateAuthority::new(&harness.testbed.scratch, "company")?.sign(&render_certificate(&release)?)?;
+    let authority = CertificateAuthority::new(&harness.testbed.scratch, "company")?;
+    let secret_data = authority.sign(&render_certificate(&release)?)?;
     release.add_secret(TLS_SECRET_NAME, &secret_data)?;
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.await_acknowledgements()?;

@@ -170,9 +170,10 @@ fn await_placement(release: &Release, zones: &BTreeMap<&str, &str>, scheduled: u
                 None => reasons.extend(scheduler_message(&pod)),
             }
         }
-        let blocked = reasons.iter().filter(|reason| reason.contains("didn't match pod topology spread constraints"));
-        let is_settled = placement.values().filter(|zones| zones.len() == scheduled).count() == WORKLOAD_COUNT
-            && blocked.count() == WORKLOAD_COUNT * (REPLICAS - scheduled);
+        let placed_workloads = placement.values().filter(|pod_zones| pod_zones.len() == scheduled).count();
+        let blocked_pods =
+            reasons.iter().filter(|reason| reason.contains("didn't match pod topology spread constraints")).count();
+        let is_settled = placed_workloads == WORKLOAD_COUNT && blocked_pods == WORKLOAD_COUNT * (REPLICAS - scheduled);
         Ok(is_settled.then_some(()))
     });
     let settled =

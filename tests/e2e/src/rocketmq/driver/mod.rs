@@ -155,11 +155,11 @@ impl Driver {
                 return Ok(progress);
             }
             if deadline.has_expired() {
-                let producing = self.status()?.producing.remove(topic);
-                let sent = producing.map_or_else(|| "there is none".to_owned(), |sent| sent.summary());
-                let progress = progress.acknowledged;
+                let producer = self.status()?.producing.remove(topic);
+                let summary = producer.map_or_else(|| "there is none".to_owned(), |stats| stats.summary());
                 bail!(
-                    "{progress} messages of {count} on {topic} were acknowledged within {timeout:?}; the producer: {sent}"
+                    "{} messages of {count} on {topic} were acknowledged within {timeout:?}; the producer: {summary}",
+                    progress.acknowledged
                 );
             }
             thread::sleep(POLL_INTERVAL);
@@ -265,8 +265,8 @@ impl Drop for Driver {
 impl PendingReply<'_> {
     /// Waits for the reply.
     pub fn wait<T: DeserializeOwned>(self, timeout: Duration) -> Result<T> {
-        let Self { driver, command, reply } = self;
-        let reply = match reply.recv_timeout(timeout) {
+        let Self { driver, command, reply: receiver } = self;
+        let reply = match receiver.recv_timeout(timeout) {
             Ok(reply) => reply,
             Err(RecvTimeoutError::Timeout) => bail!("the driver has not answered `{command}` within {timeout:?}"),
             Err(RecvTimeoutError::Disconnected) => return Err(anyhow!(driver.exit_message(&command))),
@@ -284,8 +284,8 @@ fn dispatch_replies(output: impl BufRead, reply_channels: &ReplyChannels) {
     for line in output.lines().map_while(Result::ok) {
         // A line that is not JSON is not a reply.
         let Ok(reply) = serde_json::from_str::<Value>(&line) else { continue };
-        let id = reply["id"].as_str().and_then(|id| id.parse().ok());
-        let sender = id.and_then(|id: u64| lock(reply_channels).as_mut()?.remove(&id));
+        let Some(id) = reply["id"].as_str().and_then(|id| id.parse::<u64>().ok()) else { continue };
+        let sender = lock(reply_channels).as_mut().and_then(|senders| senders.remove(&id));
         if let Some(sender) = sender {
             // Ignore errors: the caller may have timed out and dropped its receiver.
             let _ = sender.send(reply);

@@ -43,9 +43,10 @@ pub fn longest_gap_per_fault(ack_times_ms: &[u64], started_ms: u64, stopped_ms: 
         let is_within_gap = |fault: &Fault| (gap.begin..gap.end).contains(&fault.injected_at_ms);
         let preceding_fault_ms =
             faults.iter().filter(|fault| fault.injected_at_ms <= gap.begin).map(|fault| fault.injected_at_ms).max();
-        let has_no_fault = !faults.iter().any(is_within_gap);
+        let gap_contains_fault = faults.iter().any(is_within_gap);
         for (fault, longest_of_fault) in faults.iter().zip(&mut longest) {
-            let belongs = is_within_gap(fault) || (has_no_fault && Some(fault.injected_at_ms) == preceding_fault_ms);
+            let belongs =
+                if gap_contains_fault { is_within_gap(fault) } else { Some(fault.injected_at_ms) == preceding_fault_ms };
             if belongs && gap.length() > longest_of_fault.length() {
                 *longest_of_fault = gap;
             }

@@ -119,7 +119,9 @@ impl ValuesChangeTest<'_, '_> {
         for (name, reason) in apply_collecting_rejections(client, &release.objects)? {
             self.notes.push(format!("{name} is rejected: {reason}"));
             let is_match = |object: &&Value| object["kind"] == "StatefulSet" && manifest::display_name(object) == name;
-            if let (OnRejection::Orphan, Some(set)) = (self.on_rejection, release.objects.iter().find(is_match)) {
+            if self.on_rejection == OnRejection::Orphan
+                && let Some(set) = release.objects.iter().find(is_match)
+            {
                 let mut kubectl = release.testbed.kubectl();
                 kubectl.args(["-n", NAMESPACE, "delete", "statefulset", "--cascade=orphan"]);
                 capture_stdout(kubectl.args(set["metadata"]["name"].as_str()))?;

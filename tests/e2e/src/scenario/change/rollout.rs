@@ -25,7 +25,8 @@ const COMPONENTS_WITHOUT_IMAGES: [&str; 2] = ["console", "exporter"];
 pub fn watch_rollout(release: &Release) -> Result<Result<Duration, String>> {
     let begin = Instant::now();
     let mut stall = Deadline::new(STALL_TIMEOUT);
-    let (mut states, mut milestones) = (pod_states(release), BTreeSet::new());
+    let mut states = pod_states(release);
+    let mut seen_readiness = BTreeSet::new();
     loop {
         release.testbed.kubelet.ensure_no_failures()?;
         let pending = pending_workloads(release)?;
@@ -38,7 +39,8 @@ pub fn watch_rollout(release: &Release) -> Result<Result<Duration, String>> {
                 log_progress(&format!("{:4} s  {state}", begin.elapsed().as_secs()));
             }
             // Only the first time that a Pod is seen unready or ready counts as progress, so a crash loop stalls.
-            if milestones.insert((uid.clone(), state.is_ready)) {
+            let is_first_time = seen_readiness.insert((uid.clone(), state.is_ready));
+            if is_first_time {
                 stall = Deadline::new(STALL_TIMEOUT);
             }
         }

@@ -114,16 +114,15 @@ fn configured_host_names(context: &CheckContext) -> Result<BTreeMap<String, Arc<
     for pod in context.brokers() {
         for key in HOST_NAME_KEYS {
             let list = context.broker_setting(&pod.name, key).unwrap_or_default();
-            for address in list.split(';').filter(|address| !address.is_empty()) {
-                // A Raft peer has the form `id-host:port`, so strip its ID.
-                let address = if key == RAFT_PEERS_KEY {
-                    address.split_once('-').map_or(address, |(_, rest)| rest)
-                } else {
-                    address
+            for entry in list.split(';').filter(|entry| !entry.is_empty()) {
+                // A Raft peer has the form `id-host:port`. Any other entry is `host` or `host:port`.
+                let address = match entry.split_once('-') {
+                    Some((_id, peer_address)) if key == RAFT_PEERS_KEY => peer_address,
+                    _ => entry,
                 };
-                let name = address.split(':').next().unwrap_or_default();
-                let pod_name = name.split('.').next().unwrap_or_default();
-                names.insert(name.to_owned(), context.release.pod(pod_name)?);
+                let host = address.split(':').next().unwrap_or_default();
+                let pod_name = host.split('.').next().unwrap_or_default();
+                names.insert(host.to_owned(), context.release.pod(pod_name)?);
             }
         }
     }

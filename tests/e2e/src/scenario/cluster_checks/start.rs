@@ -67,11 +67,12 @@ pub(super) fn check_ports_open(context: &mut CheckContext) -> Result<()> {
         listeners.push((NAME_SERVER_PORT, pod));
     }
     for pod in context.brokers() {
-        listeners.push((context.broker_setting(&pod.name, "listenPort")?.parse()?, pod));
+        let listen_port: u16 = context.broker_setting(&pod.name, "listenPort")?.parse()?;
+        listeners.push((listen_port, pod));
     }
     for (port, pod) in listeners {
-        let address = pod.snapshot().address.with_context(|| format!("{} has no address", pod.name))?;
-        let address = SocketAddr::new(address.into(), port);
+        let ip = pod.snapshot().address.with_context(|| format!("{} has no address", pod.name))?;
+        let address = SocketAddr::new(ip.into(), port);
         let what = format!("open port {port} of {}", pod.name);
         wait_for(&what, PORT_TIMEOUT.saturating_sub(context.release.applied.elapsed()), || {
             Ok(TcpStream::connect_timeout(&address, Duration::from_secs(1)).ok())

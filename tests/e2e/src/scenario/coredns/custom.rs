@@ -30,11 +30,14 @@ type Check = fn(&Fixture, &[BrokerName], &str, &str) -> Result<()>;
 
 /// Runs the output of `rmq coredns custom` on CoreDNS, for each listed distribution and `--strategy`.
 pub fn check_custom_manifests(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
-    let cases = CONFIGMAP_IMPORT_CASES
-        .map(|case| (case, check_imported_config as Check))
-        .into_iter()
-        .chain(COREFILE_REPLACEMENT_CASES.map(|case| (case, check_replaced_corefile as Check)));
-    let result = parallel::try_map(cases, |((distribution, strategy), check)| {
+    let mut cases: Vec<(&str, &str, Check)> = Vec::new();
+    for (distribution, strategy) in CONFIGMAP_IMPORT_CASES {
+        cases.push((distribution, strategy, check_imported_config as Check));
+    }
+    for (distribution, strategy) in COREFILE_REPLACEMENT_CASES {
+        cases.push((distribution, strategy, check_replaced_corefile as Check));
+    }
+    let result = parallel::try_map(cases, |(distribution, strategy, check)| {
         check(fixture, names, distribution, strategy).with_context(|| format!("{distribution} {strategy}"))
     });
     Assertion::DnsName.label_error(result)?;

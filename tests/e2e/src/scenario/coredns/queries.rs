@@ -101,18 +101,20 @@ pub enum ExpectedResolution {
 /// Fails unless each name resolves to exactly the expected address.
 pub fn ensure_resolution(server: &Server, names: &[BrokerName], resolution: ExpectedResolution) -> Result<()> {
     for broker in names {
-        let expected = match resolution {
+        let address = match resolution {
             ExpectedResolution::Nodes => Some(broker.node),
             ExpectedResolution::Services => Some(broker.service),
             ExpectedResolution::NxDomain => None,
         };
         let name = &broker.name;
-        let records = expected.iter().map(|address| format!("{name}. A {address}")).collect();
-        let status = if expected.is_some() { "NOERROR" } else { "NXDOMAIN" }.to_owned();
-        let (actual, expected) = (server.query(name, "A")?, DnsResponse { status: status.clone(), records });
-        ensure!(actual == expected, "{name} A: {actual:?}, not {expected:?}");
-        let (actual, expected) = (server.query(name, "AAAA")?, DnsResponse { status, records: BTreeSet::new() });
-        ensure!(actual == expected, "{name} AAAA: {actual:?}, not {expected:?}");
+        let status = if address.is_some() { "NOERROR" } else { "NXDOMAIN" };
+        let a_records: BTreeSet<String> = address.iter().map(|ip| format!("{name}. A {ip}")).collect();
+        // The brokers have no IPv6 addresses, so an AAAA query gets the same status but no record.
+        for (record_type, records) in [("A", a_records), ("AAAA", BTreeSet::new())] {
+            let actual = server.query(name, record_type)?;
+            let expected = DnsResponse { status: status.to_owned(), records };
+            ensure!(actual == expected, "{name} {record_type}: {actual:?}, not {expected:?}");
+        }
     }
     Ok(())
 }

@@ -37,7 +37,7 @@ impl Server {
         Self::start_with_templates(testbed, name, &|_| to_owned_pairs(files), upstream)
     }
 
-    /// Starts CoreDNS like [`Self::start`], but calls `files` with the server's address to get the config files.
+    /// Starts CoreDNS and waits until it responds. `files` maps the server's address to its (name, content) files.
     pub fn start_with_templates(
         testbed: &Testbed,
         name: &str,

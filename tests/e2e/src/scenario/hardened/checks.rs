@@ -235,7 +235,7 @@ impl HardenedChart {
             writeln!(hosts, "{} {}", node_address, pod.name)?;
         }
         let port = &find(&self.release.objects, "Service", "rocketmq-namesrv-0")?["spec"]["ports"][0]["nodePort"];
-        let client_kind = ClientKind::External { name_servers: format!("{}:{port}", NODES[0].1), hosts };
+        let client_kind = ClientKind::External { name_servers: format!("{node_address}:{port}"), hosts };
         let client = Traffic::connect_to_topic(&self.release, topic, &client_kind)?;
         let sent = client.driver().send(topic, 20, Duration::ZERO, Duration::from_secs(30))?;
         ensure!(sent.acknowledged == 20, "{} of 20 were acknowledged: {}", sent.acknowledged, sent.summary());

@@ -128,6 +128,7 @@ fn run_checks(harness: &Harness, mutant: &Mutant, namespace: &str) -> Result<(Re
             Ok(())
         });
     injection_result.with_context(|| format!("the fault {} cannot be planted", mutant.name))?;
+    // A rejection by the API server counts as a failed check, because some mutants expect it.
     match Assertion::ApiServer.label_error(installed) {
         Err(rejected) => Ok((Err(rejected), begin.elapsed())),
         Ok(release) => {

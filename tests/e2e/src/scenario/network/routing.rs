@@ -70,7 +70,7 @@ fn check_node_port_routing(fixture: &Fixture) -> Result<()> {
 /// through the endpoint's node. In-cluster clients can use any node.
 fn check_local_traffic_policy(fixture: &Fixture) -> Result<()> {
     // The node port of the Service `local`, whose only endpoint, `pod_a`, is on the first node.
-    let [.., node_port, _] = NODE_PORTS;
+    let [_one, _none, node_port, _echo] = NODE_PORTS;
     let (pod_a, pod_b, outside) = (&fixture.pod_a, &fixture.pod_b, fixture.external_host());
     for node in NODE_IPS {
         expect_dial("a local node port", Some(pod_b), (node, node_port), &expected_reply(pod_a, pod_b.address()))?;

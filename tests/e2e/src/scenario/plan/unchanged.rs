@@ -46,12 +46,15 @@ fn dump_live_objects(testbed: &Testbed, namespace: &str, objects: &[Value]) -> R
         objects.iter().partition(|object| object["kind"] == "PersistentVolume");
     let mut kinds: BTreeSet<&str> = namespaced.iter().filter_map(|object| object["kind"].as_str()).collect();
     kinds.extend(["Pod", "ReplicaSet", "PersistentVolumeClaim"]);
-    let mut text = kubectl_get(&[&Vec::from_iter(kinds).join(",")])?;
+    let kind_list = kinds.into_iter().collect::<Vec<_>>().join(",");
+    let mut text = kubectl_get(&[&kind_list])?;
     // Get PersistentVolumes by name. They are cluster-scoped, so a list would include the volumes of other examples.
     let names: Vec<&str> = volumes.iter().filter_map(|volume| volume["metadata"]["name"].as_str()).collect();
     if !names.is_empty() {
         text.extend(b"---\n");
-        text.extend(kubectl_get(&[&["PersistentVolume"], &names[..]].concat())?);
+        let mut arguments = vec!["PersistentVolume"];
+        arguments.extend(names);
+        text.extend(kubectl_get(&arguments)?);
     }
     Ok(text)
 }

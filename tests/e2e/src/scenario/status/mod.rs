@@ -205,9 +205,10 @@ fn check_disconnected_replica(release: &Release, status: &StatusPipeline) -> Res
     let replica = release.pods("broker").into_iter().find(|pod| pod.node != master.node && pod.node != status.pod.node);
     let replica = replica.context("every replica shares a node with the master or the toolbox")?;
     release.testbed.disconnect_node(&replica.node)?;
-    let run = status.run();
+    let run_result = status.run();
+    // Reconnect the node even if the run has failed.
     release.testbed.reconnect_node(&replica.node)?;
-    let run = run?;
+    let run = run_result?;
     let is_reported = run.has_finding("RMQ803", "warning", &format!("replica `{}`", replica.name));
     run.check(&format!("exit code 1 and RMQ803 for {}", replica.name), run.exit_code == EXIT_PROBLEM && is_reported)?;
     let in_sync = BROKERS_PER_GROUP - 1;

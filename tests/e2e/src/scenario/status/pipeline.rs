@@ -151,11 +151,11 @@ impl StatusRun {
 
     /// Fails unless the table has one broker group, with this master and this number of in-sync brokers.
     pub fn check_table(&self, master: &PodHandle, in_sync: usize) -> Result<()> {
-        let is_expected = |row: &BrokerGroupRow| {
-            row.masters.as_deref() == Some(std::slice::from_ref(&master.name)) && row.in_sync == Some(in_sync)
+        let is_expected = match self.report.broker_groups.as_slice() {
+            [row] => row.masters == Some(vec![master.name.clone()]) && row.in_sync == Some(in_sync),
+            _ => false,
         };
-        let matches = matches!(self.report.broker_groups.as_slice(), [row] if is_expected(row));
-        self.check(&format!("the master {} and {in_sync} in-sync brokers", master.name), matches)
+        self.check(&format!("the master {} and {in_sync} in-sync brokers", master.name), is_expected)
     }
 
     /// Returns the exit code, the duration, the finding codes and the verdict on one line.
