@@ -36,7 +36,8 @@ pub(crate) fn node_ports(cluster: &Cluster) -> Vec<NodePort> {
         stride,
         step
     );
-    for group in cluster.groups.iter().filter(|_| cluster.external.exposure.has_node_ports()) {
+    let exposed_groups = if cluster.external.exposure.has_node_ports() { cluster.groups.as_slice() } else { &[] };
+    for group in exposed_groups {
         for member in &group.members {
             // Each broker uses its main port and, if it has replicas, its VIP port: the main port minus 2.
             for port in [member.port].into_iter().chain(group.vip_port(member)) {

@@ -57,7 +57,7 @@ impl Retention {
         let files_in_tenth_of_volume = volume_bytes / 10 / file_bytes;
         let batch_files = number(BATCH_KEY).unwrap_or(files_in_tenth_of_volume.min(DEFAULT_BATCH_FILES)).max(1);
         // Brokers that ignore the batch size key also ignore the key for the disk usage limit.
-        let limit_percent = number("diskSpaceCleanForciblyRatio").filter(|_| is_batch_configurable);
+        let limit_percent = if is_batch_configurable { number("diskSpaceCleanForciblyRatio") } else { None };
         Self {
             volume_bytes,
             is_volume_size_known: matches!(persistence.r#type, PersistenceType::Claim | PersistenceType::Local),

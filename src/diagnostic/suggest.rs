@@ -47,10 +47,13 @@ fn edit_distance(a: &str, b: &str) -> usize {
 
 /// Returns the cost of replacing `a` with `b`, in half edits.
 fn substitution_cost(a: char, b: char) -> usize {
-    match a == b {
-        true => 0,
-        false if a.eq_ignore_ascii_case(&b) => 1,
-        false => 2,
+    const CASE_CHANGE_COST: usize = 1;
+    if a == b {
+        0
+    } else if a.eq_ignore_ascii_case(&b) {
+        CASE_CHANGE_COST
+    } else {
+        2
     }
 }
 

@@ -91,7 +91,7 @@ fn suffix_scale(suffix: &str) -> Option<(u128, i32)> {
         "Ti" => binary(4),
         "Pi" => binary(5),
         "Ei" => binary(6),
-        _ => Some((1, decimal_suffix_exponent(suffix)?)),
+        _ => decimal_suffix_exponent(suffix).map(|exponent| (1, exponent)),
     }
 }
 

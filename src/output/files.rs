@@ -30,8 +30,12 @@ pub fn files(objects: &[Rendered]) -> Vec<ManifestFile> {
     let mut reserved = BTreeSet::new();
     let files = objects.iter().zip(&short_names).map(|(object, short)| {
         let is_unique = name_counts.get(&short.to_ascii_lowercase()) == Some(&1);
-        let preferred_name = if is_unique { short.clone() } else { long_name(object, short) };
-        ManifestFile { name: reserve_unique_name(preferred_name, &mut reserved), text: manifest::document(object) }
+        let name = if is_unique {
+            reserve_unique_name(short, &mut reserved)
+        } else {
+            reserve_unique_name(&long_name(object, short), &mut reserved)
+        };
+        ManifestFile { name, text: manifest::document(object) }
     });
     files.collect()
 }
@@ -48,10 +52,15 @@ fn long_name(object: &Rendered, short: &str) -> String {
 }
 
 /// Returns `name.yaml`, with a number after `name` if it is already in `reserved`. Adds the chosen name to `reserved`.
-fn reserve_unique_name(name: String, reserved: &mut BTreeSet<String>) -> String {
-    let numbered = (2..).map(|number| format!("{name}_{number}"));
-    let free = std::iter::once(name.clone()).chain(numbered).find(|name| reserved.insert(name.to_ascii_lowercase()));
-    free.unwrap_or(name) + ".yaml"
+fn reserve_unique_name(name: &str, reserved: &mut BTreeSet<String>) -> String {
+    let mut candidate = name.to_owned();
+    let mut number = 1;
+    // `insert` returns false if the name is already reserved.
+    while !reserved.insert(candidate.to_ascii_lowercase()) {
+        number += 1;
+        candidate = format!("{name}_{number}");
+    }
+    candidate + ".yaml"
 }
 
 /// Truncates a name, and replaces every character except ASCII letters, digits, `-`, `.` and `_` with `_`.

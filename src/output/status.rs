@@ -117,19 +117,26 @@ fn failure_line(failed: &FailedRequests) -> Message {
 /// Returns one line for each `Gap`, a reason why a check was not made, with the codes of all checks that share it.
 /// `gaps` selects the list of a check to report.
 fn gap_lines(status: &Status, gaps: fn(&Check) -> &Vec<Gap>) -> Vec<Message> {
-    let (mut lines, mut positions) = (Vec::<(Vec<String>, &Gap)>::new(), BTreeMap::new());
-    for (code, gap) in status.checks.iter().flat_map(|check| gaps(check).iter().map(|gap| (check.code, gap))) {
-        let position = *positions.entry((&gap.reason, &gap.subjects)).or_insert(lines.len());
-        match lines.get_mut(position) {
-            Some((codes, _)) => codes.push(code.to_string()),
-            None => lines.push((vec![code.to_string()], gap)),
+    let mut groups: Vec<(Vec<String>, &Gap)> = Vec::new();
+    let mut group_indexes = BTreeMap::new();
+    for check in &status.checks {
+        for gap in gaps(check) {
+            let index = *group_indexes.entry((&gap.reason, &gap.subjects)).or_insert(groups.len());
+            match groups.get_mut(index) {
+                Some((codes, _)) => codes.push(check.code.to_string()),
+                None => groups.push((vec![check.code.to_string()], gap)),
+            }
         }
     }
     let line = |(codes, gap): (Vec<String>, &Gap)| {
-        let with_subjects = || msg!("{}: {}", gap.reason, list(gap.subjects.iter().map(String::as_str)));
-        msg!("{}: {}", codes.join(", "), if gap.subjects.is_empty() { gap.reason.clone() } else { with_subjects() })
+        let description = if gap.subjects.is_empty() {
+            gap.reason.clone()
+        } else {
+            msg!("{}: {}", gap.reason, list(gap.subjects.iter().map(String::as_str)))
+        };
+        msg!("{}: {}", codes.join(", "), description)
     };
-    lines.into_iter().map(line).collect()
+    groups.into_iter().map(line).collect()
 }
 
 /// Joins the non-empty texts with empty lines.

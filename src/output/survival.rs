@@ -122,9 +122,8 @@ fn assessment_text(failure: &Failure, assessment: &Assessment, language: Languag
     lines.extend(with_names(PENDING_PODS, &assessment.pending));
     let resumes_after_pause = outcome.sending == Sending::GoesOn && outcome.pause > 0;
     if resumes_after_pause {
-        lines.push(
-            if assessment.is_pause_measured { PAUSE_MEASURED } else { PAUSE_NOT_MEASURED }.text(language).to_owned(),
-        );
+        let note = if assessment.is_pause_measured { PAUSE_MEASURED } else { PAUSE_NOT_MEASURED };
+        lines.push(note.text(language).to_owned());
     }
     lines.into_iter().fold(String::new(), append_line)
 }

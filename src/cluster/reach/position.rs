@@ -296,10 +296,12 @@ impl Access {
     /// Returns true if the client connects to `endpoint` through a node or load balancer. In-cluster clients reach name
     /// servers directly. The route to a broker depends on its advertised address.
     fn uses_external_address(&self, endpoint: &Endpoint, position: Position) -> bool {
+        if endpoint.role == Role::NameServer {
+            return !position.is_in_cluster();
+        }
         let is_local_service_name = position == Position::SameNamespace && self.external.domain.is_empty();
         let resolves_to_service = is_local_service_name || self.uses_dns_rewrite(position);
         match *self.external.advertise {
-            _ if endpoint.role == Role::NameServer => !position.is_in_cluster(),
             Advertised::Name => !resolves_to_service,
             Advertised::Address | Advertised::Service => true,
         }

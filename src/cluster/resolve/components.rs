@@ -131,16 +131,18 @@ fn console_login(values: &Values) -> Login {
 pub(super) fn metrics(input: &ResolveInput<'_>, version: &Fact<Version>) -> Metrics {
     let metrics = &input.values.metrics;
     let exporter_image = &metrics.exporter.image;
-    match metrics.enabled {
-        false => Metrics::None,
-        true if version.has_builtin_metrics() => Metrics::Brokers(metrics.port),
-        true if exporter_image.is_empty() => Metrics::None,
-        true => {
-            let image = (mirrored_reference(input, exporter_image), exporter_image.clone());
-            let process = resolve_process(input, Role::Exporter, image, &metrics.exporter.workload, None);
-            Metrics::Exporter(Box::new(Exporter { process, port: metrics.port }))
-        }
+    if !metrics.enabled {
+        return Metrics::None;
     }
+    if version.has_builtin_metrics() {
+        return Metrics::Brokers(metrics.port);
+    }
+    if exporter_image.is_empty() {
+        return Metrics::None;
+    }
+    let image = (mirrored_reference(input, exporter_image), exporter_image.clone());
+    let process = resolve_process(input, Role::Exporter, image, &metrics.exporter.workload, None);
+    Metrics::Exporter(Box::new(Exporter { process, port: metrics.port }))
 }
 
 /// Resolves the Prometheus and Grafana settings. Diagnostics about an object point at its `enabled` key.

@@ -168,7 +168,10 @@ fn check_name_lengths(input: &ResolveInput<'_>, release: &Release) -> Option<Dia
     ];
     // Report the name that exceeds its limit the most.
     let (kind, name, limit) = names.iter().max_by_key(|(_, name, limit)| name.len().saturating_sub(*limit))?;
-    let excess = name.len().checked_sub(*limit).filter(|over| *over > 0)?;
+    let excess = name.len().saturating_sub(*limit);
+    if excess == 0 {
+        return None;
+    }
     let message = msg!("cluster name `{}` makes the {} name `{}` too long", release.name, kind, name);
     Some(
         Diagnostic::error(code::INVALID_NAME, message)

@@ -120,11 +120,12 @@ const ACL_RESERVED_NAMES: &[&str] = &["credentials", "secrets"];
 /// `section` is the component's section in the values. No container name is reserved, so `container` is empty.
 fn security_reserved_names(cluster: &Cluster, section: &'static str) -> ReservedNames {
     let has_tls = cluster.tls.is_some();
+    let has_platform_assigned_uid = !cluster.has_fixed_ids;
     let env: &[&str] = match section {
-        "toolbox" | "smokeTest" if has_tls || !cluster.has_fixed_ids => &["JAVA_TOOL_OPTIONS"],
-        _ if !has_tls => &[],
-        "console" => &["ROCKETMQ_CONFIG_USETLS"],
-        _ => &["TLS"],
+        "toolbox" | "smokeTest" if has_tls || has_platform_assigned_uid => &["JAVA_TOOL_OPTIONS"],
+        "console" if has_tls => &["ROCKETMQ_CONFIG_USETLS"],
+        _ if has_tls => &["TLS"],
+        _ => &[],
     };
     let (volumes, mount_paths): (&[&str], &[&str]) =
         if has_tls { (&["certificate"], &["/run/tls"]) } else { (&[], &[]) };

@@ -41,8 +41,11 @@ pub(super) fn check_topics_and_groups(input: &ResolveInput<'_>, cluster: &Cluste
     }
     check_acl_topics(input, cluster, &declared.topics, diagnostics);
     let mut group_names = BTreeSet::new();
-    let duplicate_groups = declared.groups.iter().enumerate().filter(|(_, group)| !group_names.insert(&group.name));
-    for (index, group) in duplicate_groups {
+    for (index, group) in declared.groups.iter().enumerate() {
+        let is_first_use = group_names.insert(&group.name);
+        if is_first_use {
+            continue;
+        }
         let message = msg!("duplicate consumer group `{}` in `groups`", group.name);
         diagnostics.push(input.invalid_value(&format!("groups[{index}].name"), message).help("remove one of them"));
     }

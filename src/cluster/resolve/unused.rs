@@ -51,9 +51,9 @@ impl UnusedKeyChecker<'_> {
         let Values { external, console, proxy, broker, nodes, .. } = self.values;
         let has_service_type =
             |kind| (console.enabled && console.service == kind) || (proxy.enabled && proxy.service == kind);
-        let has_no_load_balancer =
-            external.r#type != Exposure::LoadBalancer && !has_service_type(ServiceType::LoadBalancer);
-        let has_no_node_ports = !external.r#type.uses_node_addresses() && !has_service_type(ServiceType::NodePort);
+        let uses_load_balancer =
+            external.r#type == Exposure::LoadBalancer || has_service_type(ServiceType::LoadBalancer);
+        let uses_node_ports = external.r#type.uses_node_addresses() || has_service_type(ServiceType::NodePort);
         if !external.r#type.is_exposed() {
             self.report(&["broker.groupPortStride"], "with `external.type: none`, all brokers listen on the same port");
         }
@@ -66,29 +66,32 @@ impl UnusedKeyChecker<'_> {
         if self.cluster.name_servers.first_node_port.is_none() {
             self.report(&["namesrv.nodePort"], "the name servers use no node ports");
         }
-        if has_no_node_ports {
+        if !uses_node_ports {
             self.report(&["external.nodePortRange"], "no Service is exposed through a node port");
         }
-        if has_no_load_balancer {
+        if !uses_load_balancer {
             self.report(&["external.loadBalancer"], "no Service is of type `LoadBalancer`");
         }
         if *self.cluster.external.advertise != Advertised::Name {
-            if has_no_load_balancer {
+            if !uses_load_balancer {
                 let reason = "the domain is only used with `external.advertise: name` or with load balancers";
                 self.report(&["external.domain"], reason);
             }
             self.report(&["dns.strategy"], "the cluster DNS only needs extra records with `external.advertise: name`");
         }
+        if uses_node_ports {
+            return;
+        }
         let is_local = broker.persistence.r#type == PersistenceType::Local;
         // Local volumes and required anti-affinity use the names in `nodes`, but not the addresses.
-        if has_no_node_ports && (is_local || broker.anti_affinity == AntiAffinity::Required) {
+        if is_local || broker.anti_affinity == AntiAffinity::Required {
             for index in 0..nodes.len() {
                 self.report(
                     &[&format!("nodes[{index}].address")],
                     "node addresses are only used with node ports or the host network",
                 );
             }
-        } else if has_no_node_ports {
+        } else {
             let reason =
                 "`nodes` is only used with node ports, the host network, local volumes or required anti-affinity";
             self.report(&["nodes"], reason);

@@ -41,10 +41,13 @@ impl FreeTextMasker<'_> {
 
     /// Returns the byte ranges of `line` to mask, in order. Words before the offset `start` are skipped.
     pub(crate) fn ranges_to_mask(&self, line: &str, start: usize) -> Vec<Range<usize>> {
-        let (mut masked_ranges, mut context, mut end) = (Vec::<Range<usize>>::new(), WordContext::Unknown, start);
+        let mut masked_ranges: Vec<Range<usize>> = Vec::new();
+        let mut context = WordContext::Unknown;
+        let mut previous_word_end = start;
         for range in word_ranges(line).into_iter().filter(|word| word.start >= start) {
-            let text = |range| line.get(range).unwrap_or_default();
-            let (separator, word, rest) = (text(end..range.start), text(range.clone()), text(range.end..line.len()));
+            let separator = line.get(previous_word_end..range.start).unwrap_or_default();
+            let word = line.get(range.clone()).unwrap_or_default();
+            let rest = line.get(range.end..).unwrap_or_default();
             let is_shell_operator = word.starts_with(['&', '|', '>']);
             let is_flag = word.len() > 1 && word.starts_with('-') && !is_number(word);
             if context == WordContext::ConfigValue && (ends_config_value(separator) || is_shell_operator || is_flag) {
@@ -52,16 +55,15 @@ impl FreeTextMasker<'_> {
             }
             let (visible_len, next_context) = self.classify_word(word, rest, context);
             context = next_context;
-            match masked_ranges.last_mut() {
-                // The whole word is safe to show.
-                _ if visible_len == word.len() => {}
-                // Adjacent hidden words share one mask.
-                Some(last) if visible_len == 0 && last.end == end && separator.trim().is_empty() => {
-                    last.end = range.end;
+            if visible_len != word.len() {
+                // Hidden words with only whitespace between them share one mask.
+                let can_share_mask = visible_len == 0 && separator.trim().is_empty();
+                match masked_ranges.last_mut() {
+                    Some(last) if can_share_mask && last.end == previous_word_end => last.end = range.end,
+                    _ => masked_ranges.push(range.start + visible_len..range.end),
                 }
-                _ => masked_ranges.push(range.start + visible_len..range.end),
             }
-            end = range.end;
+            previous_word_end = range.end;
         }
         masked_ranges
     }
@@ -86,25 +88,29 @@ impl FreeTextMasker<'_> {
         if (self.is_public_config_key)(name.trim_start_matches("-D")) && is_assignment {
             return (whole_word, if word.ends_with(';') { WordContext::Unknown } else { WordContext::ConfigValue });
         }
-        let is_public = |word: &str| self.public_words.contains(&word);
-        if context == WordContext::PublicValue || is_public(word) || is_non_secret_word(word) {
+        if context == WordContext::PublicValue || self.public_words.contains(&word) || is_non_secret_word(word) {
             let is_name_server_option = matches!(word, "-n" | "--namesrvAddr");
             return (whole_word, if is_name_server_option { WordContext::PublicValue } else { WordContext::Unknown });
         }
-        // For `NAME=VALUE` with a safe name, show the value only if it is safe too. Strings of up to three characters
-        // are too short to be variable names, and numbers that short are not treated as secrets.
+        (value.map_or(0, |value| self.visible_assignment_len(name, value)), WordContext::Unknown)
+    }
+
+    /// Returns how many leading bytes of `NAME=VALUE` may be shown: none unless the name is safe, and all only if the
+    /// value is safe too.
+    fn visible_assignment_len(&self, name: &str, value: &str) -> usize {
+        let is_public = |word: &str| self.public_words.contains(&word);
+        // Up to three characters are too short for a variable name, and numbers that short are not treated as secrets.
         let is_variable = name.len() > 3 && name.bytes().all(|byte| byte.is_ascii_uppercase() || byte == b'_');
-        let visible_len = match value {
-            Some(value) if is_public(name) || is_variable || name.starts_with("-D") || is_option(name) => {
-                let is_safe_value = is_public(value)
-                    || matches!(value, "" | "true" | "false")
-                    || (value.len() <= 3 && is_number(value))
-                    || name.ends_with("namesrv.addr");
-                if is_safe_value { whole_word } else { name.len() + "=".len() }
-            }
-            _ => 0,
-        };
-        (visible_len, WordContext::Unknown)
+        let is_safe_name = is_public(name) || is_variable || name.starts_with("-D") || is_option(name);
+        if !is_safe_name {
+            return 0;
+        }
+        let is_safe_value = is_public(value)
+            || matches!(value, "" | "true" | "false")
+            || (value.len() <= 3 && is_number(value))
+            || name.ends_with("namesrv.addr");
+        let value_start = name.len() + "=".len();
+        if is_safe_value { value_start + value.len() } else { value_start }
     }
 }
 

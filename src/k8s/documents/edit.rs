@@ -64,7 +64,10 @@ pub fn rewrite<'a>(
     let text = document.content();
     let (edits, reserialize_reason) = match edit::plan_all(text, before, changes, &expected) {
         Ok(edits) => (edits, None),
-        Err(reason) => (vec![(0..text.len(), reserialize(document, &expected)?)], Some(reason)),
+        Err(reason) => {
+            let new_content = reserialize(document, &expected)?;
+            (vec![(0..text.len(), new_content)], Some(reason))
+        }
     };
     Ok(EditedDocument { anew: reserialize_reason, edits, document: *document })
 }

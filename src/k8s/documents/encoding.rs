@@ -59,8 +59,10 @@ impl Encoding {
 
     /// Returns the byte order mark, which is empty if the input had none.
     pub fn bom(self) -> &'static [u8] {
+        if !self.has_bom {
+            return b"";
+        }
         match self.charset {
-            _ if !self.has_bom => b"",
             Charset::Utf8 | Charset::Unknown => b"\xef\xbb\xbf",
             Charset::Utf16Le => b"\xff\xfe",
             Charset::Utf16Be => b"\xfe\xff",

@@ -170,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn item_annotations_are_read() {
+    fn annotations_mark_local_config_source_files_and_internal_use() {
         let item = |annotations: &str| -> Node {
             serde_json::from_str(&format!(r#"{{"metadata": {{"annotations": {{{annotations}}}}}}}"#)).unwrap()
         };

@@ -281,7 +281,7 @@ fn deep_nesting_does_not_overflow_a_2_mib_stack() {
 }
 
 #[test]
-fn custom_kinds_are_not_known() {
+fn only_built_in_kinds_in_their_api_version_are_known() {
     assert!(knows("apps/v1", "StatefulSet"));
     assert!(!knows("rocketmq.apache.org/v1alpha1", "Broker") && !knows("v1", "StatefulSet"));
 }

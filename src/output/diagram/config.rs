@@ -3,7 +3,7 @@
 use super::labels;
 use super::model::{BrokerGroups, Diagram, Pod, PodFinding, Port, Row};
 use crate::cluster::Role;
-use crate::diagnostic::{Diagnostic, Diagnostics};
+use crate::diagnostic::Diagnostics;
 use crate::rocketmq::ports;
 use crate::rocketmq::properties::{Entry, read};
 

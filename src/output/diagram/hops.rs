@@ -38,16 +38,11 @@ fn hop_labels(access: &Access, reach: &Reach) -> [Localized; 2] {
         };
     }
     if reach.connections.iter().any(|connection| connection.role == Role::Proxy) {
-        let outside = access
-            .services
-            .iter()
-            .filter(|endpoint| endpoint.role == Role::Proxy)
-            .find_map(|endpoint| endpoint.outside.as_ref());
-        let is_at_node = outside.is_some_and(|outside| outside.is_node);
-        return [
-            if is_at_node { labels::PROXIES_AT_NODES } else { labels::PROXIES_AT_LOAD_BALANCER },
-            labels::PROXIES_TO_BROKERS,
-        ];
+        let mut proxies = access.services.iter().filter(|endpoint| endpoint.role == Role::Proxy);
+        let external_endpoint = proxies.find_map(|endpoint| endpoint.outside.as_ref());
+        let is_at_node = external_endpoint.is_some_and(|external| external.is_node);
+        let proxy_hop = if is_at_node { labels::PROXIES_AT_NODES } else { labels::PROXIES_AT_LOAD_BALANCER };
+        return [proxy_hop, labels::PROXIES_TO_BROKERS];
     }
     let first = match (reach.position.is_in_cluster(), uses_load_balancer) {
         (true, _) => labels::NAME_SERVERS_BY_DNS,

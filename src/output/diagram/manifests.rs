@@ -201,8 +201,7 @@ fn assigned_node_names(groups: &[&PodGroup]) -> Vec<String> {
 /// Returns true if no anti-affinity spreads the brokers across nodes.
 /// If there is only one broker, the function checks the name servers instead.
 fn may_share_node(brokers: &[&PodGroup], name_servers: &[PodGroup]) -> bool {
-    let has_replicas = |group: &&&PodGroup| group.pods.len() > 1;
-    if let Some(replicated_group) = brokers.iter().find(has_replicas) {
+    if let Some(replicated_group) = brokers.iter().find(|group| group.pods.len() > 1) {
         let has_anti_affinity = replicated_group.is_apart;
         return !has_anti_affinity;
     }
@@ -222,7 +221,7 @@ fn common_value<T: PartialEq>(mut values: impl Iterator<Item = Option<T>>) -> Op
 /// Returns the memory request of each broker container in bytes, or `None` for a container without a request.
 fn memory_requests(model: &Model) -> impl Iterator<Item = Option<u64>> {
     let brokers = model.containers.iter().filter(|container| container.role == Role::Broker);
-    brokers.map(|broker| Some(broker.memory.resources.requests.get("memory")?.units()))
+    brokers.map(|broker| broker.memory.resources.requests.get("memory").map(|request| request.units()))
 }
 
 /// Returns the replication of the broker group that tolerates the fewest failures; among equals, the smallest.

@@ -37,9 +37,9 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     draw_unpinned_pods(&mut panel);
     // Draw the replication line from the first broker box to the last.
     if diagram.groups.is_replicated()
-        && let [first, .., last] = broker_y_ranges.as_flattened()
+        && let [first_box_y, .., last_box_y] = broker_y_ranges.as_flattened()
     {
-        panel.background.path(&format!("M322 {first}V{last}"), "copies");
+        panel.background.path(&format!("M322 {first_box_y}V{last_box_y}"), "copies");
     }
     let bottom = panel.y;
     let height = bottom + clients_height + 20;

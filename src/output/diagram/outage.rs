@@ -51,13 +51,14 @@ impl Diagram {
 
     /// Overrides the client verdicts if at least one finding is an error.
     pub(super) fn with_errors(self, findings: &[WorkloadFinding]) -> Self {
-        let mut errors =
-            findings.iter().map(|entry| &entry.finding).filter(|finding| finding.severity == Severity::Error);
-        let broken = errors
-            .clone()
-            .find(|finding| code_sets::BROKER_UNREACHABLE_CODES.contains(&finding.code))
-            .map(|finding| Outage::Broken(finding.code));
-        self.with_outage(broken.or_else(|| errors.next().map(|_| Outage::HasErrors)))
+        let errors = findings.iter().map(|entry| &entry.finding).filter(|finding| finding.severity == Severity::Error);
+        let has_errors = errors.clone().next().is_some();
+        let mut codes = errors.map(|error| error.code);
+        let outage = match codes.find(|code| code_sets::BROKER_UNREACHABLE_CODES.contains(code)) {
+            Some(code) => Some(Outage::Broken(code)),
+            None => has_errors.then_some(Outage::HasErrors),
+        };
+        self.with_outage(outage)
     }
 
     /// Sets `outage` on every client that can otherwise connect.

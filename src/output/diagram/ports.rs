@@ -38,7 +38,11 @@ pub(super) fn draw_ports(svg: &mut SvgWriter, (mut right, y): Point, ports: &[Po
             draw_badge(svg, (right, y), &external.to_string(), BADGE_WIDTH);
             right -= EXTERNAL_PORT_WIDTH;
         }
-        if port.external != Some(port.container) && (has_wide_columns || port.external.is_none()) {
+        let shows_container_port = match port.external {
+            None => true,
+            Some(external) => has_wide_columns && external != port.container,
+        };
+        if shows_container_port {
             svg.text((right, y), &port.container.to_string(), "mono small quiet end");
             right -= CONTAINER_PORT_WIDTH;
         }

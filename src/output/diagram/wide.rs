@@ -31,8 +31,8 @@ pub(super) fn draw(diagram: &Diagram, language: Language) -> Drawing {
     draw_header(&mut panel);
     panel.draw_example_zones_note(PANEL_LEFT + 14);
     draw_nodes(&mut panel);
-    for item in &diagram.rows {
-        draw_row(&mut panel, item);
+    for row in &diagram.rows {
+        draw_row(&mut panel, row);
     }
     draw_brokers(&mut panel);
     draw_unpinned_pods(&mut panel);
@@ -65,7 +65,8 @@ fn has_zone_columns(panel: &Panel) -> bool {
 
 /// Returns the number of columns that are drawn.
 fn column_count(panel: &Panel) -> usize {
-    if has_zone_columns(panel) { panel.diagram.zone_count } else { panel.columns }.min(MAX_COLUMNS)
+    let needed = if has_zone_columns(panel) { panel.diagram.zone_count } else { panel.columns };
+    needed.min(MAX_COLUMNS)
 }
 
 /// Returns the column that shows a node. The nodes of a zone are adjacent.
@@ -121,10 +122,8 @@ fn pods_in_column<'a>(panel: &Panel, pods: &'a [Pod], column: usize) -> Vec<&'a 
 
 /// Returns the index of the first node in a column. If the brokers may share a node, every column shows node 0.
 fn node_index(panel: &Panel, column: usize) -> usize {
-    if panel.diagram.may_share_node {
-        return 0;
-    }
-    (0..panel.columns).find(|node| column_of(panel, *node) == column).unwrap_or(0)
+    let first_node = (0..panel.columns).find(|node| column_of(panel, *node) == column);
+    if panel.diagram.may_share_node { 0 } else { first_node.unwrap_or(0) }
 }
 
 /// Returns the node that decides whether a box is drawn as failed. In a zone column, a box can have Pods of several
@@ -144,11 +143,11 @@ fn draw_header(panel: &mut Panel) {
     let name = truncate(&diagram.name, 200, Font::Mono(13));
     let replication = diagram.replication.map(|replication| replication.text(language)).unwrap_or_default();
     let name_width_with_gap = if name.is_empty() { 0 } else { width(&name, Font::Mono(13)) + 10 };
-    let x = PANEL_LEFT + 14 + name_width_with_gap;
-    let max_width = TEXT_RIGHT - width(&replication, Font::Proportional(12)) - 16 - x;
+    let subtitle_x = PANEL_LEFT + 14 + name_width_with_gap;
+    let max_subtitle_width = TEXT_RIGHT - width(&replication, Font::Proportional(12)) - 16 - subtitle_x;
     for (x, text, classes) in [
         (PANEL_LEFT + 14, name, "mono head"),
-        (x, truncate(&diagram.subtitle(language), max_width, Font::Proportional(12)), "quiet"),
+        (subtitle_x, truncate(&diagram.subtitle(language), max_subtitle_width, Font::Proportional(12)), "quiet"),
         (TEXT_RIGHT, replication, "end"),
     ] {
         if !text.is_empty() {
@@ -232,7 +231,8 @@ fn draw_node(panel: &mut Panel, node_index: usize, (begin, end): (i32, i32)) {
 
 /// Draws the lines between the columns, from `top` down to the current y position.
 fn draw_dividers(panel: &mut Panel, top: i32) {
-    for (x, _) in column_edges(panel).into_iter().skip(1).filter(|_| !panel.diagram.may_share_node) {
+    let edges = if panel.diagram.may_share_node { Vec::new() } else { column_edges(panel) };
+    for (x, _) in edges.into_iter().skip(1) {
         panel.background.path(&format!("M{x} {top}V{}", panel.y), "line");
     }
     draw_zone_borders(panel, top, panel.y);
@@ -260,8 +260,7 @@ fn draw_brokers(panel: &mut Panel) {
     let start = panel.y;
     let is_collapsed = groups.brokers.len() > MAX_GROUPS;
     panel.svg.text((PANEL_LEFT + 14, panel.y + 18), &brokers_title(panel, is_collapsed), "small");
-    let values_sections = ["broker", "external", "mode", "zones"];
-    draw_findings(panel, panel.y + 18, &values_sections);
+    draw_findings(panel, panel.y + 18, &["broker", "external", "mode", "zones"]);
     panel.y += 26;
     let row_count = if is_collapsed { 1 } else { groups.brokers.len() };
     for group_index in 0..row_count {
@@ -338,13 +337,10 @@ fn resources_label(panel: &Panel, count: usize) -> String {
     let groups = &panel.diagram.groups;
     let total = |bytes: u64| format_bytes(bytes.saturating_mul(u64::try_from(count).unwrap_or(1)));
     let Some((store_label, store_bytes)) = groups.store else { return String::new() };
-    let mut label = store_label.format(panel.language, &[&store_bytes.map(total).unwrap_or_default()]);
-    if has_wide_columns(panel)
-        && let Some(memory_bytes) = groups.memory
-    {
-        label += &labels::MEMORY.format(panel.language, &[&total(memory_bytes)]);
-    }
-    label.trim().to_owned()
+    let store = store_label.format(panel.language, &[&store_bytes.map(total).unwrap_or_default()]);
+    let memory_bytes = if has_wide_columns(panel) { groups.memory } else { None };
+    let memory = memory_bytes.map(|bytes| labels::MEMORY.format(panel.language, &[&total(bytes)]));
+    (store + &memory.unwrap_or_default()).trim().to_owned()
 }
 
 /// Draws one square per broker group, in blocks of ten. Above 100 groups, each square represents several groups.

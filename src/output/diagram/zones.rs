@@ -27,8 +27,11 @@ impl Diagram {
         let is_replicated = self.groups.is_replicated();
         let servers = self.rows.iter_mut().flat_map(|row| row.pods.iter_mut().enumerate());
         // Each standalone broker is a group of its own, so these brokers are numbered across groups.
-        let brokers = self.groups.brokers.iter_mut().flat_map(|members| members.iter_mut().enumerate()).enumerate();
-        let brokers = brokers.map(|(overall, (in_group, pod))| (if is_replicated { in_group } else { overall }, pod));
+        let members = self.groups.brokers.iter_mut().flat_map(|group| group.iter_mut().enumerate());
+        let brokers = members.enumerate().map(|(index_across_groups, (index_in_group, pod))| {
+            let index = if is_replicated { index_in_group } else { index_across_groups };
+            (index, pod)
+        });
         self.zoned_node_count = self.zone_count;
         for (index, pod) in servers.chain(brokers) {
             let pod_name = format!("{}-{}", self.name, pod.name);
@@ -41,7 +44,8 @@ impl Diagram {
 
     /// Returns the name of each node with the name of its zone. The list is empty if the diagram has no zones.
     pub fn node_zones(&self) -> Vec<(String, String)> {
-        (0..self.node_count()).filter_map(|node| Some((self.node_name(node), zone_name(self.zone_of(node)?)))).collect()
+        let names = |node: usize| self.zone_of(node).map(|zone| (self.node_name(node), zone_name(zone)));
+        (0..self.node_count()).filter_map(names).collect()
     }
 
     /// Returns the index of a node's zone, or `None` if the diagram has no zones. Nodes are assigned round-robin.

@@ -83,7 +83,9 @@ pub fn find_corefile(source: SourceId, input: &str) -> Result<CorefileInput<'_>,
 fn is_manifest(source: SourceId, input: &str) -> bool {
     // Skip the YAML parser if no line looks like part of a manifest.
     let keys = ["apiVersion:", "kind:", "\"apiVersion\"", "\"kind\"", "items:"];
-    if !input.lines().any(|line| keys.iter().any(|key| line.trim_start().starts_with(key)) || line.starts_with('{')) {
+    let looks_like_manifest =
+        |line: &str| keys.iter().any(|key| line.trim_start().starts_with(key)) || line.starts_with('{');
+    if !input.lines().any(looks_like_manifest) {
         return false;
     }
     let documents = documents::split(source, input).unwrap_or_default();

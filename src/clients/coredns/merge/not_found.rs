@@ -63,10 +63,12 @@ pub(super) fn not_a_corefile_error(text: &str, source_map: &SourceMap) -> Option
     if opens_server_block || first_words.any(plugins::is_plugin) {
         return None;
     }
-    let excerpt = match line.char_indices().nth(MAX_EXCERPT_CHARS) {
-        _ if line.is_empty() => "nothing".to_owned(),
-        Some((end, _)) => format!("`{}…`", line.get(..end).unwrap_or_default()),
-        None => format!("`{line}`"),
+    let excerpt = if line.is_empty() {
+        "nothing".to_owned()
+    } else if let Some((end, _)) = line.char_indices().nth(MAX_EXCERPT_CHARS) {
+        format!("`{}…`", line.get(..end).unwrap_or_default())
+    } else {
+        format!("`{line}`")
     };
     let message = msg!("expected a Corefile or the ConfigMap that holds it, found {}", excerpt);
     let error = Diagnostic::error(code::NO_COREFILE, message).help(EXPECTED_INPUT_HELP);

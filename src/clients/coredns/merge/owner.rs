@@ -44,8 +44,10 @@ pub(super) fn managed_by_warning(object: &Node) -> Option<Diagnostic> {
     let label_or_annotation =
         |key: &str| ["labels", "annotations"].iter().find_map(|field| metadata.get(field)?.get(key));
     MANAGING_TOOLS.iter().find_map(|(key, prefix, owner, help)| {
-        let value =
-            label_or_annotation(key).filter(|value| value.as_str().is_some_and(|text| text.starts_with(prefix)))?;
+        let value = label_or_annotation(key)?;
+        if !value.as_str().is_some_and(|text| text.starts_with(prefix)) {
+            return None;
+        }
         let message = msg!("{} reverts this ConfigMap, which removes the added DNS names", owner);
         Some(Diagnostic::warning(code::COREFILE_BEHAVIOUR, message).at(value.location).help(*help))
     })

@@ -37,11 +37,12 @@ fn template_matches(directive: &Directive, name: &str) -> bool {
     let line = directive.tokens.first().map(|first| first.line);
     let tokens = directive.tokens.iter().skip(1).take_while(|token| Some(token.line) == line && token.text != "{");
     let arguments: Vec<&Token> = tokens.collect();
-    let (query_type, zone_tokens) = (arguments.get(1), arguments.iter().skip(2));
+    let query_type = arguments.get(1);
     let is_address_query =
         query_type.is_none_or(|token| ADDRESS_QUERY_TYPES.contains(&token.text.to_ascii_uppercase().as_str()));
-    let mut zones = zone_tokens.map(|zone| Zone::Domain(lowercase_fqdn(&zone.text))).peekable();
-    is_address_query && (zones.peek().is_none() || zones.any(|zone| zone.contains(name)))
+    let zones = arguments.get(2..).unwrap_or_default();
+    let is_in_a_zone = || zones.iter().any(|zone| Zone::Domain(lowercase_fqdn(&zone.text)).contains(name));
+    is_address_query && (zones.is_empty() || is_in_a_zone())
 }
 
 /// Returns true if a `rewrite` rule matches `name` by prefix, suffix or substring. Regular expressions are not

@@ -23,7 +23,9 @@ const END_MARKER_PREFIX: &str = "# END rmq ";
 /// The span of an unmatched marker.
 pub(super) fn find_managed_block(text: &str, markers: &Markers) -> Result<Option<Range<usize>>, Span> {
     let inserted = markers.block_range(text).map_err(|marker| Span::new(marker.start, marker.end))?;
-    Ok(inserted.map(|lines| include_added_line_break(text, generated_hosts_range(text, &lines).unwrap_or(lines))))
+    let Some(marked_lines) = inserted else { return Ok(None) };
+    let block = generated_hosts_range(text, &marked_lines).unwrap_or(marked_lines);
+    Ok(Some(include_added_line_break(text, block)))
 }
 
 /// Returns the range of the `hosts` block around `lines`, if `rmq` created that block and it contains nothing else.
@@ -47,13 +49,18 @@ fn generated_hosts_range(text: &str, lines: &Range<usize>) -> Option<Range<usize
 ///
 /// Returns the new text and the range of the inserted lines.
 pub(super) fn insert(text: &str, offset: usize, lines: &str, line_end: &str) -> Option<(String, Range<usize>)> {
-    let (head, tail) = (text.get(..offset)?, text.get(offset..)?);
-    // If the text has no final newline, move the last line break of `lines` to the front, so the result has none.
-    let needs_line_break = tail.is_empty() && !head.is_empty() && !head.ends_with('\n');
-    let lines =
-        if needs_line_break { format!("{line_end}{}", lines.strip_suffix(line_end)?) } else { lines.to_owned() };
-    let is_line_start = needs_line_break || head.is_empty() || head.ends_with('\n');
-    is_line_start.then(|| (format!("{head}{lines}{tail}"), offset..offset + lines.len()))
+    let (head, tail) = text.split_at_checked(offset)?;
+    let is_line_start = head.is_empty() || head.ends_with('\n');
+    let inserted = if is_line_start {
+        lines.to_owned()
+    } else if tail.is_empty() {
+        // The text has no final newline. Move the last line break of `lines` to the front, so the result has none.
+        let without_last_break = lines.strip_suffix(line_end)?;
+        format!("{line_end}{without_last_break}")
+    } else {
+        return None;
+    };
+    Some((format!("{head}{inserted}{tail}"), offset..offset + inserted.len()))
 }
 
 /// Returns the `# BEGIN` marker of the managed block that contains `offset`. An unclosed block does not count.

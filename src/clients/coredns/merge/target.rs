@@ -37,7 +37,10 @@ pub(super) fn find_block<'a>(
     if let Some(key) = server_block_keys(corefile).find(|key| key.token.has_variable) {
         return Err(super::variable_key_error(source_map, key.token.span));
     }
-    let port = port.map_or_else(|| queried_port(corefile, source_map, names), |port| Ok(port.to_string()))?;
+    let port = match port {
+        Some(port) => port.to_string(),
+        None => queried_port(corefile, source_map, names)?,
+    };
     let mut target: Option<(usize, &ServerBlock, &Key)> = None;
     for name in names {
         let matching = best_matching_blocks(corefile, name, &port);
