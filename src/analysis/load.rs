@@ -86,12 +86,14 @@ impl<'a> LoadedInput<'a> {
     /// `kubectl apply` keeps the last definition too. Items of a `List` are not removed.
     pub(crate) fn remove_redefined_workloads(&mut self) -> Vec<Workload> {
         let mut defined_later = BTreeSet::new();
-        let is_overridden = |workload: &&Workload| {
+        let mut overridden: Vec<Workload> = Vec::new();
+        for workload in self.inventory.workloads.iter().rev() {
             let is_whole_document = workload.place.path.steps().is_empty();
-            is_whole_document
-                && !defined_later.insert((workload.identity.key(), workload.location.map(|location| location.source)))
-        };
-        let overridden: Vec<Workload> = self.inventory.workloads.iter().rev().filter(is_overridden).cloned().collect();
+            let file = workload.location.map(|location| location.source);
+            if is_whole_document && !defined_later.insert((workload.identity.key(), file)) {
+                overridden.push(workload.clone());
+            }
+        }
         if !overridden.is_empty() {
             let indexes = overridden.iter().map(|workload| workload.place.document).collect_set();
             self.items.retain(|item| !matches!(item, InputItem::Manifest(index) if indexes.contains(index)));
@@ -111,7 +113,7 @@ impl<'a> LoadedInput<'a> {
             );
             return self.items.push(InputItem::Invalid(error.help(help).into()));
         }
-        if sources.get(file).is_some() && self.add_config_file(file, name, text) {
+        if sources.get(file).is_some() && self.try_add_config_file(file, name, text) {
             return;
         }
         let documents = match documents::split(file, text) {
@@ -153,7 +155,7 @@ impl<'a> LoadedInput<'a> {
     }
 
     /// Adds a RocketMQ config file or ACL file. Returns false for any other file.
-    fn add_config_file(&mut self, file: SourceId, name: &str, text: &str) -> bool {
+    fn try_add_config_file(&mut self, file: SourceId, name: &str, text: &str) -> bool {
         let location = Some(Location { source: file, span: Span::new(0, text.len()) });
         let config =
             ConfigText::new(name, Fact { value: text.to_owned(), field: name.to_owned(), location, section: None });

@@ -52,18 +52,30 @@ pub(crate) fn classify_relevance(file_name: &str, text: &str) -> Relevance {
     }
     let documents = documents::split(Sources::new().add("", ""), text).ok();
     let nodes: Option<Vec<Node>> = documents.and_then(|all| all.iter().map(|document| document.skim().ok()).collect());
+    let Some(nodes) = nodes else { return classify_invalid_yaml(text, may_have_objects) };
     let is_values =
         |node: &Node| node.as_mapping().is_some_and(|fields| !fields.is_empty() && !is_third_party_values(fields));
-    // `nodes` is `None` if the text is not valid YAML.
-    match nodes {
-        Some(nodes) if nodes.iter().all(|node| node.value == Value::Null) => Relevance::Empty,
-        Some(nodes) if nodes.iter().any(documents::is_manifest) => Relevance::Context,
-        Some(_) if may_have_config_keys() && has_config_map_without_kind(text) => Relevance::RocketMq,
-        Some(nodes) if nodes.iter().any(is_values) => Relevance::RocketMq,
-        None if SkippedFile::classify(text, None).is_some() => Relevance::Context,
-        None if has_values_keys(text) => Relevance::RocketMq,
-        None if may_have_objects => Relevance::Invalid,
-        _ => Relevance::Unrelated,
+    if nodes.iter().all(|node| node.value == Value::Null) {
+        Relevance::Empty
+    } else if nodes.iter().any(documents::is_manifest) {
+        Relevance::Context
+    } else if (may_have_config_keys() && has_config_map_without_kind(text)) || nodes.iter().any(is_values) {
+        Relevance::RocketMq
+    } else {
+        Relevance::Unrelated
+    }
+}
+
+/// Classifies a file that does not mention RocketMQ and is not valid YAML, such as a Helm template.
+fn classify_invalid_yaml(text: &str, may_have_objects: bool) -> Relevance {
+    if SkippedFile::classify(text, None).is_some() {
+        Relevance::Context
+    } else if has_values_keys(text) {
+        Relevance::RocketMq
+    } else if may_have_objects {
+        Relevance::Invalid
+    } else {
+        Relevance::Unrelated
     }
 }
 

@@ -37,10 +37,12 @@ impl<'a> Server<'a> {
         component: &'a DiscoveredComponent,
         object: &'a Node,
     ) -> Option<Self> {
-        let (workload, container) = (inventory.workload(component)?, component.container.as_ref()?);
+        let workload = inventory.workload(component)?;
+        let container = component.container.as_ref()?;
         let mut path = container.path.clone();
         // Drop the container's index and the `containers` key to get the path of the Pod spec.
-        path.pop().and(path.pop())?;
+        path.pop()?;
+        path.pop()?;
         let pod = PodSpec::new(object.at(&path)?);
         let container_spec = view::Container::new(object.at(&container.path)?);
         let scripts = inventory.scripts(component, pod.node());

@@ -24,8 +24,15 @@ pub(super) struct ServerConfig {
     pub(super) completeness: Completeness,
     /// True if the model checks already validate this config's keys, so manifest checks must not report them again.
     pub(super) is_checked_by_model: bool,
-    /// The location of a JSON syntax error in the file, and whether truncation caused the error.
-    pub(super) json_error: Option<(Option<Location>, bool)>,
+    pub(super) json_error: Option<JsonSyntaxError>,
+}
+
+/// A syntax error in a JSON config file.
+#[derive(Clone, Copy)]
+pub(super) struct JsonSyntaxError {
+    pub(super) location: Option<Location>,
+    /// True if the file ends before the JSON document is complete.
+    pub(super) is_truncated: bool,
 }
 
 /// How much of a server's config is known.
@@ -76,16 +83,14 @@ impl ServerConfig {
             (Config::Files(_) | Config::None, Ok(entries)) => (entries, Completeness::Complete),
             // The server does not read a known file directly, so derive what is certain from its scripts.
             (_, file_config) => {
-                // `written` holds the config entries that the scripts write.
-                let written = if component.role == Role::Broker { scripts.written(sources) } else { Vec::new() };
-                let role_entries = role_from_variables(component, scripts);
-                is_checked_by_model &= written.is_empty();
-                match file_config {
-                    Err(_) if written.is_empty() => (Vec::new(), Completeness::Unknown),
-                    file_config => (
-                        [apply_script_edits(file_config.unwrap_or_default(), written, scripts), role_entries].concat(),
-                        Completeness::Scripted(key_source_text(inventory, component, scripts)),
-                    ),
+                let script_entries = if component.role == Role::Broker { scripts.written(sources) } else { Vec::new() };
+                is_checked_by_model &= script_entries.is_empty();
+                if file_config.is_err() && script_entries.is_empty() {
+                    (Vec::new(), Completeness::Unknown)
+                } else {
+                    let mut entries = apply_script_edits(file_config.unwrap_or_default(), script_entries, scripts);
+                    entries.extend(role_from_variables(component, scripts));
+                    (entries, Completeness::Scripted(key_source_text(inventory, component, scripts)))
                 }
             }
         };
@@ -104,8 +109,10 @@ impl ServerConfig {
 
     /// Returns true if `key` is certainly unset or empty.
     pub(super) fn lacks_key(&self, key: &str) -> bool {
+        if self.json_error.is_some() {
+            return false;
+        }
         match &self.completeness {
-            _ if self.json_error.is_some() => false,
             Completeness::Complete | Completeness::PerPod => self.value(key).is_none_or(str::is_empty),
             // A start script can set only the keys that occur in its own text or in its inputs.
             Completeness::Scripted(inputs) => inputs.as_ref().is_some_and(|text| !text.contains(&normalize_key(key))),
@@ -136,10 +143,11 @@ impl Deref for ServerConfig {
     }
 }
 
-/// Returns the location of the JSON syntax error in `file`, and whether truncation caused the error.
-fn locate_json_error(sources: &Sources, file: &ConfigText) -> Option<(Option<Location>, bool)> {
+/// Returns the JSON syntax error in `file`, if it has one, with the line number resolved to a source location.
+fn locate_json_error(sources: &Sources, file: &ConfigText) -> Option<JsonSyntaxError> {
     let error = file.json_error()?;
-    Some((ConfigLocator::new(sources, file).line(error.line), error.is_truncated))
+    let location = ConfigLocator::new(sources, file).line(error.line);
+    Some(JsonSyntaxError { location, is_truncated: error.is_truncated })
 }
 
 pub(super) fn config_file_kind(role: Role) -> ConfigFile {
@@ -168,7 +176,7 @@ fn apply_script_edits(
         // A value of one or two characters could occur in a `sed` command by coincidence.
         sed_commands.iter().any(|edit| edit.contains(entry.key.as_str()) || (value.len() > 2 && edit.contains(value)))
     };
-    entries.retain(|line| !is_edited(line) && !scripts.mention(&[&line.key]));
+    entries.retain(|entry| !is_edited(entry) && !scripts.mention(&[&entry.key]));
     let mut writes_by_key: BTreeMap<String, usize> = BTreeMap::new();
     for entry in &script_entries {
         *writes_by_key.entry(entry.key.value.clone()).or_default() += 1;
@@ -193,7 +201,8 @@ fn role_from_variables(component: &DiscoveredComponent, scripts: &Scripts) -> Ve
 /// concatenated and normalized. Returns `None` if some of those sources are not in the input.
 fn key_source_text(inventory: &Inventory, component: &DiscoveredComponent, scripts: &Scripts) -> Option<String> {
     const IMAGE_CONFIG_KEYS: &str = "brokerClusterName brokerName brokerId brokerRole";
-    let (container, workload) = (component.container.as_ref()?, inventory.workload(component)?);
+    let container = component.container.as_ref()?;
+    let workload = inventory.workload(component)?;
     let is_persistent_config = |mount: &Mount| {
         mount.path.contains("conf") && workload.volume(mount).is_some_and(|volume| volume.source.is_persistent())
     };

@@ -90,26 +90,25 @@ fn assess_option(pair: &ObjectPair<'_>, path: &[&str], change: &Change<'_>) -> O
         // separately.
         ["args", option] if agent::jvm_option(option).is_some() => {
             let is_broker_option = |value: &Value| {
-                matches!(
-                    value.as_str().and_then(|text| text.strip_prefix(option)),
-                    Some("=broker" | "=broker,election")
-                )
+                let option_value = value.as_str().and_then(|text| text.strip_prefix(option));
+                matches!(option_value, Some("=broker" | "=broker,election"))
             };
-            // The sidecar's second argument lists its disabled features.
-            let has_election = |resource: &ObjectVersion<'_>| {
-                let mut containers = resource.value.pod_spec().items("containers").iter();
-                containers.any(|container| match agent::arguments(command_line(container)) {
-                    Some(mut arguments) => arguments.nth(1).is_some_and(|disabled| !disabled.contains("election")),
-                    None => false,
-                })
-            };
-            (is_broker_option(change.old)
+            let is_election_toggle = is_broker_option(change.old)
                 && is_broker_option(change.new)
-                && has_election(&pair.old) != has_election(&pair.new))
-            .then_some(Verdict::Covered)
+                && has_election(&pair.old) != has_election(&pair.new);
+            is_election_toggle.then_some(Verdict::Covered)
         }
         _ => None,
     }
+}
+
+/// Returns true if the workload has a coordinator sidecar whose `election` feature is enabled.
+fn has_election(resource: &ObjectVersion<'_>) -> bool {
+    resource.value.pod_spec().items("containers").iter().any(|container| {
+        let Some(mut arguments) = agent::arguments(command_line(container)) else { return false };
+        // The sidecar's second argument lists its disabled features.
+        arguments.nth(1).is_some_and(|disabled_features| !disabled_features.contains("election"))
+    })
 }
 
 /// Returns true if a change in the container `name` only replaces a script with the agent, or the reverse.
@@ -133,15 +132,19 @@ fn replaces_script(containers: [&Value; 2], name: &str, path: &[&str], change: &
         }
         // Earlier releases started the proxy's JVM from a script. Removing the script shifts every positional argument.
         ["args"] | ["args" | "command", _] if name == "proxy" => {
-            let [old, new] = containers.map(|container| {
-                let all = ["command", "args"].into_iter().flat_map(|list| positional_arguments(container.items(list)));
-                let all: Vec<&str> = all.collect();
-                all.strip_prefix(&["bash", "/etc/rocketmq/proxy.sh", "start"]).unwrap_or(&all).to_vec()
-            });
-            old == new && path.get(1).is_none_or(|key| key.parse::<usize>().is_ok())
+            let [old_arguments, new_arguments] = containers.map(proxy_arguments_without_script);
+            let is_positional = path.get(1).is_none_or(|key| key.parse::<usize>().is_ok());
+            is_positional && old_arguments == new_arguments
         }
         _ => false,
     }
+}
+
+/// Returns the positional arguments of a proxy container, without the leading call of the legacy start script.
+fn proxy_arguments_without_script(container: &Value) -> Vec<&str> {
+    let arguments: Vec<&str> =
+        ["command", "args"].into_iter().flat_map(|list| positional_arguments(container.items(list))).collect();
+    arguments.strip_prefix(&["bash", "/etc/rocketmq/proxy.sh", "start"]).unwrap_or(&arguments).to_vec()
 }
 
 /// Returns the `command` of a container, followed by its `args`.

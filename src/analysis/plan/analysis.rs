@@ -142,9 +142,11 @@ impl Analysis {
             let (Ok(mode), Ok(write_quorum)) = (&brokers.mode, &brokers.acknowledged) else { continue };
             // `teams` holds the Pods of each broker group.
             for pod_group in &brokers.teams {
-                self.group_by_pod_key
-                    .extend(pod_group.pods.iter().map(|pod| (pod_key(workload, pod), self.groups.len())));
-                self.group_by_pod_name.extend(pod_group.pods.iter().map(|pod| (pod.clone(), self.groups.len())));
+                let group_index = self.groups.len();
+                for pod in &pod_group.pods {
+                    self.group_by_pod_key.insert(pod_key(workload, pod), group_index);
+                    self.group_by_pod_name.insert(pod.clone(), group_index);
+                }
                 let namespace = workload.identity.namespace.clone();
                 self.groups.push(ReplicaGroup {
                     namespace,
@@ -159,12 +161,11 @@ impl Analysis {
     /// Returns the broker group that contains the Pod named `pod`. `workload` comes from the other side of the
     /// comparison (old or new manifests), so an omitted namespace matches any namespace.
     pub(super) fn find_matching_group(&self, workload: &Workload, pod: &str) -> Option<&ReplicaGroup> {
-        let index = match workload.identity.namespace {
-            None => self.group_by_pod_name.get(pod),
-            Some(_) => self
-                .group_by_pod_key
-                .get(&pod_key(workload, pod))
-                .or_else(|| self.group_by_pod_key.get(&format!("/{pod}"))),
+        let index = if workload.identity.namespace.is_none() {
+            self.group_by_pod_name.get(pod)
+        } else {
+            let find_without_namespace = || self.group_by_pod_key.get(&format!("/{pod}"));
+            self.group_by_pod_key.get(&pod_key(workload, pod)).or_else(find_without_namespace)
         };
         self.groups.get(*index?)
     }

@@ -71,10 +71,15 @@ impl EffectCollector {
         if is_new_effect {
             self.entries.push(RankedEffect { effect, rank, listed: BTreeSet::new() });
         }
-        let Some(RankedEffect { effect, listed, .. }) = self.entries.get_mut(entry_index) else { return };
-        let mut is_unlisted = |text: &String| !text.is_empty() && listed.insert(text.clone());
-        effect.objects.extend(Some(object.to_owned()).filter(&mut is_unlisted));
-        effect.changes.extend(changes.into_iter().filter(is_unlisted));
+        let Some(entry) = self.entries.get_mut(entry_index) else { return };
+        if !object.is_empty() && entry.listed.insert(object.to_owned()) {
+            entry.effect.objects.push(object.to_owned());
+        }
+        for change in changes {
+            if !change.is_empty() && entry.listed.insert(change.clone()) {
+                entry.effect.changes.push(change);
+            }
+        }
     }
 
     /// Returns the highest severity so far.

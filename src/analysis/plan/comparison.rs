@@ -67,7 +67,8 @@ impl<'a> Comparison<'a> {
         // `kubectl get all` lists these kinds together with Services. If the input has a Service, assume that the
         // command also listed these kinds.
         let is_in_get_all = matches!(kind, "DaemonSet" | "Deployment" | "Job" | "CronJob" | "HorizontalPodAutoscaler");
-        self.old.is_live && !self.old.kinds.contains(kind) && !(is_in_get_all && self.old.kinds.contains("Service"))
+        let was_listed = self.old.kinds.contains(kind) || (is_in_get_all && self.old.kinds.contains("Service"));
+        self.old.is_live && !was_listed
     }
 
     /// Returns true if at least one broker can become master and has write permission (`brokerPermission`) after the

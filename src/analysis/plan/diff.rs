@@ -87,39 +87,40 @@ impl Change<'_> {
         }
         let fields: Vec<&str> =
             self.segments.iter().filter(|segment| segment.item.is_none()).map(|segment| &*segment.key).collect();
-        let is_known = match fields.as_slice() {
+        let is_non_secret = match fields.as_slice() {
             [.., map, _] if redact::is_non_secret_map(map) => true,
             [.., field] => redact::is_non_secret_field(field) || value.is_number() || value.is_boolean(),
             [] => false,
         };
-        self.is_built_in && is_known && !fields.into_iter().any(redact::is_free_text_field)
+        self.is_built_in && is_non_secret && !fields.into_iter().any(redact::is_free_text_field)
     }
 
     /// Returns the change as one line, without secrets.
     pub(super) fn text(&self) -> String {
+        let [old_text, new_text] = self.values();
+        // For `format_change`, `None` is an absent field, and `Some(None)` is a value that must not be printed.
+        let [old, new] = [(self.old, old_text.as_deref()), (self.new, new_text.as_deref())].map(|(value, text)| {
+            // The text of an unset field is its default, which is never secret.
+            if value.is_null() { text.map(Some) } else { Some(text.filter(|_| self.is_printable(value))) }
+        });
+        format_change(&self.display_path(), old, new)
+    }
+
+    /// Returns the path of the field without its leading `spec` segments, and with list items as `list[key]`.
+    fn display_path(&self) -> String {
         let path = self.path();
-        // The printed path omits the longest of these prefixes, and shows list items as `list[key]`.
-        let prefixes: [&[&str]; 3] = [&POD_SPEC_PATH, &["spec", "template"], &["spec"]];
-        let is_prefix = |prefix: &&&[&str]| path.len() > prefix.len() && path.starts_with(prefix);
+        let longest_first: [&[&str]; 3] = [&POD_SPEC_PATH, &["spec", "template"], &["spec"]];
+        let prefix = longest_first.into_iter().find(|prefix| path.len() > prefix.len() && path.starts_with(prefix));
         let mut name = String::new();
-        let prefix_length = prefixes.iter().find(is_prefix).map_or(0, |prefix| prefix.len());
-        for segment in self.segments.iter().skip(prefix_length) {
-            let (open, close) =
-                if segment.item.is_some() { ("[", "]") } else { (if name.is_empty() { "" } else { "." }, "") };
-            name.extend([open, &segment.key, close]);
+        for segment in self.segments.iter().skip(prefix.unwrap_or_default().len()) {
+            if segment.item.is_some() {
+                name.extend(["[", segment.key.as_str(), "]"]);
+            } else {
+                let separator = if name.is_empty() { "" } else { "." };
+                name.extend([separator, segment.key.as_str()]);
+            }
         }
-        let [old, new] = self.values();
-        // `None` is an absent field, and `Some(None)` is a value that must not be printed.
-        let show = |text: Option<String>, value: &Value| match text {
-            Some(text) if value.is_null() || self.is_printable(value) => Some(Some(text)),
-            None if value.is_null() => None,
-            _ => Some(None),
-        };
-        format_change(
-            &name,
-            show(old, self.old).as_ref().map(Option::as_deref),
-            show(new, self.new).as_ref().map(Option::as_deref),
-        )
+        name
     }
 }
 
@@ -142,12 +143,11 @@ pub(super) fn format_change(name: &str, old: Option<Option<&str>>, new: Option<O
 /// Returns the first line of `text`, cut to 80 characters. An ellipsis marks omitted text.
 fn abbreviate(text: &str) -> String {
     const MAX_CHARS: usize = 80;
-    let start: String = text.chars().take_while(|ch| *ch != '\n').take(MAX_CHARS).collect();
-    match start.len() {
-        0 if text.is_empty() => "\"\"".to_owned(),
-        length if length < text.len() => start + "…",
-        _ => start,
+    if text.is_empty() {
+        return "\"\"".to_owned();
     }
+    let start: String = text.chars().take_while(|ch| *ch != '\n').take(MAX_CHARS).collect();
+    if start.len() < text.len() { start + "…" } else { start }
 }
 
 /// Returns the differences between two versions of an object. Only built-in kinds have known defaults.
@@ -178,8 +178,11 @@ impl<'a> Differ<'a, '_> {
             .segments
             .last()
             .is_some_and(|segment| segment.item.is_some() || FIELDS_SIGNIFICANT_IF_EMPTY.contains(&&*segment.key));
+        if is_one_sided && is_atomic {
+            self.record_change([old, new], None, false);
+            return;
+        }
         match (old, new) {
-            _ if is_one_sided && is_atomic => self.record_change([old, new], None, false),
             (Value::Object(_) | Value::Null, Value::Object(_) | Value::Null) => {
                 let keys = [old, new]
                     .into_iter()
@@ -201,20 +204,25 @@ impl<'a> Differ<'a, '_> {
     fn compare_scalars(&mut self, [old, new]: [&'a Value; 2], [old_parent, new_parent]: [&Value; 2]) {
         let path: Vec<&str> = self.segments.iter().map(|segment| segment.key.as_str()).collect();
         let is_unset = |value: &Value| value.is_null() || (value.as_str() == Some("") && !is_free_form(&path));
-        let parent = if is_unset(old) { Some(old_parent) } else { is_unset(new).then_some(new_parent) };
-        let default = parent.filter(|_| self.is_built_in).and_then(|parent| field_default(self.kind, &path, parent));
+        let default = if self.is_built_in && is_unset(old) {
+            field_default(self.kind, &path, old_parent)
+        } else if self.is_built_in && is_unset(new) {
+            field_default(self.kind, &path, new_parent)
+        } else {
+            None
+        };
         let is_quantity =
             matches!(path.as_slice(), [.., "requests" | "limits" | "capacity" | "hard", _] | [.., "sizeLimit"]);
-        let [before, after] = [old, new].map(|value| {
+        let normalize = |value: &Value| {
             let text = if is_unset(value) {
-                default.clone()
+                default.clone()?
             } else {
-                scalar_to_string(value).or_else(|| Some(value.to_string()))
+                scalar_to_string(value).unwrap_or_else(|| value.to_string())
             };
-            let amount = text.as_deref().filter(|_| is_quantity).and_then(Quantity::parse);
-            amount.map(|amount| amount.milli().to_string()).or(text)
-        });
-        if before != after {
+            let quantity = if is_quantity { Quantity::parse(&text) } else { None };
+            Some(quantity.map_or(text, |quantity| quantity.milli().to_string()))
+        };
+        if normalize(old) != normalize(new) {
             self.record_change([old, new], default, false);
         }
     }
@@ -222,37 +230,39 @@ impl<'a> Differ<'a, '_> {
     /// Records the differences between two lists. Objects and command-line arguments are matched by key and compared
     /// one by one. Other lists are compared as a whole.
     fn compare_lists(&mut self, [old, new]: [&'a Value; 2]) {
-        let list = self.segments.last().map_or("", |segment| &segment.key);
+        let field_name = self.segments.last().map_or("", |segment| &segment.key);
         // The command of a probe or hook is compared as a whole.
         let is_command =
-            matches!(list, "args" | "command") && self.segments.iter().all(|segment| segment.key != "exec");
-        let [before, after] = [old, new].map(|list| list.as_array().map_or(&[][..], Vec::as_slice));
-        if !is_command && !before.iter().chain(after).any(Value::is_object) {
-            if before != after {
+            matches!(field_name, "args" | "command") && self.segments.iter().all(|segment| segment.key != "exec");
+        let [old_items, new_items] = [old, new].map(|list| list.as_array().map_or(&[][..], Vec::as_slice));
+        let has_keys = is_command || old_items.iter().chain(new_items).any(Value::is_object);
+        if !has_keys {
+            if old_items != new_items {
                 self.record_change([old, new], None, false);
             }
             return;
         }
-        let [before, after] =
-            [before, after].map(|items| if is_command { key_arguments(items) } else { key_list_items(list, items) });
+        let [old_keyed, new_keyed] = [old_items, new_items]
+            .map(|items| if is_command { key_arguments(items) } else { key_list_items(field_name, items) });
         let mut pairs: BTreeMap<&str, [&Value; 2]> = BTreeMap::new();
-        for (key, item) in &before {
+        for (key, item) in &old_keyed {
             pairs.insert(key, [item, &ABSENT]);
         }
-        for (key, item) in &after {
-            let [_, new] = pairs.entry(key).or_insert([&ABSENT; 2]);
-            *new = item;
+        for (key, item) in &new_keyed {
+            let [_, new_item] = pairs.entry(key).or_insert([&ABSENT; 2]);
+            *new_item = item;
         }
-        let is_common =
-            |key: &&String| pairs.get(key.as_str()).is_some_and(|[old, new]| !old.is_null() && !new.is_null());
-        let is_reordered =
-            before.iter().map(|(key, _)| key).filter(is_common).ne(after.iter().map(|(key, _)| key).filter(is_common));
+        let is_in_both =
+            |key: &&String| pairs.get(key.as_str()).is_some_and(|pair| pair.iter().all(|item| !item.is_null()));
+        let old_order = old_keyed.iter().map(|(key, _)| key).filter(is_in_both);
+        let new_order = new_keyed.iter().map(|(key, _)| key).filter(is_in_both);
+        let is_reordered = old_order.ne(new_order);
         if is_reordered {
             self.record_change([old, new], None, is_reordered);
         }
-        for (key, [old, new]) in pairs {
-            self.segments.push(PathSegment { key: key.to_owned(), item: Some(old) });
-            self.compare([old, new], [&ABSENT; 2]);
+        for (key, [old_item, new_item]) in pairs {
+            self.segments.push(PathSegment { key: key.to_owned(), item: Some(old_item) });
+            self.compare([old_item, new_item], [&ABSENT; 2]);
             self.segments.pop();
         }
     }
@@ -287,7 +297,9 @@ fn key_list_items<'a>(field_name: &str, items: &'a [Value]) -> Vec<(String, &'a 
 
 /// Pairs each command-line argument with a key: its option name, or its index among the positional arguments.
 fn key_arguments(items: &[Value]) -> Vec<(String, &Value)> {
-    let (mut keyed, mut positional_indexes, mut rest) = (Vec::new(), 0.., items.iter());
+    let mut keyed = Vec::new();
+    let mut positional_count = 0_usize;
+    let mut rest = items.iter();
     let mut follows_secret_option = false;
     while let Some(item) = rest.next() {
         let text = item.as_str().unwrap_or("");
@@ -295,11 +307,14 @@ fn key_arguments(items: &[Value]) -> Vec<(String, &Value)> {
         // What follows `--password` is a value, even if it looks like an option.
         let name = option_name(text).filter(|_| !follows_secret_option);
         follows_secret_option = text.starts_with('-') && !text.contains('=') && redact::is_secret_name(text);
-        keyed.push(match (value, name) {
-            (Some(value), _) => (text.to_owned(), value),
-            (None, Some(name)) => (name.to_owned(), item),
-            (None, None) => (positional_indexes.next().unwrap_or(usize::MAX).to_string(), item),
-        });
+        if let Some(value) = value {
+            keyed.push((text.to_owned(), value));
+        } else if let Some(name) = name {
+            keyed.push((name.to_owned(), item));
+        } else {
+            keyed.push((positional_count.to_string(), item));
+            positional_count += 1;
+        }
     }
     make_keys_unique(keyed.into_iter())
 }
@@ -314,15 +329,20 @@ pub(super) fn positional_arguments(items: &[Value]) -> impl Iterator<Item = &str
 
 /// Returns the name of a JVM option or long option, without the value.
 pub(super) fn option_name(argument: &str) -> Option<&str> {
-    let option_without_separator =
-        ["-Xms", "-Xmx", "-Xmn", "-Xss", "-Xlog"].into_iter().find(|option| argument.starts_with(option));
-    let is_named = ["-D", "-X", "--"].iter().any(|prefix| argument.starts_with(prefix));
+    let options_without_separator = ["-Xms", "-Xmx", "-Xmn", "-Xss", "-Xlog"];
+    if let Some(option) = options_without_separator.into_iter().find(|option| argument.starts_with(option)) {
+        return Some(option);
+    }
+    if let Some(option) = agent::jvm_option(argument) {
+        return Some(option);
+    }
+    if !["-D", "-X", "--"].iter().any(|prefix| argument.starts_with(prefix)) {
+        return None;
+    }
     // The option name is printed, but its value may be secret, so cut at the first character that could start a value.
-    let is_end =
-        |ch: char| !ch.is_ascii_alphanumeric() && !".+-_".contains(ch) && (ch != ':' || !argument.starts_with("-XX:"));
-    option_without_separator
-        .or_else(|| agent::jvm_option(argument))
-        .or_else(|| argument.split(is_end).next().filter(|_| is_named))
+    let allows_colon = argument.starts_with("-XX:");
+    let is_name_char = |ch: char| ch.is_ascii_alphanumeric() || ".+-_".contains(ch) || (ch == ':' && allows_colon);
+    argument.split(|ch: char| !is_name_char(ch)).next()
 }
 
 /// Makes repeated keys unique by appending `#2`, `#3` and so on.

@@ -72,22 +72,28 @@ impl FindingCollector {
     /// Records a diagnostic. A warning or error also gets a `Finding`, whose message is shared with equal findings.
     pub(super) fn add(&mut self, diagnostic: &Diagnostic) {
         let Diagnostic { code, severity, location, .. } = *diagnostic;
+        let mut finding = None;
         // `said` holds the translatable texts of a diagnostic, starting with its main message.
-        let message = diagnostic.said.first().filter(|_| severity > diagnostic::Severity::Info).map(|message| {
-            let shared = self.messages.get(message).map_or_else(|| Arc::new(message.clone()), Arc::clone);
-            self.messages.insert(Arc::clone(&shared));
-            shared
-        });
-        let is_error = severity == diagnostic::Severity::Error;
-        self.reported.push((code, location, message.map(|message| Finding { code, is_error, message, object: None })));
+        if severity > diagnostic::Severity::Info
+            && let Some(main_message) = diagnostic.said.first()
+        {
+            let message = self.messages.get(main_message).map_or_else(|| Arc::new(main_message.clone()), Arc::clone);
+            self.messages.insert(Arc::clone(&message));
+            let is_error = severity == diagnostic::Severity::Error;
+            finding = Some(Finding { code, is_error, message, object: None });
+        }
+        self.reported.push((code, location, finding));
     }
 
     /// Returns the distinct root-cause findings, each attributed to the object that contains it. `object_offsets` holds
     /// the file and the start offset of each object.
     pub(super) fn finish(self, object_offsets: &[Option<(SourceId, usize)>]) -> Vec<Finding> {
         let mut object_by_offset = BTreeMap::new();
-        object_by_offset
-            .extend(object_offsets.iter().enumerate().filter_map(|(index, start)| Some(((*start)?, index))));
+        for (index, offset) in object_offsets.iter().enumerate() {
+            if let Some(offset) = offset {
+                object_by_offset.insert(*offset, index);
+            }
+        }
         let mut is_root_cause =
             lint::root_cause_filter(self.reported.iter().map(|(code, location, _)| (*code, *location)));
         let (mut seen, mut findings) = (BTreeSet::new(), Vec::new());

@@ -44,7 +44,9 @@ fn flatten_lists(document: Node) -> Vec<Node> {
 
 /// Returns an object as compact JSON, without its status.
 pub(super) fn comparable_json(identity: &Identity, mut object: Value) -> Box<str> {
-    object.as_object_mut().and_then(|fields| fields.remove("status"));
+    if let Some(fields) = object.as_object_mut() {
+        fields.remove("status");
+    }
     if identity.is_kind("", "Secret") {
         decode_secret(&mut object);
     }

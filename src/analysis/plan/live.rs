@@ -62,24 +62,8 @@ pub(super) struct Status {
 impl Status {
     /// Records the live state of a Node, Pod, Service, StatefulSet or Deployment.
     pub(super) fn record_object(&mut self, identity: &Identity, object: &Value) {
-        if identity.kind == "Node" {
-            self.record_zone(&identity.name, object);
-        }
         match identity.kind.as_str() {
-            "Node" if object.at("spec.unschedulable") == true => {
-                self.cordoned_nodes.insert(identity.name.clone());
-            }
-            "Node" => {
-                self.schedulable_nodes += 1;
-                for (resource, amount) in object.at("status.allocatable").as_object().into_iter().flatten() {
-                    let amount = scalar_to_string(amount)
-                        .as_deref()
-                        .and_then(Quantity::parse)
-                        .map_or(0, |amount| amount.milli());
-                    let max = self.max_allocatable.entry(resource.clone()).or_default();
-                    *max = amount.max(*max);
-                }
-            }
+            "Node" => self.record_node(&identity.name, object),
             "Pod" => {
                 let Some(node) = object.text("spec.nodeName") else { return };
                 self.node_by_pod.insert(identity.name.clone(), node.to_owned());
@@ -103,6 +87,22 @@ impl Status {
         }
     }
 
+    /// Records the zone of the Node `name`, and either that it is cordoned or how much it can allocate.
+    fn record_node(&mut self, name: &str, node: &Value) {
+        self.record_zone(name, node);
+        if node.at("spec.unschedulable") == true {
+            self.cordoned_nodes.insert(name.to_owned());
+            return;
+        }
+        self.schedulable_nodes += 1;
+        for (resource, value) in node.at("status.allocatable").as_object().into_iter().flatten() {
+            let quantity = scalar_to_string(value).as_deref().and_then(Quantity::parse);
+            let amount = quantity.map_or(0, |quantity| quantity.milli());
+            let max = self.max_allocatable.entry(resource.clone()).or_default();
+            *max = amount.max(*max);
+        }
+    }
+
     /// Records the zone of the Node `name`, and whether that zone has a schedulable node.
     fn record_zone(&mut self, name: &str, node: &Value) {
         let Some(zone) = node.at("metadata.labels").field(ZONE_LABEL).as_str() else {
@@ -110,7 +110,8 @@ impl Status {
             return;
         };
         self.zone_by_node.insert(name.to_owned(), zone.to_owned());
-        *self.is_zone_schedulable.entry(zone.to_owned()).or_default() |= node.at("spec.unschedulable") != true;
+        let is_node_schedulable = node.at("spec.unschedulable") != true;
+        *self.is_zone_schedulable.entry(zone.to_owned()).or_default() |= is_node_schedulable;
     }
 
     pub(super) fn has_nodes(&self) -> bool {
@@ -287,12 +288,12 @@ impl<'a> FieldOwnership<'a> {
     /// If the last apply is not recorded, the result is a guess.
     fn owns(&self, object: &Value, change: &Change<'_>) -> bool {
         let path = change.path();
+        let is_helm_key =
+            matches!(path.as_slice(), [.., "labels" | "annotations", key] if key.starts_with("meta.helm.sh/"));
         match self {
             Self::Unrecorded => !is_managed_by_others(object, &path),
             // Helm adds these keys itself, so omitting them from a manifest does not remove them.
-            _ if matches!(path.as_slice(), [.., "labels" | "annotations", key] if key.starts_with("meta.helm.sh/")) => {
-                false
-            }
+            _ if is_helm_key => false,
             Self::ManagedFields(fields) => change.segments.iter().try_fold(*fields, managed_field).is_some(),
             Self::LastApplied(applied) => change.segments.iter().try_fold(applied, applied_field).is_some(),
         }
@@ -308,27 +309,26 @@ fn managed_field<'a>(fields: &'a Value, segment: &PathSegment<'_>) -> Option<&'a
     }
     // `fieldsV1` names a field `f:NAME`, and a list item `k:` followed by its key fields as JSON.
     let Some(item) = segment.item else { return entries.get(&format!("f:{}", segment.key)) };
-    let is_item = |key: &str| {
-        let keys = key.strip_prefix("k:").and_then(|keys| serde_json::from_str::<Value>(keys).ok());
-        keys.as_ref()
-            .and_then(Value::as_object)
-            .is_some_and(|keys| keys.iter().all(|(key, value)| item.field(key) == value))
+    let is_item = |entry_name: &str| {
+        let Some(json) = entry_name.strip_prefix("k:") else { return false };
+        let Ok(Value::Object(key_fields)) = serde_json::from_str::<Value>(json) else { return false };
+        key_fields.iter().all(|(name, value)| item.field(name) == value)
     };
     entries.iter().find(|(key, _)| is_item(key)).map(|(_, fields)| fields)
 }
 
 /// Returns the part of the last applied configuration for one path segment; `None` if it lacks that field.
 fn applied_field<'a>(applied: &'a Value, segment: &PathSegment<'_>) -> Option<&'a Value> {
-    // `None` is a field, `Some(Some(name))` is a named list item, and `Some(None)` is an unnamed list item.
-    let item_name = segment.item.map(|item| item.text("name").or_else(|| item.text("metadata.name")));
-    match item_name {
-        None if applied.is_array() => Some(applied),
-        None => applied.get(&segment.key),
-        Some(Some(name)) if !applied.is_null() => {
-            let is_named = |item: &&Value| item.text("name").or_else(|| item.text("metadata.name")) == Some(name);
-            applied.as_array()?.iter().find(is_named)
-        }
+    let Some(list_item) = segment.item else {
+        return if applied.is_array() { Some(applied) } else { applied.get(&segment.key) };
+    };
+    match list_item_name(list_item) {
+        Some(name) if !applied.is_null() => applied.as_array()?.iter().find(|item| list_item_name(item) == Some(name)),
         // A list without keys is replaced as a whole.
-        Some(_) => Some(applied),
+        _ => Some(applied),
     }
+}
+
+fn list_item_name(item: &Value) -> Option<&str> {
+    item.text("name").or_else(|| item.text("metadata.name"))
 }

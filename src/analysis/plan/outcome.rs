@@ -57,10 +57,10 @@ fn report_authentication_changes(comparison: &Comparison<'_>, collector: &mut Ef
         };
         record_on_all_brokers(comparison, Rank::Direct, &effect, collector);
     }
-    let had_login =
-        comparison.old.workloads_with_role(Role::Console).count() > comparison.old.analysis.dashboards_without_login;
-    if had_login && comparison.new.analysis.dashboards_without_login > comparison.old.analysis.dashboards_without_login
-    {
+    let old_without_login = comparison.old.analysis.dashboards_without_login;
+    let new_without_login = comparison.new.analysis.dashboards_without_login;
+    let any_had_login = comparison.old.workloads_with_role(Role::Console).count() > old_without_login;
+    if any_had_login && new_without_login > old_without_login {
         for (workload, _) in comparison.new.workloads_with_role(Role::Console) {
             let effect = Effect::new(
                 Severity::Stop,
@@ -162,15 +162,14 @@ fn report_blocked_connections(comparison: &Comparison<'_>, collector: &mut Effec
         if already_blocked.contains(&identify(blocked)) {
             continue;
         }
-        let verdict: Verdict = match blocked.from_role {
-            _ if !blocked.is_certain => unknown(msg!("the policy may deny this connection")),
-            Role::Console | Role::Exporter => Effect::new(
-                Severity::Behind,
-                msg!("A NetworkPolicy blocks connections from RocketMQ Dashboard or the exporter to the servers"),
-            )
-            .into(),
-            _ => Effect::new(Severity::Stop, msg!("A NetworkPolicy blocks required connections between the servers"))
-                .into(),
+        let verdict: Verdict = if !blocked.is_certain {
+            unknown(msg!("the policy may deny this connection"))
+        } else if matches!(blocked.from_role, Role::Console | Role::Exporter) {
+            let message =
+                msg!("A NetworkPolicy blocks connections from RocketMQ Dashboard or the exporter to the servers");
+            Effect::new(Severity::Behind, message).into()
+        } else {
+            Effect::new(Severity::Stop, msg!("A NetworkPolicy blocks required connections between the servers")).into()
         };
         collector.record(&label(&blocked.policy.kind, &blocked.policy.name), describe(blocked), verdict);
     }
@@ -194,21 +193,20 @@ fn report_lost_fault_tolerance(comparison: &Comparison<'_>, collector: &mut Effe
     let is_newly_cut_off = |reason| {
         !old.cut_off.contains(reason) && (had_proxies || !matches!(reason, CutOff::NoProxy | CutOff::AtProxies))
     };
-    // `Messages` is ordered from best to worst, so `old.messages < new.messages` is a regression.
-    let message = match new.messages {
-        Messages::Lost if old.messages < new.messages => {
-            msg!("Fault tolerance is reduced: one node failure can then lose acknowledged messages")
-        }
-        _ if old.sending == Sending::GoesOn && new.sending == Sending::Stops => {
-            msg!("Fault tolerance is reduced: one node failure then blocks producers")
-        }
-        _ if old.messages < new.messages => msg!(
+    // `Messages` is ordered from best to worst.
+    let is_worse_for_messages = new.messages > old.messages;
+    let message = if is_worse_for_messages && matches!(new.messages, Messages::Lost) {
+        msg!("Fault tolerance is reduced: one node failure can then lose acknowledged messages")
+    } else if old.sending == Sending::GoesOn && new.sending == Sending::Stops {
+        msg!("Fault tolerance is reduced: one node failure then blocks producers")
+    } else if is_worse_for_messages {
+        msg!(
             "Fault tolerance is reduced: one node failure then makes some messages unavailable until the node recovers"
-        ),
-        _ if new.cut_off.iter().any(is_newly_cut_off) => {
-            msg!("Fault tolerance is reduced: one node failure then disconnects some clients")
-        }
-        _ => return,
+        )
+    } else if new.cut_off.iter().any(is_newly_cut_off) {
+        msg!("Fault tolerance is reduced: one node failure then disconnects some clients")
+    } else {
+        return;
     };
     record_on_all_brokers(
         comparison,

@@ -39,7 +39,9 @@ pub(crate) fn key_prefix(key: &str) -> &str {
 pub(crate) fn redacted_key(key: &str, value: &str) -> String {
     let is_known = |file_kind| Table::all().last().and_then(|table| intended_key(table, file_kind, key)).is_some();
     let files = [ConfigFile::Broker, ConfigFile::NameServer, ConfigFile::Controller, ConfigFile::Proxy];
-    if value.trim_matches('=').is_empty() && !files.into_iter().any(is_known) {
+    // The `=` padding of a Base64 password is parsed as the separator and the value.
+    let lacks_value = value.trim_matches('=').is_empty();
+    if lacks_value && !files.into_iter().any(is_known) {
         return MASK.to_owned();
     }
     let prefix = key_prefix(key);
@@ -61,17 +63,16 @@ pub(crate) fn ignored_key_severity(
     entry: &ConfigEntry,
     config: &[ConfigEntry],
 ) -> Severity {
-    let changes_effective_config = |intended_key_name: &str| {
-        let is_default = newest_key_definition(file_kind, intended_key_name).is_some_and(|key| {
-            matches!(key.default, DefaultValue::Value(default) if default.eq_ignore_ascii_case(entry.value.trim()))
-        });
-        let is_set =
-            intended_key_name != entry.key.value && config.iter().any(|other| other.key.value == intended_key_name);
-        !is_default && !is_set
-    };
-    let essential =
-        intended_key_name.filter(|intended_key_name| ESSENTIAL_KEYS.split(' ').any(|key| key == *intended_key_name));
-    if essential.is_some_and(changes_effective_config) { Severity::Error } else { Severity::Warning }
+    let Some(name) = intended_key_name else { return Severity::Warning };
+    let is_essential = ESSENTIAL_KEYS.split(' ').any(|key| key == name);
+    if !is_essential {
+        return Severity::Warning;
+    }
+    let is_default = newest_key_definition(file_kind, name).is_some_and(|key| {
+        matches!(key.default, DefaultValue::Value(default) if default.eq_ignore_ascii_case(entry.value.trim()))
+    });
+    let is_set_by_other_line = name != entry.key.value && config.iter().any(|other| other.key.value == name);
+    if is_default || is_set_by_other_line { Severity::Warning } else { Severity::Error }
 }
 
 #[cfg(test)]

@@ -29,12 +29,15 @@ impl HarmfulSetting {
         if !is_match || !(self.is_harmful)(config) {
             return None;
         }
-        let is_last_for_key =
-            !config.is_complete() || config.get(&entry.key).is_some_and(|last| std::ptr::eq(last, entry));
+        // Only in a complete config is a later line with the same key certain to override this one.
+        let is_last_for_key = config.get(&entry.key).is_some_and(|last| std::ptr::eq(last, entry));
+        if config.is_complete() && !is_last_for_key {
+            return None;
+        }
         // Skip proxy configs: a proxy gets its ACL users from the brokers, and needs no metadata provider.
         let is_read_by_server =
             config.role != Role::Proxy && Table::all().any(|table| table.key(config.file_kind(), &entry.key).is_some());
-        (is_last_for_key && is_read_by_server)
+        is_read_by_server
             .then(|| entry.value.finding(self.severity, self.code, self.message).help(self.help))
     }
 }

@@ -6,8 +6,22 @@ use crate::analysis::lint::context::LintContext;
 use crate::analysis::lint::server::Server;
 use crate::diagnostic::{Message, Severity, msg};
 
-/// Why an address does not work, as the severity, message and help of a finding.
-pub(crate) type AddressProblem = (Severity, Message, Message);
+/// Why an address does not work. The rule that reports the problem adds its code and the location.
+pub(crate) struct AddressProblem {
+    pub(crate) severity: Severity,
+    pub(crate) message: Message,
+    pub(crate) help: Message,
+}
+
+impl AddressProblem {
+    pub(crate) fn error(message: impl Into<Message>, help: impl Into<Message>) -> Self {
+        Self { severity: Severity::Error, message: message.into(), help: help.into() }
+    }
+
+    pub(crate) fn warning(message: impl Into<Message>, help: impl Into<Message>) -> Self {
+        Self { severity: Severity::Warning, message: message.into(), help: help.into() }
+    }
+}
 
 pub(crate) fn is_ip_address(host: &str) -> bool {
     host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok()
@@ -47,35 +61,32 @@ pub(crate) struct DnsName<'a> {
 impl<'a> DnsName<'a> {
     /// Parses `host` as an in-cluster name. Returns `None` for an IP address, and for a name that may be external.
     pub(crate) fn parse(context: &LintContext<'_>, client_namespace: Option<&'a str>, host: &'a str) -> Option<Self> {
+        const TOP_LEVEL_DOMAINS: [&str; 7] = ["com", "net", "org", "cn", "io", "local", "internal"];
+        if is_ip_address(host) {
+            return None;
+        }
         let is_service = |name| context.service(None, name).is_some();
-        // True if `pod` belongs to a StatefulSet. Without a namespace, `service` must also be its `serviceName`.
-        let is_pod = |pod: &str, namespace, service| {
-            let stateful_set = pod.rsplit_once('-').and_then(|(name, _)| context.stateful_set(namespace, name));
-            stateful_set.is_some_and(|stateful_set| {
-                stateful_set.ordinal(pod).is_some()
-                    && (namespace.is_some()
-                        || stateful_set.service_name.as_ref().is_some_and(|name| name.value == service))
-            })
-        };
         // Without the `svc` label, a name is ambiguous, so the Services and Pods in the input decide its form.
         let (pod, service, namespace) = match *host.split('.').collect::<Vec<&str>>() {
-            _ if is_ip_address(host) => return None,
             [service] => (None, service, client_namespace),
             [service, namespace, "svc", ..] => (None, service, Some(namespace)),
             [pod, service, namespace, "svc", ..] => (Some(pod), service, Some(namespace)),
-            [pod, service] if (is_service(service) || is_pod(pod, None, service)) && !is_service(pod) => {
+            [pod, service]
+                if (is_service(service) || is_stateful_set_pod(context, pod, service, None)) && !is_service(pod) =>
+            {
                 (Some(pod), service, client_namespace)
             }
             // A name such as `mq.com` is external, even if a Service is named `mq`.
             [service, namespace]
                 if is_service(service)
-                    && !["com", "net", "org", "cn", "io", "local", "internal"].contains(&namespace) =>
+                    && !TOP_LEVEL_DOMAINS.contains(&namespace) =>
             {
                 (None, service, Some(namespace))
             }
             [pod, service, namespace]
                 if is_service(service)
-                    || (is_pod(pod, Some(namespace), service) && client_namespace == Some(namespace)) =>
+                    || (is_stateful_set_pod(context, pod, service, Some(namespace))
+                        && client_namespace == Some(namespace)) =>
             {
                 (Some(pod), service, Some(namespace))
             }
@@ -83,6 +94,14 @@ impl<'a> DnsName<'a> {
         };
         Some(Self { pod, service, namespace })
     }
+}
+
+/// Returns true if `pod` belongs to a StatefulSet. Without a namespace, `service` must also be its `serviceName`.
+fn is_stateful_set_pod(context: &LintContext<'_>, pod: &str, service: &str, namespace: Option<&str>) -> bool {
+    let Some((name, _ordinal)) = pod.rsplit_once('-') else { return false };
+    let Some(stateful_set) = context.stateful_set(namespace, name) else { return false };
+    let has_service_name = stateful_set.service_name.as_ref().is_some_and(|name| name.value == service);
+    stateful_set.ordinal(pod).is_some() && (namespace.is_some() || has_service_name)
 }
 
 /// Returns true if the Pod sets `hostAliases` or `dnsConfig`, so it may resolve names without the cluster DNS.
@@ -103,7 +122,8 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
     let (stateful_set, _) = pod.rsplit_once('-')?;
     let set_in_named_namespace = context.stateful_set(name.namespace, stateful_set);
     let workload = set_in_named_namespace.or_else(|| context.stateful_set(server.namespace(), stateful_set))?;
-    let (ordinal, service) = (workload.ordinal(pod)?, &workload.service_name.as_ref()?.value);
+    let ordinal = workload.ordinal(pod)?;
+    let service = &workload.service_name.as_ref()?.value;
     let correct_name = match &workload.identity.namespace {
         Some(namespace) => format!("{pod}.{service}.{namespace}.svc"),
         None => format!("{pod}.{service}"),
@@ -114,14 +134,12 @@ pub(crate) fn pod_name_problem(context: &LintContext<'_>, server: &Server<'_>, h
         if name.pod.is_some() { name.service != service } else { !context.inventory.services.is_empty() };
     if ordinal >= workload.count() {
         // Report only a warning, because the other addresses in the list can still respond.
-        return Some((
-            Severity::Warning,
-            msg!("Pod `{}` does not exist, because `replicas` is {}", pod, workload.count()),
-            "list only Pods that exist".into(),
-        ));
+        let message = msg!("Pod `{}` does not exist, because `replicas` is {}", pod, workload.count());
+        return Some(AddressProblem::warning(message, "list only Pods that exist"));
     }
-    (has_wrong_service || set_in_named_namespace.is_none())
-        .then(|| (Severity::Error, msg!("`{}` is not the Pod's DNS name", host), msg!("use `{}`", correct_name)))
+    let has_wrong_namespace = set_in_named_namespace.is_none();
+    (has_wrong_service || has_wrong_namespace)
+        .then(|| AddressProblem::error(msg!("`{}` is not the Pod's DNS name", host), msg!("use `{}`", correct_name)))
 }
 
 /// Returns a problem if `host` names a Service that does not exist.
@@ -145,9 +163,6 @@ pub(crate) fn service_name_problem(
     }
     let reason =
         msg!("Service `{}` does not exist in namespace `{}`", name.service, name.namespace.unwrap_or_default());
-    Some((
-        Severity::Error,
-        reason,
-        msg!("use an existing Service; these Pods are selected by `{}`", own_service.identity),
-    ))
+    let help = msg!("use an existing Service; these Pods are selected by `{}`", own_service.identity);
+    Some(AddressProblem::error(reason, help))
 }

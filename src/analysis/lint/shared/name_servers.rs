@@ -14,46 +14,59 @@ pub(crate) struct NameServerList {
     pub(crate) location: Option<Location>,
 }
 
-/// Returns the effective name server list. The command line overrides the config file, which overrides the environment.
+impl NameServerList {
+    fn new(list: &str, location: Option<Location>) -> Self {
+        Self { list: list.to_owned(), location }
+    }
+}
+
+/// Returns the effective name server list. The first of these sources wins: the `-n` option, the config file, an
+/// environment variable, a Java system property.
 pub(crate) fn name_server_list(server: &Server<'_>) -> Option<NameServerList> {
-    let new_list = |list: &str, location| Some(NameServerList { list: list.to_owned(), location });
-    let from_option = || {
-        server
-            .program()?
-            .option(&["-n", "--namesrvAddr"])
-            .and_then(|list| new_list(list, server.argument_location(list)))
-    };
-    let from_file = || server.config.get("namesrvAddr").and_then(|entry| new_list(&entry.value, entry.value.location));
-    let from_variable = || {
-        let holds_name_servers = |variable: &&Variable| {
-            let normalized = variable.name.replace(['_', '.'], "").to_ascii_lowercase();
-            variable.name == "NAMESRV_ADDR"
-                || (server.role == Role::Console && normalized.starts_with("rocketmqconfignamesrvaddr"))
-        };
-        server
-            .environment
-            .variables
-            .iter()
-            .rfind(holds_name_servers)
-            .and_then(|variable| new_list(variable.text(), variable.location))
-    };
-    let from_jvm_option = || {
-        const OPTIONS: [&str; 3] = ["namesrv.addr=", "config.namesrvAddr=", "config.namesrvAddrs="];
-        let variables = server.environment.variables.iter().map(|variable| (variable.text(), variable.location));
-        let args = server.environment.words.iter().map(|arg| (arg.as_str(), server.command_location()));
-        variables.chain(args).find_map(|(text, location)| {
-            let (_, list) = OPTIONS.iter().find_map(|option| text.rsplit_once(option))?;
-            new_list(list.trim_start_matches(['"', '\'']).split([' ', '"', '\'', '\n']).next()?, location)
-        })
-    };
-    let mut configured = from_option().or_else(from_file).or_else(from_variable).or_else(from_jvm_option)?;
+    let configured = list_from_option(server)
+        .or_else(|| list_from_config_file(server))
+        .or_else(|| list_from_variable(server))
+        .or_else(|| list_from_system_property(server))?;
     // The list may be a reference such as `$(NAME)` or `$NAME`, which the kubelet or a shell expands.
     let variable_name = configured.list.strip_prefix('$').map(|name| name.trim_matches(['{', '}', '(', ')']));
     if let Some(variable) = variable_name.and_then(|name| server.environment.get(name))
         && server.shell_script().is_some()
-        && from_file().is_none()
+        && server.config.get("namesrvAddr").is_none()
     {
-        configured = NameServerList { list: variable.text().to_owned(), location: variable.location };
+        return Some(NameServerList::new(variable.text(), variable.location));
     }
     Some(configured)
+}
+
+fn list_from_option(server: &Server<'_>) -> Option<NameServerList> {
+    let list = server.program()?.option(&["-n", "--namesrvAddr"])?;
+    Some(NameServerList::new(list, server.argument_location(list)))
+}
+
+fn list_from_config_file(server: &Server<'_>) -> Option<NameServerList> {
+    let entry = server.config.get("namesrvAddr")?;
+    Some(NameServerList::new(&entry.value, entry.value.location))
+}
+
+/// Reads `NAMESRV_ADDR` or, for a dashboard, any spelling of `rocketmq.config.namesrvAddr`. The last variable wins.
+fn list_from_variable(server: &Server<'_>) -> Option<NameServerList> {
+    let holds_name_servers = |variable: &&Variable| {
+        let normalized = variable.name.replace(['_', '.'], "").to_ascii_lowercase();
+        variable.name == "NAMESRV_ADDR"
+            || (server.role == Role::Console && normalized.starts_with("rocketmqconfignamesrvaddr"))
+    };
+    let variable = server.environment.variables.iter().rfind(holds_name_servers)?;
+    Some(NameServerList::new(variable.text(), variable.location))
+}
+
+/// Reads a property such as `-Drocketmq.namesrv.addr=LIST` from the value of a variable, or from the command line.
+fn list_from_system_property(server: &Server<'_>) -> Option<NameServerList> {
+    const PROPERTY_SUFFIXES: [&str; 3] = ["namesrv.addr=", "config.namesrvAddr=", "config.namesrvAddrs="];
+    let variables = server.environment.variables.iter().map(|variable| (variable.text(), variable.location));
+    let args = server.environment.words.iter().map(|arg| (arg.as_str(), server.command_location()));
+    variables.chain(args).find_map(|(text, location)| {
+        let (_, rest) = PROPERTY_SUFFIXES.iter().find_map(|suffix| text.rsplit_once(suffix))?;
+        let list = rest.trim_start_matches(['"', '\'']).split([' ', '"', '\'', '\n']).next()?;
+        Some(NameServerList::new(list, location))
+    })
 }

@@ -15,23 +15,13 @@ fn listening_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Vec
         return None;
     }
     if server.role == Role::Console {
-        // Third-party images with similar names may use other ports.
-        let is_image = |name: &str| server.image().is_some_and(|image| image.reference.contains(name));
-        let is_legacy_image = is_image("styletang/rocketmq-console-ng") || is_image("apacherocketmq/rocketmq-console");
-        if !is_legacy_image && !is_image("apacherocketmq/rocketmq-dashboard") {
-            return None;
-        }
-        // The RocketMQ Dashboard changed its default port in 2.1.0.
-        let port = if is_legacy_image || server.version()? < Version::new(2, 1, 0) { 8080 } else { 8082 };
-        let has_custom_port =
-            server.environment.variables.iter().any(|variable| variable.name.to_ascii_uppercase().ends_with("PORT"));
-        return (!has_custom_port && server.container.mounts.is_empty()).then(|| vec![port]);
+        return dashboard_port(server).map(|port| vec![port]);
     }
-    if server.role == Role::Proxy
+    let is_default_proxy = server.role == Role::Proxy
         && server.uses_official_start_scripts()
         && server.container.mounts.is_empty()
-        && !server.program()?.is_broker_with_proxy()
-    {
+        && server.program().is_some_and(|program| !program.is_broker_with_proxy());
+    if is_default_proxy {
         return Some(vec![ports::PROXY_REMOTING, ports::PROXY_GRPC]);
     }
     // Each Pod may have its own config file, and therefore its own ports.
@@ -39,6 +29,26 @@ fn listening_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Vec
     let per_pod: Vec<_> =
         ordinals.map(|ordinal| context.inventory.listen_ports(server.component, ordinal)).collect::<Option<_>>()?;
     Some(per_pod.into_iter().flatten().map(|(_, port)| port).collect())
+}
+
+/// Returns the default port of a known RocketMQ Dashboard image, unless a variable or a mounted file may change it.
+fn dashboard_port(server: &Server<'_>) -> Option<u16> {
+    let has_port_variable =
+        server.environment.variables.iter().any(|variable| variable.name.to_ascii_uppercase().ends_with("PORT"));
+    if has_port_variable || !server.container.mounts.is_empty() {
+        return None;
+    }
+    let is_image = |name: &str| server.image().is_some_and(|image| image.reference.contains(name));
+    if is_image("styletang/rocketmq-console-ng") || is_image("apacherocketmq/rocketmq-console") {
+        return Some(8080);
+    }
+    // Third-party images with similar names may use other ports.
+    if !is_image("apacherocketmq/rocketmq-dashboard") {
+        return None;
+    }
+    // The RocketMQ Dashboard changed its default port in 2.1.0.
+    let version = server.version()?;
+    Some(if version < Version::new(2, 1, 0) { 8080 } else { 8082 })
 }
 
 fn has_only_rocketmq_containers(context: &LintContext<'_>, server: &Server<'_>) -> bool {

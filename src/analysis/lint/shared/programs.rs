@@ -42,12 +42,15 @@ pub(crate) fn find_wrong_program_path<'a>(
             if word.rsplit('/').next() != Some(program) || !is_literal_path(word) {
                 continue;
             }
-            // A bare name is looked up in `PATH`, unless it is the argument of a shell, as in `sh mqbroker`.
-            let uses_path_lookup = !word.contains('/') && !command.iter().take(index).any(|word| is_shell(word));
-            let resolved = if uses_path_lookup { None } else { Some(absolute(word, working_directory.as_deref())?) };
-            let is_mounted =
-                resolved.as_ref().is_some_and(|path| volume::mount_of(&server.container.mounts, path).is_some());
-            if !is_mounted && resolved != Some(format!("{home}/bin/{program}")) {
+            // A bare name is looked up in `PATH`, unless it is the argument of a shell, as in `sh mqbroker`. RocketMQ's
+            // programs are not in `PATH`.
+            let is_shell_argument = command.iter().take(index).any(|earlier| is_shell(earlier));
+            if !word.contains('/') && !is_shell_argument {
+                return Some(word.clone());
+            }
+            let path = absolute(word, working_directory.as_deref())?;
+            let is_mounted = volume::mount_of(&server.container.mounts, &path).is_some();
+            if !is_mounted && path != format!("{home}/bin/{program}") {
                 return Some(word.clone());
             }
         }

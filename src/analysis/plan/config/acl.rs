@@ -22,8 +22,11 @@ pub(super) struct AclFile {
 
 /// Parses an ACL file; `None` for any other text.
 pub(super) fn parse_acl_file(text: &str) -> Option<AclFile> {
+    if !text.contains("accounts") {
+        return None;
+    }
     let mut sources = Sources::new();
-    let file = sources.add("", text.contains("accounts").then_some(text)?);
+    let file = sources.add("", text);
     let documents = documents::split(file, sources.text(file)).ok()?;
     let [document] = documents.as_slice() else { return None };
     let mut other_fields = serde_json::to_value(document.read().ok()?).ok()?;
@@ -41,38 +44,23 @@ pub(super) fn assess_user_changes(pair: &ObjectPair<'_>, old: &AclFile, new: &Ac
     // file.
     let is_imported = pair.is_rendered_by_rmq();
     // In ACL 1.0 an access key is part of the credentials, so the output identifies users by position instead.
-    let user_label = |(index, key): (usize, &String)| {
+    let user_label = |index: usize, key: &str| {
         if is_imported { format!("user {key}") } else { format!("user #{}", index + 1) }
     };
-    let not_applied = |message| Effect::new(Severity::Behind, message).with_guide("renew.md").into();
-    // `sign` is the diff marker: `~` for a changed user, `-` for a removed one, and `+` for a new one.
     let mut verdicts = Vec::new();
     for (index, (key, user)) in old.users.iter().enumerate() {
-        let (sign, verdict) = match new.users.get(key) {
+        let (diff_marker, verdict) = match new.users.get(key) {
             Some(new_user) if new_user == user => continue,
-            Some(_) if is_imported => (
-                '~',
-                not_applied(msg!("Changed ACL rules do not take effect: brokers never update an existing ACL user")),
-            ),
-            None if is_imported => {
-                ('-', not_applied(msg!("Removed ACL users keep their access: brokers never delete a user")))
-            }
-            Some(_) => (
-                '~',
-                harmful(
-                    Severity::Clients,
-                    msg!("The credentials or permissions of an ACL user change, which can lock out its clients"),
-                ),
-            ),
-            None => ('-', harmful(Severity::Clients, msg!("An ACL user is removed, so its clients are rejected"))),
+            Some(_) => ('~', changed_user_verdict(is_imported)),
+            None => ('-', removed_user_verdict(is_imported)),
         };
-        verdicts.push((format!("{sign} {}", user_label((index, key))), verdict));
+        verdicts.push((format!("{diff_marker} {}", user_label(index, key)), verdict));
     }
     for (index, (key, user)) in new.users.iter().enumerate().filter(|(_, (key, _))| !old.users.contains_key(*key)) {
         // An IP allowlist admits clients without credentials.
         let has_allowlist = user.text("whiteRemoteAddress").is_some_and(|addresses| !addresses.is_empty());
         verdicts.push((
-            format!("+ {}", user_label((index, key))),
+            format!("+ {}", user_label(index, key)),
             harmless_if(!has_allowlist, "existing users are not affected"),
         ));
     }
@@ -80,4 +68,23 @@ pub(super) fn assess_user_changes(pair: &ObjectPair<'_>, old: &AclFile, new: &Ac
         verdicts.push(("~ globalWhiteRemoteAddresses".to_owned(), NOT_ASSESSED));
     }
     verdicts
+}
+
+fn changed_user_verdict(is_imported: bool) -> Verdict {
+    if is_imported {
+        let message = msg!("Changed ACL rules do not take effect: brokers never update an existing ACL user");
+        Effect::new(Severity::Behind, message).with_guide("renew.md").into()
+    } else {
+        let message = msg!("The credentials or permissions of an ACL user change, which can lock out its clients");
+        harmful(Severity::Clients, message)
+    }
+}
+
+fn removed_user_verdict(is_imported: bool) -> Verdict {
+    if is_imported {
+        let message = msg!("Removed ACL users keep their access: brokers never delete a user");
+        Effect::new(Severity::Behind, message).with_guide("renew.md").into()
+    } else {
+        harmful(Severity::Clients, msg!("An ACL user is removed, so its clients are rejected"))
+    }
 }

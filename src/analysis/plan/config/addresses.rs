@@ -18,24 +18,31 @@ fn split_addresses(addresses: &str) -> BTreeSet<&str> {
 /// Returns true if the host in `address` names a Service in the manifests, or a Pod that such a Service selects.
 fn is_in_manifests(side: &Side<'_>, address: &str) -> bool {
     let host = address.split(':').next().unwrap_or(address);
+    // The Service name is the first label of `SERVICE.NAMESPACE`, or the second label of `POD.SERVICE`.
     host.split('.').take(2).any(|name| side.has_object("Service", name))
 }
 
 /// Returns the effect of a changed cluster domain in `.svc` host names; `None` if the domain is unchanged.
 pub(super) fn assess_domain_change(old: &str, new: &str) -> Option<Verdict> {
-    // The domain follows `.svc.` in the first in-cluster name, and ends at the port or at the next address.
-    let [old, new] = [old, new].map(|names| {
-        let (_, after_svc) = names.split_once(".svc.")?;
-        after_svc.split([':', ';']).next().map(|domain| domain.trim_end_matches(['.', ' ']))
-    });
-    let (old, new) = old.zip(new).filter(|(old, new)| old != new)?;
+    let old_domain = cluster_domain(old)?;
+    let new_domain = cluster_domain(new)?;
+    if old_domain == new_domain {
+        return None;
+    }
     let message = msg!(
         "Servers use the DNS domain `{}` instead of `{}`, and cannot reach each other unless the cluster DNS serves \
          both",
-        new,
-        old
+        new_domain,
+        old_domain
     );
     Some(harmful(Severity::Stop, message))
+}
+
+/// Returns the domain after `.svc.` in the first in-cluster name of an address list, such as `cluster.local`.
+fn cluster_domain(addresses: &str) -> Option<&str> {
+    let (_, after_svc) = addresses.split_once(".svc.")?;
+    let domain = after_svc.split([':', ';']).next()?;
+    Some(domain.trim_end_matches(['.', ' ']))
 }
 
 /// Assesses a changed list of name servers. `values` is `[old, new]`.
@@ -50,25 +57,25 @@ pub(in crate::analysis::plan) fn assess_name_server_list(
     let (old, new) = (split_addresses(old), split_addresses(new));
     let drops_external = old.difference(&new).any(|address| !is_in_manifests(comparison.old, address));
     let adds_external = new.difference(&old).any(|address| !is_in_manifests(comparison.new, address));
-    match (drops_external, adds_external) {
-        _ if old.is_disjoint(&new) && (drops_external || adds_external || new.is_empty()) => harmful(
+    let has_common_address = !old.is_disjoint(&new);
+    if !has_common_address && (drops_external || adds_external || new.is_empty()) {
+        harmful(
             Severity::Stop,
             msg!("All name server addresses change: clients of the old name servers can no longer find these brokers"),
-        ),
-        (true, _) => harmful(
+        )
+    } else if drops_external {
+        harmful(
             Severity::Clients,
             msg!(
                 "Brokers no longer register with some name servers, so clients of those name servers cannot find them"
             ),
-        ),
-        (false, true) => Effect::new(
-            Severity::Small,
-            msg!("Brokers register with additional name servers, whose clients start to use these brokers"),
         )
-        .with_guide("move.md")
-        .into(),
+    } else if adds_external {
+        let message = msg!("Brokers register with additional name servers, whose clients start to use these brokers");
+        Effect::new(Severity::Small, message).with_guide("move.md").into()
+    } else {
         // The `routing` module reports the name server addresses that stop working.
-        (false, false) => harmless_if(!old.is_disjoint(&new), "the list still includes this cluster's name servers"),
+        harmless_if(has_common_address, "the list still includes this cluster's name servers")
     }
 }
 
@@ -98,21 +105,21 @@ pub(super) fn assess_advertised_host(old: &str, new: &str) -> Verdict {
         return verdict;
     }
     let [was_cluster_dns_name, is_cluster_dns_name] = [old, new].map(|host| host.contains(".svc"));
-    match () {
-        () if is_cluster_dns_name && !was_cluster_dns_name => harmful(
+    if is_cluster_dns_name && was_cluster_dns_name {
+        unknown(msg!("the new name must resolve to the same Pod"))
+    } else if is_cluster_dns_name {
+        harmful(
             Severity::Stop,
             msg!("Brokers advertise names that only the cluster DNS resolves, so external clients cannot connect"),
-        ),
-        () if is_cluster_dns_name => unknown(msg!("the new name must resolve to the same Pod")),
-        () if new.trim().parse::<IpAddr>().is_ok() => harmful(
+        )
+    } else if new.trim().parse::<IpAddr>().is_ok() {
+        harmful(
             Severity::Clients,
             msg!("Brokers advertise different addresses, which every client and broker must be able to reach"),
-        ),
-        () => Effect::new(
-            Severity::Stop,
-            msg!("Brokers advertise different names: clients cannot connect until these names resolve"),
         )
-        .help(msg!("Add the entries from `rmq coredns` and `rmq hosts` first"))
-        .into(),
+    } else {
+        let message = msg!("Brokers advertise different names: clients cannot connect until these names resolve");
+        let help = msg!("Add the entries from `rmq coredns` and `rmq hosts` first");
+        Effect::new(Severity::Stop, message).help(help).into()
     }
 }

@@ -28,13 +28,18 @@ impl ChangedSetting<'_> {
         Some([old?, new?])
     }
 
+    fn old_and_new_word_counts(&self) -> [Option<usize>; 2] {
+        self.values.each_ref().map(|value| value.as_deref().map(|text| text.split_whitespace().count()))
+    }
+
     /// Returns true if the new value is `true`, ignoring case. Java parses any other string as false.
     fn is_enabled(&self) -> bool {
         self.new_value().is_some_and(|value| value.eq_ignore_ascii_case("true"))
     }
 
     fn new_value(&self) -> Option<&str> {
-        self.values.last()?.as_deref()
+        let [_, new] = &self.values;
+        new.as_deref()
     }
 
     fn is_increased(&self) -> bool {
@@ -100,14 +105,10 @@ fn assess_store_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opti
             unknown(msg!("it changes the format in which topics and consumer offsets are stored"))
         }
         // `ScheduleMessageService` delivers one queue per configured level.
-        "messageDelayLevel" => match setting
-            .values
-            .each_ref()
-            .map(|levels| levels.as_deref().map(|levels| levels.split_whitespace().count()))
-        {
-            [Some(old), Some(new)] if new < old => harmful(
+        "messageDelayLevel" => match setting.old_and_new_word_counts() {
+            [Some(old_levels), Some(new_levels)] if new_levels < old_levels => harmful(
                 Severity::Unread,
-                msg!("Pending delayed messages and consumer retries above level {} are never delivered", new),
+                msg!("Pending delayed messages and consumer retries above level {} are never delivered", new_levels),
             ),
             _ => harmful(
                 Severity::Clients,
@@ -251,26 +252,10 @@ fn assess_replication_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -
     })
 }
 
-/// Assesses the keys that determine which client requests brokers accept; `None` for other keys. In `brokerPermission`,
-/// `old & !new` holds the permission bits that are removed.
+/// Assesses the keys that determine which client requests brokers accept; `None` for other keys.
 fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Option<Verdict> {
     Some(match setting.key {
-        "brokerPermission" => match setting.old_and_new_numbers() {
-            Some([old, new]) if old & !new & PERM_READ != 0 => harmful(
-                Severity::Unread,
-                msg!("These brokers no longer deliver messages: `brokerPermission` lacks the read permission"),
-            ),
-            Some([old, new]) if old & !new & PERM_WRITE != 0 && context.pair.comparison.has_writable_group() => {
-                harmful(
-                    Severity::Restart,
-                    msg!("These brokers become read-only; producers use other broker groups that have the topic"),
-                )
-            }
-            Some([old, new]) if old & !new & PERM_WRITE != 0 => {
-                harmful(Severity::Stop, msg!("These brokers become read-only and accept no messages"))
-            }
-            numbers => harmless_if(numbers.is_some(), "no permission is removed"),
-        },
+        "brokerPermission" => assess_broker_permission(context, setting),
         "maxMessageSize" => assess_max_message_size(setting),
         "autoCreateTopicEnable" => setting.harmful_if_disabled(
             Severity::Clients,
@@ -297,6 +282,22 @@ fn assess_client_key(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Opt
         }
         _ => return None,
     })
+}
+
+fn assess_broker_permission(context: &Context<'_>, setting: &ChangedSetting<'_>) -> Verdict {
+    let Some([old, new]) = setting.old_and_new_numbers() else { return NOT_ASSESSED };
+    let removed_bits = old & !new;
+    if removed_bits & PERM_READ != 0 {
+        let message = msg!("These brokers no longer deliver messages: `brokerPermission` lacks the read permission");
+        harmful(Severity::Unread, message)
+    } else if removed_bits & PERM_WRITE == 0 {
+        Verdict::Harmless("no permission is removed")
+    } else if context.pair.comparison.has_writable_group() {
+        let message = msg!("These brokers become read-only; producers use other broker groups that have the topic");
+        harmful(Severity::Restart, message)
+    } else {
+        harmful(Severity::Stop, msg!("These brokers become read-only and accept no messages"))
+    }
 }
 
 /// Assesses a changed `maxMessageSize`: a lower limit rejects messages, and a much higher one needs more direct memory.
@@ -342,13 +343,11 @@ fn assess_network_key(context: &Context<'_>, role: Role, setting: &ChangedSettin
         .into(),
         // `rmq` derives `haListenPort` from `listenPort`, so the effect is reported for `listenPort` instead.
         ("haListenPort", _) => {
-            let [old, new] = [&context.pair.old, &context.pair.new].map(|resource| {
-                resource
-                    .side
-                    .inventory
-                    .setting(*resource.component(role)?.config_files_or_templates().first()?, "listenPort")
+            let [old_listen_port, new_listen_port] = [&context.pair.old, &context.pair.new].map(|resource| {
+                let file = *resource.component(role)?.config_files_or_templates().first()?;
+                resource.side.inventory.setting(file, "listenPort")
             });
-            reported_elsewhere_if(context.pair.is_rendered_by_rmq() && old != new)
+            reported_elsewhere_if(context.pair.is_rendered_by_rmq() && old_listen_port != new_listen_port)
         }
         // A proxy has a remoting port and a gRPC port, so changing one of them affects only some of its clients.
         ("listenPort" | "remotingListenPort" | "grpcServerPort", _) => harmful(

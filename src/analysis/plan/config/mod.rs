@@ -59,10 +59,7 @@ pub(super) fn file_pairs<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<
     let (mut pairs, mut compared) = (Vec::new(), Vec::new());
     for new in pair.new.components().filter(|component| file_kind(component.role).is_some()) {
         let old = pair.old.component(new.role)?;
-        if [old, new]
-            .iter()
-            .any(|component| component.config != Config::None && component.config_files_or_templates().is_empty())
-        {
+        if has_unknown_file(old) || has_unknown_file(new) {
             return None;
         }
         let [old_files, new_files] = [old, new].map(DiscoveredComponent::config_files_or_templates);
@@ -91,11 +88,16 @@ pub(super) fn file_pairs<'a>(pair: &ObjectPair<'a>, transition: &mut Transition<
         }
         compared.push([old_files, new_files]);
     }
-    for [old, new] in compared {
-        transition.handled_old_files.extend(old);
-        transition.compared_new_files.extend(new);
+    for [old_files, new_files] in compared {
+        transition.handled_old_files.extend(old_files);
+        transition.compared_new_files.extend(new_files);
     }
     Some(pairs)
+}
+
+/// Returns true if the server reads a config file, but the input has neither that file nor a template for it.
+fn has_unknown_file(component: &DiscoveredComponent) -> bool {
+    component.config != Config::None && component.config_files_or_templates().is_empty()
 }
 
 /// Returns the names of the old and new ConfigMap of each volume.
@@ -103,20 +105,25 @@ fn mounted_config_map_names<'a>(pair: &ObjectPair<'a>) -> Vec<[&'a str; 2]> {
     let Some([old, new]) = pair.workloads() else { return Vec::new() };
     let mut old_volumes: BTreeMap<&str, &Volume> = BTreeMap::new();
     old_volumes.extend(old.volumes.iter().map(|volume| (volume.name.as_str(), volume)));
-    let config_map_pairs = new.volumes.iter().filter_map(|volume| {
-        Some(old_volumes.get(volume.name.as_str())?.config_maps().iter().zip(volume.config_maps()))
-    });
-    config_map_pairs.flatten().map(|(old, new)| [old.name.as_str(), new.name.as_str()]).collect()
+    let mut names = Vec::new();
+    for new_volume in &new.volumes {
+        let Some(old_volume) = old_volumes.get(new_volume.name.as_str()) else { continue };
+        for (old_map, new_map) in old_volume.config_maps().iter().zip(new_volume.config_maps()) {
+            names.push([old_map.name.as_str(), new_map.name.as_str()]);
+        }
+    }
+    names
 }
 
 /// Records in `transition` each ConfigMap that replaces a differently named one in a volume of the workload.
 fn record_renamed_config_maps(pair: &ObjectPair<'_>, transition: &mut Transition<'_>) {
-    let Some([before, after]) = pair.workloads() else { return };
-    for [old, new] in mounted_config_map_names(pair).into_iter().filter(|[old, new]| old != new) {
-        if let (Some(old), Some(new)) =
-            (pair.old.side.inventory.config_map(before, old), pair.new.side.inventory.config_map(after, new))
+    let Some([old_workload, new_workload]) = pair.workloads() else { return };
+    for [old_name, new_name] in mounted_config_map_names(pair) {
+        if old_name != new_name
+            && let Some(old_map) = pair.old.side.inventory.config_map(old_workload, old_name)
+            && let Some(new_map) = pair.new.side.inventory.config_map(new_workload, new_name)
         {
-            transition.renamed_config_maps.insert(new.place.document, old.place.document);
+            transition.renamed_config_maps.insert(new_map.place.document, old_map.place.document);
         }
     }
 }
@@ -144,15 +151,7 @@ pub(super) fn assess_settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> 
         if old == new {
             continue;
         }
-        let mut changed_keys: BTreeMap<String, [Option<String>; 2]> = BTreeMap::new();
-        for (side_index, file) in files.iter().enumerate() {
-            for (_, key, value) in file.map(ConfigText::lines).into_iter().flatten() {
-                if let Some(slot) = changed_keys.entry(key).or_default().get_mut(side_index) {
-                    *slot = Some(value.clone());
-                }
-            }
-        }
-        changed_keys.retain(|_, [old, new]| old != new);
+        let changed_keys = changed_settings(*files);
         // Nested JSON values and malformed JSON cannot be compared key by key, so the file is reported as a whole.
         let [old_json, new_json] = [old, new].map(|text| {
             text.filter(|text| text.trim_start().starts_with('{')).map(|text| serde_json::from_str::<Value>(text).ok())
@@ -170,6 +169,21 @@ pub(super) fn assess_settings(context: &Context<'_>, pairs: &[FilePair<'_>]) -> 
     verdicts
 }
 
+/// Returns the `[old, new]` values of each key that differs between two files. `None` means that a file lacks the key.
+fn changed_settings([old_file, new_file]: [Option<&ConfigText>; 2]) -> BTreeMap<String, [Option<String>; 2]> {
+    let mut values_by_key: BTreeMap<String, [Option<String>; 2]> = BTreeMap::new();
+    for (_, key, value) in old_file.map(ConfigText::lines).into_iter().flatten() {
+        let [old, _] = values_by_key.entry(key).or_default();
+        *old = Some(value.clone());
+    }
+    for (_, key, value) in new_file.map(ConfigText::lines).into_iter().flatten() {
+        let [_, new] = values_by_key.entry(key).or_default();
+        *new = Some(value.clone());
+    }
+    values_by_key.retain(|_, [old, new]| old != new);
+    values_by_key
+}
+
 /// Returns a printable description of a changed config key, and its verdict. `components` is `[old, new]`.
 fn assess_setting(
     context: &Context<'_>,
@@ -177,18 +191,57 @@ fn assess_setting(
     key: &str,
     [old, new]: [Option<String>; 2],
 ) -> (String, Verdict) {
-    let [_, component] = components;
-    let lookup = |table: Table| table.key(file_kind(component.role)?, key);
+    let [_, new_component] = components;
     let tables = components.map(|component| component.image().and_then(Image::version).map(for_version));
-    // Look up the key's definition in each RocketMQ version. Without a key table for a version, use any known one.
-    let [old_definition, new_definition] = tables
-        .map(|table| table.and_then(TableMatch::table).map_or_else(|| Table::all().filter_map(lookup).last(), lookup));
-    let default =
-        |key: Option<Key>| if let DefaultValue::Value(text) = key?.default { Some(text.to_owned()) } else { None };
-    let is_set_in_new = new.is_some();
-    let values = [old.or_else(|| default(old_definition)), new.or_else(|| default(new_definition))];
+    let [old_definition, new_definition] =
+        tables.map(|table| find_definition(table.and_then(TableMatch::table), new_component.role, key));
+    let definition = new_definition.or(old_definition);
+    let is_unset_in_new = new.is_none();
+    let values = [old.or_else(|| default_value(old_definition)), new.or_else(|| default_value(new_definition))];
+    let text = describe_setting_change(key, definition, &values);
+
+    let [old_effective, new_effective] = &values;
+    let is_template = components.iter().any(|component| matches!(component.config, Config::Unknown(_)));
+    let has_placeholder = values.iter().flatten().any(|value| value.contains(['{', '$', '<', '%', '@']));
+    let is_official = components.iter().all(|component| component.image().is_some_and(Image::is_official));
+    let has_exact_tables = tables.iter().all(|table| matches!(table, Some(TableMatch::Exact(_))));
+    let is_ignored = is_official && has_exact_tables && definition.is_none();
+    let exists_in_one_version = old_definition.is_some() != new_definition.is_some();
+    let verdict = if is_template && has_placeholder {
+        unknown(msg!("a script sets this value"))
+    } else if old_effective.is_some() && old_effective == new_effective {
+        Verdict::Harmless("the value is RocketMQ's default")
+    } else if is_ignored && is_unset_in_new {
+        Verdict::Harmless("this RocketMQ version does not read the key")
+    } else if is_ignored {
+        harmful(Severity::Behind, msg!("This has no effect: this RocketMQ version does not read the key"))
+    } else if exists_in_one_version && context.pair.is_rendered_by_rmq() {
+        Verdict::Harmless("the key exists in only one of the two RocketMQ versions")
+    } else {
+        keys::assess_key(context, new_component.role, &ChangedSetting { key, values })
+    };
+    (text, verdict)
+}
+
+/// Returns the definition of `key` in `table`. Without a table, uses the newest RocketMQ version that has the key.
+fn find_definition(table: Option<Table>, role: Role, key: &str) -> Option<Key> {
+    let file = file_kind(role)?;
+    match table {
+        Some(table) => table.key(file, key),
+        None => Table::all().filter_map(|table| table.key(file, key)).last(),
+    }
+}
+
+/// Returns the default of a key, if the key is known and its default is a constant.
+fn default_value(definition: Option<Key>) -> Option<String> {
+    let DefaultValue::Value(text) = definition?.default else { return None };
+    Some(text.to_owned())
+}
+
+/// Formats the change of `key` from `[old, new]` values, omitting anything that may be a password.
+fn describe_setting_change(key: &str, definition: Option<Key>, values: &[Option<String>; 2]) -> String {
     let is_printable = |value: &&str| {
-        new_definition.or(old_definition).is_some_and(|known| match known.kind {
+        definition.is_some_and(|known| match known.kind {
             KeyType::String => NON_SECRET_STRING_KEYS.contains(&key),
             _ => check_value(&known, value).is_ok(),
         })
@@ -197,32 +250,8 @@ fn assess_setting(
     let [old, new] = values.each_ref().map(|value| value.as_deref().map(|value| Some(value).filter(is_printable)));
     // An unknown key without a value may be the rest of a line-wrapped password, so its name is masked.
     let has_value = values.iter().flatten().any(|value| !value.trim_matches('=').is_empty());
-    let printable_key = if has_value || new_definition.or(old_definition).is_some() { key } else { MASK };
-    let text = format_change(printable_key, old, new);
-    let is_official = components.iter().all(|component| component.image().is_some_and(Image::is_official));
-    let is_ignored = is_official
-        && old_definition.or(new_definition).is_none()
-        && tables.iter().all(|table| matches!(table, Some(TableMatch::Exact(_))));
-    let [old, new] = &values;
-    let is_template = components.iter().any(|component| matches!(component.config, Config::Unknown(_)));
-    let verdict = match () {
-        () if is_template && values.iter().flatten().any(|value| value.contains(['{', '$', '<', '%', '@'])) => {
-            unknown(msg!("a script sets this value"))
-        }
-        () if old.is_some() && old == new => Verdict::Harmless("the value is RocketMQ's default"),
-        () if is_ignored && !is_set_in_new => Verdict::Harmless("this RocketMQ version does not read the key"),
-        () if is_ignored => {
-            harmful(Severity::Behind, msg!("This has no effect: this RocketMQ version does not read the key"))
-        }
-        () if context.pair.is_rendered_by_rmq()
-            && (old_definition.is_none() || new_definition.is_none())
-            && old_definition.or(new_definition).is_some() =>
-        {
-            Verdict::Harmless("the key exists in only one of the two RocketMQ versions")
-        }
-        () => keys::assess_key(context, component.role, &ChangedSetting { key, values }),
-    };
-    (text, verdict)
+    let printable_key = if has_value || definition.is_some() { key } else { MASK };
+    format_change(printable_key, old, new)
 }
 
 /// Assesses the changed file `name` in a ConfigMap. Returns a description and a verdict for each change: one per user
@@ -236,44 +265,55 @@ pub(super) fn assess_file(
     if let Some(verdict) = agent::assess_script(pair, name) {
         return vec![(change.text(), verdict)];
     }
-    let [old, new] = [&pair.old, &pair.new].map(|resource| {
-        let (map, config_map) = resource.side.inventory.config_map_at(&resource.object.place)?;
-        Some(FileId { map, entry: config_map.entries.iter().position(|entry| entry.key == name)? })
-    });
-    // Returns true if every workload that reads the file is itself added or removed. The assessment of those workloads
-    // then covers the file.
-    let has_only_unpaired_readers = |resource: &ObjectVersion<'_>, other: &ObjectVersion<'_>, id| {
-        let mut readers = resource
-            .side
-            .inventory
-            .readers(id)
-            .filter_map(|component| resource.side.inventory.workload(component))
-            .peekable();
-        readers.peek().is_some() && readers.all(|reader| other.side.find_matching_object(&reader.identity).is_none())
-    };
-    let verdict = match (old, new) {
-        (_, Some(new))
-            if transition.compared_new_files.contains(&new) || has_only_unpaired_readers(&pair.new, &pair.old, new) =>
+    let verdict = match (find_file(&pair.old, name), find_file(&pair.new, name)) {
+        (_, Some(new_file))
+            if transition.compared_new_files.contains(&new_file)
+                || has_only_unpaired_readers(&pair.new, &pair.old, new_file) =>
         {
             Verdict::Covered
         }
-        (Some(old), None) => reported_elsewhere_if(
-            transition.handled_old_files.contains(&old)
-                || has_only_unpaired_readers(&pair.old, &pair.new, old)
+        (Some(removed_file), None) => reported_elsewhere_if(
+            transition.handled_old_files.contains(&removed_file)
+                || has_only_unpaired_readers(&pair.old, &pair.new, removed_file)
                 || is_toggled_acl_file(pair, name)
                 || (is_coordinator_script(pair, name) && !is_script_needed(pair, name)),
         ),
-        _ if name.contains("logback") && !change.is_removal() => Verdict::Harmless("it only configures logging"),
-        _ if is_toggled_acl_file(pair, name) => Verdict::Covered,
-        _ if is_coordinator_script(pair, name) && change.is_addition() => {
-            Verdict::Harmless("only new Pods run the script")
-        }
-        _ => match [change.old, change.new].map(|text| acl::parse_acl_file(text.as_str()?)) {
-            [Some(old), Some(new)] => return acl::assess_user_changes(pair, &old, &new),
-            _ => NOT_ASSESSED,
-        },
+        _ => return assess_file_by_type(pair, name, change),
     };
     vec![(change.text(), verdict)]
+}
+
+/// Assesses a file that no workload's assessment covers: a logging config, a coordinator script or an ACL file.
+fn assess_file_by_type(pair: &ObjectPair<'_>, name: &str, change: &Change<'_>) -> Vec<(String, Verdict)> {
+    let verdict = if name.contains("logback") && !change.is_removal() {
+        Verdict::Harmless("it only configures logging")
+    } else if is_toggled_acl_file(pair, name) {
+        Verdict::Covered
+    } else if is_coordinator_script(pair, name) && change.is_addition() {
+        Verdict::Harmless("only new Pods run the script")
+    } else if let Some(old_acl) = change.old.as_str().and_then(acl::parse_acl_file)
+        && let Some(new_acl) = change.new.as_str().and_then(acl::parse_acl_file)
+    {
+        return acl::assess_user_changes(pair, &old_acl, &new_acl);
+    } else {
+        NOT_ASSESSED
+    };
+    vec![(change.text(), verdict)]
+}
+
+/// Returns the ID of the file `name` in a ConfigMap, if discovery recorded that file.
+fn find_file(resource: &ObjectVersion<'_>, name: &str) -> Option<FileId> {
+    let (map, config_map) = resource.side.inventory.config_map_at(&resource.object.place)?;
+    let entry = config_map.entries.iter().position(|entry| entry.key == name)?;
+    Some(FileId { map, entry })
+}
+
+/// Returns true if workloads read `file`, and none of them exists on the side of `other`. Those workloads are added or
+/// removed, so their own assessment covers the file.
+fn has_only_unpaired_readers(resource: &ObjectVersion<'_>, other: &ObjectVersion<'_>, file: FileId) -> bool {
+    let inventory = &resource.side.inventory;
+    let mut readers = inventory.readers(file).filter_map(|component| inventory.workload(component)).peekable();
+    readers.peek().is_some() && readers.all(|reader| other.side.find_matching_object(&reader.identity).is_none())
 }
 
 /// Returns true if `name` is `rmq`'s ACL file, `users.yml`, and the change switches ACL on or off.

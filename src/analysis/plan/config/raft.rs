@@ -28,13 +28,15 @@ fn classify_peer_change(old: &str, new: &str) -> MembershipChange {
         [old, new].map(|peers| peers.split(';').map(str::trim).filter(|peer| !peer.is_empty()).collect::<Vec<_>>());
     let (old_quorum, new_quorum) = (old.len() / 2 + 1, new.len() / 2 + 1);
     let (shorter, longer) = if old.len() < new.len() { (&old, &new) } else { (&new, &old) };
-    match () {
-        () if old.len() == new.len() || !longer.starts_with(shorter) => MembershipChange::Replaced,
-        () if new.len() < old.len() && new.len() > old_quorum => MembershipChange::ShrunkSafely,
-        () if new.len() < old.len() => MembershipChange::Shrunk,
-        () if new.len() - old.len() >= new_quorum => MembershipChange::GrownByMajority,
-        () => MembershipChange::Grown,
+    if old.len() == new.len() || !longer.starts_with(shorter) {
+        return MembershipChange::Replaced;
     }
+    if new.len() < old.len() {
+        let keeps_quorum_during_restart = new.len() > old_quorum;
+        return if keeps_quorum_during_restart { MembershipChange::ShrunkSafely } else { MembershipChange::Shrunk };
+    }
+    let added_peers = new.len() - old.len();
+    if added_peers >= new_quorum { MembershipChange::GrownByMajority } else { MembershipChange::Grown }
 }
 
 fn assess_replaced_peers(old: &str, new: &str) -> Verdict {

@@ -14,14 +14,10 @@ pub(super) fn assess(pdb: &ObjectVersion<'_>) -> Verdict {
     let selector = json::parse_selector(pdb.value.at("spec.selector"));
     let workloads: Vec<&Workload> = selected_workloads(pdb.side, pdb.object, &selector).collect();
     let pods = workloads.iter().fold(0, |sum: u32, workload| sum.saturating_add(workload.count()));
-    // Kubernetes rounds the percentages of a PodDisruptionBudget up.
-    let rounds_up = true;
-    let resolve_field = |field| json::resolve_int_or_percent(pdb.value.at(field), pods, rounds_up);
-    let Some(allowed_evictions) =
-        resolve_field("spec.maxUnavailable").or_else(|| Some(pods.saturating_sub(resolve_field("spec.minAvailable")?)))
-    else {
+    if pods == 0 {
         return NOT_ASSESSED;
-    };
+    }
+    let Some(allowed_evictions) = max_evictions(pdb, pods) else { return NOT_ASSESSED };
     let is_tolerated = |workload: &&Workload| match pdb.side.analysis.group_of_pod(workload, &workload.pod_name(0)) {
         Some((_, group)) => allowed_evictions <= group.size().saturating_sub(group.quorum),
         // The quorum of these brokers is unknown.
@@ -29,20 +25,31 @@ pub(super) fn assess(pdb: &ObjectVersion<'_>) -> Verdict {
         // Other servers must keep a majority of their Pods.
         None => allowed_evictions <= (workload.count().saturating_sub(1)) / 2,
     };
-    match allowed_evictions {
-        _ if pods == 0 => NOT_ASSESSED,
-        0 => harmful(
+    if allowed_evictions == 0 {
+        harmful(
             Severity::Behind,
             msg!("The PodDisruptionBudget allows no evictions, so `kubectl drain` blocks on these Pods"),
-        ),
-        _ if allowed_evictions == 1 || workloads.iter().all(is_tolerated) => {
-            Verdict::Harmless("it allows only as many evictions as the servers tolerate")
-        }
-        _ => harmful(
+        )
+    } else if allowed_evictions == 1 || workloads.iter().all(is_tolerated) {
+        Verdict::Harmless("it allows only as many evictions as the servers tolerate")
+    } else {
+        harmful(
             Severity::Behind,
             msg!("The PodDisruptionBudget lets node drains evict {} of {} Pods at once", allowed_evictions, pods),
-        ),
+        )
     }
+}
+
+/// Returns how many of its `pods` a PodDisruptionBudget lets a drain evict at once; `None` if it sets no valid limit.
+fn max_evictions(pdb: &ObjectVersion<'_>, pods: u32) -> Option<u32> {
+    // Kubernetes rounds the percentages of a PodDisruptionBudget up.
+    let rounds_up = true;
+    let resolve_field = |field| json::resolve_int_or_percent(pdb.value.at(field), pods, rounds_up);
+    if let Some(max_unavailable) = resolve_field("spec.maxUnavailable") {
+        return Some(max_unavailable);
+    }
+    let min_available = resolve_field("spec.minAvailable")?;
+    Some(pods.saturating_sub(min_available))
 }
 
 /// Assesses the new `unhealthyPodEvictionPolicy`.

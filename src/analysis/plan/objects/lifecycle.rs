@@ -85,11 +85,14 @@ pub(super) fn assess_removed(
     let is_kept_by_helm = old.value.annotation("helm.sh/resource-policy") == Some("keep");
     let is_reported_as_broken = transition.broken_services.contains(&old.object.place.document);
     // `None` means that the removal has no effect of its own, so the object is only listed as orphaned.
-    let verdict = match old.kind() {
-        _ if old.is_auxiliary() || is_monitoring(old) || is_reported_as_broken => None,
-        _ if old.workload().is_some() => scaling::assess_removed(comparison, old),
-        "Namespace" | "PersistentVolumeClaim" if is_kept_by_helm => None,
-        _ => assess_pruning(comparison, old),
+    let verdict = if old.is_auxiliary() || is_monitoring(old) || is_reported_as_broken {
+        None
+    } else if old.workload().is_some() {
+        scaling::assess_removed(comparison, old)
+    } else if is_kept_by_helm && matches!(old.kind(), "Namespace" | "PersistentVolumeClaim") {
+        None
+    } else {
+        assess_pruning(comparison, old)
     };
     if let Some(verdict) = verdict {
         return collector.record(&old.object.label(), String::new(), verdict);

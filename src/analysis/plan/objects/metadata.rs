@@ -101,8 +101,8 @@ pub(in crate::analysis::plan) fn is_checksum(key: &str) -> bool {
 /// that the checksum may cover.
 fn assess_checksum(pair: &ObjectPair<'_>, key: &str) -> Verdict {
     let is_missing = |(kind, name): &(&str, &str)| {
-        (*kind == "ConfigMap" || (*kind == "Secret" && key.contains("secret")))
-            && !(pair.new.side.has_object(kind, name))
+        let may_be_covered = *kind == "ConfigMap" || (*kind == "Secret" && key.contains("secret"));
+        may_be_covered && !pair.new.side.has_object(kind, name)
     };
     match required_objects(&pair.new.value).into_iter().find(is_missing) {
         Some((kind, name)) => unknown(msg!("{} `{}` may have changed, and it is not in the input", kind, name)),

@@ -153,33 +153,37 @@ fn assess_creation(
         collector.result.unrelated += usize::from(!is_kind_missing);
         return;
     }
-    match lifecycle::assess_added(comparison, &resource) {
-        verdict if !is_kind_missing => collector.record(&label, String::new(), verdict),
-        // The old state of this kind is unknown. If the new object is harmless, its old state does not matter, except
-        // for the kinds below.
-        Verdict::Harmless(_)
-            if !matches!(
-                resource.kind(),
-                "ConfigMap" | "Service" | "PersistentVolume" | "PersistentVolumeClaim" | "Secret"
-            ) =>
-        {
-            if !collector.result.not_compared.iter().any(|kind| kind == resource.kind()) {
-                collector.result.not_compared.push(resource.kind().to_owned());
-            }
-        }
-        _ => {
-            let reason = msg!("the live objects include no {}; add this kind to `kubectl get`", resource.kind());
-            collector.record(&label, String::new(), Verdict::NotAssessed(Some(reason)));
-        }
+    let verdict = lifecycle::assess_added(comparison, &resource);
+    if is_kind_missing {
+        record_uncompared(&label, resource.kind(), &verdict, collector);
+    } else {
+        collector.record(&label, String::new(), verdict);
     }
 }
 
-/// Returns a rejection effect if the object violates its schema, or requests a node port that is in use.
+/// Records an object whose old state is unknown, because the live objects omit its kind. `verdict_if_added` is the
+/// verdict that the object would get if it were new.
+fn record_uncompared(label: &str, kind: &str, verdict_if_added: &Verdict, collector: &mut EffectCollector) {
+    let old_state_matters =
+        matches!(kind, "ConfigMap" | "Service" | "PersistentVolume" | "PersistentVolumeClaim" | "Secret");
+    let is_harmless = matches!(verdict_if_added, Verdict::Harmless(_)) && !old_state_matters;
+    if !is_harmless {
+        let reason = msg!("the live objects include no {}; add this kind to `kubectl get`", kind);
+        collector.record(label, String::new(), Verdict::NotAssessed(Some(reason)));
+    } else if !collector.result.not_compared.iter().any(|listed| listed == kind) {
+        collector.result.not_compared.push(kind.to_owned());
+    }
+}
+
+/// Returns a rejection effect if the object violates its schema, or requests a node port that is in use. For a Service
+/// with a valid schema, also updates `node_ports`.
 fn find_api_rejection(
     old: Option<&ObjectVersion<'_>>,
     new: &ObjectVersion<'_>,
     node_ports: &mut NodePorts,
 ) -> Option<Effect> {
-    rejection::find_schema_violation(old, new)
-        .or_else(|| (new.kind() == "Service").then(|| node_ports.apply(old, new))?)
+    if let Some(violation) = rejection::find_schema_violation(old, new) {
+        return Some(violation);
+    }
+    if new.kind() == "Service" { node_ports.apply(old, new) } else { None }
 }

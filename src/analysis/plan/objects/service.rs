@@ -80,20 +80,23 @@ pub(super) fn newly_exposed_verdict() -> Verdict {
     harmful(Severity::Small, msg!("These objects expose RocketMQ or RocketMQ Dashboard outside the Kubernetes cluster"))
 }
 
-/// Returns true if the Service `new` still has the old `port`, with the same number, `targetPort` and node port.
+/// Returns true if `new_service` still has `old_port`, with the same number, `targetPort` and node port.
 /// An omitted node port counts as unchanged.
-fn is_port_unchanged(port: &ServicePort, new: &Service) -> bool {
-    let node_port = |port: &ServicePort| port.node_port.as_deref().copied();
-    new.ports.iter().any(|other| {
-        let keeps_node_port = node_port(port).zip(node_port(other)).is_none_or(|(old, new)| old == new);
-        (other.port, &other.target) == (port.port, &port.target) && keeps_node_port
+fn is_port_unchanged(old_port: &ServicePort, new_service: &Service) -> bool {
+    new_service.ports.iter().any(|new_port| {
+        let keeps_node_port = match (&old_port.node_port, &new_port.node_port) {
+            (Some(old), Some(new)) => old.value == new.value,
+            _ => true,
+        };
+        new_port.port == old_port.port && new_port.target == old_port.target && keeps_node_port
     })
 }
 
 /// Assesses a change of `loadBalancerSourceRanges`. An empty list allows every client.
 fn assess_source_ranges(pair: &ObjectPair<'_>, change: &Change<'_>) -> Verdict {
     let [old, new] = [&pair.old, &pair.new].map(|resource| resource.value.items("spec.loadBalancerSourceRanges"));
-    if new.is_empty() || new.iter().any(|range| range == "0.0.0.0/0") || (!old.is_empty() && change.is_superset()) {
+    let allows_all_clients = new.is_empty() || new.iter().any(|range| range == "0.0.0.0/0");
+    if allows_all_clients || (!old.is_empty() && change.is_superset()) {
         return Verdict::Harmless("it only allows more clients");
     }
     Effect::new(Severity::Stop, msg!("The load balancer blocks every client outside the new source ranges"))

@@ -42,7 +42,8 @@ fn check_acl_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
 ///
 /// **Invariant:** no finding contains a password.
 pub fn check_acl_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
-    let (Some(file_location), text) = (file.text.location, &file.text) else { return Diagnostics::new() };
+    let text = &file.text;
+    let Some(file_location) = text.location else { return Diagnostics::new() };
     let locator = ConfigLocator::new(sources, file);
     let node = match yaml::parse(file_location.source, text, Span::new(0, text.len()), Duplicates::LastWins) {
         Ok(node) => node,
@@ -66,20 +67,24 @@ pub fn check_acl_file(sources: &Sources, file: &ConfigText) -> Diagnostics {
         for finding in [credentials, whitelist].into_iter().flatten() {
             diagnostics.push(finding.at(location));
         }
-        let grants = ["topicPerms", "groupPerms"].iter().flat_map(|key| account.items(key));
-        let grants = grants.filter_map(|item| Some((item, item.as_str()?)));
-        for (item, grant) in grants {
-            // A grant has the form `RESOURCE=PERMISSION`.
-            let Some(permission) = grant.split_once('=').map(|(_, permission)| permission.trim()) else { continue };
-            if PERMISSIONS.contains(&permission) {
-                continue;
+        for grant in ["topicPerms", "groupPerms"].iter().flat_map(|key| account.items(key)) {
+            if let Some(finding) = grant.as_str().and_then(check_grant) {
+                diagnostics.push(finding.at(locate(grant)));
             }
-            let message = msg!("`{}` denies access: `{}` is not a valid RocketMQ permission", grant, permission);
-            let finding = Diagnostic::warning(CODE, message).at(locate(item));
-            diagnostics.push(finding.help("use `PUB`, `SUB`, `PUB|SUB` or `DENY`"));
         }
     }
     diagnostics
+}
+
+/// Reports a `RESOURCE=PERMISSION` grant whose permission RocketMQ does not know.
+fn check_grant(grant: &str) -> Option<Diagnostic> {
+    let (_resource, permission) = grant.split_once('=')?;
+    let permission = permission.trim();
+    if PERMISSIONS.contains(&permission) {
+        return None;
+    }
+    let message = msg!("`{}` denies access: `{}` is not a valid RocketMQ permission", grant, permission);
+    Some(Diagnostic::warning(CODE, message).help("use `PUB`, `SUB`, `PUB|SUB` or `DENY`"))
 }
 
 /// Reports an ACL user whose name or password is so short that RocketMQ rejects the file.

@@ -36,10 +36,9 @@ fn check_acl_disabled(context: &LintContext<'_>, server: &Server<'_>) -> Option<
         return None;
     }
     let mount = server.container.mounts.iter().find(|mount| mount.path.contains("plain_acl"))?;
-    let message = msg!(
-        "`aclEnable` is not set, so `{}` is ignored: this broker accepts unauthenticated clients",
-        mounted_acl_file(context, server)?.key
-    );
+    let file = mounted_acl_file(context, server)?;
+    let message =
+        msg!("`aclEnable` is not set, so `{}` is ignored: this broker accepts unauthenticated clients", file.key);
     let help = if server.version().is_none_or(Version::reads_acl_file) {
         "add `aclEnable=true` to the broker's config file"
     } else {

@@ -37,31 +37,35 @@ pub(super) fn check_placeholder(config: &ServerConfig, entry: &ConfigEntry) -> O
 fn check_dns_name(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let entry = server.config.get("brokerIP1").filter(|entry| entry.value.contains(".svc"))?;
     let host = entry.value.trim();
-    let (_, reason, help) =
-        pod_name_problem(context, server, host).or_else(|| service_name_problem(context, server, host))?;
-    Some(entry.value.error(CODE, msg!("clients cannot resolve the broker's address: {}", reason)).help(help))
+    let problem = pod_name_problem(context, server, host).or_else(|| service_name_problem(context, server, host))?;
+    let message = msg!("clients cannot resolve the broker's address: {}", problem.message);
+    Some(entry.value.error(CODE, message).help(problem.help))
 }
 
 /// Reports brokers that advertise the same host and port. Name servers keep only one broker for each address.
 fn check_shared_address<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
-    let address = |server: &Server<'_>| {
-        let config = &server.config;
-        let host = config
-            .value("brokerIP1")
-            .filter(|host| !host.is_empty() && !has_placeholder(host) && config.completeness != Completeness::PerPod)?;
-        Some(format!("{host}:{}", config.value_or("listenPort", "10911")?))
-    };
-    let (advertised, brokers) = (address(server)?, context.servers_in_namespace(server.namespace(), Role::Broker));
+    let advertised = advertised_address(&server.config)?;
+    let brokers = context.servers_in_namespace(server.namespace(), Role::Broker);
     let mut earlier_brokers = brokers.iter().take_while(|other| !std::ptr::eq(**other, server));
     // The address is certain only if the whole config is known, as a file or from the script that writes it.
     let is_address_certain =
         matches!(server.config.completeness, Completeness::Complete | Completeness::Scripted(Some(_)));
-    let is_shared =
-        server.workload.count() > 1 || earlier_brokers.any(|other| address(other).as_ref() == Some(&advertised));
+    let is_shared = server.workload.count() > 1
+        || earlier_brokers.any(|other| advertised_address(&other.config).as_ref() == Some(&advertised));
     let message = msg!("several brokers advertise `{}`: clients connect to the wrong broker", advertised);
     let help = "use a unique `brokerIP1` or `listenPort` for each broker";
     let entry = server.config.get("brokerIP1")?;
     (is_address_certain && is_shared).then(|| entry.value.error(CODE, message).help(help))
+}
+
+/// Returns the `HOST:PORT` that a broker advertises, if it is a known literal and all Pods read the same config.
+fn advertised_address(config: &ServerConfig) -> Option<String> {
+    if config.completeness == Completeness::PerPod {
+        return None;
+    }
+    let host = config.value("brokerIP1").filter(|host| !host.is_empty() && !has_placeholder(host))?;
+    let port = config.value_or("listenPort", "10911")?;
+    Some(format!("{host}:{port}"))
 }
 
 /// Reports a broker that uses the host network or a `hostPort` but does not set `brokerIP1`. External clients need the

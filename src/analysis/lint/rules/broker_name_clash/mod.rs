@@ -90,10 +90,10 @@ fn check_shared_config(group: &Group) -> Option<Diagnostic> {
 
 /// Reports a fixed `brokerName` in a `DaemonSet`: the brokers on all nodes read the same file, and get the same name.
 fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let name = server
-        .config
-        .get("brokerName")
-        .filter(|name| server.is_kind(WorkloadKind::DaemonSet) && !has_placeholder(&name.value))?;
+    if !server.is_kind(WorkloadKind::DaemonSet) {
+        return None;
+    }
+    let name = server.config.get("brokerName").filter(|name| !has_placeholder(&name.value))?;
     let is_single_node = server.pod.at(&FieldPath::from(["nodeSelector", "kubernetes.io/hostname"])).is_some();
     let message =
         msg!("every node runs a broker named `{}`: these brokers overwrite each other's routes", name.value.trim());
@@ -106,35 +106,49 @@ fn check_daemon_set(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
 /// Reports a duplicate broker name and ID in configs that come from the image or from a script. `check_model` covers
 /// brokers that read a mounted file directly.
 fn check_image_or_script_configs<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
-    // The broker name, the broker ID and the name server list; `None` for a broker that this check skips.
-    let identity = |server: &Server<'a>| {
-        let (config, uses_image_config) = (&server.config, server.component.files().contains(&FileId::SHIPPED));
-        let is_scripted =
-            matches!(config.completeness, Completeness::Scripted(Some(_))) && !config.has_master_election();
-        if !uses_image_config && !is_scripted {
-            return None;
-        }
-        let id = config.value_or("brokerId", "0")?;
-        let has_name_server_sidecar = context.pod_has_role(server, Role::NameServer);
-        if has_name_server_sidecar {
-            return None;
-        }
-        Some((config.value("brokerName")?.to_owned(), id.to_owned(), name_server_list(server)?.list))
-    };
-    let key = identity(server)?;
+    let registration = image_or_script_registration(context, server)?;
+    let multiple_replicas = server.workload.replicas.as_ref().filter(|count| count.value > 1);
     let brokers = context.servers_in_namespace(server.namespace(), Role::Broker);
-    let mut earlier = brokers.iter().take_while(|other| !std::ptr::eq(**other, server));
-    let count = server.workload.replicas.as_ref().filter(|count| count.value > 1);
-    if count.is_none() && !earlier.any(|other| identity(other).as_ref() == Some(&key)) {
+    let mut earlier_brokers = brokers.iter().take_while(|other| !std::ptr::eq(**other, server));
+    let is_duplicate = multiple_replicas.is_some()
+        || earlier_brokers.any(|other| image_or_script_registration(context, other).as_ref() == Some(&registration));
+    if !is_duplicate {
         return None;
     }
-    let (name, id, _) = key;
+    let Registration { name, id, .. } = registration;
     let message =
         msg!("several brokers have the name `{}` and the ID {}: they overwrite each other's routes", name, id);
-    let location = server.config.get("brokerName")?.value.location.or(count.and_then(|count| count.location));
+    let name_entry = server.config.get("brokerName")?;
+    let location = name_entry.value.location.or(multiple_replicas.and_then(|count| count.location));
     let help = "use one config file per broker with a unique `brokerName`, or omit the key in a StatefulSet to use \
          the Pod name";
     Some(Diagnostic::error(CODE, message).at(location.or_else(|| server.command_location())).help(help))
+}
+
+/// The name and ID under which a broker registers, and the name servers that it registers with.
+#[derive(PartialEq, Eq)]
+struct Registration {
+    name: String,
+    id: String,
+    name_servers: String,
+}
+
+/// Returns the registration of a broker whose config comes from the image or from a script. Returns `None` for other
+/// brokers, for a broker with a name server in its own Pod, and if a part of the registration is unknown.
+fn image_or_script_registration<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Registration> {
+    let config = &server.config;
+    let uses_image_config = server.component.files().contains(&FileId::SHIPPED);
+    let is_scripted = matches!(config.completeness, Completeness::Scripted(Some(_))) && !config.has_master_election();
+    if !uses_image_config && !is_scripted {
+        return None;
+    }
+    let id = config.value_or("brokerId", "0")?;
+    if context.pod_has_role(server, Role::NameServer) {
+        return None;
+    }
+    let name = config.value("brokerName")?;
+    let name_servers = name_server_list(server)?.list;
+    Some(Registration { name: name.to_owned(), id: id.to_owned(), name_servers })
 }
 
 /// Detects two files in one `ConfigMap` with the same broker name and ID.

@@ -20,14 +20,15 @@ pub(super) const RULE: Rule =
 
 /// Checks the value of each known config key, for the brokers whose config and list of valid keys are both known.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    let known =
-        model.brokers.iter().filter_map(|brokers| Some((brokers.keys.as_ref().ok()?, brokers.config.as_ref().ok()?)));
-    for (keys, entry) in known.flat_map(|(keys, config)| config.iter().map(move |entry| (keys, entry))) {
-        let finding = keys
-            .table
-            .broker_key(&entry.key)
-            .and_then(|key| check_config_value(&key, &entry.value, Some(keys.table.version())));
-        diagnostics.extend(finding.into_iter().collect());
+    for brokers in &model.brokers {
+        let (Ok(keys), Ok(config)) = (&brokers.keys, &brokers.config) else { continue };
+        for entry in config {
+            if let Some(key) = keys.table.broker_key(&entry.key)
+                && let Some(finding) = check_config_value(&key, &entry.value, Some(keys.table.version()))
+            {
+                diagnostics.push(finding);
+            }
+        }
     }
 }
 

@@ -25,11 +25,8 @@ fn check_cluster_names(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>
             continue;
         };
         // A short DNS name resolves differently in each namespace.
-        let list_key = format!(
-            "{:?} {}",
-            if name_servers.list.contains(".svc") { None } else { server.namespace() },
-            name_servers.list.trim()
-        );
+        let namespace = if name_servers.list.contains(".svc") { None } else { server.namespace() };
+        let list_key = format!("{:?} {}", namespace, name_servers.list.trim());
         let name = cluster.value.trim();
         let first = *first_cluster_by_list.entry(list_key).or_insert(name);
         if first != name && !has_placeholder(name) && !has_placeholder(first) {

@@ -23,10 +23,12 @@ fn check_hidden_conf_directory(context: &LintContext<'_>, server: &Server<'_>, m
         return None;
     }
     let install_parent = mount.path.strip_suffix(&format!("/rocketmq-{version}/conf"))?;
+    // Skip a mount outside the directories in which images install RocketMQ.
+    if !matches!(install_parent, "/home/rocketmq" | "/opt") {
+        return None;
+    }
     let may_pass_config_path = server.program().is_none_or(|program| program.config_path().is_some());
     let required_file = match server.role {
-        // Skip a mount outside the directories in which images install RocketMQ.
-        _ if install_parent != "/home/rocketmq" && install_parent != "/opt" => return None,
         Role::Broker if !version.is_v5() => "logback_broker.xml",
         Role::NameServer if !version.is_v5() => "logback_namesrv.xml",
         Role::Proxy if !may_pass_config_path => "rmq-proxy.json",

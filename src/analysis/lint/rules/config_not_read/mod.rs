@@ -33,7 +33,9 @@ fn check_acl_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diag
     let is_mounted = server.container.mounts.iter().any(|mount| {
         mount.path == directory || mount.path.strip_prefix(&directory).is_some_and(|file| file.contains("acl"))
     });
-    if is_mounted || server.environment.mentions(&["acl"]) || context.inventory.files_in(server.component).is_none() {
+    let may_set_acl_path = server.environment.mentions(&["acl"]);
+    let has_unknown_mounts = || context.inventory.files_in(server.component).is_none();
+    if is_mounted || may_set_acl_path || has_unknown_mounts() {
         return None;
     }
     let finding = if let Some(file) = mounted_acl_file(context, server) {
@@ -51,37 +53,30 @@ fn check_acl_file(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diag
 
 /// Detects a server that reads a missing file, or that ignores the file mounted for it.
 fn check_config_argument(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let is_proxy = server.role == Role::Proxy;
-    let option = if is_proxy { "-pc" } else { "-c" };
-    let mounted = server
-        .component
-        .mounted
-        .first()
-        .and_then(|first| path_in_container(context, server, *first))
-        .or_else(|| broker_conf_mount_path(server));
-    // Without `-pc`, a proxy reads the default file in its installation directory.
-    let is_default_path =
-        |path: &String| server.rocketmq_home().is_none_or(|home| *path == format!("{home}/conf/rmq-proxy.json"));
-    let mounted = mounted.filter(|path| !is_proxy || !is_default_path(path));
+    let option = if server.role == Role::Proxy { "-pc" } else { "-c" };
+    let mounted = mounted_config_path(context, server);
+    if let Some(missing) = missing_config_path(context, server) {
+        let message =
+            msg!("{} exits at startup: `{}` does not exist in its container", server.role.noun_phrase(), missing);
+        let help = match mounted {
+            Some(path) => msg!("use `{} {}`, or mount the file at the expected path", option, path),
+            None => "mount the config file at that path".into(),
+        };
+        return Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help));
+    }
+    let path = mounted?;
     let has_no_config_arg =
         server.program().is_some_and(|program| program.config_path().is_none()) && !server.has_custom_scripts();
-    let (message, help) = match (&server.component.config, mounted, missing_config_path(context, server)) {
-        (_, mounted, Some(path)) => (
-            msg!("{} exits at startup: `{}` does not exist in its container", server.role.noun_phrase(), path),
-            mounted.map_or_else(
-                || "mount the config file at that path".into(),
-                |path| msg!("use `{} {}`, or mount the file at the expected path", option, path),
-            ),
-        ),
-        (_, Some(path), _) if has_no_config_arg => (
+    let (message, help) = match &server.component.config {
+        _ if has_no_config_arg => (
             msg!("config file `{}` is ignored: the command has no `{}` option", path, option),
             msg!("add `{} {}` to the command", option, path),
         ),
-        (Config::Files(files), Some(path), _) if files.contains(&FileId::SHIPPED) => (
+        Config::Files(files) if files.contains(&FileId::SHIPPED) => (
             msg!("config file `{}` is ignored: the broker reads the image's config file instead", path),
             msg!("use `-c {}`", path),
         ),
-        (Config::Unknown(_), Some(path), _) if !server.component.can_read_mounted => (
+        Config::Unknown(_) if !server.component.can_read_mounted => (
             msg!("config file `{}` is ignored: the command specifies a different file", path),
             msg!("use `{} {}`", option, path),
         ),
@@ -90,15 +85,29 @@ fn check_config_argument(context: &LintContext<'_>, server: &Server<'_>) -> Opti
     Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
 }
 
+/// Returns the path of the config file that is mounted for `server`. Returns `None` for a proxy's file that may be at
+/// the default path, because a proxy reads that file without `-pc`.
+fn mounted_config_path(context: &LintContext<'_>, server: &Server<'_>) -> Option<String> {
+    let known_file_path = server.component.mounted.first().and_then(|file| path_in_container(context, server, *file));
+    let path = known_file_path.or_else(|| broker_conf_mount_path(server))?;
+    let may_be_proxy_default = server.role == Role::Proxy
+        && server.rocketmq_home().is_none_or(|home| path == format!("{home}/conf/rmq-proxy.json"));
+    if may_be_proxy_default { None } else { Some(path) }
+}
+
 /// Returns the mount path of a `broker.conf` whose content is not in the input. The file is recognized by name only.
 fn broker_conf_mount_path(server: &Server<'_>) -> Option<String> {
-    let is_file = |mount: &&Mount| match server.volume(mount).map(|volume| &volume.source) {
+    if !server.is_broker() {
+        return None;
+    }
+    let mounts_single_file = |mount: &&Mount| match server.volume(mount).map(|volume| &volume.source) {
         // From a `ConfigMap` or a Secret (`Other`), only `subPath` mounts a single file.
         Some(VolumeSource::ConfigMaps(_) | VolumeSource::Other) => mount.sub_path.is_some(),
-        source => matches!(source, Some(VolumeSource::HostPath(_))),
+        Some(VolumeSource::HostPath(_)) => true,
+        _ => false,
     };
-    let mut mounts = server.container.mounts.iter().filter(is_file);
-    mounts.find(|mount| server.is_broker() && mount.path.ends_with("/broker.conf")).map(|mount| mount.path.clone())
+    let mut file_mounts = server.container.mounts.iter().filter(mounts_single_file);
+    file_mounts.find(|mount| mount.path.ends_with("/broker.conf")).map(|mount| mount.path.clone())
 }
 
 /// Returns the config path in the server's command, if that file cannot exist.
@@ -117,10 +126,10 @@ fn missing_config_path(context: &LintContext<'_>, server: &Server<'_>) -> Option
         FileSource::ConfigMaps(maps, file) => {
             !maps.is_empty()
                 && maps.iter().all(|source| {
-                    let map = context.inventory.config_map(server.workload, &source.name);
-                    map.is_some_and(|map| {
-                        !source.key(&file).is_some_and(|key| map.entries.iter().any(|text| text.key == key))
-                    })
+                    let Some(map) = context.inventory.config_map(server.workload, &source.name) else { return false };
+                    let provides_file =
+                        source.key(&file).is_some_and(|key| map.entries.iter().any(|entry| entry.key == key));
+                    !provides_file
                 })
         }
         // An `emptyDir` cannot contain the file if no init container or script runs before the server.
@@ -136,14 +145,17 @@ fn missing_config_path(context: &LintContext<'_>, server: &Server<'_>) -> Option
 
 /// Returns the path of a `ConfigMap` entry inside the container.
 fn path_in_container(context: &LintContext<'_>, server: &Server<'_>, file: FileId) -> Option<String> {
-    let (map, text) = (context.inventory.config_maps.get(file.map)?, context.inventory.file(file)?);
+    let map = context.inventory.config_maps.get(file.map)?;
+    let file_key = context.inventory.file(file)?.key.as_str();
     server.container.mounts.iter().find_map(|mount| {
-        let source = server.volume(mount)?.config_maps().iter().find(|source| source.name == map.identity.name)?;
-        // The file's path in the volume: that of its `items` entry, or else its key.
-        let item = source.items.iter().find(|(key, _)| *key == text.key).map_or(text.key.as_str(), |(_, file)| file);
+        let volume = server.volume(mount)?;
+        let source = volume.config_maps().iter().find(|source| source.name == map.identity.name)?;
+        // An entry in the volume's `items` can give the file a path other than its key.
+        let item = source.items.iter().find(|(key, _)| key.as_str() == file_key);
+        let path_in_volume = item.map_or(file_key, |(_, path)| path);
         match &mount.sub_path {
-            Some(sub_path) => (sub_path == item).then(|| mount.path.clone()),
-            None => Some(format!("{}/{item}", mount.path)),
+            Some(sub_path) => (sub_path == path_in_volume).then(|| mount.path.clone()),
+            None => Some(format!("{}/{path_in_volume}", mount.path)),
         }
     })
 }
@@ -181,16 +193,15 @@ fn check_unmounted_broker_config(context: &LintContext<'_>, findings: &mut Vec<D
 /// Reports a PVC or `emptyDir` that is mounted at a config file's path. The server finds an empty directory there.
 fn check_directory_mount(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
     const EXTENSIONS: [&str; 6] = [".conf", ".properties", ".json", ".yml", ".yaml", ".xml"];
-    let is_file = EXTENSIONS.iter().any(|extension| mount.path.ends_with(extension)) && mount.sub_path.is_none();
-    if !is_file {
+    let has_config_extension = EXTENSIONS.iter().any(|extension| mount.path.ends_with(extension));
+    if !has_config_extension || mount.sub_path.is_some() {
         return None;
     }
-    let (message, help) = match &server.volume(mount)?.source {
-        VolumeSource::Claim(_) | VolumeSource::EmptyDir => (
-            msg!("`{}` is mounted as an empty directory, not as a file that RocketMQ can read", mount.path),
-            "put the file in a ConfigMap, and mount it with `subPath`",
-        ),
-        _ => return None,
-    };
+    let volume = server.volume(mount)?;
+    if !matches!(volume.source, VolumeSource::Claim(_) | VolumeSource::EmptyDir) {
+        return None;
+    }
+    let message = msg!("`{}` is mounted as an empty directory, not as a file that RocketMQ can read", mount.path);
+    let help = "put the file in a ConfigMap, and mount it with `subPath`";
     Some(Diagnostic::error(CODE, message).at(mount.location).help(help))
 }

@@ -1,6 +1,6 @@
 //! An exposed replication or controller port. ACL does not protect either.
 
-use super::{Check, LintContext, Rule};
+use super::{Check, LintContext, Rule, Server};
 use crate::analysis::discovery::{Service, ServicePort};
 use crate::analysis::lint::settings::Completeness;
 use crate::cluster::{Listener, Role};
@@ -17,21 +17,10 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
     service.external_exposure()?; // Skip a Service that is not exposed.
     let message = context.backends(service).find_map(|server| {
         let target = server.target_port(port)?;
-        let is_replication_port =
-            match context.inventory.listen_ports(server.component, service.ordinal(server.workload).unwrap_or(0)) {
-                Some(listeners) => listeners.iter().any(|(listener, port)| {
-                    *port == target && matches!(listener, Listener::Replication | Listener::Raft)
-                }),
-                // The config is unknown, so assume the default ports.
-                None => {
-                    [ports::REPLICATION, ports::DLEDGER].contains(&target)
-                        && server.config.completeness != Completeness::PerPod
-                }
-            };
         let is_controller_port =
             server.config.value("controllerDLegerPeers").is_some_and(|peers| peers.contains(&format!(":{target}")));
         match server.role {
-            Role::Broker if is_replication_port => Some(
+            Role::Broker if is_replication_port(context, service, server, target) => Some(
                 "the replication port is exposed without authentication: anyone who reaches it can read all messages",
             ),
             Role::Controller | Role::NameServer if is_controller_port => Some(
@@ -46,4 +35,17 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
             .at(context.port_location(service, port, ""))
             .help("remove this port from the Service"),
     )
+}
+
+/// Returns true if the broker behind `service` uses container port `target` for replication or for Raft.
+fn is_replication_port(context: &LintContext<'_>, service: &Service, server: &Server<'_>, target: u16) -> bool {
+    let ordinal = service.ordinal(server.workload).unwrap_or(0);
+    let Some(listeners) = context.inventory.listen_ports(server.component, ordinal) else {
+        // The config is unknown, so assume the default ports.
+        return [ports::REPLICATION, ports::DLEDGER].contains(&target)
+            && server.config.completeness != Completeness::PerPod;
+    };
+    listeners
+        .iter()
+        .any(|(listener, port)| *port == target && matches!(listener, Listener::Replication | Listener::Raft))
 }

@@ -31,17 +31,35 @@ pub(super) const RULE: Rule = Rule {
     suppresses: &[],
 };
 
-/// A command-line option: its short name, its long name, and whether it takes a value.
-type CliOption = (&'static str, &'static str, bool);
+/// A command-line option of a RocketMQ server.
+#[derive(PartialEq, Eq)]
+struct CliOption {
+    short: &'static str,
+    long: &'static str,
+    takes_value: bool,
+}
 
-/// The options that every server accepts, in addition to its `role_options`. Each has a short name, a long name, and
-/// whether it takes a value.
-const COMMON_OPTIONS: [CliOption; 2] = [("-h", "--help", false), ("-n", "--namesrvAddr", true)];
+impl CliOption {
+    fn has_name(&self, name: &str) -> bool {
+        name == self.short || name == self.long
+    }
 
-/// The options that make a server print its help or its config and exit. Each has a short name, a long name, and
-/// `false` because it takes no value.
-const PRINT_AND_EXIT_OPTIONS: [CliOption; 3] =
-    [("-h", "--help", false), ("-p", "--printConfigItem", false), ("-m", "--printImportantConfig", false)];
+    /// Returns true if `name` abbreviates the long name, or is the short name with a value attached.
+    fn matches_loosely(&self, name: &str) -> bool {
+        self.long.starts_with(name) || (self.takes_value && name.starts_with(self.short))
+    }
+}
+
+const HELP: CliOption = CliOption { short: "-h", long: "--help", takes_value: false };
+const CONFIG_FILE: CliOption = CliOption { short: "-c", long: "--configFile", takes_value: true };
+const PRINT_CONFIG: CliOption = CliOption { short: "-p", long: "--printConfigItem", takes_value: false };
+const PRINT_IMPORTANT_CONFIG: CliOption = CliOption { short: "-m", long: "--printImportantConfig", takes_value: false };
+
+/// The options that every server accepts, in addition to its `role_options`.
+const COMMON_OPTIONS: [CliOption; 2] = [HELP, CliOption { short: "-n", long: "--namesrvAddr", takes_value: true }];
+
+/// The options that make a server print its help or its config and exit.
+const PRINT_AND_EXIT_OPTIONS: [CliOption; 3] = [HELP, PRINT_CONFIG, PRINT_IMPORTANT_CONFIG];
 
 fn error_finding(message: impl Into<Message>, location: Option<Location>, help: impl Into<Message>) -> Diagnostic {
     Diagnostic::error(CODE, message).at(location).help(help)
@@ -68,8 +86,13 @@ fn check_initial_heap(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
     let max_heap = java_size(variable.text(), "-Xmx")?;
     let has_larger_default = server.is_broker() && server.version().is_some_and(Version::has_fixed_heap);
     let uses_script_default = server.uses_official_start_scripts() && server.environment.get("HEAP_OPTS").is_none();
+    let script_default = if has_larger_default { 2 * GIB } else { GIB };
     let explicit = java_size(variable.text(), "-Xms");
-    let initial_heap = explicit.or(uses_script_default.then_some(if has_larger_default { 2 * GIB } else { GIB }))?;
+    let initial_heap = match explicit {
+        Some(size) => size,
+        None if uses_script_default => script_default,
+        None => return None,
+    };
     let (initial_mib, max_mib) = (initial_heap / MIB, max_heap / MIB);
     let message = if explicit.is_some() {
         msg!("the JVM fails to start: `-Xms` ({} MiB) exceeds `-Xmx` ({} MiB)", initial_mib, max_mib)
@@ -95,12 +118,11 @@ fn check_mount_over_install_dir(_: &LintContext<'_>, server: &Server<'_>, mount:
 
 /// Reports a command that calls an `mq*` program at a path that the image does not have.
 fn check_program_path(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let (home, program) = (rocketmq_home(server)?, server.program().filter(|program| program.word.starts_with("mq"))?);
+    let home = rocketmq_home(server)?;
+    let program = server.program().filter(|program| program.word.starts_with("mq"))?;
     let args = server.container_spec.command_line();
-    let message = msg!(
-        "`{}` does not exist in the image: the container exits at startup",
-        find_wrong_program_path(server, &home, &program.word, server.shell_script(), args)?
-    );
+    let wrong_path = find_wrong_program_path(server, &home, &program.word, server.shell_script(), args)?;
+    let message = msg!("`{}` does not exist in the image: the container exits at startup", wrong_path);
     // In `home`, a `?` stands for an unknown version.
     let help = msg!("use `sh {}`: the working directory is `{}/bin`", program.word, home.replace('?', "VERSION"));
     Some(Diagnostic::error(CODE, message).at(server.command_location()).help(help))
@@ -108,7 +130,8 @@ fn check_program_path(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagno
 
 /// Reports a container that starts no server. Official images start one only if an argument or `NODE_ROLE` names it.
 fn check_missing_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let (environment, image) = (server.environment, server.image()?);
+    let environment = server.environment;
+    let image = server.image()?;
     // With `has_more`, an `envFrom` source that is not in the input may set `NODE_ROLE`.
     let has_role = environment.get("NODE_ROLE").is_some() || environment.has_more;
     let is_legacy_image = image.reference.contains("rocketmqinc/rocketmq") && image.name == "rocketmq";
@@ -136,7 +159,8 @@ fn check_backgrounded_server(_: &LintContext<'_>, server: &Server<'_>) -> Option
 
 /// Reports a server that never starts, because the script first runs another server in the foreground.
 fn check_blocked_by_other_server(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let (start, program) = (&server.container.start, server.program()?);
+    let start = &server.container.start;
+    let program = server.program()?;
     let first =
         start.programs.first().filter(|first| first.range.start < program.range.start && first.role != program.role)?;
     let line = start.line.as_ref().filter(|line| line.is_plain && !line.has_background)?;
@@ -162,17 +186,15 @@ fn check_unsplit_command(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
 }
 
 /// Returns the options that only some roles accept, as the `-h` output of the server with this role lists them.
-/// Each option has a short name, a long name, and whether it takes a value.
 fn role_options(role: Role) -> &'static [CliOption] {
-    const CONFIG: CliOption = ("-c", "--configFile", true);
-    const PRINT_CONFIG: CliOption = PRINT_AND_EXIT_OPTIONS[1];
-    const PRINT_IMPORTANT_CONFIG: CliOption = PRINT_AND_EXIT_OPTIONS[2];
     match role {
-        Role::Broker => &[CONFIG, PRINT_CONFIG, PRINT_IMPORTANT_CONFIG],
-        Role::Proxy => {
-            &[("-bc", "--brokerConfigPath", true), ("-pc", "--proxyConfigPath", true), ("-pm", "--proxyMode", true)]
-        }
-        _ => &[CONFIG, PRINT_CONFIG],
+        Role::Broker => &[CONFIG_FILE, PRINT_CONFIG, PRINT_IMPORTANT_CONFIG],
+        Role::Proxy => &[
+            CliOption { short: "-bc", long: "--brokerConfigPath", takes_value: true },
+            CliOption { short: "-pc", long: "--proxyConfigPath", takes_value: true },
+            CliOption { short: "-pm", long: "--proxyMode", takes_value: true },
+        ],
+        _ => &[CONFIG_FILE, PRINT_CONFIG],
     }
 }
 
@@ -182,10 +204,9 @@ fn check_cli_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnos
     let program =
         server.program().filter(|program| program.call != LaunchMethod::Wrapped && !program.is_broker_with_proxy())?;
     let arg = first_exiting_option(program)?;
-    let is_printing = PRINT_AND_EXIT_OPTIONS.iter().any(|option| matches_option(option, arg))
-        && role_options(program.role).iter().any(|option| matches_option(option, arg));
-    let is_help = matches!(arg, "-h" | "--help");
-    let message = if is_printing || is_help {
+    let is_print_option = PRINT_AND_EXIT_OPTIONS.iter().any(|option| option.has_name(arg));
+    let is_accepted = HELP.has_name(arg) || role_options(program.role).iter().any(|option| option.has_name(arg));
+    let message = if is_print_option && is_accepted {
         msg!("option `{}` makes `{}` only print information: the container exits at startup", arg, program.word)
     } else {
         // Print only the option's name, because its value may be a password.
@@ -195,27 +216,22 @@ fn check_cli_options(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnos
     Some(error_finding(message, server.argument_location(arg), "remove it"))
 }
 
-/// Returns true if `arg` is the short or the long name of the option.
-fn matches_option((short, long, _): &CliOption, arg: &str) -> bool {
-    arg == *short || arg == *long
-}
-
 /// Returns the first option that makes the server exit at startup, because it is unknown or only prints information.
 fn first_exiting_option(program: &Program) -> Option<&str> {
     let options = || role_options(program.role).iter().chain(&COMMON_OPTIONS);
     let mut args = program.arguments.iter().map(String::as_str);
     while let Some(arg) = args.next() {
+        let is_positional = !arg.starts_with('-') || arg == "-";
+        if is_positional {
+            continue;
+        }
         let name = arg.split_once('=').map_or(arg, |(name, _)| name);
-        match options().find(|option| matches_option(option, name)) {
-            // A positional argument is harmless.
-            _ if !arg.starts_with('-') || arg == "-" => {}
+        match options().find(|option| option.has_name(name)) {
             Some(option) if PRINT_AND_EXIT_OPTIONS.contains(option) => return Some(arg),
             // Without `=`, the next argument is the option's value, so skip it.
-            Some((.., has_value)) if *has_value && name == arg => drop(args.next()),
+            Some(option) if option.takes_value && name == arg => drop(args.next()),
             Some(_) => {}
-            // The server accepts an abbreviated long option, and a value that directly follows a short option.
-            None if options()
-                .any(|(short, long, has_value)| long.starts_with(name) || (*has_value && name.starts_with(short))) => {}
+            None if options().any(|option| option.matches_loosely(name)) => {}
             None => return Some(arg),
         }
     }

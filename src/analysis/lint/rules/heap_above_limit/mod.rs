@@ -38,17 +38,13 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         // The message names the container only if the input is a values file. In manifests, the location identifies the
         // container, and omitting the name lets the report group identical messages.
         let (severity, message) = if *limit < minimum_usage(jvm) {
-            let message_with_name = msg!("the `{}` JVM needs more memory than its container's limit", name);
-            (
-                Severity::Error,
-                model.road.select_message(message_with_name, "the JVM needs more memory than its container's limit"),
-            )
+            let for_values = msg!("the `{}` JVM needs more memory than its container's limit", name);
+            let for_manifests = "the JVM needs more memory than its container's limit";
+            (Severity::Error, model.road.select_message(for_values, for_manifests))
         } else {
-            let message_with_name = msg!("the `{}` JVM may need more memory than its container's limit", name);
-            (
-                Severity::Warning,
-                model.road.select_message(message_with_name, "the JVM may need more memory than its container's limit"),
-            )
+            let for_values = msg!("the `{}` JVM may need more memory than its container's limit", name);
+            let for_manifests = "the JVM may need more memory than its container's limit";
+            (Severity::Warning, model.road.select_message(for_values, for_manifests))
         };
         diagnostics.push(
             jvm.heap
@@ -71,9 +67,11 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
 /// Reports a memory limit that is too low for the Job that creates topics. `rmq` derives the Job's heap size from the
 /// limit, but never goes below a minimum.
 fn check_topics_job(Container { name, memory, .. }: &Container) -> Option<Diagnostic> {
+    if name != Role::Topics.section() {
+        return None;
+    }
     let required = (JVM_OVERHEAD_MIB + MIN_HEAP_MIB) * MIB;
-    let limit =
-        memory_limit(&memory.resources).filter(|limit| name == Role::Topics.section() && limit.value < required)?;
+    let limit = memory_limit(&memory.resources).filter(|limit| limit.value < required)?;
     let message = msg!("the topics Job runs a JVM that needs {}, so it can be OOMKilled", format_mebibytes(required));
     Some(limit.warning(CODE, message).help(msg!("raise `{}` to 128Mi, or remove it", limit.field)))
 }
@@ -83,12 +81,15 @@ fn check_topics_job(Container { name, memory, .. }: &Container) -> Option<Diagno
 fn check_transient_store_pool(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let direct_bytes = server.container.memory.jvm.as_ref()?.direct.as_ref()?.value;
     let check_config = |file: &ServerConfig| {
-        let enabling_entry =
-            file.enabled_entry("transientStorePoolEnable").filter(|_| allocates_transient_pool(file))?;
+        let enabling_entry = file.enabled_entry("transientStorePoolEnable")?;
+        if !allocates_transient_pool(file) {
+            return None;
+        }
         let number = |key, default| file.value_or(key, default)?.parse::<u64>().ok();
         // RocketMQ defaults to five buffers of 1 GiB each.
-        let pool_bytes =
-            number("transientStorePoolSize", "5")?.saturating_mul(number("mappedFileSizeCommitLog", "1073741824")?);
+        let buffer_count = number("transientStorePoolSize", "5")?;
+        let buffer_bytes = number("mappedFileSizeCommitLog", "1073741824")?;
+        let pool_bytes = buffer_count.saturating_mul(buffer_bytes);
         if direct_bytes >= pool_bytes {
             return None;
         }

@@ -24,7 +24,8 @@ pub(super) fn check_probe(
     probe_name: &str,
     probe: &Node,
 ) -> Option<Diagnostic> {
-    let (exec, home) = (probe.get("exec")?, rocketmq_home(server)?);
+    let exec = probe.get("exec")?;
+    let home = rocketmq_home(server)?;
     let args = exec.items("command");
     let missing_path = find_wrong_program_path(
         server,
@@ -39,7 +40,8 @@ pub(super) fn check_probe(
 
 /// Reports a `preStop` hook that calls `mqshutdown` at a path that the image does not have.
 fn check_pre_stop_hook(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let (exec, home) = (server.container_spec.pre_stop()?.get("exec")?, rocketmq_home(server)?);
+    let exec = server.container_spec.pre_stop()?.get("exec")?;
+    let home = rocketmq_home(server)?;
     let missing_path = find_wrong_program_path(
         server,
         &home,

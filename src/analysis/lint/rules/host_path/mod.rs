@@ -18,7 +18,7 @@ pub(super) const RULE: Rule =
 /// which also selects the help text.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let stores = model.brokers.iter().filter_map(|brokers| brokers.store.as_ref().ok());
-    for store in stores.filter(|store| ***store == PersistenceType::HostPath) {
+    for store in stores.filter(|store| store.value == PersistenceType::HostPath) {
         diagnostics.push(
             store
                 .warning(CODE, "data on a `hostPath` volume does not move with its Pod to another node")
@@ -33,8 +33,11 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
         );
     }
     // In values, one field sets the storage of brokers and controllers, so the broker finding already covers both.
+    if model.road == ModelSource::Values {
+        return;
+    }
     let stores = model.controllers.iter().filter_map(|controllers| controllers.store.as_ref().ok());
-    for store in stores.filter(|store| model.road == ModelSource::Manifests && ***store == PersistenceType::HostPath) {
+    for store in stores.filter(|store| store.value == PersistenceType::HostPath) {
         let message = "controller state is on a `hostPath` volume: on another node, the controller no longer knows \
              which replicas are in sync";
         diagnostics.push(store.warning(CODE, message).help("use local volumes or PVCs"));

@@ -32,26 +32,18 @@ const KNOWN_VARIABLES: &str = "NAMESRV_ADDR JAVA_OPT JAVA_OPT_EXT ROCKETMQ_HOME 
 
 /// Reports a variable that looks like a JVM or RocketMQ setting, but that neither the image nor any script reads.
 fn check_server_variable(server: &Server<'_>, variable: &Variable) -> Option<Diagnostic> {
-    let (name, upper) = (variable.name.as_str(), variable.name.to_ascii_uppercase());
-    let is_read = KNOWN_VARIABLES.split(' ').any(|known| known == name)
+    let name = variable.name.as_str();
+    let is_read_by_image = KNOWN_VARIABLES.split(' ').any(|known| known == name)
         || (name == "HEAP_OPTS" && server.version().is_none_or(Version::has_fixed_heap));
     // A ConfigMap that several containers use in `envFrom` can also hold files and variables for other containers.
     let is_file_in_env_from =
         variable.value.as_ref().is_some_and(|value| value.location == variable.location) && name.contains('.');
     let are_scripts_known = server.uses_official_start_scripts()
         || (server.image().is_some_and(Image::is_official) && server.scripts.started.is_some());
-    if is_read || is_file_in_env_from || !are_scripts_known {
+    if is_read_by_image || is_file_in_env_from || !are_scripts_known {
         return None;
     }
-    let help = if JVM_KEYWORDS.iter().any(|keyword| upper.contains(keyword))
-        || variable.text().trim_start().starts_with("-X")
-    {
-        "put JVM options in `JAVA_OPT_EXT`"
-    } else if ROCKETMQ_KEYWORDS.iter().any(|keyword| upper.contains(keyword)) || is_config_key(name) {
-        "set this in a config file, and pass it with `-c`"
-    } else {
-        return None;
-    };
+    let help = help_for_intended_setting(variable)?;
     // This search of all scripts and variables is slow, so it runs last. A script that reads the whole environment, as
     // `envsubst` does, counts as using the variable.
     let is_read_by_script = server.scripts.mention(&[name, "envsubst", "printenv", "env |", "(env", "${!", "eval "]);
@@ -60,6 +52,19 @@ fn check_server_variable(server: &Server<'_>, variable: &Variable) -> Option<Dia
     }
     let message = msg!("`{}` has no effect: no script in this image reads it", name);
     Some(Diagnostic::warning(CODE, message).at(variable.location).help(help))
+}
+
+/// Returns how to set what `variable` was probably meant to set; `None` unless it looks like a JVM or RocketMQ setting.
+fn help_for_intended_setting(variable: &Variable) -> Option<&'static str> {
+    let upper_name = variable.name.to_ascii_uppercase();
+    let name_contains_any = |keywords: &[&str]| keywords.iter().any(|keyword| upper_name.contains(keyword));
+    if name_contains_any(&JVM_KEYWORDS) || variable.text().trim_start().starts_with("-X") {
+        Some("put JVM options in `JAVA_OPT_EXT`")
+    } else if name_contains_any(&ROCKETMQ_KEYWORDS) || is_config_key(variable.name.as_str()) {
+        Some("set this in a config file, and pass it with `-c`")
+    } else {
+        None
+    }
 }
 
 /// Reports a name server address in `JAVA_OPT`. The RocketMQ Dashboard image reads only `JAVA_OPTS`, and would connect

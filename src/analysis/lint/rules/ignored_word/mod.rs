@@ -20,17 +20,17 @@ pub(super) const RULE: Rule = Rule {
 
 /// Reports arguments after the script of `sh -c`. The shell only assigns them to `$0`, `$1` and so on.
 fn check_shell_arguments(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let script = server
-        .shell_script()
-        .filter(|script| !["$@", "$*", "$0", "$1", "${1", "${@"].iter().any(|parameter| script.contains(parameter)))?;
-    // Skip the shell, and then its options.
-    let mut args =
-        server.environment.words.iter().skip_while(|arg| !arg.starts_with('-')).skip_while(|arg| arg.starts_with('-'));
-    if server.container.start.is_idle || script.is_empty() {
+    let script = server.shell_script()?;
+    let reads_arguments = ["$@", "$*", "$0", "$1", "${1", "${@"].iter().any(|parameter| script.contains(parameter));
+    if reads_arguments || script.is_empty() || server.container.start.is_idle {
         return None;
     }
-    // The first argument after the options is the script. Report only if another argument follows.
-    args.nth(1)?;
+    // Skip the shell, and then its options. What remains is the script and its arguments.
+    let script_and_arguments =
+        server.environment.words.iter().skip_while(|arg| !arg.starts_with('-')).skip_while(|arg| arg.starts_with('-'));
+    if script_and_arguments.count() < 2 {
+        return None;
+    }
     let message = "`sh -c` runs only its first argument: the other arguments are ignored";
     Some(
         Diagnostic::error(CODE, message)
@@ -41,17 +41,26 @@ fn check_shell_arguments(_: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
 
 /// Reports a `key=value` argument, which `mqbroker` ignores because it accepts only options.
 fn check_positional_settings(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let (program, mut previous) = (server.program()?, "");
-    let arg = program.arguments.iter().find(|arg| {
-        // An argument after an option without `=` is that option's value.
-        let is_value = previous.starts_with('-') && !previous.contains('=');
-        previous = arg;
-        !is_value && !arg.starts_with('-') && arg.contains('=')
-    })?;
+    let program = server.program()?;
+    let arg = first_positional_setting(&program.arguments)?;
     let (key, _) = arg.split_once('=')?;
     let message = msg!("`{}` is ignored: `{}` accepts only options", key, program.word);
     let help = "move the setting into the config file, and pass that file with `-c`";
     Some(Diagnostic::warning(CODE, message).at(server.argument_location(arg)).help(help))
+}
+
+/// Returns the first `key=value` argument that is neither an option nor the value of an option.
+fn first_positional_setting(args: &[String]) -> Option<&str> {
+    let mut is_option_value = false;
+    for arg in args {
+        let (is_option, has_equals_sign) = (arg.starts_with('-'), arg.contains('='));
+        if has_equals_sign && !is_option && !is_option_value {
+            return Some(arg.as_str());
+        }
+        // An option without `=` takes the next argument as its value.
+        is_option_value = is_option && !has_equals_sign;
+    }
+    None
 }
 
 /// Reports `$NAME` in a command that no shell runs. The kubelet expands only `$(NAME)`.
@@ -62,7 +71,8 @@ fn check_unexpanded_variables(_: &LintContext<'_>, server: &Server<'_>) -> Optio
     let program = server.program()?;
     let (arg, name) = server.environment.variables.iter().find_map(|variable| {
         let mut args = program.arguments.iter().filter(|arg| !arg.contains("$("));
-        Some((args.find(|arg| refers_to(arg, &variable.name))?, &variable.name))
+        let arg = args.find(|arg| refers_to(arg, &variable.name))?;
+        Some((arg, &variable.name))
     })?;
     let message = msg!("`{}` is not expanded: this command does not run in a shell", arg);
     Some(Diagnostic::error(CODE, message).at(server.argument_location(arg)).help(msg!("use `$({})`", name)))

@@ -49,8 +49,11 @@ fn check_broker_service<'a>(context: &LintContext<'a>, service: &'a Service) -> 
 fn check_name_server_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
     let exposure = service.external_exposure()?;
     let name_server = context.backends(service).find(|server| server.role == Role::NameServer)?;
-    // Skip a Service that does not expose the name server's own port.
-    service.ports.iter().find(|port| name_server.target_port(port) == Some(ports::NAME_SERVER))?;
+    let exposes_name_server_port =
+        service.ports.iter().any(|port| name_server.target_port(port) == Some(ports::NAME_SERVER));
+    if !exposes_name_server_port {
+        return None;
+    }
     let is_exposed_server = |server: &Server<'_>| {
         let mut exposed =
             context.inventory.services_of(server.workload).filter(|service| service.external_exposure().is_some());
@@ -82,20 +85,27 @@ fn broker_service_port<'s>(
         listeners.iter().flatten().find(|(listener, _)| *listener == Listener::Main).map(|(_, port)| *port);
     // If `listenPort` is unknown, assume the default port: a Service that targets it suggests that the broker uses it.
     let listen_port = discovered.or_else(|| server.config.value("listenPort")?.parse().ok()).unwrap_or(ports::BROKER);
-    Some((service.ports.iter().find(|port| server.target_port(port) == Some(listen_port))?, listen_port))
+    let service_port = service.ports.iter().find(|port| server.target_port(port) == Some(listen_port))?;
+    Some((service_port, listen_port))
 }
 
 /// Describes the broker's advertised address if it is cluster-internal. The severity is an error if external clients
 /// certainly cannot reach the address, and a warning otherwise.
 fn describe_internal_address(context: &LintContext<'_>, server: &Server<'_>) -> Option<(Message, Severity)> {
-    match server.config.value("brokerIP1") {
-        _ if server.workload.is_on_host_network => None,
-        _ if server.config.lacks_key("brokerIP1") => Some(("its Pod IP".into(), Severity::Error)),
-        Some(name) if name.contains(".svc") => Some((format!("`{name}`").into(), Severity::Error)),
-        // External clients may have the name of the Service in their hosts files.
-        Some(name) if context.service(None, name).is_some() && !server.is_rendered_by_rmq() => {
-            Some((format!("`{name}`").into(), Severity::Warning))
-        }
-        _ => None,
+    if server.workload.is_on_host_network {
+        return None;
     }
+    if server.config.lacks_key("brokerIP1") {
+        return Some(("its Pod IP".into(), Severity::Error));
+    }
+    let name = server.config.value("brokerIP1")?;
+    let severity = if name.contains(".svc") {
+        Severity::Error
+    } else if context.service(None, name).is_some() && !server.is_rendered_by_rmq() {
+        // External clients may have the name of the Service in their hosts files.
+        Severity::Warning
+    } else {
+        return None;
+    };
+    Some((format!("`{name}`").into(), severity))
 }

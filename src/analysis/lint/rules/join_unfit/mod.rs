@@ -27,8 +27,8 @@ pub(super) const RULE: Rule = Rule {
 /// Reports duplicate addresses in `namesrv.join`, and addresses of this cluster's own name servers. Then checks that
 /// the two clusters agree on TLS and on external access.
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let (mut seen, joined_addresses) = (BTreeSet::new(), &cluster.name_servers.joined);
-    for address in joined_addresses {
+    let mut seen = BTreeSet::new();
+    for address in &cluster.name_servers.joined {
         if !seen.insert(address.as_str()) {
             diagnostics.push(
                 address

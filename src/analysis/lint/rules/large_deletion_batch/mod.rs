@@ -35,19 +35,22 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
         retention.limit_percent,
         percent
     );
-    let entry = cluster.brokers.config_entry(BATCH_KEY).filter(|_| retention.is_batch_configurable);
-    diagnostics.push(if let Some(entry) = entry {
-        entry.value.warning(CODE, message).help("remove the key: `rmq` derives it from the volume size")
-    } else {
-        // Point at the volume size if the values set it, and otherwise at the setting that selects 4.9 or DLedger.
-        // `with(())` keeps only the source location of a setting.
-        let size = cluster.brokers.claim_size.as_ref().map(|size| size.with(()));
-        let cause = size.into_iter().chain([cluster.version.with(())]).find(|setting| setting.location.is_some());
-        let cause = cause.unwrap_or_else(|| cluster.mode.with(()));
-        // Recommend a volume that is ten times the size of one batch.
-        let recommended_gib = retention.batch_bytes().saturating_mul(10).div_ceil(GIB);
-        cause.warning(CODE, message).note("RocketMQ 4.9 and DLedger always delete ten commit log files at once").help(
-            msg!("use a volume of {}Gi, or for a new cluster only, lower `mappedFileSizeCommitLog`", recommended_gib),
-        )
-    });
+    if retention.is_batch_configurable
+        && let Some(entry) = cluster.brokers.config_entry(BATCH_KEY)
+    {
+        let help = "remove the key: `rmq` derives it from the volume size";
+        diagnostics.push(entry.value.warning(CODE, message).help(help));
+        return;
+    }
+    // Point at the volume size if the values set it, and otherwise at the setting that selects 4.9 or DLedger.
+    let finding = match &cluster.brokers.claim_size {
+        Some(size) if size.location.is_some() => size.warning(CODE, message),
+        _ if cluster.version.location.is_some() => cluster.version.warning(CODE, message),
+        _ => cluster.mode.warning(CODE, message),
+    };
+    // Recommend a volume that is ten times the size of one batch.
+    let recommended_gib = retention.batch_bytes().saturating_mul(10).div_ceil(GIB);
+    let help =
+        msg!("use a volume of {}Gi, or for a new cluster only, lower `mappedFileSizeCommitLog`", recommended_gib);
+    diagnostics.push(finding.note("RocketMQ 4.9 and DLedger always delete ten commit log files at once").help(help));
 }

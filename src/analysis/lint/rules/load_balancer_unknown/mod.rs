@@ -23,7 +23,7 @@ pub(super) const RULE: Rule = Rule {
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let load_balanced = model.brokers.iter().filter(|brokers| brokers.exposure == Exposure::LoadBalancer);
     let advertised_addresses = load_balanced.filter_map(|brokers| brokers.advertised.as_ref().ok());
-    for advertised in advertised_addresses.filter(|advertised| ***advertised == Advertised::Service) {
+    for advertised in advertised_addresses.filter(|advertised| advertised.value == Advertised::Service) {
         diagnostics.push(
             advertised
                 .warning(

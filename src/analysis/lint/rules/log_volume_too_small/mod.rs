@@ -18,7 +18,7 @@ const MIN_LOG_VOLUME_BYTES: u64 = 64 * 1024 * 1024;
 /// Reports each log volume whose size limit is too small. `model.road.select_message` uses its first text if the input
 /// is values, and its second for manifests.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    for size in model.log_volumes.iter().filter(|size| ***size < MIN_LOG_VOLUME_BYTES) {
+    for size in model.log_volumes.iter().filter(|size| size.value < MIN_LOG_VOLUME_BYTES) {
         diagnostics.push(
             size.error(CODE, msg!("a log volume of {} is too small for the log files", format_mebibytes(**size)))
                 .note("logs use up to half of the volume; the kubelet evicts the Pod if it exceeds the limit")

@@ -3,9 +3,9 @@
 use super::{Check, LintContext, Rule, Server, ServerConfig};
 use crate::analysis::lint::settings::has_placeholder;
 use crate::analysis::lint::shared::SERVER_ROLES;
-use crate::analysis::lint::shared::hosts::{is_loopback, pod_name_problem, service_name_problem};
+use crate::analysis::lint::shared::hosts::{AddressProblem, is_loopback, pod_name_problem, service_name_problem};
 use crate::analysis::lint::shared::raft::{peer_list, split_peers};
-use crate::diagnostic::{Code, Diagnostic, Severity, msg};
+use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 415, name: "member-address" };
@@ -34,29 +34,35 @@ fn check_missing_controllers(config: &ServerConfig) -> Option<Diagnostic> {
 
 /// Reports the first unreachable address in the Raft peer list or, without a peer list, in `controllerAddr`.
 fn check_addresses<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
-    let file = &server.config;
-    let peer_addresses =
-        peer_list(file).map(|(_, peers)| (peers, split_peers(peers).map(|(_, address)| address).collect::<Vec<_>>()));
-    let controllers =
-        file.get("controllerAddr").filter(|list| file.is_on("enableControllerMode") && !has_placeholder(&list.value));
-    let (list, addresses) =
-        peer_addresses.or_else(|| controllers.map(|list| (list, list.value.split(';').collect())))?;
+    let config = &server.config;
+    let (list, addresses): (_, Vec<&str>) = if let Some((_, peers)) = peer_list(config) {
+        (peers, split_peers(peers).map(|(_, address)| address).collect())
+    } else if config.is_on("enableControllerMode") {
+        let controllers = config.get("controllerAddr").filter(|entry| !has_placeholder(&entry.value))?;
+        (controllers, controllers.value.split(';').collect())
+    } else {
+        return None;
+    };
     let is_single_peer = addresses.len() == 1 && list.key.value != "controllerAddr";
-    let (severity, reason, help) = addresses.iter().find_map(|address| {
-        let (host, _) = address.trim().rsplit_once(':')?;
-        if is_loopback(host) {
-            let may_be_local =
-                is_single_peer || context.servers_in_pod(server).count() > 1 || server.workload.is_on_host_network;
-            return (!may_be_local).then(|| {
-                (
-                    Severity::Error,
-                    msg!("`{}` is a loopback address", host),
-                    "use each Pod's DNS name, `POD.SERVICE`".into(),
-                )
-            });
-        }
-        pod_name_problem(context, server, host).or_else(|| service_name_problem(context, server, host))
-    })?;
-    let message = msg!("an address in `{}` is unreachable: {}", list.key.value, reason);
-    Some(list.value.finding(severity, CODE, message).help(help))
+    let problem = addresses.iter().find_map(|address| address_problem(context, server, address, is_single_peer))?;
+    let message = msg!("an address in `{}` is unreachable: {}", list.key.value, problem.message);
+    Some(list.value.finding(problem.severity, CODE, message).help(problem.help))
+}
+
+/// Returns why `server` cannot reach the `HOST:PORT` in `address`, or `None` if no problem is known.
+fn address_problem<'a>(
+    context: &LintContext<'a>,
+    server: &Server<'a>,
+    address: &str,
+    is_single_peer: bool,
+) -> Option<AddressProblem> {
+    let (host, _port) = address.trim().rsplit_once(':')?;
+    if !is_loopback(host) {
+        return pod_name_problem(context, server, host).or_else(|| service_name_problem(context, server, host));
+    }
+    // A loopback address can reach the server itself, another server in its Pod, or a server on its node.
+    if is_single_peer || context.servers_in_pod(server).count() > 1 || server.workload.is_on_host_network {
+        return None;
+    }
+    Some(AddressProblem::error(msg!("`{}` is a loopback address", host), "use each Pod's DNS name, `POD.SERVICE`"))
 }

@@ -9,7 +9,7 @@ use crate::analysis::lint::shared::hosts::{AddressProblem, DnsName, is_loopback,
 use crate::analysis::lint::shared::name_servers::{NAME_SERVER_CLIENTS, NameServerList, name_server_list};
 use crate::cluster::Role;
 use crate::diagnostic::source::Location;
-use crate::diagnostic::{Code, Diagnostic, Message, Severity, msg};
+use crate::diagnostic::{Code, Diagnostic, msg};
 use crate::k8s::view::Container;
 use crate::rocketmq::ports;
 use crate::yaml::Node;
@@ -94,17 +94,14 @@ fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diag
 
 /// Checks the syntax of `spec.nameServers` in a custom resource of the RocketMQ Operator.
 fn check_operator_name_servers(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
-    let (managed, list) = (workload.operated.as_ref()?, object.get("spec")?.get("nameServers")?);
-    let (severity, message, help) = syntax_problem(managed.role, list.as_str()?)?;
-    Some(Diagnostic::new(severity, CODE, message).at(list.location).help(help))
+    let managed = workload.operated.as_ref()?;
+    let list = object.get("spec")?.get("nameServers")?;
+    let problem = syntax_problem(managed.role, list.as_str()?)?;
+    Some(problem_to_finding(problem, list.location))
 }
 
-fn address_error(message: impl Into<Message>, help: impl Into<Message>) -> AddressProblem {
-    (Severity::Error, message.into(), help.into())
-}
-
-fn problem_to_finding((severity, message, help): AddressProblem, location: Option<Location>) -> Diagnostic {
-    Diagnostic::new(severity, CODE, message).at(location).help(help)
+fn problem_to_finding(problem: AddressProblem, location: Option<Location>) -> Diagnostic {
+    Diagnostic::new(problem.severity, CODE, problem.message).at(location).help(problem.help)
 }
 
 fn split_addresses(list: &str) -> impl Iterator<Item = &str> {
@@ -119,53 +116,56 @@ fn syntax_problem(role: Role, address_list: &str) -> Option<AddressProblem> {
         return None;
     }
     if address_list.contains(',') && role != Role::Console {
-        return Some(address_error(
+        return Some(AddressProblem::error(
             msg!("name server list `{}` is read as one invalid address: the separator must be `;`", address_list),
             help,
         ));
     }
     if address_list.contains("://") || address_list.starts_with(['"', '\'']) {
-        return Some(address_error(
+        return Some(AddressProblem::error(
             "the name server list contains a URL scheme or quotes: no name server is reachable",
             help,
         ));
     }
     let mut seen = BTreeSet::new();
-    address_list.split([';', ',']).map(str::trim).filter(|address| !address.is_empty()).find_map(
-        |address| match address.rsplit_once(':') {
-            _ if is_placeholder(address.split(':').next()?) => {
-                Some(address_error(msg!("`{}` is not a valid name server address", address), help))
-            }
-            None if role == Role::Broker => Some(address_error(
-                msg!("name server address `{}` has no port: the broker exits at startup", address),
-                help,
-            )),
-            _ if !seen.insert(address) => Some((
-                Severity::Warning,
-                msg!("name server `{}` is listed twice", address),
-                "list each name server once".into(),
-            )),
-            _ => None,
-        },
-    )
+    for address in address_list.split([';', ',']).map(str::trim).filter(|address| !address.is_empty()) {
+        let host = address.split_once(':').map_or(address, |(host, _port)| host);
+        if is_placeholder(host) {
+            return Some(AddressProblem::error(msg!("`{}` is not a valid name server address", address), help));
+        }
+        if role == Role::Broker && !address.contains(':') {
+            let message = msg!("name server address `{}` has no port: the broker exits at startup", address);
+            return Some(AddressProblem::error(message, help));
+        }
+        if !seen.insert(address) {
+            let message = msg!("name server `{}` is listed twice", address);
+            return Some(AddressProblem::warning(message, "list each name server once"));
+        }
+    }
+    None
 }
 
 /// Detects a broker that lists some Pods of a name server StatefulSet, but not all.
 fn incomplete_list_problem(context: &LintContext<'_>, server: &Server<'_>, list: &str) -> Option<AddressProblem> {
+    if !server.is_broker() {
+        return None;
+    }
     let parse_host = |address| {
         let (host, _port) = str::rsplit_once(address, ':')?;
         DnsName::parse(context, server.namespace(), host)
     };
     let names: Vec<DnsName<'_>> = split_addresses(list).map(parse_host).collect::<Option<_>>()?;
-    if !server.is_broker() {
-        return None;
-    }
     let first = names.first()?;
     let (stateful_set_name, _ordinal) = first.pod?.rsplit_once('-')?;
     let stateful_set = context.stateful_set(first.namespace, stateful_set_name)?;
-    let ordinal = |name: &DnsName<'_>| stateful_set.ordinal(name.pod?).filter(|_| name.namespace == first.namespace);
-    let listed: BTreeSet<u32> = names.iter().map(ordinal).collect::<Option<_>>()?;
-    partial_registration_problem(u32::try_from(listed.len()).ok()?, stateful_set.count())
+    // Skip a list that contains anything other than Pods of this StatefulSet.
+    if names.iter().any(|name| name.namespace != first.namespace) {
+        return None;
+    }
+    let listed_ordinals: BTreeSet<u32> =
+        names.iter().map(|name| stateful_set.ordinal(name.pod?)).collect::<Option<_>>()?;
+    let listed_count = u32::try_from(listed_ordinals.len()).ok()?;
+    partial_registration_problem(listed_count, stateful_set.count())
 }
 
 /// Reports a broker that registers with only `listed_count` of `total_count` name servers.
@@ -176,7 +176,7 @@ fn partial_registration_problem(listed_count: u32, total_count: u32) -> Option<A
         total_count
     );
     (listed_count < total_count)
-        .then(|| address_error(message, "list each name server by its own DNS name, separated by `;`"))
+        .then(|| AddressProblem::error(message, "list each name server by its own DNS name, separated by `;`"))
 }
 
 /// Returns why `server` cannot use the name server address `host:port`, or `None` if no problem is known.
@@ -187,22 +187,16 @@ fn address_problem<'a>(
     port: u16,
 ) -> Option<AddressProblem> {
     if is_loopback(host) {
-        // With the host network, the loopback address reaches a name server on the same node.
-        let name_servers = context.servers_in_namespace(server.namespace(), Role::NameServer);
-        let may_share_node = |other: &&Server<'_>| {
-            other.workload.nodes == NodeConstraint::Chosen
-                || other.workload.affinity.is_some()
-                || server.workload.affinity.is_some()
-        };
-        let is_on_node =
-            server.workload.is_on_host_network && (name_servers.is_empty() || name_servers.iter().any(may_share_node));
-        let is_local = context.pod_has_role(server, Role::NameServer) || is_on_node;
+        if may_reach_name_server_on_loopback(context, server) {
+            return None;
+        }
         let message = msg!("`{}` is a loopback address, but no name server runs in this Pod", host);
-        return (!is_local).then(|| address_error(message, "use the name of the name server Service"));
+        return Some(AddressProblem::error(message, "use the name of the name server Service"));
     }
     let name = DnsName::parse(context, server.namespace(), host)?;
-    if let Some((severity, reason, help)) = pod_name_problem(context, server, host) {
-        return Some((severity, msg!("a name server is unreachable: {}", reason), help));
+    if let Some(problem) = pod_name_problem(context, server, host) {
+        let message = msg!("a name server is unreachable: {}", problem.message);
+        return Some(AddressProblem { message, ..problem });
     }
     let service = context.service(name.namespace, name.service);
     let selects_name_server =
@@ -213,6 +207,23 @@ fn address_problem<'a>(
     }
 }
 
+/// Returns true if a name server runs in the Pod of `server` or, with the host network, may run on its node.
+fn may_reach_name_server_on_loopback<'a>(context: &LintContext<'a>, server: &Server<'a>) -> bool {
+    if context.pod_has_role(server, Role::NameServer) {
+        return true;
+    }
+    if !server.workload.is_on_host_network {
+        return false;
+    }
+    let name_servers = context.servers_in_namespace(server.namespace(), Role::NameServer);
+    let may_share_node = |other: &&Server<'_>| {
+        other.workload.nodes == NodeConstraint::Chosen
+            || other.workload.affinity.is_some()
+            || server.workload.affinity.is_some()
+    };
+    name_servers.is_empty() || name_servers.iter().any(may_share_node)
+}
+
 /// Checks an address whose Service selects name servers, for problems such as a wrong port.
 fn service_problem(
     context: &LintContext<'_>,
@@ -221,9 +232,10 @@ fn service_problem(
     service: &Service,
     port: u16,
 ) -> Option<AddressProblem> {
-    if !service.is_headless && name.pod.is_none() && !service.ports.iter().any(|service_port| service_port.port == port)
-    {
-        return Some(address_error(
+    let uses_cluster_ip = !service.is_headless && name.pod.is_none();
+    let has_port = service.ports.iter().any(|service_port| service_port.port == port);
+    if uses_cluster_ip && !has_port {
+        return Some(AddressProblem::error(
             msg!("the Service `{}` has no port {}", service.identity.name, port),
             "append the Service's port to its name",
         ));
@@ -239,7 +251,7 @@ fn service_problem(
             service.identity.name,
             other.workload.identity
         );
-        return Some(address_error(message, "add a selector label that matches only one of the workloads"));
+        return Some(AddressProblem::error(message, "add a selector label that matches only one of the workloads"));
     }
     let selected =
         name_servers.iter().filter(|other| other.role == Role::NameServer && service.ordinal(other.workload).is_none());
@@ -273,10 +285,8 @@ fn missing_service_problem<'a>(
     if is_joined_name_server(server, host) {
         return None;
     }
-    let (name_servers, addressed_service) = (
-        context.servers_in_namespace(server.namespace(), Role::NameServer),
-        context.service(name.namespace, name.service),
-    );
+    let name_servers = context.servers_in_namespace(server.namespace(), Role::NameServer);
+    let addressed_service = context.service(name.namespace, name.service);
     // Consider name servers in another namespace only if their Service has the name that the address uses.
     let same_name_service = context
         .service(None, name.service)
@@ -284,38 +294,38 @@ fn missing_service_problem<'a>(
     let local_name_server = name_servers.iter().find(|name_server| {
         name_server.namespace().is_none_or(|namespace| name.namespace.is_none_or(|requested| requested == namespace))
     });
-    if let (Some(service), Some(_)) = (addressed_service, local_name_server) {
+    if let Some(service) = addressed_service
+        && local_name_server.is_some()
+    {
         // A Service without a selector has manually managed endpoints.
         if service.selector.is_empty() {
             return None;
         }
         if context.backends(service).next().is_none() {
             let message = msg!("name server `{}` is unreachable: its Service selects no Pod", host);
-            return Some(address_error(message, "set the Service's selector to the labels of the name server Pods"));
+            let help = "set the Service's selector to the labels of the name server Pods";
+            return Some(AddressProblem::error(message, help));
         }
     }
-    let suggested_service =
-        same_name_service.or_else(|| context.inventory.services_of(local_name_server?.workload).next());
-    match (suggested_service, local_name_server) {
-        (Some(suggested_service), _) => Some(address_error(
+    let local_service = || local_name_server.and_then(|local| context.inventory.services_of(local.workload).next());
+    if let Some(suggested_service) = same_name_service.or_else(local_service) {
+        return Some(AddressProblem::error(
             msg!("`{}` does not resolve to any name server in these manifests", host),
             msg!("use the name server Service `{}`", suggested_service.identity),
-        )),
-        // Even if the input has no Services, the `serviceName` of a StatefulSet identifies its headless Service.
-        (None, Some(name_server))
-            if name_server.workload.service_name.as_ref().is_some_and(|service| service.value == name.service)
-                && name_server.workload.count() > 1
-                && name.pod.is_none()
-                && server.is_broker() =>
-        {
-            partial_registration_problem(1, name_server.workload.count())
-        }
-        (None, Some(_)) if !context.inventory.services.is_empty() && addressed_service.is_none() => {
-            Some(address_error(
-                msg!("name server `{}` does not resolve: no such Service", host),
-                "add a Service with this name that selects the name servers",
-            ))
-        }
-        _ => None,
+        ));
     }
+    let workload = local_name_server?.workload;
+    // Even if the input has no Services, the `serviceName` of a StatefulSet identifies its headless Service.
+    let is_headless_service =
+        name.pod.is_none() && workload.service_name.as_ref().is_some_and(|service| service.value == name.service);
+    if is_headless_service && workload.count() > 1 && server.is_broker() {
+        return partial_registration_problem(1, workload.count());
+    }
+    let input_has_services = !context.inventory.services.is_empty();
+    (input_has_services && addressed_service.is_none()).then(|| {
+        AddressProblem::error(
+            msg!("name server `{}` does not resolve: no such Service", host),
+            "add a Service with this name that selects the name servers",
+        )
+    })
 }

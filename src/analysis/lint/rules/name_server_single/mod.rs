@@ -16,7 +16,7 @@ pub(super) const RULE: Rule =
 /// Warns about a name server workload with one replica. `model.road` is the input kind (values or manifests), which
 /// selects the help text.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
-    for replicas in model.name_servers.iter().filter(|replicas| ***replicas == 1) {
+    for replicas in model.name_servers.iter().filter(|replicas| replicas.value == 1) {
         diagnostics.push(
             replicas
                 .warning(CODE, "there is only one name server")

@@ -19,36 +19,12 @@ pub(super) const RULE: Rule = Rule {
 /// Reports a server that RocketMQ's start scripts launch with their default heap size, if that size can exceed the
 /// container's memory limit.
 fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let environment = server.environment;
-    let is_custom_path = |text: &str| text.contains("/bin/mq") && !text.contains("/home/rocketmq/");
-    let is_official_layout =
-        server.container.is_official_or_mirror() && !environment.words.iter().any(|arg| is_custom_path(arg));
-    // `overridden-option` reports a heap size that has no effect.
-    let may_set_heap = |variable: &Variable| match variable.name.as_str() {
-        "JAVA_OPT" | "JAVA_OPT_EXT" => {
-            variable.value.as_ref().is_none_or(|text| text.contains("-Xm") || text.contains('$'))
-        }
-        name => ["HEAP_OPTS", "MAX_HEAP_SIZE", "MAX_POSSIBLE_HEAP"].contains(&name),
-    };
-    let calls_start_script = !server.container.start.entrypoint_words.is_empty()
-        || server.scripts.mention(&["mqnamesrv", "mqbroker", "mqproxy"]);
-    // A wrapper script counts too, if it calls RocketMQ's script and does not start the JVM in another way.
-    let uses_start_script = server.is_started_by_script()
-        || (calls_start_script
-            && !server.scripts.mention(&["java", "JAVA", "runbroker", "runserver"])
-            && (!server.has_custom_scripts() || server.scripts.started.is_some()));
-    // `has_more` means that the container has variables that are not in the input, for example from a Secret.
-    let is_heap_unset = server.container.memory.jvm.is_none()
-        && !environment.has_more
-        && !environment.variables.iter().any(may_set_heap);
+    if !uses_official_heap_default(server) || may_set_heap_size(server) {
+        return None;
+    }
     // A container can run several servers. Report only the first.
     let first_in_container = context.servers_in_pod(server).find(|other| other.runs_in(server.container_spec))?;
-    if !is_official_layout
-        || !uses_start_script
-        || !is_heap_unset
-        || !std::ptr::eq(first_in_container, server)
-        || server.scripts.mention(&["Xmx"])
-    {
+    if !std::ptr::eq(first_in_container, server) {
         return None;
     }
     let message = if server.config.version.is_none_or(Version::has_fixed_heap) {
@@ -65,4 +41,37 @@ fn check_heap_size(context: &LintContext<'_>, server: &Server<'_>) -> Option<Dia
     };
     let help = "set `-Xms` and `-Xmx` in `JAVA_OPT_EXT`; for a broker, also set `-XX:MaxDirectMemorySize`";
     Some(Diagnostic::warning(CODE, message).at(server.container_spec.get("image")?.location).help(help))
+}
+
+/// Returns true if the start script of an official image launches the JVM, and therefore chooses its default heap size.
+fn uses_official_heap_default(server: &Server<'_>) -> bool {
+    let is_custom_path = |text: &str| text.contains("/bin/mq") && !text.contains("/home/rocketmq/");
+    if !server.container.is_official_or_mirror() || server.environment.words.iter().any(|arg| is_custom_path(arg)) {
+        return false;
+    }
+    if server.is_started_by_script() {
+        return true;
+    }
+    // A wrapper script counts too, if it calls RocketMQ's script and does not start the JVM in another way.
+    let calls_start_script = !server.container.start.entrypoint_words.is_empty()
+        || server.scripts.mention(&["mqnamesrv", "mqbroker", "mqproxy"]);
+    let may_start_jvm_itself = server.scripts.mention(&["java", "JAVA", "runbroker", "runserver"]);
+    let has_unknown_script = server.has_custom_scripts() && server.scripts.started.is_none();
+    calls_start_script && !may_start_jvm_itself && !has_unknown_script
+}
+
+/// Returns true if a JVM option, a variable or a script sets a heap size, or may do so. `overridden-option` reports a
+/// heap size that has no effect.
+fn may_set_heap_size(server: &Server<'_>) -> bool {
+    let may_hold_heap_size = |variable: &Variable| match variable.name.as_str() {
+        "JAVA_OPT" | "JAVA_OPT_EXT" => {
+            variable.value.as_ref().is_none_or(|text| text.contains("-Xm") || text.contains('$'))
+        }
+        name => ["HEAP_OPTS", "MAX_HEAP_SIZE", "MAX_POSSIBLE_HEAP"].contains(&name),
+    };
+    // `has_more` means that the container has variables that are not in the input, for example from a Secret.
+    server.container.memory.jvm.is_some()
+        || server.environment.has_more
+        || server.environment.variables.iter().any(may_hold_heap_size)
+        || server.scripts.mention(&["Xmx"])
 }

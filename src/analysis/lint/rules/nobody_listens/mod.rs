@@ -31,43 +31,46 @@ pub(super) fn check_probe(
 ) -> Option<Diagnostic> {
     let port = ["tcpSocket", "httpGet"].iter().find_map(|kind| probe.get(kind)?.get("port"))?;
     let port_text = port.scalar_to_string()?;
-    let (message, help) = match server.container.named_port(&port_text).or_else(|| port_text.parse().ok()) {
+    let error = |message| Diagnostic::error(CODE, message).at(port.location);
+    let Some(number) = server.container.named_port(&port_text).or_else(|| port_text.parse().ok()) else {
         // Skip a port name that another container of the Pod declares.
-        None if has_named_port(server, &port_text) => return None,
-        None => (
-            msg!("{}: the container has no port named `{}`", probe_failure_effect(probe_name), port_text),
-            "use the port number".into(),
-        ),
-        Some(number) if !is_listening(context, server, number)? => (
-            msg!("{}: no process listens on port {}", probe_failure_effect(probe_name), number),
-            listening_ports_help(context, server),
-        ),
-        // Apart from the dashboard, RocketMQ servers serve HTTP only on the metrics port.
-        Some(number)
-            if probe.get("httpGet").is_some() && server.role != Role::Console && !is_metrics_port(server, number) =>
-        {
-            (
-                msg!("port {} does not serve HTTP: the probe always fails", number),
-                "replace `httpGet` with `tcpSocket`".into(),
-            )
+        if has_named_port(server, &port_text) {
+            return None;
         }
-        Some(_) => return None,
+        let message = msg!("{}: the container has no port named `{}`", probe_failure_effect(probe_name), port_text);
+        return Some(error(message).help("use the port number"));
     };
-    Some(Diagnostic::error(CODE, message).at(port.location).help(help))
+    let has_listener = is_listening(context, server, number)?;
+    if !has_listener {
+        let message = msg!("{}: no process listens on port {}", probe_failure_effect(probe_name), number);
+        return Some(error(message).help(listening_ports_help(context, server)));
+    }
+    // Apart from the dashboard, RocketMQ servers serve HTTP only on the metrics port.
+    let serves_http = server.role == Role::Console || is_metrics_port(server, number);
+    if probe.get("httpGet").is_some() && !serves_http {
+        let message = msg!("port {} does not serve HTTP: the probe always fails", number);
+        return Some(error(message).help("replace `httpGet` with `tcpSocket`"));
+    }
+    None
 }
 
 /// Reports a container that listens on none of its declared ports. A single wrong `containerPort` is harmless, because
 /// the field is only informational.
 fn check_container_ports(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let listening_ports = pod_listening_ports(context, server)?;
+    if server.container.ports.iter().any(|(_, port)| listening_ports.contains(port)) {
+        return None;
+    }
     let (_name, first_port) = server.container.ports.first()?;
     let targets_port =
         |service: &Service| service.ports.iter().any(|port| server.target_port(port) == Some(first_port.value));
     let is_reported_at_service =
         context.inventory.services_of(server.workload).any(|service| !service.is_headless && targets_port(service));
+    if is_reported_at_service {
+        return None;
+    }
     let message = msg!("no process listens on container port {}: connections to it are refused", first_port.value);
-    (!is_reported_at_service && server.container.ports.iter().all(|(_, port)| !listening_ports.contains(port)))
-        .then(|| first_port.warning(CODE, message).help(listening_ports_help(context, server)))
+    Some(first_port.warning(CODE, message).help(listening_ports_help(context, server)))
 }
 
 /// Reports a Service port if no process listens on its `targetPort`.
@@ -77,30 +80,22 @@ fn check_service_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
         return None;
     }
     let first_backend = context.backends(service).next()?;
-    let (message, help) = match &port.target {
-        TargetPort::Name(name) if !context.backends(service).any(|server| has_named_port(server, name)) => (
-            msg!(
-                "connections to port {} are refused: {} has no port named `{}`",
-                port.port,
-                first_backend.workload.identity,
-                name
-            ),
-            "use the port number".into(),
-        ),
-        _ if context.backends(service).all(|server| {
-            server.target_port(port).and_then(|target| is_listening(context, server, target)) == Some(false)
-        }) =>
-        {
-            (
-                msg!(
-                    "connections to port {} are refused: no process listens on target port {}",
-                    port.port,
-                    first_backend.target_port(port)?
-                ),
-                listening_ports_help(context, first_backend),
-            )
-        }
-        _ => return None,
+    let has_no_listener = |server: &Server<'a>| {
+        server.target_port(port).is_some_and(|target| is_listening(context, server, target) == Some(false))
+    };
+    let (message, help) = if let TargetPort::Name(name) = &port.target
+        && !context.backends(service).any(|server| has_named_port(server, name))
+    {
+        let workload = &first_backend.workload.identity;
+        let message = msg!("connections to port {} are refused: {} has no port named `{}`", port.port, workload, name);
+        (message, "use the port number".into())
+    } else if context.backends(service).all(has_no_listener) {
+        let target = first_backend.target_port(port)?;
+        let message =
+            msg!("connections to port {} are refused: no process listens on target port {}", port.port, target);
+        (message, listening_ports_help(context, first_backend))
+    } else {
+        return None;
     };
     // The field of the Service port that the finding points at.
     let field = if port.target == TargetPort::Number(port.port) && port.node_port.is_some() {

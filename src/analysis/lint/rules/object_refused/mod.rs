@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::{Check, LintContext, Rule, Server};
-use crate::analysis::discovery::Service;
 use crate::analysis::discovery::volume::Mount;
+use crate::analysis::discovery::{Service, ServicePort};
 use crate::analysis::lint::settings::has_placeholder;
 use crate::cluster::Role;
 use crate::collect::CollectOrdered;
@@ -54,8 +54,9 @@ fn check_metadata(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
 /// Reports an object without a `kind`.
 fn check_kind(object: &Node) -> Option<Diagnostic> {
     // The synthetic ConfigMap for config files on disk has no location.
-    object.location?;
-    if !object.get("kind").and_then(Node::as_str).is_none_or(str::is_empty) {
+    let is_synthetic = object.location.is_none();
+    let has_kind = object.get("kind").and_then(Node::as_str).is_some_and(|kind| !kind.is_empty());
+    if is_synthetic || has_kind {
         return None;
     }
     let help = match object.get("data") {
@@ -73,12 +74,7 @@ fn check_object_name(object: &Node) -> Option<Diagnostic> {
     if object.get("kind").and_then(Node::as_str) == Some("Service") {
         check_name(name, is_dns_label, message, DNS_LABEL_HELP)
     } else {
-        check_name(
-            name,
-            |text| text.len() <= 253 && text.split('.').all(has_dns_label_syntax),
-            message,
-            DNS_SUBDOMAIN_HELP,
-        )
+        check_name(name, is_dns_subdomain, message, DNS_SUBDOMAIN_HELP)
     }
 }
 
@@ -116,6 +112,10 @@ fn is_dns_label(text: &str) -> bool {
     text.len() <= 63 && has_dns_label_syntax(text)
 }
 
+fn is_dns_subdomain(text: &str) -> bool {
+    text.len() <= 253 && text.split('.').all(has_dns_label_syntax)
+}
+
 /// Returns true if `text` has the syntax of a DNS label, whatever its length.
 fn has_dns_label_syntax(text: &str) -> bool {
     let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
@@ -141,18 +141,20 @@ fn check_schema(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
 
 /// Reports a volume mount that names no volume of the Pod.
 fn check_mount_has_volume(_: &LintContext<'_>, server: &Server<'_>, mount: &Mount) -> Option<Diagnostic> {
+    if server.volume(mount).is_some() {
+        return None;
+    }
     // Skip volumes that are defined at the wrong level of the manifest: `check_schema` reports those.
-    let is_misplaced = server.container_spec.get("volumes").is_some()
-        || server
-            .object
-            .get("spec")
-            .is_some_and(|spec| spec.get("volumes").is_some() && !server.is_kind(WorkloadKind::Pod));
+    let has_volumes_in_container = server.container_spec.get("volumes").is_some();
+    let has_volumes_in_workload_spec = !server.is_kind(WorkloadKind::Pod)
+        && server.object.get("spec").is_some_and(|spec| spec.get("volumes").is_some());
+    let has_claim_templates_in_pod = server.pod.get("volumeClaimTemplates").is_some();
+    if has_volumes_in_container || has_volumes_in_workload_spec || has_claim_templates_in_pod {
+        return None;
+    }
     let message = msg!("Kubernetes rejects this Pod: the mounted volume `{}` is not defined", mount.volume);
-    (server.volume(mount).is_none() && !is_misplaced && server.pod.get("volumeClaimTemplates").is_none()).then(|| {
-        Diagnostic::error(CODE, message)
-            .at(mount.location)
-            .help("define it under `volumes`, or mount an existing volume")
-    })
+    let help = "define it under `volumes`, or mount an existing volume";
+    Some(Diagnostic::error(CODE, message).at(mount.location).help(help))
 }
 
 fn check_port_names(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
@@ -171,11 +173,7 @@ fn check_port_names(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
 
 /// Reports a Service with missing or duplicate port names, or with a field that its `type` does not allow.
 fn check_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<Diagnostic> {
-    let mut seen_port_names = BTreeSet::new();
-    let badly_named_port = service
-        .ports
-        .iter()
-        .find(|port| service.ports.len() > 1 && port.name.as_ref().is_none_or(|name| !seen_port_names.insert(name)));
+    let badly_named_port = find_badly_named_port(service);
     let node_port = service.ports.iter().find_map(|port| port.node_port.as_ref()).filter(|port| port.value > 0);
     let (message, location, help) = match (badly_named_port, node_port) {
         (Some(port), _) => (
@@ -196,4 +194,13 @@ fn check_service<'a>(context: &LintContext<'a>, service: &'a Service) -> Option<
         _ => return None,
     };
     Some(Diagnostic::error(CODE, message).at(location).help(help))
+}
+
+/// Returns the first port whose name is missing or duplicated. A Service with a single port needs no port name.
+fn find_badly_named_port(service: &Service) -> Option<&ServicePort> {
+    if service.ports.len() <= 1 {
+        return None;
+    }
+    let mut seen_names = BTreeSet::new();
+    service.ports.iter().find(|port| port.name.as_ref().is_none_or(|name| !seen_names.insert(name)))
 }

@@ -72,13 +72,6 @@ fn is_secret(key: &str, value: &str) -> bool {
 
 /// Reports plain-text passwords in ConfigMap entries, such as ACL files and the dashboard's `users.properties`.
 fn check_config_maps(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    // Matches a line such as `- secretKey: VALUE` or `rocketmq.config.secretKey=VALUE` with a literal value.
-    let has_secret_key = |text: &str| {
-        let mut values = text.lines().filter_map(|line| {
-            line.trim_start_matches([' ', '-']).trim_start_matches("rocketmq.config.").strip_prefix("secretKey")
-        });
-        values.any(|value| !value.trim_matches([' ', ':', '=', '"', '\'', '\r']).is_empty() && !has_placeholder(value))
-    };
     let mounted = context.inventory.config_maps.iter().flat_map(|map| {
         // In the `users.yml` that `rmq` renders, each `secretKey` is a reference to a Secret.
         let has_references = context.object(&map.place).is_some_and(is_rendered_by_rmq);
@@ -92,10 +85,8 @@ fn check_config_maps(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) 
     for file in mounted.chain(unmounted) {
         let has_dashboard_password =
             file.key == "users.properties" && file.settings().iter().any(|user| !has_placeholder(&user.value));
-        if has_dashboard_password
-            || has_secret_key(&file.text)
-            || (file.key == SECRET_KEY_VARIABLE && !file.text.trim().is_empty())
-        {
+        let is_secret_key_variable = file.key == SECRET_KEY_VARIABLE && !file.text.trim().is_empty();
+        if has_dashboard_password || is_secret_key_variable || file.text.lines().any(sets_literal_secret_key) {
             let message = msg!("`{}` contains a plain-text password", file.key);
             findings.push(file.text.warning(CODE, message).help("move the password to a Secret"));
         }
@@ -104,4 +95,12 @@ fn check_config_maps(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) 
     let unmounted_configs = context.unmounted.iter().flat_map(|config_map| &config_map.files);
     let config_entries = proxy_configs.chain(unmounted_configs).flat_map(|file| file.iter());
     findings.extend(config_entries.filter_map(|entry| check_entry(ModelSource::Manifests, entry)));
+}
+
+/// Returns true for a line such as `- secretKey: VALUE` or `rocketmq.config.secretKey=VALUE` with a literal value.
+fn sets_literal_secret_key(line: &str) -> bool {
+    let setting = line.trim_start_matches([' ', '-']).trim_start_matches("rocketmq.config.");
+    let Some(value) = setting.strip_prefix("secretKey") else { return false };
+    let is_empty = value.trim_matches([' ', ':', '=', '"', '\'', '\r']).is_empty();
+    !is_empty && !has_placeholder(value)
 }

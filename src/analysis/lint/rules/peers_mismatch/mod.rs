@@ -19,7 +19,10 @@ fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     for Group { label, members, peers, repeated, .. } in &model.groups {
         // `repeated` is set if several Pods share one broker ID.
         let has_unique_members = !members.is_empty() && repeated.is_none();
-        let Some(peers) = peers.as_ref().filter(|_| has_unique_members) else { continue };
+        if !has_unique_members {
+            continue;
+        }
+        let Some(peers) = peers.as_ref() else { continue };
         if input_kind == ModelSource::Manifests && lists_additional_peers(peers, members) {
             continue;
         }
@@ -74,10 +77,12 @@ fn address_problem(member: &Member, host: &str, port: &str) -> Option<(Severity,
     // The listed host may be the Pod's DNS name without its last labels, such as `POD.SERVICE`.
     let resolves_to_pod = host.contains('.')
         && actual_host.strip_prefix(host).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'));
-    match host {
-        _ if resolves_to_pod => None,
+    if resolves_to_pod {
+        None
+    } else if host == pod {
         // The per-Pod Service has the same name as the Pod. It exposes the client ports, but not the Raft port.
-        _ if host == pod => Some((Severity::Error, msg!("the Service `{}` does not expose port {}", host, port))),
-        _ => Some((Severity::Warning, msg!("no object that `rmq` renders resolves `{}` to Pod `{}`", host, pod))),
+        Some((Severity::Error, msg!("the Service `{}` does not expose port {}", host, port)))
+    } else {
+        Some((Severity::Warning, msg!("no object that `rmq` renders resolves `{}` to Pod `{}`", host, pod)))
     }
 }

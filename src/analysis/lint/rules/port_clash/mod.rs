@@ -63,25 +63,21 @@ fn check_name_server_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
 
 /// Reports a metrics port that clashes with another port of a proxy or controller.
 fn check_metrics_port(cluster: &Cluster, diagnostics: &mut Diagnostics) {
-    let port = &cluster.monitoring.port;
+    // `Metrics::Brokers` selects RocketMQ's built-in metrics, which the servers expose on their own Pods.
+    if !matches!(cluster.metrics, Metrics::Brokers(_)) {
+        return;
+    }
+    let metrics_port = &cluster.monitoring.port;
     let proxy_ports = cluster.proxies.iter().flat_map(|proxies| [ports::PROXY_GRPC, *proxies.remoting_port]);
     let controller_ports = cluster.controllers.iter().map(|_| ports::CONTROLLER);
     let name_server_port = cluster.has_embedded_controllers().then_some(*cluster.name_servers.port);
     let used_by_proxies = proxy_ports.map(|port| (port, "a proxy"));
     let used_by_controllers = controller_ports.chain(name_server_port).map(|port| (port, "a controller"));
-    // `Metrics::Brokers` selects RocketMQ's built-in metrics, which the servers expose on their own Pods.
-    if !matches!(cluster.metrics, Metrics::Brokers(_)) {
-        return;
-    }
-    if let Some((_, owner)) = used_by_proxies.chain(used_by_controllers).find(|(used, _)| *used == **port) {
-        diagnostics.push(
-            port.error(
-                CODE,
-                msg!("the metrics port conflicts with another port: {} already listens on {}", owner, **port),
-            )
-            .help(msg!("set `metrics.port` to another port, such as {}", ports::METRICS)),
-        );
-    }
+    let mut used_ports = used_by_proxies.chain(used_by_controllers);
+    let Some((port, owner)) = used_ports.find(|(port, _)| *port == metrics_port.value) else { return };
+    let message = msg!("the metrics port conflicts with another port: {} already listens on {}", owner, port);
+    let help = msg!("set `metrics.port` to another port, such as {}", ports::METRICS);
+    diagnostics.push(metrics_port.error(CODE, message).help(help));
 }
 
 /// Reports a broker port that clashes with another port in the Pod. The broker also listens on `listenPort - 2`, the
@@ -178,8 +174,8 @@ fn check_service_port(
     // 0 lets Kubernetes allocate a port.
     let number = port.node_port.as_ref().filter(|number| number.value > 0)?;
     let is_duplicate = !seen_node_ports.insert(number.value);
-    if let Some(owner) =
-        context.inventory.node_ports.get(number).filter(|owner| is_duplicate || **owner != service.identity)
+    if let Some(owner) = context.inventory.node_ports.get(number)
+        && (is_duplicate || *owner != service.identity)
     {
         let message =
             msg!("Kubernetes rejects this Service: node port {} is already used by `{}`", number.value, owner);

@@ -34,9 +34,11 @@ fn check_probe_deadline(context: &LintContext<'_>, server: &Server<'_>) -> Optio
     if !server.is_broker() && !server.program().is_some_and(Program::is_broker_with_proxy) {
         return None;
     }
-    let network_probe = |name| Some((name, server.container_spec.get(name).filter(|probe| needs_open_port(probe))?));
     // Liveness checks begin only after the startup probe has succeeded.
-    let (name, probe) = network_probe("startupProbe").or_else(|| network_probe("livenessProbe"))?;
+    let (name, probe) = ["startupProbe", "livenessProbe"].into_iter().find_map(|name| {
+        let probe = server.container_spec.get(name)?;
+        needs_open_port(probe).then_some((name, probe))
+    })?;
     // Skip a probe that can never succeed: the rules `nobody-listens` and `hook-fails` report it.
     if nobody_listens::check_probe(context, server, name, probe).is_some() {
         return None;

@@ -16,18 +16,12 @@ pub(super) const RULE: Rule =
 /// clients. To remoting clients, it advertises `remotingAccessAddr` and its container port.
 fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port: &ServicePort) -> Option<Diagnostic> {
     let is_node_port = service.external_exposure()?.as_str() == "NodePort";
-    // Without `-pc` or a mounted config, a proxy uses the config file in its image. That file sets no addresses.
-    let uses_image_config = |server: &Server<'_>| {
-        let has_custom_config = server.environment.mentions(&["-pc", "--proxyConfigPath"])
-            || server.container.mounts.iter().any(|mount| ["json", "conf"].iter().any(|end| mount.path.ends_with(end)));
-        !has_custom_config
-            && server.program().is_some_and(|program| program.role == Role::Proxy || program.is_broker_with_proxy())
-    };
     let has_known_proxy_config = |server: &&Server<'_>| {
         uses_image_config(server) || (server.role == Role::Proxy && server.config.completeness != Completeness::Unknown)
     };
     let server = context.backends(service).find(has_known_proxy_config)?;
-    let (config, container_port) = (&server.config, server.target_port(port)?);
+    let config = &server.config;
+    let container_port = server.target_port(port)?;
     let targets_configured_port =
         |key, default: u16| config.number(key).unwrap_or(default.into()) == u32::from(container_port);
     let exposes_target_port = if is_node_port {
@@ -37,26 +31,31 @@ fn check_exposed_port<'a>(context: &LintContext<'a>, service: &'a Service, port:
     };
     let ignores_request_port =
         uses_image_config(server) || config.value_or("useEndpointPortFromRequest", "false") == Some("false");
-    let (message, help) =
-        if targets_configured_port("grpcServerPort", ports::PROXY_GRPC) && !exposes_target_port && ignores_request_port
-        {
-            (
-                msg!(
-                    "the proxy advertises port {}, which external gRPC clients cannot reach: they fail after the route \
-                 query",
-                    container_port
-                ),
-                "set `\"useEndpointPortFromRequest\": true` in the proxy config",
-            )
-        } else if targets_configured_port("remotingListenPort", ports::PROXY_REMOTING)
-            && (!exposes_target_port || uses_image_config(server) || config.lacks_key("remotingAccessAddr"))
-        {
-            (
-                msg!("the proxy advertises Pod port {}, which external remoting clients cannot reach", container_port),
-                "set `remotingAccessAddr` to the external address, and `remotingListenPort` to the external port",
-            )
-        } else {
-            return None;
-        };
+    let lacks_remoting_address = uses_image_config(server) || config.lacks_key("remotingAccessAddr");
+    let is_grpc_port = targets_configured_port("grpcServerPort", ports::PROXY_GRPC);
+    let is_remoting_port = targets_configured_port("remotingListenPort", ports::PROXY_REMOTING);
+    let (message, help) = if is_grpc_port && !exposes_target_port && ignores_request_port {
+        let message = msg!(
+            "the proxy advertises port {}, which external gRPC clients cannot reach: they fail after the route query",
+            container_port
+        );
+        (message, "set `\"useEndpointPortFromRequest\": true` in the proxy config")
+    } else if is_remoting_port && (!exposes_target_port || lacks_remoting_address) {
+        (
+            msg!("the proxy advertises Pod port {}, which external remoting clients cannot reach", container_port),
+            "set `remotingAccessAddr` to the external address, and `remotingListenPort` to the external port",
+        )
+    } else {
+        return None;
+    };
     Some(Diagnostic::error(CODE, message).at(context.port_location(service, port, "nodePort")).help(help))
+}
+
+/// Returns true for a proxy without `-pc` or a mounted config. It uses the file in its image, which sets no addresses.
+fn uses_image_config(server: &Server<'_>) -> bool {
+    let has_custom_config = server.environment.mentions(&["-pc", "--proxyConfigPath"])
+        || server.container.mounts.iter().any(|mount| ["json", "conf"].iter().any(|end| mount.path.ends_with(end)));
+    let runs_proxy =
+        server.program().is_some_and(|program| program.role == Role::Proxy || program.is_broker_with_proxy());
+    runs_proxy && !has_custom_config
 }

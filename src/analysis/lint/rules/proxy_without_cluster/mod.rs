@@ -18,9 +18,12 @@ fn check_cluster_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Opt
     let configured = ["rocketMQClusterName", "rocketmqClusterName"].iter().find_map(|key| server.config.get(key));
     let uses_image_config = server.uses_official_start_scripts()
         && server.container.mounts.is_empty()
-        && !server.program()?.is_broker_with_proxy();
-    let proxy_cluster =
-        configured.map(|configured| configured.value.trim()).or(uses_image_config.then_some("DefaultCluster"))?;
+        && server.program().is_some_and(|program| !program.is_broker_with_proxy());
+    let proxy_cluster = match configured {
+        Some(entry) => entry.value.trim(),
+        None if uses_image_config => "DefaultCluster",
+        None => return None,
+    };
     let brokers = context.servers_in_namespace(server.namespace(), Role::Broker);
     // A broker whose cluster name is unknown may be the one that matches.
     let clusters: Vec<&str> = brokers

@@ -28,16 +28,18 @@ const THREE_PEERS_HELP: &str = "run three replicas, and list all three in each o
 /// Checks the size of each Raft group of controllers or DLedger brokers.
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let input_kind = model.road;
-    // Several one-replica controller workloads may form one Raft group, so do not report each as a single controller.
-    let is_one_of_several = |count: &&Fact<u32>| count.value == 1 && model.controllers.len() > 1;
-    let counts =
-        model.controllers.iter().map(|controllers| &controllers.replicas).filter(|count| !is_one_of_several(count));
-    counts.filter_map(|count| check_controller_count(input_kind, count)).for_each(|finding| diagnostics.push(finding));
-    for brokers in
-        model.brokers.iter().filter(|brokers| brokers.has_mode(Mode::Dledger) && !may_have_more_peers(brokers))
-    {
-        if let Some(finding) =
-            brokers.replicas.as_ref().ok().and_then(|replicas| check_broker_count(input_kind, replicas))
+    for controllers in &model.controllers {
+        // Several one-replica workloads may form one Raft group, so do not report each as a single controller.
+        let is_one_of_several = controllers.replicas.value == 1 && model.controllers.len() > 1;
+        if !is_one_of_several && let Some(finding) = check_controller_count(input_kind, &controllers.replicas) {
+            diagnostics.push(finding);
+        }
+    }
+    for brokers in &model.brokers {
+        if brokers.has_mode(Mode::Dledger)
+            && !may_have_more_peers(brokers)
+            && let Ok(replicas) = &brokers.replicas
+            && let Some(finding) = check_broker_count(input_kind, replicas)
         {
             diagnostics.push(finding);
         }
@@ -109,7 +111,10 @@ fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diag
     let mut reported_lists = BTreeSet::new();
     let peer_lists = context.unreferenced_configs().filter_map(peer_list);
     let with_two_peers = peer_lists.filter(|(_, peers)| split_peers(peers).count() == 2);
-    for (_, peers) in with_two_peers.filter(|(_, peers)| reported_lists.insert(peers.value.as_str())) {
+    for (_, peers) in with_two_peers {
+        if !reported_lists.insert(peers.value.as_str()) {
+            continue;
+        }
         let message = "a Raft group with two replicas loses its quorum if either fails";
         findings.push(peers.value.error(CODE, message).help("list three peers"));
     }

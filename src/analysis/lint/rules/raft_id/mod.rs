@@ -32,9 +32,11 @@ fn check_unlisted_id(config: &ServerConfig) -> Option<Diagnostic> {
         return None;
     }
     let (id_key, peers) = peer_list(config)?;
-    let id = config
-        .get(id_key)
-        .filter(|id| !has_placeholder(&id.value) && split_peers(peers).all(|(name, _)| name != id.value.trim()))?;
+    let id = config.get(id_key)?;
+    let is_listed = split_peers(peers).any(|(peer_id, _)| peer_id == id.value.trim());
+    if is_listed || has_placeholder(&id.value) {
+        return None;
+    }
     let message = msg!("this Raft peer exits at startup: its ID `{}` is not in `{}`", id.value.trim(), peers.key.value);
     Some(id.value.error(CODE, message).help("use this peer's ID from the peer list"))
 }
@@ -72,8 +74,12 @@ fn check_peer_count(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnost
 fn check_shared_id(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let (file, count) = (&server.config, server.workload.count());
     let id_key = peer_list(file).map_or("jRaftServerId", |(id_key, _)| id_key);
+    let id = file.get(id_key)?;
     // An ID with `_`, such as `SELF_ID`, is probably a placeholder that a script replaces.
-    let id = file.get(id_key).filter(|id| count > 1 && !has_placeholder(&id.value) && !id.value.contains('_'))?;
+    let may_be_placeholder = has_placeholder(&id.value) || id.value.contains('_');
+    if count <= 1 || may_be_placeholder {
+        return None;
+    }
     let message = msg!("all {} replicas have the Raft ID `{}`, so they never form a quorum", count, id.value.trim());
     let help = "use a separate config file for each Pod, such as `-c /etc/rocketmq/$(POD_NAME).conf`";
     // Report only if the whole config is known: the file is unmodified, or all inputs of its start script are known.

@@ -30,6 +30,9 @@ const REMOVED_API_VERSIONS: [(&str, &str, &str); 9] = [
 fn check_api_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let namespaces: BTreeSet<Option<&str>> =
         context.inventory.workloads.iter().map(|workload| workload.identity.namespace.as_deref()).collect_set();
+    if namespaces.is_empty() {
+        return;
+    }
     let objects_with_beta_version = &context.inventory.betas;
     for (version, identity) in objects_with_beta_version {
         // An omitted namespace matches any namespace.
@@ -37,12 +40,11 @@ fn check_api_versions(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>)
             .namespace
             .as_deref()
             .is_none_or(|name| namespaces.contains(&Some(name)) || namespaces.contains(&None));
-        let is_relevant = shares_namespace && !namespaces.is_empty() && identity.kind != "PodSecurityPolicy";
-        let Some((name, removed_in, replacement)) =
-            REMOVED_API_VERSIONS.iter().find(|(name, ..)| is_relevant && version.value == *name)
-        else {
+        if !shares_namespace || identity.kind == "PodSecurityPolicy" {
             continue;
-        };
+        }
+        let removal = REMOVED_API_VERSIONS.iter().find(|(name, ..)| version.value == *name);
+        let Some((name, removed_in, replacement)) = removal else { continue };
         // Both beta versions of Ingress were removed in 1.22, later than the other kinds of `extensions/v1beta1`.
         let (removed_in, help) = if identity.kind == "Ingress" {
             (

@@ -26,7 +26,9 @@ fn check_mixed_backends<'a>(context: &LintContext<'a>, service: &'a Service) -> 
                 server.target_port(port).and_then(|target| is_listening(context, server, target)) == Some(should_listen)
             })
         };
-        Some((port.port, &find_backend(true)?.workload.identity, &find_backend(false)?.workload.identity))
+        let listening = find_backend(true)?;
+        let not_listening = find_backend(false)?;
+        Some((port.port, &listening.workload.identity, &not_listening.workload.identity))
     })?;
     let message = msg!(
         "some connections to port {} fail: this Service selects both {} and {}, which does not listen on it",

@@ -21,8 +21,10 @@ fn check_service_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Opt
     let servers = [Role::NameServer, Role::Broker, Role::Controller]
         .map(|role| context.servers_in_namespace(server.namespace(), role))
         .concat();
-    // Stop here unless a Service in the input selects one of these servers.
-    servers.iter().find(|other| context.inventory.services_of(other.workload).next().is_some())?;
+    let input_has_services = servers.iter().any(|other| context.inventory.services_of(other.workload).next().is_some());
+    if !input_has_services {
+        return None;
+    }
     let pod_dns_name = format!("{}.{}", server.workload.pod_name(0), missing_service.value);
     // The missing Service matters more if a config or a script refers to the Pods' DNS names.
     let are_pod_names_used = servers.iter().any(|other| {
@@ -33,12 +35,11 @@ fn check_service_name<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Opt
         .iter()
         .any(|other| name_server_list(other).is_some_and(|configured| configured.list.contains(&pod_dns_name)));
     let headless = context.inventory.services_of(server.workload).find(|service| service.is_headless);
-    let severity = match () {
-        // The `name-server-address` rule reports a name server address that uses the missing Service.
-        () if is_name_server_address && headless.is_none() => return None,
-        () if are_pod_names_used || headless.is_some() => Severity::Warning,
-        () => Severity::Info,
-    };
+    // The `name-server-address` rule reports a name server address that uses the missing Service.
+    if is_name_server_address && headless.is_none() {
+        return None;
+    }
+    let severity = if are_pod_names_used || headless.is_some() { Severity::Warning } else { Severity::Info };
     let help = match headless {
         Some(headless) => {
             msg!("set `serviceName` to `{}`, or add a headless Service with this name", headless.identity.name)

@@ -60,17 +60,19 @@ fn anti_affinity_help(has_enough_nodes: bool) -> &'static str {
 
 /// Reports a `Broker` resource of the RocketMQ Operator whose replicas can run on the same node.
 fn check_operator_brokers(_: &LintContext<'_>, workload: &Workload, object: &Node) -> Option<Diagnostic> {
-    // `operated` is set for a custom resource of the operator. Continue only for brokers that have replicas.
-    workload.operated.as_ref().filter(|managed| managed.role == Role::Broker && managed.replicas > 0)?;
-    let spec = object.get("spec")?;
-    let is_spread =
-        workload.is_on_host_network || spec.get("affinity").is_some_and(|rules| rules.get("podAntiAffinity").is_some());
-    let finding = Diagnostic::warning(CODE, "replicas of one broker group may run on the same node");
-    let help = "add `affinity.podAntiAffinity` on `kubernetes.io/hostname` for Pods labelled `app: broker`";
-    if is_spread {
+    let operator_managed = workload.operated.as_ref()?;
+    if operator_managed.role != Role::Broker || operator_managed.replicas == 0 {
         return None;
     }
-    Some(finding.at(spec.get("replicaPerGroup")?.location).help(help))
+    let spec = object.get("spec")?;
+    let has_anti_affinity = spec.get("affinity").is_some_and(|rules| rules.get("podAntiAffinity").is_some());
+    // On the host network, port conflicts keep the replicas on different nodes.
+    if has_anti_affinity || workload.is_on_host_network {
+        return None;
+    }
+    let location = spec.get("replicaPerGroup")?.location;
+    let help = "add `affinity.podAntiAffinity` on `kubernetes.io/hostname` for Pods labelled `app: broker`";
+    Some(Diagnostic::warning(CODE, "replicas of one broker group may run on the same node").at(location).help(help))
 }
 
 /// Reports three or more controllers that no scheduling rule spreads across nodes. `raft-group-size` reports smaller
@@ -80,8 +82,10 @@ fn check_controllers(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnos
     let is_spread = workload.has_any_anti_affinity(workload)
         || workload.is_on_host_network
         || server.pod.get("topologySpreadConstraints").is_some();
-    let count =
-        workload.replicas.as_ref().filter(|count| count.value > 2 && !is_spread && !server.is_rendered_by_rmq())?;
+    if is_spread || server.is_rendered_by_rmq() {
+        return None;
+    }
+    let count = workload.replicas.as_ref().filter(|count| count.value > 2)?;
     let message = "controllers have no Pod anti-affinity: one node failure can lose the quorum and block failover";
     Some(count.warning(CODE, message).help("add a Pod anti-affinity on `kubernetes.io/hostname`"))
 }

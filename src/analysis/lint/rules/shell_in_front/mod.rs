@@ -24,7 +24,10 @@ fn check_shell_outlives_server(_: &LintContext<'_>, server: &Server<'_>) -> Opti
         return None;
     }
     let commands = shell::read(server.shell_script()?).commands;
-    commands.last()?.words.first().filter(|word| matches!(word.as_str(), "tail" | "sleep"))?;
+    let last_program = commands.last()?.words.first()?;
+    if !matches!(last_program.as_str(), "tail" | "sleep") {
+        return None;
+    }
     let message =
         msg!("{} is not restarted when it exits: the shell keeps the container running", server.role.noun_phrase());
     Some(
@@ -37,22 +40,13 @@ fn check_shell_outlives_server(_: &LintContext<'_>, server: &Server<'_>) -> Opti
 /// Reports a broker whose JVM never receives SIGTERM. A shell that runs as PID 1 ignores the signal, and RocketMQ's
 /// scripts do not `exec` the JVM.
 fn check_signal_forwarding(context: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    // `scripts.started` is the container's main script from a ConfigMap, and `program.word` is the command name.
-    let is_started_by_script = match (&server.scripts.started, server.program()) {
-        (Some(script), _) => script.contains("mqbroker") || script.contains("BrokerStartup"),
-        (None, Some(program)) => program.word.starts_with("mq"),
-        (None, None) if server.container.start.has_command => false,
-        // The operator's image starts with `brokerStart.sh`.
-        (None, None) => {
-            server.image()?.reference.contains("apacherocketmq/rocketmq-broker")
-                || (server.environment.get("NODE_ROLE").is_some() && server.rocketmq_home().is_some())
-        }
-    };
+    if !is_launched_by_shell(server) {
+        return None;
+    }
     let execs_java = |line: &str| line.contains("exec ") && line.to_ascii_lowercase().contains("java");
     let forwards_signals = server.scripts.lines().any(execs_java) || server.scripts.mention(&["trap ", "dumb-init"]);
     let has_unknown_script = server.has_custom_scripts() && !server.scripts.mention(&["java", "JAVA", "mqbroker"]);
-    if !is_started_by_script
-        || forwards_signals
+    if forwards_signals
         || has_unknown_script
         || has_shutdown_hook(&server.container_spec)
         || check_shell_outlives_server(context, server).is_some()
@@ -67,4 +61,21 @@ fn check_signal_forwarding(context: &LintContext<'_>, server: &Server<'_>) -> Op
         "the shell does not forward SIGTERM to the JVM: the broker gets SIGKILL and runs crash recovery at every start";
     let help = "add a `preStop` hook that runs `sh mqshutdown broker` and waits, or use `rmq post-render --harden`";
     Some(Diagnostic::warning(CODE, message).at(server.command_location()).help(help))
+}
+
+/// Returns true if the broker is known to be launched by a shell script from a ConfigMap or from the image.
+fn is_launched_by_shell(server: &Server<'_>) -> bool {
+    if let Some(main_script) = &server.scripts.started {
+        return main_script.contains("mqbroker") || main_script.contains("BrokerStartup");
+    }
+    if let Some(program) = server.program() {
+        return program.word.starts_with("mq");
+    }
+    if server.container.start.has_command {
+        return false;
+    }
+    // The operator's image starts with `brokerStart.sh`.
+    let is_operator_image =
+        server.image().is_some_and(|image| image.reference.contains("apacherocketmq/rocketmq-broker"));
+    is_operator_image || (server.environment.get("NODE_ROLE").is_some() && server.rocketmq_home().is_some())
 }

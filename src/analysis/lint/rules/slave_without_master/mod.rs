@@ -28,13 +28,14 @@ fn check_server<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Di
 
 /// Reports slaves without a master among the config files that no Pod reads.
 fn check_unreferenced_configs(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
+    // If the input has RocketMQ workloads, the master may read a config file elsewhere.
+    if !context.servers.is_empty() {
+        return;
+    }
     for files in context.unmounted.iter().map(|map| &map.files).chain([&context.standalone_files]) {
         let configs: Vec<&ServerConfig> =
             files.iter().filter(|file| file.role == Role::Broker && !file.has_master_election()).collect();
-        // Check only if the input has no RocketMQ workloads. Otherwise the master may read a config file elsewhere.
-        let slaves = configs
-            .iter()
-            .filter(|file| is_slave(file) && file.get("brokerName").is_some() && context.servers.is_empty());
+        let slaves = configs.iter().filter(|file| is_slave(file) && file.get("brokerName").is_some());
         findings.extend(slaves.take(MAX_SLAVE_FILES).filter_map(|slave| check_slave_has_master(slave, &configs)));
     }
 }

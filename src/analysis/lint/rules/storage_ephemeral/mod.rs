@@ -23,7 +23,7 @@ pub(super) const RULE: Rule = Rule {
 fn check_model(model: &Model, diagnostics: &mut Diagnostics) {
     let input_kind = model.road;
     for brokers in &model.brokers {
-        let Some(store) = brokers.store.as_ref().ok().filter(|store| ***store == PersistenceType::EmptyDir) else {
+        let Some(store) = brokers.store.as_ref().ok().filter(|store| store.value == PersistenceType::EmptyDir) else {
             continue;
         };
         let (is_raft, has_controllers) = (brokers.has_mode(Mode::Dledger), brokers.has_mode(Mode::Controller));
@@ -97,12 +97,12 @@ fn check_scripted_store_path(context: &LintContext<'_>, server: &Server<'_>) -> 
         && context.inventory.store_volume(server.component).is_err();
     let script_may_move_store = server.scripts.mention(&["storePath", "user.home", "su ", "gosu", "ln -s"]);
     let is_known = |key| server.config.lacks_key(key) || server.config.value(key).is_some();
-    if !is_scripted || script_may_move_store {
+    let is_store_path_known = !script_may_move_store && is_known("storePathRootDir") && is_known("storePathCommitLog");
+    if !is_scripted || !is_store_path_known {
         return None;
     }
     let (mount, directory) = context.inventory.misplaced_volume(server.component)?;
     let message = msg!("the store is deleted with its Pod: {}", msg!("its messages are lost"));
     let help = msg!("mount volume `{}` at `{}`, where the broker writes its data", mount.volume, directory);
-    (is_known("storePathRootDir") && is_known("storePathCommitLog"))
-        .then(|| Diagnostic::error(CODE, message).at(mount.location).help(help))
+    Some(Diagnostic::error(CODE, message).at(mount.location).help(help))
 }

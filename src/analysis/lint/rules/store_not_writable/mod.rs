@@ -51,10 +51,7 @@ fn check_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
 
 /// Reports a non-root server in an official image whose store volume is, or probably is, owned by root.
 fn check_store(context: &LintContext<'_>, storage: &StorageIndex<'_>, server: &Server<'_>) -> Option<Diagnostic> {
-    let users = [server.container_spec.security_context("runAsUser"), server.pod.security_context("runAsUser")];
-    let user = users.into_iter().flatten().find_map(Node::scalar_to_string);
-    // The official images run as UID 3000. Skip root, which can write to any volume.
-    let user = user.map_or(Some(3000), |user| user.parse::<u32>().ok()).filter(|user| *user != 0)?;
+    let user = non_root_user(server)?;
     if !server.image().is_some_and(Image::is_official) {
         return None;
     }
@@ -66,18 +63,22 @@ fn check_store(context: &LintContext<'_>, storage: &StorageIndex<'_>, server: &S
         return None;
     }
     let cause = storage.root_ownership_cause(server, volume)?;
+    let has_fs_group = server.pod.security_context("fsGroup").and_then(Node::scalar_to_string).is_some();
+    // `fsGroup` does not apply to `hostPath` volumes.
     let help: Message = if cause == RootOwnershipCause::HostPath {
         msg!("add an init container that runs `chown {} DIRECTORY` as root", user)
+    } else if has_fs_group {
+        return None;
     } else {
-        if server.pod.security_context("fsGroup").and_then(Node::scalar_to_string).is_some() {
-            return None;
-        }
         "set `securityContext: {fsGroup: 3000}` on the Pod".into()
     };
-    let is_claim_template = volume.source == VolumeSource::Claim(None);
-    let is_certain = !server.has_init_containers()
-        && (cause == RootOwnershipCause::HostPath
-            || (cause == RootOwnershipCause::BlockStorageClass && is_claim_template));
+    let is_created_as_root = match cause {
+        RootOwnershipCause::HostPath => true,
+        // A PVC from `volumeClaimTemplates` is new. Any other PVC may already have been prepared.
+        RootOwnershipCause::BlockStorageClass => volume.source == VolumeSource::Claim(None),
+        RootOwnershipCause::LikelyBlockStorage => false,
+    };
+    let is_certain = is_created_as_root && !server.has_init_containers();
     let (severity, message) = if is_certain {
         (Severity::Error, msg!("{} exits at startup: its volume is owned by root", server.role.noun_phrase()))
     } else {
@@ -94,6 +95,17 @@ fn check_store(context: &LintContext<'_>, storage: &StorageIndex<'_>, server: &S
         (Severity::Warning, message)
     };
     Some(Diagnostic::new(severity, CODE, message).at(volume.location).help(help))
+}
+
+/// Returns the UID that `server` runs as. Returns `None` for root, which can write to any volume, and for a `runAsUser`
+/// that is not a number.
+fn non_root_user(server: &Server<'_>) -> Option<u32> {
+    const OFFICIAL_IMAGE_UID: u32 = 3000;
+    let fields = [server.container_spec.security_context("runAsUser"), server.pod.security_context("runAsUser")];
+    let Some(run_as_user) = fields.into_iter().flatten().find_map(Node::scalar_to_string) else {
+        return Some(OFFICIAL_IMAGE_UID);
+    };
+    run_as_user.parse::<u32>().ok().filter(|uid| *uid != 0)
 }
 
 fn is_named(node: &Node, name: &str) -> bool {
@@ -138,14 +150,16 @@ impl<'a> StorageIndex<'a> {
         let annotation = FieldPath::from(["metadata", "annotations", "volume.beta.kubernetes.io/storage-class"]);
         let class = [claim.at(&annotation), spec.get("storageClassName")].into_iter().flatten().find_map(Node::as_str);
         let is_declared_block = self.is_block_by_class.get(class.unwrap_or_default()).copied();
-        if class.is_some_and(|class| {
-            !class.is_empty() && (is_declared_block == Some(true) || is_block_storage_class(class))
-        }) {
+        if let Some(class) = class
+            && !class.is_empty()
+            && (is_declared_block == Some(true) || is_block_storage_class(class))
+        {
             return Some(RootOwnershipCause::BlockStorageClass);
         }
         // A shared file system or an existing PersistentVolume has whatever owner its administrator chose.
         let is_shared = spec.items("accessModes").iter().any(|mode| mode.as_str() == Some("ReadWriteMany"));
-        if is_shared || spec.get("volumeName").or(spec.get("selector")).is_some() || is_declared_block == Some(false) {
+        let binds_existing_volume = spec.get("volumeName").is_some() || spec.get("selector").is_some();
+        if is_shared || binds_existing_volume || is_declared_block == Some(false) {
             return None;
         }
         let suggests_disk =

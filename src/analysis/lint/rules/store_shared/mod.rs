@@ -27,7 +27,8 @@ fn check_within_workload(context: &LintContext<'_>, server: &Server<'_>) -> Opti
     let is_shared = server.is_kind(WorkloadKind::Deployment)
         || (workload.is_stateful() && !is_host_path && server.config.is_complete());
     // With anti-affinity, each Pod has its own node, and therefore its own `hostPath` directory.
-    if !is_shared || (is_host_path && workload.has_anti_affinity(workload)) {
+    let has_directory_per_pod = is_host_path && workload.has_anti_affinity(workload);
+    if !is_shared || has_directory_per_pod {
         return None;
     }
     let (message, location) = match workload.replicas.as_ref().filter(|count| count.value > 1) {

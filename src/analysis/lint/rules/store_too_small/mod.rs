@@ -69,12 +69,12 @@ fn commit_log_file_size(config: &[ConfigEntry]) -> u64 {
 /// Checks the PVC size of brokers that the RocketMQ Operator manages. The operator builds broker.conf from the
 /// ConfigMap in `spec.volumes`. Without that ConfigMap, the size of commit log files is unknown.
 fn check_operator_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
-    // The broker config in each ConfigMap that no Pod template mounts, by namespace and name.
-    let mut files = BTreeMap::new();
+    let mut broker_config_by_map = BTreeMap::new();
     for unmounted in &context.unmounted {
-        let file = unmounted.files.iter().find(|file| file.role == Role::Broker);
-        files
-            .extend(file.map(|file| ((&unmounted.map.identity.namespace, unmounted.map.identity.name.as_str()), file)));
+        let identity = &unmounted.map.identity;
+        if let Some(config) = unmounted.files.iter().find(|file| file.role == Role::Broker) {
+            broker_config_by_map.insert((&identity.namespace, identity.name.as_str()), config);
+        }
     }
     findings.extend(context.inventory.workloads.iter().filter_map(|workload| {
         let operator_managed = workload.operated.as_ref()?;
@@ -82,8 +82,9 @@ fn check_operator_stores(context: &LintContext<'_>, findings: &mut Vec<Diagnosti
             return None;
         }
         let volumes = context.object(&workload.place)?.get("spec")?.items("volumes");
-        let mut names = volumes.iter().filter_map(|volume| volume.get("configMap")?.get("name")?.as_str());
-        let file = names.find_map(|name| files.get(&(&workload.identity.namespace, name)))?;
-        check_size(ModelSource::Manifests, workload.volumes.first()?.claim_size.as_ref()?, &file.entries)
+        let mut map_names = volumes.iter().filter_map(|volume| volume.get("configMap")?.get("name")?.as_str());
+        let config = map_names.find_map(|name| broker_config_by_map.get(&(&workload.identity.namespace, name)))?;
+        let claim_size = workload.volumes.first()?.claim_size.as_ref()?;
+        check_size(ModelSource::Manifests, claim_size, &config.entries)
     }));
 }

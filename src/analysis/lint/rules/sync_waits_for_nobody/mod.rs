@@ -6,7 +6,6 @@ use crate::analysis::lint::shared::brokers::{broker_configs_in_namespace, is_sla
 use crate::analysis::lint::shared::harmful_setting::{HarmfulSetting, V5, version_may_be_at_least};
 use crate::cluster::Role;
 use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rocketmq::Version;
 
 pub(crate) const CODE: Code = Code { number: 410, name: "sync-waits-for-nobody" };
 
@@ -38,23 +37,24 @@ const SYNC_MASTER_ON_V5: HarmfulSetting = HarmfulSetting {
 
 /// Reports a `SYNC_MASTER` that has no slave with the same `brokerName`.
 fn check_missing_slave<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
-    let (config, configs) = (&server.config, broker_configs_in_namespace(context, server, "SYNC_MASTER")?);
-    let has_slave = configs.iter().any(|file| {
+    let config = &server.config;
+    let all_broker_configs = broker_configs_in_namespace(context, server, "SYNC_MASTER")?;
+    let has_slave = all_broker_configs.iter().any(|file| {
         file.value("brokerName") == config.value("brokerName") && (is_slave(file) || file.number("brokerId") > Some(0))
     });
     // If the input has no name servers, it is partial, so the slaves may be in another file too.
     if has_slave || context.servers_in_namespace(server.namespace(), Role::NameServer).is_empty() {
         return None;
     }
-    let is_v5 = config.version.map(Version::is_v5);
-    let message = match is_v5 {
-        Some(false) => "every send returns `SLAVE_NOT_AVAILABLE`: this master has no slave",
-        _ if config.number("inSyncReplicas") > Some(1) => {
-            "every send fails: this master waits for a slave, but has none"
-        }
-        None => "messages are not replicated despite `SYNC_MASTER`: this master has no slave",
+    let message = if config.version.is_some_and(|version| !version.is_v5()) {
+        "every send returns `SLAVE_NOT_AVAILABLE`: this master has no slave"
+    } else if config.number("inSyncReplicas").is_some_and(|replicas| replicas > 1) {
+        "every send fails: this master waits for a slave, but has none"
+    } else if config.version.is_none() {
+        "messages are not replicated despite `SYNC_MASTER`: this master has no slave"
+    } else {
         // On RocketMQ 5 without `inSyncReplicas`, `SYNC_MASTER_ON_V5` reports the broker.
-        Some(true) => return None,
+        return None;
     };
     let help = "add a slave with the same `brokerName`, or set `brokerRole=ASYNC_MASTER`";
     Some(config.get("brokerRole")?.value.warning(CODE, message).help(help))

@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
 /// Kubernetes' default for `terminationGracePeriodSeconds`.
 const DEFAULT_GRACE_SECONDS: i64 = 30;
 
-/// Reports a grace period that is below Kubernetes' default, or that a `sleep_seconds` in the `preStop` hook uses up.
+/// Reports a grace period that is below Kubernetes' default, or that a `sleep` in the `preStop` hook uses up.
 fn check_grace_period(_: &LintContext<'_>, server: &Server<'_>) -> Option<Diagnostic> {
     let field = server.pod.get("terminationGracePeriodSeconds");
     let grace_period = match field.map(|node| &node.value) {

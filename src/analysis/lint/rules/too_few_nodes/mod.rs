@@ -23,11 +23,15 @@ pub(super) const RULE: Rule = Rule {
 fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let is_local = cluster.brokers.persistence.r#type == PersistenceType::Local;
     // With local volumes, each controller needs a listed node too.
-    let controllers = cluster.controllers.iter().filter(|_| is_local).map(|controllers| *controllers.replicas).max();
+    let pinned_controllers = match &cluster.controllers {
+        Some(controllers) if is_local => *controllers.replicas,
+        _ => 0,
+    };
     let (replicas, nodes) = (*cluster.brokers.replicas, cluster.nodes.len());
-    let (needed_nodes, explanation) = match controllers {
-        Some(controllers) if controllers > replicas => (controllers as usize, msg!("one per controller")),
-        _ => (replicas as usize, msg!("one per replica of a broker group")),
+    let (needed_nodes, explanation) = if pinned_controllers > replicas {
+        (pinned_controllers as usize, msg!("one per controller"))
+    } else {
+        (replicas as usize, msg!("one per replica of a broker group"))
     };
     if nodes >= needed_nodes {
         return;

@@ -129,20 +129,18 @@ fn check_line(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> 
         return None;
     }
     // RocketMQ corrected the spelling of `mapedFileSizeCommitLog` and `mapedFileSizeConsumeQueue` in 4.5.2.
-    if name.starts_with("mapedFileSize")
-        || (name.starts_with("mappedFileSizeCo")
-            && config.version.is_some_and(|version| version < MAPPED_KEY_RENAME_VERSION))
-    {
+    let predates_rename = config.version.is_some_and(|version| version < MAPPED_KEY_RENAME_VERSION);
+    if has_legacy_maped_spelling(name) || (predates_rename && name.starts_with("mappedFileSizeCo")) {
         return check_maped_file_size_rename(config.version, entry);
     }
     // A name server with an embedded controller has one file for both.
     let has_embedded_controller = config.get("enableControllerInNamesrv").is_some();
-    let embedded_key_definition = || {
-        [ConfigFile::NameServer, ConfigFile::Controller].into_iter().find_map(|file| newest_key_definition(file, name))
-    };
-    let Some(key) =
-        newest_key_definition(file, name).or_else(|| has_embedded_controller.then(embedded_key_definition)?)
-    else {
+    let mut definition = newest_key_definition(file, name);
+    if definition.is_none() && has_embedded_controller {
+        definition = newest_key_definition(ConfigFile::NameServer, name)
+            .or_else(|| newest_key_definition(ConfigFile::Controller, name));
+    }
+    let Some(key) = definition else {
         return if proxy_accepts_key_spelling(config, name) { None } else { Some(unknown_key_finding(config, entry)) };
     };
     check_renamed(config, entry)
@@ -155,12 +153,12 @@ fn check_line(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> 
 fn check_unread_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>) {
     let mut checked_files = BTreeSet::new();
     for server in context.servers.iter().filter(|server| !server.component.can_read_mounted) {
-        let unread = server
-            .component
-            .mounted
-            .iter()
-            .filter(|id| context.inventory.readers(**id).next().is_none() && checked_files.insert(**id));
-        for text in unread.filter_map(|id| context.inventory.file(*id)) {
+        for id in &server.component.mounted {
+            let has_reader = context.inventory.readers(*id).next().is_some();
+            if has_reader || !checked_files.insert(*id) {
+                continue;
+            }
+            let Some(text) = context.inventory.file(*id) else { continue };
             let file = ServerConfig {
                 version: server.config.version,
                 ..ServerConfig::from_file(context.sources, server.role, text)
@@ -172,13 +170,15 @@ fn check_unread_files(context: &LintContext<'_>, findings: &mut Vec<Diagnostic>)
 
 /// Reports a `mapedFileSize…` or `mappedFileSize…` key whose spelling this RocketMQ version does not read.
 fn check_maped_file_size_rename(version: Option<Version>, entry: &ConfigEntry) -> Option<Diagnostic> {
-    let (key, is_old) = (redacted_key(&entry.key, &entry.value), has_legacy_maped_spelling(&entry.key));
-    let message = match version {
-        Some(version) if version < MAPPED_KEY_RENAME_VERSION && is_old => return None,
-        Some(version) if version < MAPPED_KEY_RENAME_VERSION => {
-            msg!("`{}` is ignored: it was added in RocketMQ {}", key, MAPPED_KEY_RENAME_VERSION)
-        }
-        _ => msg!("`{}` is ignored: it was removed in RocketMQ {}", key, MAPPED_KEY_RENAME_VERSION),
+    let predates_rename = version.is_some_and(|version| version < MAPPED_KEY_RENAME_VERSION);
+    if predates_rename && has_legacy_maped_spelling(&entry.key) {
+        return None;
+    }
+    let key = redacted_key(&entry.key, &entry.value);
+    let message = if predates_rename {
+        msg!("`{}` is ignored: it was added in RocketMQ {}", key, MAPPED_KEY_RENAME_VERSION)
+    } else {
+        msg!("`{}` is ignored: it was removed in RocketMQ {}", key, MAPPED_KEY_RENAME_VERSION)
     };
     Some(entry.key.warning(CODE, message).help(REMOVE_KEY_HELP))
 }
@@ -195,17 +195,17 @@ fn proxy_accepts_key_spelling(config: &ServerConfig, key: &str) -> bool {
 
 /// Reports a key that has another name in this RocketMQ version. An unknown version is treated as the latest.
 fn check_renamed(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
-    let (key, rename) = (entry.key.as_str(), keys::find_rename(config.file_kind(), &entry.key)?);
+    let key = entry.key.as_str();
+    let rename = keys::find_rename(config.file_kind(), &entry.key)?;
     let uses_new_name = config.version.is_none_or(|version| version >= rename.since);
-    let (message, valid_name) = match uses_new_name {
-        true if key == rename.old => {
-            (msg!("`{}` is ignored: RocketMQ {} renamed it to `{}`", key, rename.since, rename.new), rename.new)
-        }
-        false if key == rename.new => (
-            msg!("`{}` is ignored: before RocketMQ {}, the key is named `{}`", key, rename.since, rename.old),
-            rename.old,
-        ),
-        _ => return None,
+    let (ignored_name, valid_name) = if uses_new_name { (rename.old, rename.new) } else { (rename.new, rename.old) };
+    if key != ignored_name {
+        return None;
+    }
+    let message = if uses_new_name {
+        msg!("`{}` is ignored: RocketMQ {} renamed it to `{}`", key, rename.since, rename.new)
+    } else {
+        msg!("`{}` is ignored: before RocketMQ {}, the key is named `{}`", key, rename.since, rename.old)
     };
     let help = if config.get(valid_name).is_some() { REMOVE_KEY_HELP.into() } else { msg!("use `{}`", valid_name) };
     Some(entry.key.warning(CODE, message).help(help))
@@ -213,12 +213,16 @@ fn check_renamed(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnosti
 
 /// Reports a key that this RocketMQ version does not read, because it was added later, removed, or has the wrong case.
 fn check_key_version_support(config: &ServerConfig, entry: &ConfigEntry) -> Option<Diagnostic> {
-    let (file, key, version) = (config.file_kind(), entry.key.as_str(), config.version?);
-    let table = keys::for_version(version)
-        .table()
-        .or_else(|| Table::all().find(|oldest| oldest.version().major == version.major))?;
+    let (file, key) = (config.file_kind(), entry.key.as_str());
+    let version = config.version?;
+    let oldest_table_of_major = || Table::all().find(|table| table.version().major == version.major);
+    let table = keys::for_version(version).table().or_else(oldest_table_of_major)?;
+    if table.key(file, key).is_some() || proxy_accepts_key_spelling(config, key) {
+        return None;
+    }
     // `versions-apart` reports a server that does not exist in this version.
-    if table.key(file, key).is_some() || proxy_accepts_key_spelling(config, key) || table.keys(file).next().is_none() {
+    let server_exists = table.keys(file).next().is_some();
+    if !server_exists {
         return None;
     }
     if let Some(exact) = table.keys(file).find(|known| known.name.eq_ignore_ascii_case(key)) {
@@ -258,7 +262,8 @@ fn unknown_key_finding(config: &ServerConfig, entry: &ConfigEntry) -> Diagnostic
     if let Some((other_file, reader)) = file_with_key {
         // Name servers and controllers often get a copy of the broker's config file.
         let is_copy = *other_file == ConfigFile::Broker && matches!(config.role, Role::NameServer | Role::Controller);
-        let severity = ignored_key_severity(*other_file, (!is_copy).then_some(key), entry, config);
+        let intended_in_other_file = if is_copy { None } else { Some(key) };
+        let severity = ignored_key_severity(*other_file, intended_in_other_file, entry, config);
         let message = msg!("`{}` is ignored here: only {} reads it", key, reader.noun_phrase());
         return entry.key.finding(severity, CODE, message).help("move it to that component's config file");
     }

@@ -29,7 +29,10 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
     let is_pinned = cluster.brokers.persistence.r#type == PersistenceType::Local;
     let advertises_nodes =
         cluster.external.exposure.uses_node_addresses() && *cluster.external.advertise != Advertised::Service;
-    if advertises_nodes && !is_pinned && *cluster.external.exposure == Exposure::HostNetwork {
+    if is_pinned || !advertises_nodes {
+        return;
+    }
+    if *cluster.external.exposure == Exposure::HostNetwork {
         diagnostics.push(
             cluster
                 .external
@@ -41,7 +44,7 @@ fn check_values(cluster: &Cluster, diagnostics: &mut Diagnostics) {
                 )
                 .help("set `broker.persistence.type: local` to pin each broker to its node"),
         );
-    } else if advertises_nodes && !is_pinned && !has_floating_address(cluster) {
+    } else if !has_floating_address(cluster) {
         diagnostics.push(
             cluster
                 .external

@@ -17,12 +17,12 @@ pub(super) const RULE: Rule = Rule {
 /// Reports a server that its image's RocketMQ version does not include, or whose version is incompatible with the
 /// brokers in its namespace.
 fn check_versions<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<Diagnostic> {
-    let (image, version) = (server.container.image.as_ref()?, server.version()?);
+    let image = server.container.image.as_ref()?;
+    let version = server.version()?;
     let brokers = context.servers_in_namespace(server.namespace(), Role::Broker);
-    // Finds the version of a RocketMQ 5 broker if `is_v5` is true, and of an older broker otherwise.
-    let broker_version =
-        |is_v5: bool| brokers.iter().filter_map(|broker| broker.config.version).find(|broker| broker.is_v5() == is_v5);
-    let (has_v4_broker, has_v5_broker) = (broker_version(false).is_some(), broker_version(true).is_some());
+    let broker_versions = || brokers.iter().filter_map(|broker| broker.config.version);
+    let v4_broker_version = broker_versions().find(|broker| !broker.is_v5());
+    let v5_broker_version = broker_versions().find(|broker| broker.is_v5());
     let has_proxy = server.role == Role::Proxy || server.program().is_some_and(Program::is_broker_with_proxy);
     let (severity, message) = match server.role {
         Role::Proxy | Role::Broker if !version.is_v5() && image.is_official() && has_proxy => {
@@ -31,22 +31,23 @@ fn check_versions<'a>(context: &LintContext<'a>, server: &Server<'a>) -> Option<
         Role::Controller if !version.is_v5() && image.is_official() => {
             (Severity::Error, msg!("the container exits at startup: RocketMQ {} has no controller", version))
         }
-        Role::Proxy if version.is_v5() && has_v4_broker => (
+        Role::Proxy if version.is_v5() && v4_broker_version.is_some() => (
             Severity::Error,
             "gRPC clients receive no messages: RocketMQ 4 brokers do not support the proxy's requests".into(),
         ),
-        Role::Console if version.major < 2 && image.name.contains("dashboard") && has_v5_broker => (
+        Role::Console if version.major < 2 && image.name.contains("dashboard") && v5_broker_version.is_some() => (
             Severity::Warning,
             msg!("RocketMQ Dashboard {} does not support RocketMQ 5 brokers: some pages stay empty", version),
         ),
-        Role::NameServer if image.is_official() => (
-            Severity::Warning,
-            msg!(
+        Role::NameServer if image.is_official() => {
+            let other_major = if version.is_v5() { v4_broker_version? } else { v5_broker_version? };
+            let message = msg!(
                 "name servers on RocketMQ {} and brokers on {} have different major versions",
                 version,
-                broker_version(!version.is_v5())?
-            ),
-        ),
+                other_major
+            );
+            (Severity::Warning, message)
+        }
         _ => return None,
     };
     let help = match server.role {
