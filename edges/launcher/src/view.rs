@@ -45,16 +45,19 @@ impl FilesystemView {
     /// Fails if both `/a` and `a` are given: wasi-libc ignores a leading `/` or `./`, so it cannot tell them apart.
     pub(crate) fn new(paths: Vec<PathArg>) -> Result<Self, LaunchError> {
         let mut view = Self::default();
-        let output_files = paths.iter().filter(|arg| arg.permission == Permission::Write && !arg.path.is_empty());
+        let given_with = |permission: Permission| {
+            paths.iter().filter(move |arg| arg.permission == permission && !arg.path.is_empty())
+        };
+        let mut implied = Vec::new();
         // An output file is first written as a temporary file in its parent directory.
-        let parents = output_files
-            .map(|arg| PathArg { path: parent_dir(Path::new(&arg.path)).into(), permission: Permission::TempFiles });
-        let parents: Vec<PathArg> = parents.collect();
+        for arg in given_with(Permission::Write) {
+            implied.push(PathArg { path: parent_dir(Path::new(&arg.path)).into(), permission: Permission::TempFiles });
+        }
         // A `ReadTree` argument may name a file instead of a directory, so also grant `Read`.
-        let readable = paths.iter().filter(|arg| arg.permission == Permission::ReadTree && !arg.path.is_empty());
-        let readable: Vec<PathArg> =
-            readable.map(|arg| PathArg { path: arg.path.clone(), permission: Permission::Read }).collect();
-        let grants = paths.into_iter().chain(parents).chain(readable).filter(|arg| !arg.path.is_empty());
+        for arg in given_with(Permission::ReadTree) {
+            implied.push(PathArg { path: arg.path.clone(), permission: Permission::Read });
+        }
+        let grants = paths.into_iter().chain(implied).filter(|arg| !arg.path.is_empty());
         for PathArg { path, permission } in grants {
             match view.0.iter_mut().find(|preopen| strip_leading_slashes(&preopen.name) == strip_leading_slashes(&path))
             {

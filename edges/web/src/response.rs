@@ -66,7 +66,7 @@ pub(crate) fn handle_json_request<Q: DeserializeOwned, T: Serialize>(
     serde_json::to_string(&Response { value, diagnostics: findings_with_ranges(&sources, &diagnostics), exit_code })
 }
 
-/// Like [`handle_json_request`], with [`OnError::Drop`].
+/// Runs a handler on a JSON request in a test, and returns the JSON response. An error finding drops the result.
 #[cfg(test)]
 pub(crate) fn respond<Q: DeserializeOwned, T: Serialize>(
     request: &str,

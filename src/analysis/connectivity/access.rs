@@ -4,7 +4,7 @@ use super::endpoints::EndpointBuilder;
 use super::route::RouteKind;
 use super::server::Server;
 use super::topology::Topology;
-use crate::analysis::discovery::{Image, is_rendered_by_rmq};
+use crate::analysis::discovery::{Image, Workload, is_rendered_by_rmq};
 use crate::clients::connectivity::Assumptions;
 use crate::cluster::model::ModelSource;
 use crate::cluster::reach::{Access, Endpoint, Tls};
@@ -28,25 +28,21 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
         .find_map(|component| inventory.workload(component))?;
     let mut assumptions = Assumptions::default();
     let (inferred_namespace, domain) = infer_namespace_and_domain(topology);
-    let namespace =
-        workload.identity.namespace.as_deref().or(namespace).or(inferred_namespace.as_deref()).unwrap_or_else(|| {
-            let message = "assuming the namespace `default`: the manifests do not specify one";
-            assumptions.dns.push(assumption_warning(message.into()).help("pass the namespace with `-n`"));
-            "default"
-        });
-    let cluster_domain = domain.unwrap_or_else(|| {
+    let known_namespace = workload.identity.namespace.as_deref().or(namespace).or(inferred_namespace.as_deref());
+    if known_namespace.is_none() {
+        let message = "assuming the namespace `default`: the manifests do not specify one";
+        assumptions.dns.push(assumption_warning(message.into()).help("pass the namespace with `-n`"));
+    }
+    if domain.is_none() {
         let message = "assuming the cluster domain `cluster.local`: the manifests do not specify one";
-        assumptions
-            .dns
-            .push(assumption_warning(message.into()).help("if your cluster uses another domain, edit the addresses"));
-        "cluster.local".to_owned()
-    });
+        let warning = assumption_warning(message.into());
+        assumptions.dns.push(warning.help("if your cluster uses another domain, edit the addresses"));
+    }
+    let namespace = known_namespace.unwrap_or("default");
+    let cluster_domain = domain.unwrap_or_else(|| "cluster.local".to_owned());
     let builder = EndpointBuilder { topology, namespace, cluster_domain: &cluster_domain };
     let (endpoints, auxiliary_endpoints) = (builder.core_endpoints(), builder.auxiliary_endpoints());
-    // The instance label is the release name only if `rmq` rendered the workload.
-    let instance = workload.labels.get("app.kubernetes.io/instance");
-    let instance = instance.filter(|_| topology.object(&workload.place).is_some_and(is_rendered_by_rmq));
-    let release_name = instance.unwrap_or(&workload.identity.name).clone();
+    let release_name = release_name(topology, workload).to_owned();
     let rendered_objects: Vec<Object<'_>> = topology
         .documents
         .iter()
@@ -75,6 +71,15 @@ pub(super) fn build(topology: &Topology<'_>, namespace: Option<&str>) -> Option<
         services: auxiliary_endpoints,
     };
     Some((access, assumptions))
+}
+
+/// Returns the instance label of a workload that `rmq` rendered. For any other workload, returns the workload's name.
+fn release_name<'w>(topology: &Topology<'_>, workload: &'w Workload) -> &'w str {
+    let is_rendered = topology.object(&workload.place).is_some_and(is_rendered_by_rmq);
+    match workload.labels.get("app.kubernetes.io/instance") {
+        Some(instance) if is_rendered => instance,
+        _ => &workload.identity.name,
+    }
 }
 
 /// Creates the warning for a setting that the manifests do not show, and whose value is therefore assumed.
@@ -107,38 +112,44 @@ fn infer_namespace_and_domain(topology: &Topology<'_>) -> (Option<String>, Optio
     (namespace, domain)
 }
 
+/// Returns true if external clients can reach a broker at a known port. If the broker's config is unknown, a host port,
+/// the host network or an external Service is enough.
+fn is_broker_exposed<'a>(topology: &Topology<'a>, broker: &Server<'a>) -> bool {
+    if broker.is_config_known {
+        return topology.external_route(broker, Listener::Main).is_some_and(|route| route.port.is_some());
+    }
+    // Without a known config, only the first Pod of each workload decides.
+    if broker.ordinal > 0 {
+        return true;
+    }
+    let has_host_port = broker.component.container.as_ref().is_some_and(|container| !container.host_ports.is_empty());
+    has_host_port
+        || broker.workload.is_on_host_network
+        || broker.services.iter().any(|service| service.external_exposure().is_some())
+}
+
 /// Infers the `external` values that describe how the brokers are exposed outside the Kubernetes cluster.
 fn infer_external_access(topology: &Topology<'_>, endpoints: &[Endpoint]) -> External {
     let brokers = || endpoints.iter().filter(|endpoint| endpoint.role == Role::Broker);
-    let may_be_exposed = |broker: &Server<'_>| {
-        let has_host_port =
-            broker.component.container.as_ref().is_some_and(|container| !container.host_ports.is_empty());
-        has_host_port
-            || broker.workload.is_on_host_network
-            || broker.services.iter().any(|service| service.external_exposure().is_some())
-    };
-    let is_broker_exposed = |broker: &Server<'_>| {
-        if broker.is_config_known {
-            topology.external_route(broker, Listener::Main).is_some_and(|route| route.port.is_some())
-        } else {
-            // Without a known config, only the first Pod of each workload decides.
-            broker.ordinal > 0 || may_be_exposed(broker)
+    // Third-party charts often expose only masters, so a slave without an external address is acceptable.
+    let needs_exposure =
+        |broker: &&Server<'_>| !broker.is_slave() || broker.has_master_election() || topology.is_rendered(broker);
+    let required_brokers = || topology.servers_with_role(Role::Broker).filter(needs_exposure);
+    let first_broker = required_brokers().next().or_else(|| topology.servers_with_role(Role::Broker).next());
+    let is_exposed = first_broker.is_some_and(|broker| is_broker_exposed(topology, broker))
+        && required_brokers().all(|broker| is_broker_exposed(topology, broker));
+    let route = first_broker.and_then(|broker| topology.external_route(broker, Listener::Main));
+    let exposure = if !is_exposed {
+        Exposure::Inside
+    } else if first_broker.is_some_and(|broker| broker.workload.is_on_host_network) {
+        Exposure::HostNetwork
+    } else {
+        match route.map(|route| route.kind) {
+            Some(RouteKind::LoadBalancer | RouteKind::ExternalIp) => Exposure::LoadBalancer,
+            Some(RouteKind::Host | RouteKind::NodePort) | None => Exposure::NodePort,
         }
     };
-    // Third-party charts often expose only masters, so a slave without an external address is acceptable.
-    let is_optional =
-        |broker: &Server<'_>| broker.is_slave() && !broker.has_master_election() && !topology.is_rendered(broker);
-    let required = || topology.servers_with_role(Role::Broker).filter(|broker| !is_optional(broker));
-    let first_broker = required().next().or_else(|| topology.servers_with_role(Role::Broker).next());
-    let is_exposed = first_broker.is_some_and(is_broker_exposed) && required().all(is_broker_exposed);
-    let route = first_broker.and_then(|broker| topology.external_route(broker, Listener::Main));
-    let exposure = match route.map(|route| route.kind) {
-        _ if !is_exposed => Exposure::Inside,
-        _ if first_broker.is_some_and(|broker| broker.workload.is_on_host_network) => Exposure::HostNetwork,
-        Some(RouteKind::LoadBalancer | RouteKind::ExternalIp) => Exposure::LoadBalancer,
-        Some(RouteKind::Host | RouteKind::NodePort) | None => Exposure::NodePort,
-    };
-    let name = brokers().find_map(|broker| broker.outside.as_ref()?.name.as_ref()).filter(|_| is_exposed);
+    let name = if is_exposed { brokers().find_map(|broker| broker.outside.as_ref()?.name.as_ref()) } else { None };
     let advertise = match name {
         Some(_) => Advertised::Name,
         None if is_exposed => Advertised::Address,
@@ -186,6 +197,13 @@ fn requires_credentials(topology: &Topology<'_>, assumptions: &mut Diagnostics) 
     is_required
 }
 
+/// Returns true if an environment variable whose value is not in the manifests may add JVM options.
+fn has_unknown_jvm_options(server: &Server<'_>) -> bool {
+    let Some(environment) = server.environment() else { return true };
+    let mut java_variables = environment.variables.iter().filter(|variable| variable.name.contains("JAVA_"));
+    environment.has_more || java_variables.any(|variable| variable.value.is_none())
+}
+
 /// Returns whether the servers require or offer TLS.
 /// RocketMQ defaults to `permissive` with a self-signed certificate. That counts as no TLS, because clients cannot
 /// verify the certificate.
@@ -197,14 +215,11 @@ fn infer_tls_mode(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls
     if servers().any(|server| mode(server).as_deref() == Some("enforcing")) {
         return Tls::Required;
     }
-    let has_unknown_options = |server: &&Server<'_>| {
-        let is_unknown = server.environment().is_none_or(|environment| {
-            let mut options = environment.variables.iter().filter(|variable| variable.name.contains("JAVA_"));
-            environment.has_more || options.any(|variable| variable.value.is_none())
-        });
-        mode(server).map_or(is_unknown, |mode| super::server::has_placeholder(&mode))
+    let has_unknown_mode = |server: &&Server<'_>| match mode(server) {
+        Some(value) => super::server::has_placeholder(&value),
+        None => has_unknown_jvm_options(server),
     };
-    if let Some(server) = servers().find(has_unknown_options) {
+    if let Some(server) = servers().find(has_unknown_mode) {
         let identity = &server.workload.identity;
         let message = msg!("assuming that TLS is optional: the JVM options of {} are unknown", identity);
         let help = "if `tls.server.mode` is `enforcing`, enable TLS in the client program";
@@ -222,7 +237,10 @@ fn infer_tls_mode(topology: &Topology<'_>, assumptions: &mut Diagnostics) -> Tls
 /// `topic NAME QUEUES TYPE`.
 /// A missing `TYPE`, or `-`, counts as `NORMAL`.
 fn first_topic(object: &Object<'_>) -> Option<String> {
-    let (_, pod) = PodSpec::find_at(object.node, &[&POD_SPEC_PATH]).filter(|_| object.identity.kind == "Job")?;
+    if object.identity.kind != "Job" {
+        return None;
+    }
+    let (_, pod) = PodSpec::find_at(object.node, &[&POD_SPEC_PATH])?;
     let arguments = pod.containers().flat_map(Container::args);
     arguments.filter_map(Node::as_str).find_map(|argument| {
         let mut fields = argument.strip_prefix("topic ")?.split(' ');

@@ -27,28 +27,39 @@ pub(super) fn split(topology: &Topology<'_>) -> Vec<Vec<usize>> {
     if clusters.len() < 2 {
         return Vec::new();
     }
-    clusters.extend((!brokers_without_name_server.is_empty()).then_some(brokers_without_name_server));
-    let namespace =
-        |index: usize| inventory.workloads.get(index).and_then(|workload| workload.identity.namespace.as_deref());
-    // Maps each namespace to the index of its only cluster. `usize::MAX` marks a namespace with several clusters.
-    let mut cluster_by_namespace = BTreeMap::new();
-    for (cluster_index, cluster) in clusters.iter().enumerate() {
-        for index in cluster {
-            let only_cluster =
-                cluster_by_namespace.entry(namespace(*index).unwrap_or_default()).or_insert(cluster_index);
-            *only_cluster = if *only_cluster == cluster_index { cluster_index } else { usize::MAX };
-        }
+    if !brokers_without_name_server.is_empty() {
+        clusters.push(brokers_without_name_server);
     }
-    for index in unconnected {
-        let only_cluster = cluster_by_namespace.get(namespace(index).unwrap_or_default());
-        if let Some(cluster) = only_cluster.and_then(|cluster_index| clusters.get_mut(*cluster_index)) {
-            cluster.push(index);
-        }
-    }
+    join_cluster_in_namespace(inventory, &mut clusters, &unconnected);
     for cluster in &mut clusters {
         cluster.sort_unstable();
     }
     clusters
+}
+
+/// Adds each of the `unconnected` workloads to the cluster in its namespace, if that namespace has exactly one cluster.
+fn join_cluster_in_namespace(inventory: &Inventory, clusters: &mut [Vec<usize>], unconnected: &[usize]) {
+    // Marks a namespace with several clusters. No cluster has this index.
+    const SEVERAL_CLUSTERS: usize = usize::MAX;
+    let namespace_of = |workload_index: usize| {
+        let workload = inventory.workloads.get(workload_index);
+        workload.and_then(|workload| workload.identity.namespace.as_deref()).unwrap_or_default()
+    };
+    let mut cluster_by_namespace = BTreeMap::new();
+    for (cluster_index, cluster) in clusters.iter().enumerate() {
+        for &workload_index in cluster {
+            let recorded = cluster_by_namespace.entry(namespace_of(workload_index)).or_insert(cluster_index);
+            if *recorded != cluster_index {
+                *recorded = SEVERAL_CLUSTERS;
+            }
+        }
+    }
+    for &workload_index in unconnected {
+        let cluster_index = cluster_by_namespace.get(namespace_of(workload_index));
+        if let Some(cluster) = cluster_index.and_then(|index| clusters.get_mut(*index)) {
+            cluster.push(workload_index);
+        }
+    }
 }
 
 fn has_role(inventory: &Inventory, workloads: &[usize], role: Role) -> bool {
@@ -75,7 +86,9 @@ fn connected_components(vertex_count: usize, edges: Vec<[usize; 2]>) -> Vec<Vec<
                 pending.extend(next);
             }
         }
-        subgraphs.extend((!members.is_empty()).then_some(members));
+        if !members.is_empty() {
+            subgraphs.push(members);
+        }
     }
     subgraphs
 }

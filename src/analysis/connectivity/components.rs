@@ -35,8 +35,9 @@ impl<'a> Topology<'a> {
         let identity = &server.workload.identity;
         let Some(list) = server.name_server_list() else {
             // Report a missing list only if both the config file and all environment variables are known.
-            let is_complete = server.has_readable_config() && !server.environment()?.has_more;
-            return is_complete.then(|| maybe_blocked_by(reasons::NO_NAME_SERVER_LIST, identity));
+            let is_environment_known = server.environment().is_some_and(|environment| !environment.has_more);
+            let is_list_missing = server.has_readable_config() && is_environment_known;
+            return is_list_missing.then(|| maybe_blocked_by(reasons::NO_NAME_SERVER_LIST, identity));
         };
         if !self.has_name_servers {
             return None;
@@ -47,12 +48,12 @@ impl<'a> Topology<'a> {
         if server.role() == Role::Broker && self.omits_name_servers(server, &list) {
             return Some(maybe_blocked_by(reasons::PARTIAL_NAME_SERVER_LIST, identity));
         }
-        // On the host network, the default `dnsPolicy` uses the resolver of the node.
-        let host = list.split(':').next()?;
-        // `has_cluster_dns` means that `dnsPolicy` is that default, `ClusterFirst`.
-        let has_node_dns = server.workload.is_on_host_network && server.workload.has_cluster_dns;
-        (has_node_dns && self.parse_cluster_dns_name(host, server.namespace()).is_some())
-            .then(|| maybe_blocked_by(reasons::USES_NODE_DNS, identity))
+        // On the host network, the default `dnsPolicy` uses the node's resolver, which may not know cluster DNS names.
+        let has_default_dns_policy = server.workload.has_cluster_dns;
+        let uses_node_dns = server.workload.is_on_host_network && has_default_dns_policy;
+        let first_host = list.split(':').next()?;
+        let needs_cluster_dns = || self.parse_cluster_dns_name(first_host, server.namespace()).is_some();
+        (uses_node_dns && needs_cluster_dns()).then(|| maybe_blocked_by(reasons::USES_NODE_DNS, identity))
     }
 
     /// Checks that a broker's `controllerAddr` resolves to a controller. Without a controller, no master is elected.
@@ -93,17 +94,23 @@ impl<'a> Topology<'a> {
     /// Checks that no two broker Pods register the same address.
     pub(super) fn check_unique_addresses(&self) -> CheckResult {
         let mut seen = BTreeSet::new();
-        self.servers_with_role(Role::Broker).find_map(|broker| {
+        for broker in self.servers_with_role(Role::Broker) {
             // A cluster DNS name can be relative to its namespace, so the namespace is part of the address.
             let (host, namespace) = match self.advertised_host(broker) {
                 AdvertisedHost::Cluster(host, _) => (host, broker.namespace()),
                 AdvertisedHost::External(host) => (host, None),
-                AdvertisedHost::Unknown | AdvertisedHost::PodIp => return None,
+                AdvertisedHost::Unknown | AdvertisedHost::PodIp => continue,
             };
             let has_identical_replicas = !broker.workload.is_stateful() && broker.workload.count() > 1;
-            let is_shared = has_identical_replicas
-                || !seen.insert(format!("{namespace:?} {host}:{}", broker.port(Listener::Main)?));
-            is_shared.then(|| maybe_blocked_by(reasons::SHARED_ADDRESS, &broker.workload.identity))
-        })
+            if !has_identical_replicas {
+                let Some(port) = broker.port(Listener::Main) else { continue };
+                let is_new_address = seen.insert(format!("{namespace:?} {host}:{port}"));
+                if is_new_address {
+                    continue;
+                }
+            }
+            return Some(maybe_blocked_by(reasons::SHARED_ADDRESS, &broker.workload.identity));
+        }
+        None
     }
 }

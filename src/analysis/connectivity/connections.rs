@@ -73,14 +73,18 @@ pub(super) fn find_blocked(topology: &Topology<'_>, policies: &Policies) -> Vec<
                 continue;
             }
             let default_port = if link.role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
-            let connection =
-                (decide_connection(policies, source_pod, destination_pod, &link), link.port.unwrap_or(default_port));
+            let link_decision = decide_connection(policies, source_pod, destination_pod, &link);
+            let link_port = link.port.unwrap_or(default_port);
             let dns_query = link.needs_dns.then(|| (dns_decision.clone(), DNS_PORT));
-            for (decision, port) in [connection].into_iter().chain(dns_query) {
+            for (decision, port) in std::iter::once((link_decision, link_port)).chain(dns_query) {
+                // An allowed connection has no responsible policy.
+                let Some(policy) = decision.policy() else { continue };
                 let is_certain = link.is_certain && matches!(decision, Decision::Denied(_));
                 let key = (from.component.workload, from.role(), to.component.workload, link.role, port, is_certain);
-                // Skip allowed connections, which have no responsible policy, and duplicates.
-                let Some(policy) = decision.policy().filter(|_| seen.insert(key)) else { continue };
+                let is_duplicate = !seen.insert(key);
+                if is_duplicate {
+                    continue;
+                }
                 blocked.push(BlockedConnection {
                     from: from.workload.identity.clone(),
                     from_role: from.role(),
@@ -118,19 +122,24 @@ pub(super) fn cut_off_workloads<'b>(
     to_role: Role,
 ) -> BTreeMap<String, &'b Identity> {
     // Each target is `WORKLOAD PORT`. A workload is cut off once it is blocked from as many targets as exist.
+    let default_port = if to_role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
     let mut targets = BTreeSet::new();
-    targets.extend(topology.servers_with_role(to_role).map(|server| {
-        let default_port = if to_role == Role::Broker { ports::BROKER } else { ports::NAME_SERVER };
-        format!("{} {}", server.workload.identity.key(), server.port(Listener::Main).unwrap_or(default_port))
-    }));
-    let (mut blocked_target_counts, mut cut_off) = (BTreeMap::<String, usize>::new(), BTreeMap::new());
-    for connection in blocked.iter().filter(|connection| {
-        connection.is_certain && (connection.from_role, connection.to_role) == (from_role, to_role)
-    }) {
-        let count = blocked_target_counts.entry(connection.from.key()).or_default();
-        *count += usize::from(targets.contains(&format!("{} {}", connection.to.key(), connection.port)));
+    for server in topology.servers_with_role(to_role) {
+        let port = server.port(Listener::Main).unwrap_or(default_port);
+        targets.insert(format!("{} {}", server.workload.identity.key(), port));
+    }
+    let mut blocked_target_counts: BTreeMap<String, usize> = BTreeMap::new();
+    let mut cut_off = BTreeMap::new();
+    let between_roles =
+        blocked.iter().filter(|connection| connection.from_role == from_role && connection.to_role == to_role);
+    for connection in between_roles.filter(|connection| connection.is_certain) {
+        let blocked_count = blocked_target_counts.entry(connection.from.key()).or_default();
+        if targets.contains(&format!("{} {}", connection.to.key(), connection.port)) {
+            *blocked_count += 1;
+        }
         // Name servers are addressed by DNS name, so a denied DNS query cuts off all of them.
-        if *count == targets.len() || (connection.port == DNS_PORT && to_role == Role::NameServer) {
+        let blocks_name_server_dns = connection.port == DNS_PORT && to_role == Role::NameServer;
+        if *blocked_count == targets.len() || blocks_name_server_dns {
             cut_off.insert(connection.from.key(), &connection.policy);
         }
     }
@@ -200,8 +209,9 @@ impl<'a> ServerIndex<'a> {
             Role::Proxy | Role::Console | Role::Exporter => {
                 let mut links = self.name_server_links(topology, from);
                 // These components also connect to every broker that registers with their first name server.
-                let first = links.first().and_then(|link| Some((topology.servers.get(link.to)?, link.is_certain)));
-                let Some((name_server, is_certain)) = first else { return links };
+                let Some(first_link) = links.first() else { return links };
+                let is_certain = first_link.is_certain;
+                let Some(name_server) = topology.servers.get(first_link.to) else { return links };
                 let brokers = self.brokers_by_name_server.get(&name_server.workload.place).into_iter().flatten();
                 let to_brokers = brokers
                     .take(8 * MAX_FAN_OUT)
@@ -235,14 +245,16 @@ impl<'a> ServerIndex<'a> {
     /// metadata through the VIP port.
     fn replication_links(&self, topology: &Topology<'a>, from: &Server<'a>) -> Vec<RequiredConnection> {
         // With master election, any broker of the group can become the master or a slave.
-        let is_elected = from.has_master_election();
-        let group =
-            group_key(from).filter(|_| is_elected || from.is_slave()).and_then(|key| self.brokers_by_group.get(&key));
+        let has_election = from.has_master_election();
+        let can_be_slave = has_election || from.is_slave();
+        if !can_be_slave {
+            return Vec::new();
+        }
+        let group = group_key(from).and_then(|key| self.brokers_by_group.get(&key));
+        let can_be_master = |server: &&Server<'a>| has_election || !server.is_slave();
         let mut links = Vec::new();
         for to in group.into_iter().flatten().take(MAX_FAN_OUT).copied() {
-            let Some(master) = topology.servers.get(to).filter(|server| is_elected || !server.is_slave()) else {
-                continue;
-            };
+            let Some(master) = topology.servers.get(to).filter(can_be_master) else { continue };
             let needs_dns = master.setting("brokerIP2").is_some_and(|host| host.parse::<IpAddr>().is_err());
             let port = master.port(Listener::Replication);
             // A known config without a replication port means that the broker does not listen on one.
@@ -264,12 +276,8 @@ impl<'a> ServerIndex<'a> {
 
 /// Identifies a broker's group by namespace, `brokerClusterName` and `brokerName`; `None` without a `brokerName`.
 fn group_key(broker: &Server<'_>) -> Option<String> {
-    Some(format!(
-        "{:?} {:?} {}",
-        broker.namespace(),
-        broker.setting("brokerClusterName"),
-        broker.setting("brokerName")?
-    ))
+    let broker_name = broker.setting("brokerName")?;
+    Some(format!("{:?} {:?} {}", broker.namespace(), broker.setting("brokerClusterName"), broker_name))
 }
 
 /// Returns a connection to each server that one of the `host:port` addresses resolves to.

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use super::route::{AdvertisedHost, ExternalRoute, RouteKind, is_host};
 use super::server::Server;
 use super::topology::Topology;
-use crate::analysis::discovery::Service;
 use crate::cluster::reach::{Endpoint, ExternalEndpoint};
 use crate::cluster::{Listener, Role, naming};
 use crate::rocketmq::ports;
@@ -55,7 +54,8 @@ impl<'a> EndpointBuilder<'_, 'a> {
 
     /// Returns the in-cluster and external addresses of one listener of a server; `None` if its port is unknown.
     fn endpoint(&self, server: &Server<'a>, listener: Listener) -> Option<Endpoint> {
-        let (role, port) = (server.role(), server.port(listener)?);
+        let role = server.role();
+        let port = server.port(listener)?;
         let (host, service_port) = self.internal_address(server, port);
         let pod = server.pod_name().unwrap_or_else(|| host.clone());
         let route = self.topology.external_route(server, listener);
@@ -76,14 +76,15 @@ impl<'a> EndpointBuilder<'_, 'a> {
         if role == Role::Proxy && is_grpc != is_default_grpc_port {
             internal_ports.push((listener, u32::from(service_port)));
         }
-        let ingress = || self.ingress_endpoint(server).filter(|_| role == Role::Console);
+        let ingress = if role == Role::Console { self.ingress_endpoint(server) } else { None };
+        let outside = ingress.or_else(|| route.and_then(|route| self.external_endpoint(server, listener, &route)));
         Some(Endpoint {
             role,
             service: service.unwrap_or(&pod).clone(),
             fqdn: self.fqdn(server, &host),
             port: u32::from(service_port),
             inner: internal_ports,
-            outside: ingress().or_else(|| self.external_endpoint(server, listener, &route?)),
+            outside,
             pod,
         })
     }
@@ -97,26 +98,46 @@ impl<'a> EndpointBuilder<'_, 'a> {
 
     /// Returns a server's in-cluster host and the port that clients connect to. The host is `SERVICE` or `POD.SERVICE`.
     fn internal_address(&self, server: &Server<'a>, port: u16) -> (String, u16) {
-        let (workload, route) = (server.workload, self.topology.internal_route(server, port));
-        let name = |service: &Service| service.identity.name.clone();
+        let is_broker = server.role() == Role::Broker;
         // A broker that advertises the qualified name of a Service is reached through that Service.
-        if server.role() == Role::Broker
+        if is_broker
             && let AdvertisedHost::Cluster(host, advertised) = self.topology.advertised_host(server)
-            && let Some(service) = advertised.service.filter(|_| host.contains('.') && advertised.pod.is_none())
+            && host.contains('.')
+            && advertised.pod.is_none()
+            && let Some(service) = advertised.service
         {
-            return (name(service), port);
+            return (service.identity.name.clone(), port);
         }
-        // Prefer `POD.SERVICE` with the governing Service, unless a server other than a broker is reached by Service.
-        let governing = workload.service_name.as_deref().unwrap_or(&workload.identity.name);
-        match (route, server.pod_name()) {
-            (Some(route), _) if !route.is_pod_name && server.role() != Role::Broker => {
-                (name(route.service), route.port)
+        // Any other server is reached through a Service port, unless its Pod has a DNS name of its own.
+        let route = self.topology.internal_route(server, port);
+        if !is_broker
+            && let Some(route) = route
+            && !route.is_pod_name
+        {
+            return (route.service.identity.name.clone(), route.port);
+        }
+        let workload = server.workload;
+        let governing_service = workload.service_name.as_deref().unwrap_or(&workload.identity.name);
+        if let Some(pod) = server.pod_name() {
+            return (format!("{pod}.{governing_service}"), port);
+        }
+        let service = route.map(|route| route.service).or(server.services.first().copied());
+        let host = service.map_or(governing_service, |service| &service.identity.name);
+        (host.clone(), port)
+    }
+
+    /// Returns true if clients reach a listener at the host that its server advertises. A proxy advertises only its
+    /// remoting address. Its gRPC port shares that address, unless a different Service exposes it.
+    fn uses_advertised_host(&self, server: &Server<'a>, listener: Listener, route: &ExternalRoute<'a>) -> bool {
+        match server.role() {
+            Role::Proxy if listener == Listener::Grpc => {
+                let Some(remoting) = self.topology.external_route(server, Listener::Main) else { return false };
+                let is_same_service =
+                    remoting.service.map(|service| &service.place) == route.service.map(|service| &service.place);
+                remoting.kind == route.kind && is_same_service
             }
-            (_, Some(pod)) => (format!("{pod}.{governing}"), port),
-            (Some(route), None) => (name(route.service), port),
-            (None, None) => {
-                (server.services.first().map_or_else(|| governing.to_owned(), |service| name(service)), port)
-            }
+            Role::Broker | Role::Proxy => true,
+            _ => false,
         }
     }
 
@@ -134,17 +155,6 @@ impl<'a> EndpointBuilder<'_, 'a> {
             let placeholder = if is_node { ExternalEndpoint::NODE } else { ExternalEndpoint::LOAD_BALANCER };
             ip.clone().or_else(|| dns_name.clone()).unwrap_or_else(|| placeholder.to_owned())
         };
-        // A proxy's gRPC and remoting ports share one external address, unless different Services expose them.
-        let is_same_route = |other: ExternalRoute<'a>| {
-            other.kind == route.kind
-                && other.service.map(|service| &service.place) == route.service.map(|service| &service.place)
-        };
-        let is_advertised = match server.role() {
-            Role::Proxy if listener == Listener::Grpc => {
-                self.topology.external_route(server, Listener::Main).is_some_and(is_same_route)
-            }
-            role => matches!(role, Role::Broker | Role::Proxy),
-        };
         // `rmq` advertises `POD.DOMAIN`. Users must add DNS records for that name, unless ExternalDNS creates them.
         let is_pod_name = |host: &str| {
             let starts_with_pod_name = server.pod_name().is_some_and(|pod| host.split('.').next() == Some(&pod));
@@ -153,7 +163,9 @@ impl<'a> EndpointBuilder<'_, 'a> {
         let (name, address) = match self.topology.advertised_host(server) {
             AdvertisedHost::Cluster(host, _) if server.role() == Role::Broker => (Some(host), assigned_address()),
             AdvertisedHost::External(host) if is_pod_name(&host) => (Some(host), assigned_address()),
-            AdvertisedHost::External(host) if is_advertised && is_host(&host) => (None, host),
+            AdvertisedHost::External(host) if is_host(&host) && self.uses_advertised_host(server, listener, route) => {
+                (None, host)
+            }
             _ => (None, assigned_address()),
         };
         let node = match server.role() {
@@ -191,7 +203,8 @@ impl<'a> EndpointBuilder<'_, 'a> {
             let container_port = broker.port(Listener::Metrics)?;
             let mut services = broker.services.iter().filter(|service| !service.is_headless);
             let (service, port) = services.find_map(|service| {
-                Some((service, self.topology.service_ports(service, broker, container_port).first()?.port))
+                let service_ports = self.topology.service_ports(service, broker, container_port);
+                service_ports.first().map(|service_port| (service, service_port.port))
             })?;
             // Several brokers can share a Service, which is listed only once.
             if !seen.insert(&service.place) {
@@ -218,15 +231,21 @@ fn fill_name_server_addresses(name_servers: &mut [Endpoint], brokers: &[Endpoint
     let exposed = brokers.iter().filter_map(|broker| Some((broker, broker.outside.as_ref()?)));
     // A broker's external name is `POD.DOMAIN`, so the suffix is `.DOMAIN`.
     let suffix = exposed.clone().find_map(|(broker, outside)| outside.name.as_ref()?.strip_prefix(&broker.pod));
-    let mut seen = BTreeSet::new();
-    let nodes = exposed.map(|(_, outside)| outside).filter(|outside| outside.is_node && !outside.is_placeholder());
-    let nodes: Vec<&ExternalEndpoint> = nodes.filter(|outside| seen.insert(&outside.address)).collect();
+    let mut seen_addresses = BTreeSet::new();
+    let mut distinct_nodes: Vec<&ExternalEndpoint> = Vec::new();
+    for (_, outside) in exposed {
+        let has_node_address = outside.is_node && !outside.is_placeholder();
+        if has_node_address && seen_addresses.insert(&outside.address) {
+            distinct_nodes.push(outside);
+        }
+    }
     // Assign the distinct nodes to the name servers in round-robin order. `at` is the name of the node.
-    let mut nodes = nodes.iter().cycle();
+    let mut nodes = distinct_nodes.iter().cycle();
     for Endpoint { pod, outside, .. } in name_servers {
         let Some(outside) = outside else { continue };
         outside.name = suffix.map(|suffix| format!("{pod}{suffix}"));
-        if let Some(node) = nodes.next().filter(|_| outside.is_node) {
+        let Some(node) = nodes.next() else { continue };
+        if outside.is_node {
             outside.at.clone_from(&node.at);
             outside.address.clone_from(&node.address);
         }

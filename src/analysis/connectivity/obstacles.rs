@@ -78,10 +78,8 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         let mut checker = Self { topology, policies, has_exposed_broker, cluster_obstacle: None, proxy_obstacle: None };
         let check_outgoing = |roles: &[Role]| {
             let outgoing = blocked.iter().filter(|connection| roles.contains(&connection.from_role));
-            combine_checks(
-                outgoing
-                    .map(|connection| Some(maybe_blocked_by(reasons::POLICY_BETWEEN_COMPONENTS, &connection.policy))),
-            )
+            let policies = outgoing.map(|connection| &connection.policy);
+            combine_checks(policies.map(|policy| Some(maybe_blocked_by(reasons::POLICY_BETWEEN_COMPONENTS, policy))))
         };
         let check_name_servers = |role: Role| {
             let cut_off = cut_off_workloads(topology, blocked, role, Role::NameServer);
@@ -106,21 +104,22 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
             topology.check_unique_addresses(),
             check_outgoing(&[Role::Broker, Role::NameServer, Role::Controller]),
         ]);
-        let to_brokers = combine_pod_checks(topology.servers_with_role(Role::Broker).map(|broker| {
+        let broker_address_obstacle = combine_pod_checks(topology.servers_with_role(Role::Broker).map(|broker| {
             match checker.resolve_hop(broker, Listener::Main, Position::SameNamespace) {
                 Ok(hop) => checker.check_service(broker, &hop, Position::SameNamespace.is_in_cluster()),
                 Err(obstacle) => Some(obstacle),
             }
         }));
-        let without_brokers = cut_off_workloads(topology, blocked, Role::Proxy, Role::Broker);
-        let forwarding = combine_pod_checks(topology.servers_with_role(Role::Proxy).map(|proxy| {
-            Some(blocked_by(reasons::POLICY_BLOCKS_BROKERS, without_brokers.get(&proxy.workload.identity.key())?))
+        let cut_off_proxies = cut_off_workloads(topology, blocked, Role::Proxy, Role::Broker);
+        let proxy_policy_obstacle = combine_pod_checks(topology.servers_with_role(Role::Proxy).map(|proxy| {
+            let policy = cut_off_proxies.get(&proxy.workload.identity.key());
+            policy.map(|policy| blocked_by(reasons::POLICY_BLOCKS_BROKERS, policy))
         }));
         let proxy_obstacle = combine_checks([
             topology.check_running(Role::Proxy),
             check_name_servers(Role::Proxy),
-            forwarding,
-            to_brokers,
+            proxy_policy_obstacle,
+            broker_address_obstacle,
             check_outgoing(&[Role::Proxy]),
         ]);
         (checker.cluster_obstacle, checker.proxy_obstacle) = (cluster_obstacle, proxy_obstacle);
@@ -134,10 +133,12 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
             let servers = self.topology.servers_with_role(role);
             combine_pod_checks(servers.map(|server| self.check_connection(server, listener, position)))
         };
-        let mut brokers = self.topology.servers_with_role(Role::Broker);
-        let broker_without_name_server = brokers.next().filter(|_| !self.topology.has_name_servers);
-        let no_name_server = broker_without_name_server
-            .map(|broker| maybe_blocked_by(reasons::NO_NAME_SERVER, &broker.workload.identity));
+        let no_name_server = match self.topology.servers_with_role(Role::Broker).next() {
+            Some(broker) if !self.topology.has_name_servers => {
+                Some(maybe_blocked_by(reasons::NO_NAME_SERVER, &broker.workload.identity))
+            }
+            _ => None,
+        };
         let through_proxies = |listener| {
             combine_checks([
                 check_role(Role::Proxy, listener),
@@ -214,9 +215,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
                 Err(blocked_by(reasons::INVALID_ADDRESS, identity))
             }
             (AdvertisedHost::PodIp, _) if position.is_in_cluster() => Ok(Hop::Direct),
-            (AdvertisedHost::Cluster(_, name), _)
-                if position == Position::SameNamespace || (position.is_in_cluster() && name.namespace.is_some()) =>
-            {
+            (AdvertisedHost::Cluster(_, name), _) if name.resolves_from(position) => {
                 self.resolve_dns_hop(broker, port, &name)
             }
             (_, Some(route)) => Ok(Hop::Exposed(route)),
@@ -259,11 +258,13 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
             return Err(new_obstacle(reasons::UNRESOLVED_NAME, identity));
         };
         // If the DNS name includes a Pod, it must be this broker's Pod, under its governing Service.
-        let is_own_pod = name.pod.is_none()
-            || broker.pod_name().is_none()
-            || (name.pod == broker.pod_name()
-                && broker.workload.service_name.as_deref() == Some(&service.identity.name));
-        if !is_own_pod || !broker.services.iter().any(|selecting| selecting.place == service.place) {
+        let is_governing = broker.workload.service_name.as_deref() == Some(&service.identity.name);
+        let matches_pod = match (&name.pod, broker.pod_name()) {
+            (Some(named_pod), Some(own_pod)) => *named_pod == own_pod && is_governing,
+            _ => true,
+        };
+        let selects_broker = broker.services.iter().any(|selecting| selecting.place == service.place);
+        if !(matches_pod && selects_broker) {
             return Err(blocked_by(reasons::UNRESOLVED_NAME, &service.identity));
         }
         if name.pod.is_some() && !service.is_headless {
@@ -282,6 +283,7 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
 
     /// Checks the traffic policies, source ranges and backends of the Service that a connection goes through.
     fn check_service(&self, server: &Server<'a>, hop: &Hop<'a>, is_in_cluster: bool) -> CheckResult {
+        // A `DaemonSet` has a Pod on every node, so a `Local` traffic policy does not affect it.
         let is_daemon_set = server.workload.identity.kind == "DaemonSet";
         let (service, route) = match hop {
             Hop::Headless(service) | Hop::ClusterIp(service) => (*service, None),
@@ -289,18 +291,18 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
             Hop::Direct | Hop::NotExposed => return None,
         };
         let is_local = |policy| !is_daemon_set && self.topology.is_traffic_policy_local(service, policy);
-        let check = |is_affected: bool, reason| is_affected.then(|| maybe_blocked_by(reason, &service.identity));
+        let risk_if = |is_affected: bool, reason| is_affected.then(|| maybe_blocked_by(reason, &service.identity));
         let route_check = match route.map(|route| route.kind) {
-            None => check(!service.is_headless && is_local("internalTrafficPolicy"), reasons::INTERNAL_TRAFFIC_LOCAL),
+            None => risk_if(!service.is_headless && is_local("internalTrafficPolicy"), reasons::INTERNAL_TRAFFIC_LOCAL),
             // A broker that is pinned to a node advertises that node, so `externalTrafficPolicy` does not matter.
             Some(RouteKind::NodePort) if server.role() == Role::Broker && server.is_pinned() => None,
-            Some(RouteKind::NodePort) => check(is_local("externalTrafficPolicy"), reasons::EXTERNAL_TRAFFIC_LOCAL),
+            Some(RouteKind::NodePort) => risk_if(is_local("externalTrafficPolicy"), reasons::EXTERNAL_TRAFFIC_LOCAL),
             Some(RouteKind::LoadBalancer) => self.check_source_ranges(service, is_in_cluster),
             Some(RouteKind::Host | RouteKind::ExternalIp) => None,
         };
-        let assigned = route.and_then(|route| self.topology.assigned_ip(route));
+        let service_ip = route.and_then(|route| self.topology.assigned_ip(route));
         // A broker that advertises an IP address must advertise that of its Service.
-        let is_ip_mismatch = match (self.topology.advertised_host(server), assigned) {
+        let is_ip_mismatch = match (self.topology.advertised_host(server), service_ip) {
             (AdvertisedHost::External(host), Some(ip)) => {
                 server.role() == Role::Broker && host.parse::<IpAddr>().is_ok() && host != ip
             }
@@ -308,8 +310,8 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
         };
         combine_checks([
             route_check,
-            check(is_ip_mismatch, reasons::BROKER_IP_MISMATCH),
-            check(self.has_other_backends(server, service), reasons::SELECTS_OTHER_PODS),
+            risk_if(is_ip_mismatch, reasons::BROKER_IP_MISMATCH),
+            risk_if(self.has_other_backends(server, service), reasons::SELECTS_OTHER_PODS),
         ])
     }
 
@@ -332,15 +334,16 @@ impl<'t, 'a> ReachabilityChecker<'t, 'a> {
     /// Returns true if `service` also selects a Pod that cannot replace `server`. No Pod can replace a broker. For
     /// other servers, any Pod with the same role can.
     fn has_other_backends(&self, server: &Server<'a>, service: &'a Service) -> bool {
-        let ports = server.ports().iter().flat_map(|(_, port)| self.topology.service_ports(service, server, *port));
-        let port = ports.into_iter().next().filter(|_| !service.is_headless);
+        let mut ports = server.ports().iter().flat_map(|(_, port)| self.topology.service_ports(service, server, *port));
+        let service_port = if service.is_headless { None } else { ports.next() };
         self.topology.backends(service).any(|other| {
             let is_same_pod = other.component.workload == server.component.workload && other.ordinal == server.ordinal;
             let has_same_role =
                 self.topology.inventory.components_of(other.workload).any(|component| component.role == server.role());
+            let can_replace_server = is_same_pod || (has_same_role && server.role() != Role::Broker);
             // A Pod without the named target port is not an endpoint.
-            let is_endpoint = port.is_none_or(|port| other.target_port(port).is_some());
-            !is_same_pod && is_endpoint && (server.role() == Role::Broker || !has_same_role)
+            let is_endpoint = service_port.is_none_or(|port| other.target_port(port).is_some());
+            is_endpoint && !can_replace_server
         })
     }
 

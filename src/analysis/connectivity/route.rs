@@ -53,23 +53,26 @@ pub(super) enum AdvertisedHost<'a> {
 }
 
 impl<'a> Topology<'a> {
-    /// Returns the Service and port through which in-cluster clients reach a container port.
+    /// Returns the Service and port through which in-cluster clients reach a container port. Prefers the Pod's own DNS
+    /// name, then a Service that targets the port, then any headless Service.
     pub(super) fn internal_route(&self, server: &Server<'a>, port: u16) -> Option<InternalRoute<'a>> {
-        let governing = server.workload.service_name.as_ref().filter(|_| server.workload.is_stateful());
-        let is_governing = |service: &&&Service| governing.is_some_and(|name| **name == service.identity.name);
-        // Prefer the Pod's own DNS name, then a Service that targets the port, then any headless Service.
-        let by_pod = server.services.iter().find(is_governing).filter(|service| service.is_headless);
-        let by_pod = by_pod.map(|service| InternalRoute { service, port, is_pod_name: true });
-        let mapped = |service: &&'a Service| {
-            let service_port = *self.service_ports(service, server, port).first()?;
-            let port = if service.is_headless { port } else { service_port.port };
-            Some(InternalRoute { service, port, is_pod_name: false })
-        };
+        let services = || server.services.iter().copied();
+        if server.workload.is_stateful()
+            && let Some(governing_name) = &server.workload.service_name
+            && let Some(service) = services().find(|service| service.identity.name == governing_name.value)
+            && service.is_headless
+        {
+            return Some(InternalRoute { service, port, is_pod_name: true });
+        }
         // The name of a headless Service resolves to Pod IPs, so its port list does not matter.
-        let headless = || server.services.iter().find(|service| service.is_headless);
-        by_pod
-            .or_else(|| server.services.iter().find_map(mapped))
-            .or_else(|| headless().map(|service| InternalRoute { service, port, is_pod_name: false }))
+        for service in services() {
+            if let Some(service_port) = self.service_ports(service, server, port).first() {
+                let port = if service.is_headless { port } else { service_port.port };
+                return Some(InternalRoute { service, port, is_pod_name: false });
+            }
+        }
+        let service = services().find(|service| service.is_headless)?;
+        Some(InternalRoute { service, port, is_pod_name: false })
     }
 
     /// Returns every route from outside to a container port.
@@ -80,22 +83,29 @@ impl<'a> Topology<'a> {
                 let route = |kind, port| ExternalRoute { kind, service: Some(service), port };
                 let node_port = service_port.node_port.as_deref().copied();
                 let is_load_balancer = service.kind.as_str() == "LoadBalancer";
-                routes.extend(is_load_balancer.then(|| route(RouteKind::LoadBalancer, Some(service_port.port))));
-                // `external` is the first of the Service's `externalIPs`.
-                routes.extend(service.external.as_ref().map(|_| route(RouteKind::ExternalIp, Some(service_port.port))));
-                let has_node_port = service.kind.as_str() == "NodePort" || (is_load_balancer && node_port.is_some());
-                routes.extend(has_node_port.then(|| route(RouteKind::NodePort, node_port)));
+                if is_load_balancer {
+                    routes.push(route(RouteKind::LoadBalancer, Some(service_port.port)));
+                }
+                let has_external_ip = service.external.is_some();
+                if has_external_ip {
+                    routes.push(route(RouteKind::ExternalIp, Some(service_port.port)));
+                }
+                if service.kind.as_str() == "NodePort" || (is_load_balancer && node_port.is_some()) {
+                    routes.push(route(RouteKind::NodePort, node_port));
+                }
             }
         }
         let mut host_ports = server.component.container.iter().flat_map(|container| &container.host_ports);
         let host_port = host_ports.find(|(container_port, _)| *container_port == port).map(|(_, host)| *host);
-        let on_host = if server.workload.is_on_host_network { Some(port) } else { host_port };
-        let on_host = on_host.map(|port| ExternalRoute { kind: RouteKind::Host, service: None, port: Some(port) });
-        // Callers prefer earlier routes, and a broker on the host network is reached at its node.
-        if server.role() == Role::Broker && server.workload.is_on_host_network {
-            routes.splice(..0, on_host);
-        } else {
-            routes.extend(on_host);
+        let port_on_node = if server.workload.is_on_host_network { Some(port) } else { host_port };
+        if port_on_node.is_some() {
+            let host_route = ExternalRoute { kind: RouteKind::Host, service: None, port: port_on_node };
+            // Callers prefer earlier routes, and a broker on the host network is reached at its node.
+            if server.role() == Role::Broker && server.workload.is_on_host_network {
+                routes.insert(0, host_route);
+            } else {
+                routes.push(host_route);
+            }
         }
         routes
     }
@@ -126,16 +136,20 @@ impl<'a> Topology<'a> {
     /// `remotingAccessAddr`.
     pub(super) fn advertised_host(&self, server: &Server<'a>) -> AdvertisedHost<'a> {
         let key = if server.role() == Role::Proxy { "remotingAccessAddr" } else { "brokerIP1" };
-        match server.setting(key) {
-            // A start script fills in placeholders, unless the server reads the mounted file directly.
-            Some(host) if has_placeholder(&host) && server.component.files().is_empty() => AdvertisedHost::Unknown,
-            _ if server.role() == Role::Broker && !server.is_config_known => AdvertisedHost::Unknown,
-            Some(host) => match self.parse_cluster_dns_name(&host, server.namespace()) {
-                Some(name) => AdvertisedHost::Cluster(host, name),
-                None => AdvertisedHost::External(host),
-            },
-            None if server.has_readable_config() => AdvertisedHost::PodIp,
-            None => AdvertisedHost::Unknown,
+        if server.role() == Role::Broker && !server.is_config_known {
+            return AdvertisedHost::Unknown;
+        }
+        let Some(host) = server.setting(key) else {
+            return if server.has_readable_config() { AdvertisedHost::PodIp } else { AdvertisedHost::Unknown };
+        };
+        // A start script fills in placeholders, unless the server reads the mounted file directly.
+        let reads_mounted_file = !server.component.files().is_empty();
+        if has_placeholder(&host) && !reads_mounted_file {
+            return AdvertisedHost::Unknown;
+        }
+        match self.parse_cluster_dns_name(&host, server.namespace()) {
+            Some(name) => AdvertisedHost::Cluster(host, name),
+            None => AdvertisedHost::External(host),
         }
     }
 

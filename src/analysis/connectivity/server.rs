@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use crate::analysis::discovery::{
     Config, DiscoveredComponent, ELECTION_KEYS, Environment, Inventory, Labels, ListenPorts, POD_NAME, Service,
-    ServicePort, Workload,
+    ServicePort, Variable, Workload,
 };
 use crate::cluster::{Listener, Role};
 use crate::rocketmq::ports;
@@ -68,6 +68,12 @@ impl<'a> Server<'a> {
         self.ports.iter().find(|(listener, _)| *listener == requested).map(|(_, port)| *port)
     }
 
+    /// Returns true if the server listens on `port`, or if its ports or its config file are unknown.
+    pub(super) fn may_listen_on(&self, port: u16) -> bool {
+        let are_ports_unknown = self.ports.is_empty() || !self.has_readable_config();
+        are_ports_unknown || self.ports.iter().any(|(_, listen_port)| *listen_port == port)
+    }
+
     /// Returns the container port that a Service port targets.
     pub(super) fn target_port(&self, port: &ServicePort) -> Option<u16> {
         self.component.container.as_ref()?.target_port(port)
@@ -129,63 +135,67 @@ impl<'a> Server<'a> {
         let property = || self.jvm_property("namesrv.addr=").or_else(|| self.jvm_property("config.namesrvAddr="));
         let list = option().or_else(|| self.setting("namesrvAddr")).or_else(variable).or_else(property)?;
         // The whole list can be a reference to a variable: `$NAME`, `${NAME}` or `$(NAME)`.
-        let referenced = list.strip_prefix('$').map(|name| name.trim_matches(['{', '}', '(', ')']));
-        Some(
-            referenced
-                .and_then(|name| environment.get(name))
-                .map_or(list.clone(), |variable| variable.text().to_owned()),
-        )
+        if let Some(reference) = list.strip_prefix('$')
+            && let Some(referenced) = environment.get(reference.trim_matches(['{', '}', '(', ')']))
+        {
+            return Some(referenced.text().to_owned());
+        }
+        Some(list)
     }
 
     /// Returns the last value of a JVM system property. `prefix` is the property name followed by `=`.
     pub(super) fn jvm_property(&self, prefix: &str) -> Option<String> {
         let environment = self.environment()?;
-        // The JVM applies `_JAVA_OPTIONS` after its command line.
-        let (overriding_variables, other_variables): (Vec<_>, Vec<_>) =
-            environment.variables.iter().partition(|variable| variable.name == "_JAVA_OPTIONS");
-        let values_of = |list: Vec<&'a crate::analysis::discovery::Variable>| {
-            list.into_iter().map(crate::analysis::discovery::Variable::text)
-        };
-        // `words` holds the container's `command` and `args`.
-        let args = environment.words.iter().map(|arg| arg.as_str());
-        let mut texts = values_of(other_variables).chain(args).chain(values_of(overriding_variables));
-        let after_prefix = texts.by_ref().rev().find_map(|text| text.rsplit_once(prefix).map(|(_, after)| after))?;
+        // The JVM applies `_JAVA_OPTIONS` after its command line, and the last value wins.
+        let early_variables = environment.variables.iter().filter(|variable| variable.name != "_JAVA_OPTIONS");
+        let command_line = environment.words.iter().map(|word| word.as_str());
+        let late_variables = environment.variables.iter().filter(|variable| variable.name == "_JAVA_OPTIONS");
+        let texts = early_variables.map(Variable::text).chain(command_line).chain(late_variables.map(Variable::text));
+        let (_, after_prefix) = texts.rev().find_map(|text| text.rsplit_once(prefix))?;
         // The value may be quoted, and ends at the next whitespace or quote.
         after_prefix.trim_start_matches(['"', '\'']).split([' ', '"', '\'', '\n']).next().map(str::to_owned)
     }
 
     /// Infers the server's ports from config keys and defaults. Used if [`Inventory::listen_ports`] returns `None`.
     fn inferred_ports(&self) -> ListenPorts {
-        let declared =
-            || self.component.container.iter().flat_map(|container| &container.ports).map(|(_, port)| **port);
-        let port = |listener: Listener, key: &str, default: u16| {
+        let declared_ports =
+            || self.component.container.iter().flat_map(|container| &container.ports).map(|(_, port)| port.value);
+        let configured_or_default = |listener: Listener, key: &str, default: u16| {
+            if let Some(port) = self.setting(key).and_then(|value| value.parse::<u16>().ok()) {
+                return Some((listener, port));
+            }
             // With an unknown config, assume the default port only if the container declares it.
-            let is_default = || self.has_readable_config() || declared().any(|port| port == default);
-            let configured = self.setting(key).and_then(|value| value.parse().ok());
-            configured.or_else(|| is_default().then_some(default)).map(|port| (listener, port))
+            let uses_default = self.has_readable_config() || declared_ports().any(|port| port == default);
+            uses_default.then_some((listener, default))
         };
-        let controller = || {
-            let peers = self.setting("controllerDLegerPeers")?;
-            let id = self.setting("controllerDLegerSelfId");
-            // Each peer is `ID-HOST:PORT`. Without an ID of its own, the controller uses the first peer's port.
-            let own_peer = peers.split(';').find(|peer| id.is_none() || peer.split('-').next() == id.as_deref())?;
-            Some((Listener::Controller, own_peer.trim().rsplit_once(':')?.1.parse().ok()?))
-        };
+        let controller = || self.controller_port().map(|port| (Listener::Controller, port));
         let ports = match self.role() {
             Role::NameServer => vec![
-                port(Listener::Main, "listenPort", ports::NAME_SERVER),
-                controller().filter(|_| self.is_enabled("enableControllerInNamesrv")),
+                configured_or_default(Listener::Main, "listenPort", ports::NAME_SERVER),
+                if self.is_enabled("enableControllerInNamesrv") { controller() } else { None },
             ],
             Role::Controller => vec![controller()],
-            Role::Broker => vec![port(Listener::Main, "listenPort", ports::BROKER)],
+            Role::Broker => vec![configured_or_default(Listener::Main, "listenPort", ports::BROKER)],
             Role::Proxy => vec![
-                port(Listener::Grpc, "grpcServerPort", ports::PROXY_GRPC),
-                port(Listener::Main, "remotingListenPort", ports::PROXY_REMOTING),
+                configured_or_default(Listener::Grpc, "grpcServerPort", ports::PROXY_GRPC),
+                configured_or_default(Listener::Main, "remotingListenPort", ports::PROXY_REMOTING),
             ],
-            Role::Console | Role::Exporter => vec![declared().next().map(|port| (Listener::Main, port))],
+            Role::Console | Role::Exporter => vec![declared_ports().next().map(|port| (Listener::Main, port))],
             Role::Toolbox | Role::SmokeTest | Role::Topics => Vec::new(),
         };
         ports.into_iter().flatten().collect()
+    }
+
+    /// Returns the port of this controller's entry in its Raft peer list, where each entry is `ID-HOST:PORT`. A
+    /// controller without a configured ID uses the first entry.
+    fn controller_port(&self) -> Option<u16> {
+        let peers = self.setting("controllerDLegerPeers")?;
+        let own_peer = match self.setting("controllerDLegerSelfId") {
+            Some(id) => peers.split(';').find(|peer| peer.split('-').next() == Some(id.as_str())),
+            None => peers.split(';').next(),
+        };
+        let (_, port) = own_peer?.trim().rsplit_once(':')?;
+        port.parse().ok()
     }
 }
 

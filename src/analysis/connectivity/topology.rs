@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::server::{Server, has_placeholder};
 use crate::analysis::discovery::{Inventory, ObjectPath, Service, ServicePort, Workload, is_rendered_by_rmq};
 use crate::cluster::Role;
+use crate::cluster::reach::Position;
 use crate::yaml::Node;
 
 /// The maximum number of Services, peers or list entries considered per Pod. The limit keeps the running time linear.
@@ -35,6 +36,14 @@ pub(super) struct ClusterDnsName<'a> {
     pub(super) pod: Option<String>,
     /// The namespace in the host name. A name without one resolves only in the namespace of its Service.
     pub(super) namespace: Option<String>,
+}
+
+impl ClusterDnsName<'_> {
+    /// Returns true if a client at `position` can resolve the name. From another namespace, the name must include its
+    /// namespace.
+    pub(super) fn resolves_from(&self, position: Position) -> bool {
+        position == Position::SameNamespace || (position.is_in_cluster() && self.namespace.is_some())
+    }
 }
 
 /// The result of resolving `host:port` to servers.
@@ -68,34 +77,46 @@ impl<'a> Topology<'a> {
         let inventory = self.inventory;
         let has_ordinals = workload.is_stateful() && self.servers.len() < MAX_SERVERS;
         let count = if has_ordinals { workload.pods() } else { workload.pods().min(1) };
-        let (mut per_pod, mut shared) = (BTreeMap::<u32, Vec<&Service>>::new(), Vec::new());
+        let mut services_by_ordinal: BTreeMap<u32, Vec<&Service>> = BTreeMap::new();
+        let mut shared_services = Vec::new();
         let limit = MAX_FAN_OUT.saturating_mul(usize::try_from(count).unwrap_or(1));
         for service in inventory.services_of(workload).take(limit).filter(|service| self.routes_to_pods(service)) {
             // A Service selects either one Pod of a StatefulSet, by its ordinal, or all Pods of the workload.
-            let list = service.ordinal(workload).map_or(&mut shared, |ordinal| per_pod.entry(ordinal).or_default());
+            let list = match service.ordinal(workload) {
+                Some(ordinal) => services_by_ordinal.entry(ordinal).or_default(),
+                None => &mut shared_services,
+            };
             if list.len() < MAX_FAN_OUT {
                 list.push(service);
             }
         }
-        for (component, ordinal) in
-            inventory.components_of(workload).flat_map(|component| (0..count).map(move |ordinal| (component, ordinal)))
-        {
-            let (index, mut server) = (self.servers.len(), Server::new(inventory, component, workload, ordinal));
-            server.services = per_pod.get(&ordinal).into_iter().flatten().chain(&shared).copied().collect();
-            for service in &server.services {
-                self.backends.entry(&service.place).or_default().push(index);
-                if let Some(pod) = server.pod_name() {
-                    self.pods.entry((&service.place, pod)).or_default().push(index);
-                }
+        for component in inventory.components_of(workload) {
+            for ordinal in 0..count {
+                let own_services = services_by_ordinal.get(&ordinal).into_iter().flatten();
+                let mut server = Server::new(inventory, component, workload, ordinal);
+                server.services = own_services.chain(&shared_services).copied().collect();
+                self.add_server(server);
             }
-            self.servers.push(server);
         }
+    }
+
+    /// Appends a server, and indexes it under the Services that select it.
+    fn add_server(&mut self, server: Server<'a>) {
+        let index = self.servers.len();
+        for service in &server.services {
+            self.backends.entry(&service.place).or_default().push(index);
+            if let Some(pod) = server.pod_name() {
+                self.pods.entry((&service.place, pod)).or_default().push(index);
+            }
+        }
+        self.servers.push(server);
     }
 
     /// Returns false if the Service has type `ExternalName`, or if a later document redefines it.
     fn routes_to_pods(&self, service: &Service) -> bool {
-        let last = self.service(service.identity.namespace.as_deref(), &service.identity.name);
-        service.kind.as_str() != "ExternalName" && last.is_some_and(|last| last.place == service.place)
+        let last_definition = self.service(service.identity.namespace.as_deref(), &service.identity.name);
+        let is_last_definition = last_definition.is_some_and(|last| last.place == service.place);
+        is_last_definition && service.kind.as_str() != "ExternalName"
     }
 
     pub(super) fn servers_with_role(&self, role: Role) -> impl Iterator<Item = &Server<'a>> + Clone {
@@ -123,11 +144,14 @@ impl<'a> Topology<'a> {
         self.service_spec_field(service, policy).and_then(Node::as_str) == Some("Local")
     }
 
-    /// Looks up a Service by name. Namespaces are compared only if both the argument and the Service have one.
+    /// Looks up a Service by name. Prefers the one in `namespace`, then one without a namespace. If `namespace` is
+    /// `None`, a Service in any namespace matches too.
     pub(super) fn service(&self, namespace: Option<&str>, name: &str) -> Option<&'a Service> {
-        let named = self.services.get(name)?;
-        let exact = named.get(&namespace).or_else(|| named.get(&None));
-        exact.or_else(|| named.values().next().filter(|_| namespace.is_none())).copied()
+        let by_namespace = self.services.get(name)?;
+        if let Some(service) = by_namespace.get(&namespace).or_else(|| by_namespace.get(&None)) {
+            return Some(*service);
+        }
+        if namespace.is_none() { by_namespace.values().next().copied() } else { None }
     }
 
     /// Returns the servers that a Service selects, up to [`MAX_FAN_OUT`].
@@ -160,24 +184,30 @@ impl<'a> Topology<'a> {
             namespace: host_namespace.map(str::to_owned),
         };
         let if_service_exists = |name: ClusterDnsName<'a>| name.service.is_some().then_some(name);
-        match (svc_position.and_then(|end| labels.get(..end)).unwrap_or(&labels), svc_position) {
-            ([service, host_namespace], Some(_)) => Some(dns_name(None, service, Some(host_namespace))),
-            ([pod, service, host_namespace], Some(_)) => Some(dns_name(Some(pod), service, Some(host_namespace))),
-            ([service], None) => if_service_exists(dns_name(None, service, None)),
+        if let Some(svc_position) = svc_position {
+            return match labels.get(..svc_position).unwrap_or_default() {
+                [service, host_namespace] => Some(dns_name(None, service, Some(host_namespace))),
+                [pod, service, host_namespace] => Some(dns_name(Some(pod), service, Some(host_namespace))),
+                _ => None,
+            };
+        }
+        match labels.as_slice() {
+            [service] => if_service_exists(dns_name(None, service, None)),
             // Two labels are either `POD.SERVICE` or `SERVICE.NAMESPACE`.
-            ([first, second], None) => if_service_exists(dns_name(Some(first), second, None))
+            [first, second] => if_service_exists(dns_name(Some(first), second, None))
                 .or_else(|| if_service_exists(dns_name(None, first, Some(second)))),
-            ([pod, service, host_namespace], None) => {
-                if_service_exists(dns_name(Some(pod), service, Some(host_namespace)))
-            }
+            [pod, service, host_namespace] => if_service_exists(dns_name(Some(pod), service, Some(host_namespace))),
             _ => None,
         }
     }
 
     /// Resolves `host:port` as the server `from` would.
     pub(super) fn resolve(&self, from: &Server<'a>, address: &str) -> Resolution {
-        let parsed = address.trim().rsplit_once(':').and_then(|(host, port)| Some((host, port.parse::<u16>().ok()?)));
-        let Some((host, port)) = parsed.filter(|_| !has_placeholder(address)) else { return Resolution::Unknown };
+        if has_placeholder(address) {
+            return Resolution::Unknown;
+        }
+        let Some((host, port)) = address.trim().rsplit_once(':') else { return Resolution::Unknown };
+        let Ok(port) = port.parse::<u16>() else { return Resolution::Unknown };
         let Some(name) = self.parse_cluster_dns_name(host, from.namespace()) else { return Resolution::Unknown };
         let Some(service) = name.service else {
             // A missing Service is certain to be a fault only if the input should contain it.
@@ -199,16 +229,18 @@ impl<'a> Topology<'a> {
             }
             _ => self.backends.get(&service.place),
         };
-        let mapped = self.tcp_ports(service).find(|candidate| candidate.port == port);
-        let destination = |index: &usize| {
-            let server = self.servers.get(*index)?;
-            let target = if is_direct { port } else { server.target_port(mapped?)? };
-            let listens =
-                server.ports().is_empty() || server.ports().iter().any(|(_, listen_port)| *listen_port == target);
-            (listens || !server.has_readable_config()).then_some((*index, target))
-        };
-        let servers: Vec<(usize, u16)> =
-            indexes.into_iter().flatten().take(MAX_FAN_OUT).filter_map(destination).collect();
+        let service_port = self.tcp_ports(service).find(|candidate| candidate.port == port);
+        let mut servers: Vec<(usize, u16)> = Vec::new();
+        for &index in indexes.into_iter().flatten().take(MAX_FAN_OUT) {
+            let Some(server) = self.servers.get(index) else { continue };
+            let container_port =
+                if is_direct { Some(port) } else { service_port.and_then(|mapping| server.target_port(mapping)) };
+            if let Some(container_port) = container_port
+                && server.may_listen_on(container_port)
+            {
+                servers.push((index, container_port));
+            }
+        }
         if servers.is_empty() { Resolution::Unreachable } else { Resolution::Servers(servers) }
     }
 

@@ -58,30 +58,35 @@ fn index_endpoints(endpoints: &[Endpoint]) -> BTreeMap<String, &Endpoint> {
     map
 }
 
+/// Returns the external address of one endpoint: as the values declare it, except for what the patches change.
+fn merge_external_endpoint(declared: &Endpoint, unpatched: &Endpoint, patched: &Endpoint) -> Option<ExternalEndpoint> {
+    if unpatched.outside == patched.outside {
+        return declared.outside.clone();
+    }
+    let mut merged = patched.outside.clone()?;
+    let is_address_unpatched = unpatched.outside.as_ref().is_some_and(|outside| outside.address == merged.address);
+    if is_address_unpatched && let Some(from_values) = &declared.outside {
+        // The patches changed only other fields, so keep the node (`at`) and the address from the values.
+        merged.at.clone_from(&from_values.at);
+        merged.address.clone_from(&from_values.address);
+    }
+    Some(merged)
+}
+
 /// Returns the endpoints after the patches. An external address from the values is kept unless a patch changes it.
 fn merge_endpoints(declared: Vec<Endpoint>, unpatched: &[Endpoint], patched: &[Endpoint]) -> Vec<Endpoint> {
     if unpatched == patched {
         return declared;
     }
     let (declared_by_key, unpatched_by_key) = (index_endpoints(&declared), index_endpoints(unpatched));
-    let merged = patched.iter().map(|after| {
-        let key = endpoint_key(after);
-        let Some((from_values, before)) = declared_by_key.get(&key).zip(unpatched_by_key.get(&key)) else {
-            return after.clone();
-        };
-        let outside = match (&from_values.outside, &before.outside, &after.outside) {
-            (from_values, before, after) if before == after => from_values.clone(),
-            // The patches changed only other fields, so keep the node (`at`) and the address from the values.
-            (Some(from_values), Some(before), Some(after)) if before.address == after.address => {
-                Some(ExternalEndpoint {
-                    at: from_values.at.clone(),
-                    address: from_values.address.clone(),
-                    ..after.clone()
-                })
+    let merged = patched.iter().map(|endpoint| {
+        let key = endpoint_key(endpoint);
+        match (declared_by_key.get(&key), unpatched_by_key.get(&key)) {
+            (Some(declared), Some(unpatched)) => {
+                Endpoint { outside: merge_external_endpoint(declared, unpatched, endpoint), ..endpoint.clone() }
             }
-            _ => after.outside.clone(),
-        };
-        Endpoint { outside, ..after.clone() }
+            _ => endpoint.clone(),
+        }
     });
     // Discovery does not recognise a console or exporter with a custom image.
     let unrecognised = declared.iter().filter(|endpoint| !unpatched_by_key.contains_key(&endpoint_key(endpoint)));

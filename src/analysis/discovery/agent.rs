@@ -19,5 +19,11 @@ pub(crate) fn jvm_option(argument: &str) -> Option<&str> {
 
 /// If `command_line` runs the agent's `run.sh`, returns the arguments of that script.
 pub(crate) fn arguments<'a, I: Iterator<Item = &'a str>>(mut command_line: I) -> Option<I> {
-    (command_line.next()? == "bash" && mounted_file_name(command_line.next()?)? == "run.sh").then_some(command_line)
+    let shell = command_line.next()?;
+    if shell != "bash" {
+        return None;
+    }
+    let script_path = command_line.next()?;
+    let script_name = mounted_file_name(script_path)?;
+    (script_name == "run.sh").then_some(command_line)
 }

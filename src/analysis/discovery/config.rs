@@ -181,24 +181,19 @@ impl ConfigMap {
             let field = crate::yaml::FieldPath::from([field]).key(entry.key.as_str()).to_string();
             ConfigText::new(&entry.key, Fact { value, field, location, section: None })
         };
-        let from_data =
+        let read_text =
             |entry: &crate::yaml::Entry| Some(to_config_text("data", entry, entry.value.as_str()?.to_owned()));
         // `kubectl create configmap --from-file` uses `binaryData` for a file that is not valid UTF-8, even if the
-        // invalid bytes are only in a comment.
-        let decoded = |entry: &crate::yaml::Entry| {
+        // invalid bytes are only in a comment. Only a file with a NUL byte is really binary.
+        let decode_text = |entry: &crate::yaml::Entry| {
             let bytes = from_base64(entry.value.as_str()?).filter(|bytes| !bytes.contains(&0))?;
             Some(to_config_text(BINARY_DATA_FIELD, entry, String::from_utf8_lossy(&bytes).into_owned()))
         };
-        let binary = |entry: &crate::yaml::Entry| Some((entry.key.clone(), entry.value.as_str()?.to_owned()));
-        Self {
-            place: object_path,
-            identity,
-            entries: entries("data")
-                .filter_map(from_data)
-                .chain(entries(BINARY_DATA_FIELD).filter_map(decoded))
-                .collect(),
-            binary: entries(BINARY_DATA_FIELD).filter_map(binary).collect(),
-        }
+        let key_and_base64 = |entry: &crate::yaml::Entry| Some((entry.key.clone(), entry.value.as_str()?.to_owned()));
+        let plain_files = entries("data").filter_map(read_text);
+        let decoded_files = entries(BINARY_DATA_FIELD).filter_map(decode_text);
+        let binary = entries(BINARY_DATA_FIELD).filter_map(key_and_base64).collect();
+        Self { place: object_path, identity, entries: plain_files.chain(decoded_files).collect(), binary }
     }
 }
 
@@ -307,7 +302,9 @@ impl ConfigText {
         if matching_keys.len() >= MIN_IDENTIFYING_KEYS || matching_keys == ["rocketMQClusterName"] {
             return Some((role, matching_keys));
         }
-        (self.is_proxy_json() && !keys.is_empty()).then(|| (Role::Proxy, keys.into_iter().map(str::to_owned).collect()))
+        // A file with the proxy config's default name is for a proxy, whichever keys it has.
+        let is_proxy_config = self.is_proxy_json() && !keys.is_empty();
+        is_proxy_config.then(|| (Role::Proxy, keys.into_iter().map(str::to_owned).collect()))
     }
 }
 
@@ -335,7 +332,7 @@ impl Inventory {
     pub fn common_setting(&self, component: &DiscoveredComponent, key: &str) -> Option<String> {
         let Config::Files(files) = &component.config else { return None };
         let mut values = files.iter().map(|file| self.setting(*file, key));
-        let first = values.next()??;
+        let first = values.next().flatten()?;
         values.all(|value| value.as_ref() == Some(&first)).then_some(first)
     }
 }

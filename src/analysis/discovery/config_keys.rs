@@ -75,15 +75,24 @@ pub(crate) fn config_entries(
     let files = component.config_files_or_templates();
     // If the config is unknown, `files` can only be templates.
     let is_template = matches!(component.config, Config::Unknown(_));
-    if let (Config::Unknown(reason), []) = (&component.config, files) {
+    if let Config::Unknown(reason) = &component.config
+        && files.is_empty()
+    {
         return Err(reason.clone());
     }
     let mut seen: BTreeSet<String> = BTreeSet::new();
-    let has_placeholder = |value: &str| is_template && value.contains(['{', '$', '<', '%', '@']);
-    let entries = files.iter().filter_map(|file| inventory.file(*file)).flat_map(|file| file_entries(sources, file));
-    let distinct = entries
-        .filter(|entry| !has_placeholder(&entry.value) && seen.insert(format!("{}={}", *entry.key, *entry.value)));
-    Ok(ConfigEntries(distinct.collect()))
+    let mut entries = Vec::new();
+    for entry in files.iter().filter_map(|file| inventory.file(*file)).flat_map(|file| file_entries(sources, file)) {
+        let has_placeholder = is_template && entry.value.contains(['{', '$', '<', '%', '@']);
+        if has_placeholder {
+            continue;
+        }
+        let is_new = seen.insert(format!("{}={}", *entry.key, *entry.value));
+        if is_new {
+            entries.push(entry);
+        }
+    }
+    Ok(ConfigEntries(entries))
 }
 
 /// Returns the entries of one config file.
@@ -109,34 +118,45 @@ pub(crate) struct ConfigLocator {
 
 impl ConfigLocator {
     pub(crate) fn new(sources: &Sources, file: &ConfigText) -> Self {
-        let mut line_end = 0;
-        // The offset of each line's first character after its indentation.
-        let content_starts = file.text.split_inclusive('\n').map(|line| {
-            line_end += line.len();
-            line_end - line.trim_start().len()
-        });
-        let located =
-            file.text.location.map(|text_location| line_locations(sources, text_location)).unwrap_or_default();
+        let text_location = file.text.location;
+        let locations = text_location.map(|location| line_locations(sources, location)).unwrap_or_default();
         // YAML also treats characters other than `\n` as line breaks, so source lines may not match the config's lines.
-        let is_aligned = file.text.lines().zip(&located).all(|(line, at)| sources.slice(*at) == Some(line.trim()));
-        Self { text_location: file.text.location, lines: content_starts.zip(located).filter(|_| is_aligned).collect() }
+        let is_aligned =
+            file.text.lines().zip(&locations).all(|(line, location)| sources.slice(*location) == Some(line.trim()));
+        let mut lines = Vec::new();
+        if is_aligned {
+            let mut line_start = 0;
+            for (line, location) in file.text.split_inclusive('\n').zip(locations) {
+                let indentation = line.len() - line.trim_start().len();
+                lines.push((line_start + indentation, location));
+                line_start += line.len();
+            }
+        }
+        Self { text_location, lines }
     }
 
-    /// Returns the location of a line, counted from 1.
+    /// Returns the location of a line, counted from 1. Falls back to the last line if `number` is too large, and to
+    /// the whole text if the lines have no locations.
     pub(crate) fn line(&self, number: usize) -> Option<Location> {
-        self.lines.get(number.saturating_sub(1)).or(self.lines.last()).map(|(_, line)| *line).or(self.text_location)
+        match self.lines.get(number.saturating_sub(1)).or(self.lines.last()) {
+            Some((_, location)) => Some(*location),
+            None => self.text_location,
+        }
     }
 
     /// Returns the location of a span of the text, up to the end of its first line.
     pub(crate) fn span(&self, span: Span) -> Option<Location> {
         let Range { start, end } = span.range();
-        // Find the first line that ends at or after the start of the span.
+        // Find the first line that ends at or after the start of the span. Each entry of `lines` holds the line's
+        // offset in the config text, and its location in the input.
         let index = self.lines.partition_point(|(line_start, line)| line_start + line.span.range().len() < start);
         let Some((line_start, line)) = self.lines.get(index).or(self.lines.last()) else { return self.text_location };
-        // Converts an offset in the config text to an offset in the input, at most the end of that line.
-        let translate =
-            |offset: usize| (line.span.range().start + offset).saturating_sub(*line_start).min(line.span.range().end);
-        Some(Location { span: Span::new(translate(start), translate(end)), ..*line })
+        let line_in_input = line.span.range();
+        let to_input_offset = |text_offset: usize| {
+            let input_offset = (line_in_input.start + text_offset).saturating_sub(*line_start);
+            input_offset.min(line_in_input.end)
+        };
+        Some(Location { span: Span::new(to_input_offset(start), to_input_offset(end)), ..*line })
     }
 }
 
@@ -145,14 +165,22 @@ fn line_locations(sources: &Sources, text_location: Location) -> Vec<Location> {
     let Some(source) = sources.get(text_location.source) else { return Vec::new() };
     let is_file = text_location.span.range() == (0..source.text.len());
     let text = source.text.get(text_location.span.range()).unwrap_or_default();
-    // Treat a whole file like the body of a literal block scalar, whose header is `|`.
-    let (header, lines) = if is_file { ("|", text) } else { text.split_once('\n').unwrap_or_default() };
-    let mut line_start = text_location.span.range().end - lines.len();
-    let locate = |line: &str| {
+    let body = if is_file {
+        text
+    } else {
+        // A literal block scalar starts with a header line, such as `|` or `|-`.
+        match text.split_once('\n') {
+            Some((header, body)) if header.starts_with('|') => body,
+            _ => return Vec::new(),
+        }
+    };
+    let mut line_start = text_location.span.range().end - body.len();
+    let mut locations = Vec::new();
+    for line in body.split_inclusive('\n') {
         let indentation = line.len() - line.trim_start().len();
         let start = line_start + indentation;
+        locations.push(Location { source: text_location.source, span: Span::new(start, start + line.trim().len()) });
         line_start += line.len();
-        Location { source: text_location.source, span: Span::new(start, start + line.trim().len()) }
-    };
-    if header.starts_with('|') { lines.split_inclusive('\n').map(locate).collect() } else { Vec::new() }
+    }
+    locations
 }

@@ -253,38 +253,28 @@ impl Container {
         };
         let may_be_generated =
             self.start.line.as_ref().is_some_and(|line| shell::may_write_config(&line.text, &program.range));
-        let unknown = |reason, can_be_mounted: bool| {
-            if can_be_mounted { ConfigArg::Unknown(reason) } else { ConfigArg::UnknownUnmounted(reason) }
-        };
+        let is_broker = program.role == Role::Broker;
         let Some(path) = volume::absolute(&path, self.working_directory(program).as_deref()) else {
-            let can_be_mounted =
-                may_be_generated || self.mounts.iter().any(|mount| layout::may_match_mount(&mount.path, &path));
-            let is_default_file =
-                self.is_official_or_mirror() && program.role == Role::Broker && path.ends_with("conf/broker.conf");
-            return if is_default_file && !can_be_mounted {
-                ConfigArg::ImageDefault
-            } else {
-                unknown("the file path depends on the working directory", can_be_mounted)
-            };
+            let reason = "the file path depends on the working directory";
+            if may_be_generated || self.mounts.iter().any(|mount| layout::may_match_mount(&mount.path, &path)) {
+                return ConfigArg::Unknown(reason);
+            }
+            let is_default_file = self.is_official_or_mirror() && is_broker && path.ends_with("conf/broker.conf");
+            return if is_default_file { ConfigArg::ImageDefault } else { ConfigArg::UnknownUnmounted(reason) };
         };
         // `rmq` merges Secrets into a copy of the config file. Map the copy's path back to the
         // original file in the ConfigMap.
         let path = path.strip_prefix(MERGED_CONFIG_DIR).map_or(path.clone(), |file| format!("{CONFIG_DIR}{file}"));
         match volume::file_at(volumes, &self.mounts, &path) {
             FileSource::ConfigMaps(maps, file) => {
-                let keys = maps.iter().filter_map(|map| Some((map.name.clone(), map.key(&file)?.to_owned())));
+                let keys = maps.iter().filter_map(|map| map.key(&file).map(|key| (map.name.clone(), key.to_owned())));
                 ConfigArg::ConfigMapKeys(keys.collect())
             }
             FileSource::Volume(_) => ConfigArg::Unknown(OTHER_VOLUME_REASON),
-            FileSource::Image
-                if program.role == Role::Broker && !may_be_generated && layout::is_default_broker_conf(&path) =>
-            {
-                ConfigArg::ImageDefault
-            }
-            FileSource::Image if !may_be_generated && self.image_lacks_path(&path) => {
-                ConfigArg::Missing(IN_IMAGE_REASON)
-            }
-            FileSource::Image => unknown(IN_IMAGE_REASON, may_be_generated),
+            FileSource::Image if may_be_generated => ConfigArg::Unknown(IN_IMAGE_REASON),
+            FileSource::Image if is_broker && layout::is_default_broker_conf(&path) => ConfigArg::ImageDefault,
+            FileSource::Image if self.image_lacks_path(&path) => ConfigArg::Missing(IN_IMAGE_REASON),
+            FileSource::Image => ConfigArg::UnknownUnmounted(IN_IMAGE_REASON),
         }
     }
 }

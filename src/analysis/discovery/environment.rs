@@ -42,22 +42,21 @@ impl Environment {
     /// Reads the container at `path`.
     pub(super) fn new(node: view::Container<'_>, path: &FieldPath) -> Self {
         let path = path.to_string();
-        let text = |field: String, node: &Node| {
-            Some(Fact { value: node.scalar_to_string()?, field, location: node.location, section: None })
+        let text_fact = |field: String, node: &Node| {
+            node.scalar_to_string().map(|value| Fact { value, field, location: node.location, section: None })
         };
-        let words = [("command", node.command()), ("args", node.args())]
-            .into_iter()
-            .flat_map(|(list, items)| (0..).zip(items).map(move |item| (list, item)));
-        let words = words.filter_map(|(list, (index, word))| text(format!("{path}.{list}[{index}]"), word));
+        let mut words = Vec::new();
+        for (field, items) in [("command", node.command()), ("args", node.args())] {
+            for (index, word) in items.iter().enumerate() {
+                words.extend(text_fact(format!("{path}.{field}[{index}]"), word));
+            }
+        }
         let variable = |(index, entry): (usize, &Node)| {
-            let source = entry.get("valueFrom").and_then(|source| source.get("configMapKeyRef"));
             Some(Variable {
                 name: entry.get("name")?.scalar_to_string()?,
-                value: entry.get("value").and_then(|value| text(format!("{path}.env[{index}].value"), value)),
+                value: entry.get("value").and_then(|value| text_fact(format!("{path}.env[{index}].value"), value)),
                 location: entry.location,
-                key_ref: source.and_then(|source| {
-                    source.get("name")?.scalar_to_string().zip(source.get("key")?.scalar_to_string())
-                }),
+                key_ref: config_map_key_ref(entry),
             })
         };
         let sources = node.items("envFrom");
@@ -65,7 +64,7 @@ impl Environment {
         let env_from_maps: Vec<String> =
             unprefixed.filter_map(|source| source.get("configMapRef")?.get("name")?.scalar_to_string()).collect();
         Self {
-            words: words.collect(),
+            words,
             variables: node.env().iter().enumerate().filter_map(variable).collect(),
             // The other `envFrom` sources add variables that are not known.
             has_more: env_from_maps.len() < sources.len(),
@@ -82,18 +81,19 @@ impl Environment {
     /// Resolves the values that come from `ConfigMaps`.
     pub(super) fn resolve_config_maps(&mut self, workload: &Workload, files: &ConfigFileIndex<'_>) {
         for variable in &mut self.variables {
-            let Some((map, key)) = &variable.key_ref else { continue };
-            let text = files.config_map(workload, map).and_then(|map| map.entries.iter().find(|text| text.key == *key));
-            variable.value = text.map(|text| text.text.clone());
+            let Some((map_name, key)) = &variable.key_ref else { continue };
+            let map = files.config_map(workload, map_name);
+            let entry = map.and_then(|map| map.entries.iter().find(|entry| entry.key == *key));
+            variable.value = entry.map(|entry| entry.text.clone());
         }
-        let env_from_maps: Vec<_> =
+        let maps_in_input: Vec<_> =
             self.env_from_maps.iter().filter_map(|name| files.config_map(workload, name)).collect();
         // If a `ConfigMap` is not in the input, the container has more variables than are known.
-        self.has_more |= env_from_maps.len() < self.env_from_maps.len();
-        let from_maps = env_from_maps.iter().flat_map(|map| &map.entries).map(|text| Variable {
-            name: text.key.clone(),
-            value: Some(text.text.clone()),
-            location: text.text.location,
+        self.has_more |= maps_in_input.len() < self.env_from_maps.len();
+        let from_maps = maps_in_input.iter().flat_map(|map| &map.entries).map(|entry| Variable {
+            name: entry.key.clone(),
+            value: Some(entry.text.clone()),
+            location: entry.text.location,
             key_ref: None,
         });
         // Insert at the front, because `env` overrides `envFrom` and later definitions win.
@@ -132,6 +132,7 @@ impl Environment {
         let is_operator_image = image.is_some_and(|image| image.reference.contains("operator"));
         let reads_heap_opts =
             image.is_some_and(|image| image.is_official() && image.version().is_none_or(Version::has_fixed_heap));
+        // The image determines which variables reach the JVM. `JAVA_OPT_EXT` counts for every image.
         self.option_strings(move |name| match name {
             "JAVA_OPTS" => role == Role::Console,
             "BROKER_MEM" => is_operator_image,
@@ -160,6 +161,14 @@ impl Variable {
     pub fn text(&self) -> &str {
         self.value.as_ref().map_or("", |value| value)
     }
+}
+
+/// Returns the `ConfigMap` name and the key from which an `env` entry reads its value.
+fn config_map_key_ref(entry: &Node) -> Option<(String, String)> {
+    let reference = entry.get("valueFrom")?.get("configMapKeyRef")?;
+    let name = reference.get("name")?.scalar_to_string()?;
+    let key = reference.get("key")?.scalar_to_string()?;
+    Some((name, key))
 }
 
 /// Returns true if the text contains `$NAME`, `${NAME}` or `$(NAME)`.

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use super::by_namespace::ByNamespace;
-use super::config::{Config, ConfigMap, ConfigText, FileId};
+use super::config::{Config, ConfigMap, FileId};
 use super::container::{ConfigArg, Container};
 use super::volume::{POD_NAME_PLACEHOLDER, Volume};
 use super::{Role, Workload};
@@ -35,26 +35,19 @@ type MountCache = (Vec<MountedKeys>, Vec<(usize, usize)>);
 impl<'a> ConfigFileIndex<'a> {
     pub(super) fn new(maps: &'a [ConfigMap]) -> Self {
         let (mut maps_by_name, mut keys) = (ByNamespace::default(), ByNamespace::default());
-        for (index, map) in maps.iter().enumerate() {
-            maps_by_name.add(map.identity.namespace.as_deref(), &map.identity.name, index);
-            for (entry, text) in map.entries.iter().enumerate() {
-                keys.add(None, &format!("{index}/{}", text.key), entry);
+        let mut candidates = Vec::with_capacity(maps.len());
+        for (map_index, map) in maps.iter().enumerate() {
+            maps_by_name.add(map.identity.namespace.as_deref(), &map.identity.name, map_index);
+            let mut config_files = Vec::new();
+            for (entry_index, entry) in map.entries.iter().enumerate() {
+                keys.add(None, &format!("{map_index}/{}", entry.key), entry_index);
+                if let Some((role, identifying_keys)) = entry.identifying_keys() {
+                    config_files.push((role, FileId { map: map_index, entry: entry_index }, identifying_keys));
+                }
             }
+            candidates.push(config_files);
         }
-        let config_files_in = |(map, config_map): (usize, &ConfigMap)| {
-            let entries = config_map.entries.iter().enumerate();
-            let file = |(entry, text): (usize, &ConfigText)| {
-                text.identifying_keys().map(|(role, keys)| (role, FileId { map, entry }, keys))
-            };
-            entries.filter_map(file).collect()
-        };
-        Self {
-            maps,
-            maps_by_name,
-            keys,
-            candidates: maps.iter().enumerate().map(config_files_in).collect(),
-            cache: RefCell::default(),
-        }
+        Self { maps, maps_by_name, keys, candidates, cache: RefCell::default() }
     }
 
     /// Returns the config files that are mounted in a container.
@@ -78,17 +71,21 @@ impl<'a> ConfigFileIndex<'a> {
     /// Returns the config files that these mounts expose, as sorted pairs of outer and inner index into `candidates`.
     fn exposed_config_files(&self, mounts: &[MountedKeys]) -> Vec<(usize, usize)> {
         let mut files = BTreeSet::new();
-        for (namespace, name, keys) in mounts {
+        for (namespace, name, exposed_keys) in mounts {
             // If a `ConfigMap` is duplicated, the last one wins.
-            if let Some(map) = self.maps_by_name.get(namespace.as_deref(), [name.clone()]).max_index() {
-                let is_visible = |entry: usize| {
-                    let key = self.maps.get(map).and_then(|map| map.entries.get(entry)).map(|text| &text.key);
-                    keys.as_ref().is_none_or(|keys| key.is_some_and(|key| keys.contains(key)))
+            let Some(map_index) = self.maps_by_name.get(namespace.as_deref(), [name.clone()]).max_index() else {
+                continue;
+            };
+            let Some(candidates) = self.candidates.get(map_index) else { continue };
+            for (candidate_index, (_, file, _)) in candidates.iter().enumerate() {
+                let entry = self.maps.get(map_index).and_then(|map| map.entries.get(file.entry));
+                let is_exposed = match exposed_keys {
+                    Some(keys) => entry.is_some_and(|entry| keys.contains(&entry.key)),
+                    None => true,
                 };
-                let candidates = self.candidates.get(map).into_iter().flatten().enumerate();
-                files.extend(
-                    candidates.filter(|(_, (_, file, _))| is_visible(file.entry)).map(|(index, _)| (map, index)),
-                );
+                if is_exposed {
+                    files.insert((map_index, candidate_index));
+                }
             }
         }
         files.into_iter().collect()
@@ -126,16 +123,15 @@ impl<'a> ConfigFileIndex<'a> {
             let for_pod = |key: &str| key.replace(POD_NAME_PLACEHOLDER, &workload.pod_name(ordinal));
             keys.iter().find_map(|(map, key)| self.find_file(workload, map, &for_pod(key)))
         };
-        let explain_missing_file = || {
-            let exists = |(name, _): &&(String, String)| self.maps_by_name.count(name) > 0;
-            let names: Vec<&str> = keys.iter().map(|(map, _)| map.as_str()).collect();
-            Config::Unknown(match keys.iter().find(exists) {
-                Some((map, key)) => {
-                    msg!("ConfigMap {} has no key `{}`", map, key.replace(POD_NAME_PLACEHOLDER, &workload.pod_name(0)))
-                }
-                None => msg!("ConfigMap {} is not in the input", names.join(", ")),
-            })
-        };
-        (0..pods).map(file_of_pod).collect::<Option<Vec<FileId>>>().map_or_else(explain_missing_file, Config::Files)
+        if let Some(files) = (0..pods).map(file_of_pod).collect::<Option<Vec<FileId>>>() {
+            return Config::Files(files);
+        }
+        // The file of some Pod is missing: either its key, or the whole `ConfigMap`.
+        if let Some((map, key)) = keys.iter().find(|(map, _)| self.maps_by_name.count(map) > 0) {
+            let first_pod_key = key.replace(POD_NAME_PLACEHOLDER, &workload.pod_name(0));
+            return Config::Unknown(msg!("ConfigMap {} has no key `{}`", map, first_pod_key));
+        }
+        let names: Vec<&str> = keys.iter().map(|(map, _)| map.as_str()).collect();
+        Config::Unknown(msg!("ConfigMap {} is not in the input", names.join(", ")))
     }
 }

@@ -41,16 +41,17 @@ impl Inventory {
         if self.is_complete_raft_group(broker, workload) {
             return Membership::Together(workload.identity.key());
         }
-        let default_names = || (0..workload.pods()).map(|_| None).collect();
-        let name = |file: &FileId| {
+        let each_pod_alone = || Membership::Each((0..workload.pods()).map(|_| None).collect());
+        let group_key = |file: &FileId| {
             let name = self.setting(*file, "brokerName").filter(|name| !name.trim().is_empty())?;
             Some(format!("{:?} {name}", self.setting(*file, "brokerClusterName")))
         };
         match &broker.config {
-            Config::None => Membership::Each(default_names()),
+            // Without a `brokerName`, each Pod uses its own name.
+            Config::None => each_pod_alone(),
             Config::Files(files) => match files.as_slice() {
-                [file] => name(file).map_or_else(|| Membership::Each(default_names()), Membership::Together),
-                files => Membership::Each(files.iter().map(name).collect()),
+                [shared_file] => group_key(shared_file).map_or_else(each_pod_alone, Membership::Together),
+                per_pod_files => Membership::Each(per_pod_files.iter().map(group_key).collect()),
             },
             Config::Unknown(reason) => match self.infer_broker_name(broker) {
                 Some(name) => Membership::Together(name),
@@ -85,9 +86,12 @@ impl Inventory {
                 .or_else(|| self.pod_setting(broker, ordinal, key))
                 .or_else(|| broker.templates().iter().find_map(|file| self.setting(*file, key)))
         };
-        let has_slave_id = || setting("brokerId").is_some_and(|id| id.trim().parse::<u64>().is_ok_and(|id| id > 0));
-        // `brokerRole` decides if it is set. Otherwise any `brokerId` other than 0, the master's ID, means a slave.
-        setting("brokerRole").map_or_else(has_slave_id, |role| role.trim() == "SLAVE")
+        if let Some(role) = setting("brokerRole") {
+            return role.trim() == "SLAVE";
+        }
+        // Without a `brokerRole`, any `brokerId` other than 0, the master's ID, means a slave.
+        let broker_id = setting("brokerId").and_then(|id| id.trim().parse::<u64>().ok());
+        broker_id.is_some_and(|id| id > 0)
     }
 
     /// Returns the workloads that form one replication group with `workload`, including `workload` itself. The group is
@@ -100,7 +104,9 @@ impl Inventory {
         self.replica_workloads(workload).map_err(String::from)
     }
 
-    /// Returns the same workloads as [`Self::group`], but with a translatable error message.
+    /// Returns the workloads that replicate data with `workload`, including `workload` itself. A workload of name
+    /// servers or controllers, or a complete DLedger group, is alone in its group. Fails with the reason if the
+    /// manifests do not determine the group.
     pub(crate) fn replica_workloads<'a>(&'a self, workload: &'a Workload) -> Result<Vec<&'a Workload>, Message> {
         if self.components_of(workload).any(|component| matches!(component.role, Role::NameServer | Role::Controller)) {
             return Ok(vec![workload]);
@@ -172,7 +178,9 @@ impl Inventory {
         split.filter(|group| group.workloads.len() > 1).collect()
     }
 
-    /// Returns the `brokerName` of each config file, with `None` for an unknown name.
+    /// Returns the `brokerName` of each config file that sets one. If the config file is unknown, returns one entry:
+    /// the name from the container's environment, or `None`.
+    ///
     /// Empty if the workload cannot share a group with another: it is a whole Raft group, or has no config file.
     fn broker_names(&self, broker: &DiscoveredComponent, workload: &Workload) -> Vec<Option<String>> {
         if self.is_complete_raft_group(broker, workload) {

@@ -4,7 +4,6 @@ use super::Image;
 use super::variables::launch_strings;
 use super::volume::Mount;
 use crate::k8s::view::Container;
-use crate::rocketmq::Version;
 
 /// The installation directory in official images, without the version suffix.
 const INSTALL_PREFIX: &str = "/home/rocketmq/rocketmq-";
@@ -13,14 +12,16 @@ const UNKNOWN_VERSION: &str = "?";
 
 /// Returns the installation directory, if the image or the manifest reveals it.
 pub(super) fn install_directory(container: Container<'_>, mounts: &[Mount], image: Option<&Image>) -> Option<String> {
-    let is_official = image.is_some_and(Image::is_official);
-    let from_version = image.filter(|_| is_official).and_then(Image::version).map(Version::image_home);
-    let mentioned = || {
-        launch_strings(container.node())
-            .chain(mounts.iter().map(|mount| mount.path.as_str()))
-            .find_map(find_install_directory)
-    };
-    from_version.or_else(mentioned).or_else(|| is_official.then(|| format!("{INSTALL_PREFIX}{UNKNOWN_VERSION}")))
+    let official_image = image.filter(|image| image.is_official());
+    if let Some(version) = official_image.and_then(Image::version) {
+        return Some(version.image_home());
+    }
+    let mount_paths = mounts.iter().map(|mount| mount.path.as_str());
+    let mentioned = launch_strings(container.node()).chain(mount_paths).find_map(find_install_directory);
+    match mentioned {
+        None if official_image.is_some() => Some(format!("{INSTALL_PREFIX}{UNKNOWN_VERSION}")),
+        _ => mentioned,
+    }
 }
 
 /// Returns the installation directory that a string mentions.

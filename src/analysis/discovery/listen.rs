@@ -83,10 +83,16 @@ fn broker_ports(version: Option<Version>, setting: &dyn Fn(&str) -> Option<Strin
     listeners.extend(ports::vip(main).map(|port| (Listener::Vip, port)));
     // DLedger replicates over its Raft port, instead of the replication (HA) port.
     if is_true(setting("enableDLegerCommitLog")) {
-        listeners.push((Listener::Raft, raft_port(&setting("dLegerPeers")?, &setting("dLegerSelfId")?)?));
+        let peers = setting("dLegerPeers")?;
+        let self_id = setting("dLegerSelfId")?;
+        let raft = raft_port(&peers, &self_id)?;
+        listeners.push((Listener::Raft, raft));
     } else {
-        let configured = setting("haListenPort").filter(|_| version.is_none_or(Version::reads_ha_listen_port));
-        listeners.push((Listener::Replication, parse_port(configured, ports::replication(main)?)?));
+        let reads_ha_port = version.is_none_or(Version::reads_ha_listen_port);
+        let configured = if reads_ha_port { setting("haListenPort") } else { None };
+        let default = ports::replication(main)?;
+        let replication = parse_port(configured, default)?;
+        listeners.push((Listener::Replication, replication));
     }
     let has_metrics = version.is_none_or(|version| version >= Version::new(5, 1, 0));
     // `2` is the numeric value of the Prometheus exporter type, `PROM`.

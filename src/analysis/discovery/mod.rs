@@ -164,8 +164,12 @@ impl Inventory {
             component.workload = new_index;
             true
         });
-        let mut old_indexes = 0..;
-        self.workloads.retain(|_| old_indexes.next().is_some_and(|index| sorted_indexes.binary_search(&index).is_ok()));
+        let mut old_index = 0;
+        self.workloads.retain(|_| {
+            let is_kept = sorted_indexes.binary_search(&old_index).is_ok();
+            old_index += 1;
+            is_kept
+        });
         self.index = OnceCell::new();
     }
 
@@ -183,7 +187,8 @@ impl Inventory {
     /// Returns the files of all `ConfigMaps` that a component mounts. Returns `None` if the input lacks the content of
     /// a mounted volume.
     pub fn files_in(&self, component: &DiscoveredComponent) -> Option<Vec<&ConfigText>> {
-        let (workload, container) = (self.workload(component)?, component.container.as_ref()?);
+        let workload = self.workload(component)?;
+        let container = component.container.as_ref()?;
         let mut files = Vec::new();
         for mount in &container.mounts {
             let volume = workload.volume(mount)?;
@@ -202,10 +207,8 @@ impl Inventory {
         let requires_login = |line: &str| {
             let line = line.trim().to_ascii_lowercase();
             // Matches `loginRequired: true` in YAML, and `rocketmq.config.loginRequired=true` in properties.
-            line.starts_with(['l', 'r'])
-                && line.contains("login")
-                && line.contains("required")
-                && line.ends_with("true")
+            let starts_like_login_key = line.starts_with(['l', 'r']); // `login…` or `rocketmq…`
+            starts_like_login_key && line.contains("login") && line.contains("required") && line.ends_with("true")
         };
         self.files_in(component)
             .is_none_or(|files| files.iter().any(|file| file.text.value.lines().any(requires_login)))
@@ -251,8 +254,8 @@ impl DiscoveredComponent {
     }
 }
 
-/// Returns false only if both objects specify a namespace and the two differ.
-fn is_same_namespace(left: &Identity, right: &Identity) -> bool {
+/// Returns true if two objects have the same namespace, or if either has none and so can be applied to any namespace.
+fn may_share_namespace(left: &Identity, right: &Identity) -> bool {
     match (&left.namespace, &right.namespace) {
         (Some(left), Some(right)) => left == right,
         _ => true,

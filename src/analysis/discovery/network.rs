@@ -78,25 +78,22 @@ pub struct DisruptionBudget {
 impl Service {
     pub(super) fn new(object_path: ObjectPath, identity: Identity, node: &Node) -> Self {
         let spec = node.get("spec");
-        let text = |key: &str| spec.and_then(|spec| spec.get(key)).and_then(Node::as_str);
-        let ports = spec.and_then(|spec| spec.get("ports")).and_then(Node::as_sequence).unwrap_or_default();
-        let publishes_unready = spec.and_then(|spec| spec.get("publishNotReadyAddresses"));
-        let port = |(index, node): (usize, &Node)| ServicePort::new(index, node);
-        let kind = text("type").unwrap_or("ClusterIP").to_owned();
-        let kind =
-            fact(kind, &FieldPath::from(["spec", "type"]), spec.and_then(|spec| spec.get("type")).unwrap_or(node));
-        let external_ip = spec.and_then(|spec| spec.items("externalIPs").first());
+        let field = |key: &str| spec.and_then(|spec| spec.get(key));
+        let type_name = field("type").and_then(Node::as_str).unwrap_or("ClusterIP");
+        let first_external_ip = spec.and_then(|spec| spec.items("externalIPs").first());
+        let external_ip_fact =
+            |ip: &Node| ip.scalar_to_string().map(|text| fact(text, &FieldPath::from(["spec", "externalIPs"]), ip));
+        let ports = field("ports").and_then(Node::as_sequence).unwrap_or_default();
         Self {
             place: object_path,
             identity,
-            selector: labels::labels(spec.and_then(|spec| spec.get("selector"))),
-            selector_at: spec.and_then(|spec| spec.get("selector")?.location),
-            kind,
-            external: external_ip
-                .and_then(|node| Some(fact(node.scalar_to_string()?, &FieldPath::from(["spec", "externalIPs"]), node))),
-            is_headless: text("clusterIP") == Some("None"),
-            publishes_unready: publishes_unready.is_some_and(|flag| flag.value == Value::Bool(true)),
-            ports: ports.iter().enumerate().filter_map(port).collect(),
+            selector: labels::labels(field("selector")),
+            selector_at: field("selector").and_then(|selector| selector.location),
+            kind: fact(type_name.to_owned(), &FieldPath::from(["spec", "type"]), field("type").unwrap_or(node)),
+            external: first_external_ip.and_then(external_ip_fact),
+            is_headless: field("clusterIP").and_then(Node::as_str) == Some("None"),
+            publishes_unready: field("publishNotReadyAddresses").is_some_and(|flag| flag.value == Value::Bool(true)),
+            ports: ports.iter().enumerate().filter_map(|(index, port)| ServicePort::new(index, port)).collect(),
         }
     }
 
@@ -116,8 +113,8 @@ impl Service {
             POD_NAME => workload.ordinal(value).is_some(),
             _ => workload.labels.get(key) == Some(value),
         };
-        let is_same_namespace = super::is_same_namespace(&self.identity, &workload.identity);
-        is_same_namespace && !self.selector.is_empty() && self.selector.iter().all(matches_label)
+        let may_share_namespace = super::may_share_namespace(&self.identity, &workload.identity);
+        may_share_namespace && !self.selector.is_empty() && self.selector.iter().all(matches_label)
     }
 
     /// If the Service selects one Pod of `workload` by name, returns the ordinal of that Pod.
@@ -217,7 +214,7 @@ impl DisruptionBudget {
 
     /// Returns true if the PodDisruptionBudget selects Pods of the workload.
     pub fn selects(&self, workload: &Workload) -> bool {
-        let is_same_namespace = super::is_same_namespace(&self.identity, &workload.identity);
-        is_same_namespace && self.selector.as_ref().is_some_and(|selector| selector.matches(&workload.labels))
+        let may_share_namespace = super::may_share_namespace(&self.identity, &workload.identity);
+        may_share_namespace && self.selector.as_ref().is_some_and(|selector| selector.matches(&workload.labels))
     }
 }

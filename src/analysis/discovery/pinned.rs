@@ -21,21 +21,22 @@ impl LocalVolumeNodes {
     /// Records the node of a `PersistentVolume`. Returns `None` if it has no `claimRef` or is not tied to one node.
     pub(super) fn add(&mut self, object: &Node) -> Option<()> {
         let spec = object.get("spec")?;
-        let pvc = |field| spec.get("claimRef")?.get(field)?.as_str();
+        let claim_ref = spec.get("claimRef")?;
+        let pvc_namespace = claim_ref.get("namespace").and_then(Node::as_str).unwrap_or("");
+        let pvc_name = claim_ref.get("name")?.as_str()?;
         let node_selector = spec.at(&FieldPath::from(["nodeAffinity", "required"]))?;
-        let node = only_node(listed_values(node_selector, &NODE_NAME_KEYS)?)?;
-        self.0.entry(format!("{}/{}", pvc("namespace").unwrap_or(""), pvc("name")?)).or_insert(node);
+        let allowed_nodes = listed_values(node_selector, &NODE_NAME_KEYS)?;
+        let node = only_node(allowed_nodes)?;
+        self.0.entry(format!("{pvc_namespace}/{pvc_name}")).or_insert(node);
         Some(())
     }
 
     /// Returns the node of the volume that is reserved for a PVC. A `claimRef` without a namespace matches every
     /// namespace.
     fn node_of_pvc(&self, namespace: Option<&str>, pvc: &str) -> Option<&str> {
-        namespace
-            .into_iter()
-            .chain([""])
-            .find_map(|namespace| self.0.get(&format!("{namespace}/{pvc}")))
-            .map(String::as_str)
+        let node_in = |namespace: &str| self.0.get(&format!("{namespace}/{pvc}"));
+        let node = namespace.and_then(node_in).or_else(|| node_in(""));
+        node.map(String::as_str)
     }
 }
 
@@ -59,7 +60,7 @@ pub(super) fn allowed_label_values(spec: PodSpec<'_>, keys: &[&str]) -> Option<V
 
 /// Returns the node if the list has exactly one.
 fn only_node(mut nodes: Vec<String>) -> Option<String> {
-    nodes.pop().filter(|_| nodes.is_empty())
+    if nodes.len() == 1 { nodes.pop() } else { None }
 }
 
 /// Returns the values that a node selector allows for one of `keys`; `None` unless every term lists such values.

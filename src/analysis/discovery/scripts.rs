@@ -25,43 +25,41 @@ impl Inventory {
         };
         let pod_spec = PodSpec::new(pod_spec);
         let init_words = pod_spec.init_containers().flat_map(view::Container::command_line);
-        let hooks = pod_spec
+        let post_start_words = pod_spec
             .containers()
-            .filter_map(|pod_container| pod_container.node().get("lifecycle")?.get("postStart")?.get("exec"));
-        let words = init_words.chain(hooks.flat_map(|exec| exec.items("command"))).filter_map(|word| {
-            Some(Fact {
-                value: word.scalar_to_string()?,
-                field: "command".to_owned(),
-                location: word.location,
-                section: None,
-            })
+            .filter_map(|pod_container| pod_container.node().get("lifecycle")?.get("postStart")?.get("exec"))
+            .flat_map(|exec| exec.items("command"));
+        let setup_words = init_words.chain(post_start_words).filter_map(|word| {
+            let value = word.scalar_to_string()?;
+            Some(Fact { value, field: "command".to_owned(), location: word.location, section: None })
         });
         let maps = workload.volumes.iter().flat_map(volume::Volume::config_maps);
         let files = maps.filter_map(|source| self.config_map(workload, &source.name)).flat_map(|map| &map.entries);
         let is_script = |file: &&ConfigText| file.key.rsplit('.').next() == Some("sh") || file.text.starts_with("#!");
-        let mounted = files.filter(is_script).map(|file| file.text.clone());
-        let script_at = |path: &str| {
-            let path = volume::absolute(path, container.starts_in.as_deref())?;
-            let FileSource::ConfigMaps(maps, file) = volume::file_at(&workload.volumes, &container.mounts, &path)
-            else {
-                return None;
-            };
-            maps.iter().find_map(|source| {
-                let (map, key) = (self.config_map(workload, &source.name)?, source.key(&file)?);
-                map.entries.iter().find(|text| text.key == key).map(|text| text.text.clone())
-            })
-        };
-        let arguments = &container.environment.words;
-        let last_command = match &container.start.line {
-            Some(line) => shell::read(&line.text).commands.pop().map(|command| command.words).unwrap_or_default(),
-            None => arguments.iter().map(|word| word.value.clone()).collect(),
-        };
-        // The main script is the first word of the last command that is not a shell, an option or `exec`.
-        let program = last_command.iter().find(|word| !is_shell(word) && !word.starts_with('-') && *word != "exec");
+        let mounted_scripts = files.filter(is_script).map(|file| file.text.clone());
+        let command_line = container.environment.words.iter().cloned();
         Scripts {
-            texts: words.chain(arguments.iter().cloned()).chain(mounted).collect(),
-            started: program.and_then(|path| script_at(path)),
+            texts: setup_words.chain(command_line).chain(mounted_scripts).collect(),
+            started: self.main_script(workload, container),
         }
+    }
+
+    /// Returns the text of the script that a container's last command runs, if a `ConfigMap` provides that script.
+    fn main_script(&self, workload: &super::Workload, container: &super::Container) -> Option<Fact<String>> {
+        let last_command: Vec<String> = match &container.start.line {
+            Some(line) => shell::read(&line.text).commands.pop()?.words,
+            None => container.environment.words.iter().map(|word| word.value.clone()).collect(),
+        };
+        let program = last_command.iter().find(|word| !is_shell(word) && !word.starts_with('-') && *word != "exec")?;
+        let path = volume::absolute(program, container.starts_in.as_deref())?;
+        let FileSource::ConfigMaps(sources, file) = volume::file_at(&workload.volumes, &container.mounts, &path) else {
+            return None;
+        };
+        sources.iter().find_map(|source| {
+            let map = self.config_map(workload, &source.name)?;
+            let key = source.key(&file)?;
+            map.entries.iter().find(|entry| entry.key == key).map(|entry| entry.text.clone())
+        })
     }
 }
 
@@ -85,16 +83,16 @@ impl Scripts {
             for line in text.lines().map(str::trim) {
                 let mentions_config_file =
                     [".conf", ".properties", "CONF", "conf"].iter().any(|name| line.contains(name));
-                let settings = match delimiter {
-                    Some(word) => {
-                        delimiter = (line != word).then_some(word);
-                        vec![line.to_owned()]
+                let settings = if let Some(end_marker) = delimiter {
+                    if line == end_marker {
+                        delimiter = None;
                     }
-                    None if !mentions_config_file => continue,
-                    None => {
-                        delimiter = here_document_delimiter(line);
-                        echoed_lines(line)
-                    }
+                    vec![line.to_owned()]
+                } else if mentions_config_file {
+                    delimiter = here_document_delimiter(line);
+                    echoed_lines(line)
+                } else {
+                    continue;
                 };
                 entries.extend(settings.iter().filter_map(|setting| parse_config_entry(sources, text, setting)));
             }
@@ -111,14 +109,17 @@ fn here_document_delimiter(line: &str) -> Option<&str> {
 
 /// Returns the lines of text that `echo` and `printf` commands in `line` write to files.
 fn echoed_lines(line: &str) -> Vec<String> {
-    let written_text = |command: shell::Command| {
-        let (first, rest) = command.words.split_first()?;
-        let text = rest.iter().take_while(|word| !word.starts_with('>')).filter(|word| !word.starts_with('-'));
-        let is_written = matches!(first.as_str(), "echo" | "printf") && rest.iter().any(|word| word.starts_with('>'));
-        is_written.then(|| text.map(String::as_str).collect::<Vec<_>>().join(" "))
-    };
-    let texts: Vec<String> = shell::read(line).commands.into_iter().filter_map(written_text).collect();
-    texts.iter().flat_map(|text| text.split("\\n")).map(str::to_owned).collect()
+    let mut lines = Vec::new();
+    for command in shell::read(line).commands {
+        let Some((program, arguments)) = command.words.split_first() else { continue };
+        let Some(redirection) = arguments.iter().position(|word| word.starts_with('>')) else { continue };
+        if matches!(program.as_str(), "echo" | "printf") {
+            let operands = arguments.iter().take(redirection).filter(|word| !word.starts_with('-'));
+            let text = operands.map(String::as_str).collect::<Vec<_>>().join(" ");
+            lines.extend(text.split("\\n").map(str::to_owned));
+        }
+    }
+    lines
 }
 
 /// Parses `line` as `key=value`. The entry gets the location of that line in `script`.
@@ -129,11 +130,13 @@ fn parse_config_entry(sources: &Sources, script: &Fact<String>, line: &str) -> O
     if !is_config_key {
         return None;
     }
-    let location = script.location.map(|text_location| {
-        let offset =
-            sources.text(text_location.source).get(text_location.span.range()).and_then(|text| text.find(line));
-        let start = offset.map(|start| text_location.span.range().start + start);
-        start.map_or(text_location, |start| Location { span: Span::new(start, start + line.len()), ..text_location })
+    let location = script.location.map(|script_location| {
+        let script_range = script_location.span.range();
+        let script_source = sources.text(script_location.source).get(script_range.clone());
+        // YAML quoting or folding can change the line in the source. The entry then points at the whole script.
+        let Some(offset) = script_source.and_then(|source| source.find(line)) else { return script_location };
+        let start = script_range.start + offset;
+        Location { span: Span::new(start, start + line.len()), ..script_location }
     });
     // A `Fact` without a value, which gives the key and the value the same field and location.
     let located = Fact { location, ..script.with(()) };

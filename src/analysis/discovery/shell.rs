@@ -63,15 +63,18 @@ const NON_WRITING_COMMANDS: [&str; 12] =
 pub(super) fn may_write_config(text: &str, program_range: &Range<usize>) -> bool {
     let script = read(text);
     let mut others = script.commands.iter().filter(|command| command.range.start != program_range.start);
-    // A script with control flow (not `is_plain`) is not analysed, so it may write anything.
-    !script.is_plain
-        || others.any(|command| {
-            let is_server = |word: &String| word.ends_with("mqnamesrv") || word.ends_with("mqbroker");
-            let is_non_writing =
-                command.words.first().is_some_and(|word| NON_WRITING_COMMANDS.contains(&word.as_str()))
-                    || command.words.iter().any(is_server);
-            !is_non_writing || command.words.iter().any(|word| word.contains(".conf") || word.contains(".properties"))
-        })
+    // A script with control flow is not analysed, so it may write anything.
+    let has_control_flow = !script.is_plain;
+    has_control_flow || others.any(command_may_write_config)
+}
+
+/// Returns true if a command names a config file, or runs a program that is not known to leave config files unchanged.
+fn command_may_write_config(command: &Command) -> bool {
+    let words = &command.words;
+    let names_config_file = words.iter().any(|word| word.contains(".conf") || word.contains(".properties"));
+    let starts_server = words.iter().any(|word| word.ends_with("mqnamesrv") || word.ends_with("mqbroker"));
+    let is_harmless = starts_server || words.first().is_some_and(|word| NON_WRITING_COMMANDS.contains(&word.as_str()));
+    names_config_file || !is_harmless
 }
 
 /// The state while splitting a shell script into commands. `offset` is the byte position in `text`.
@@ -91,7 +94,7 @@ impl Parser<'_> {
         self.rest().chars().next()
     }
 
-    /// Consumes `text` and returns true if the remaining input starts with it.
+    /// If the remaining input starts with `text`, consumes `text` and returns true. Otherwise consumes nothing.
     fn skip_prefix(&mut self, text: &str) -> bool {
         let matches = self.rest().starts_with(text);
         self.offset += if matches { text.len() } else { 0 };
@@ -172,8 +175,8 @@ impl Parser<'_> {
         }
     }
 
-    /// Appends a word that began at byte `start` to the current command. A here-document or a control keyword clears
-    /// `is_plain`, which means that the script has only simple commands.
+    /// Appends a word that began at byte `start` to the current command. Records whether the word starts a
+    /// here-document or a compound command, in which case the script is not plain.
     fn push_word(&mut self, word: String, start: usize) {
         let end = self.offset;
         self.script.is_plain &= !word.contains("<<");

@@ -95,13 +95,13 @@ impl StartCommand {
     /// Reads the `command` and `args` of a container. `expand` substitutes the variable references in an argument.
     pub fn from_container(container: &Node, expand: impl Fn(&str) -> String) -> Self {
         let container = Container::new(container);
-        let words: Vec<(FieldPath, String)> = [("command", container.command()), ("args", container.args())]
-            .into_iter()
-            .flat_map(|(field, items)| {
-                items.iter().enumerate().map(move |(index, item)| (FieldPath::from([field]).index(index), item))
-            })
-            .filter_map(|(field, item)| Some((field, expand(item.as_str()?))))
-            .collect();
+        let mut words: Vec<(FieldPath, String)> = Vec::new();
+        for (field, items) in [("command", container.command()), ("args", container.args())] {
+            for (index, item) in items.iter().enumerate() {
+                let Some(word) = item.as_str() else { continue };
+                words.push((FieldPath::from([field]).index(index), expand(word)));
+            }
+        }
         let has_command = !container.command().is_empty();
         match shell_script(&words) {
             Some(line) => Self::from_script(line, has_command),
@@ -281,11 +281,14 @@ fn parse_program(words: &[String]) -> Option<Program> {
     // RocketMQ's `runserver.sh` and `runbroker.sh` take a main class, as `java` does.
     let is_runner = matches!(basename(first), "runserver.sh" | "runbroker.sh");
     let call = if is_java { LaunchMethod::Java } else { LaunchMethod::Script };
-    let mut java_arguments = after.iter().enumerate().filter(|_| is_java || is_runner);
-    let (index, role, word) =
-        java_arguments.find_map(|(index, word)| Some((index, role_of_main_class_or_jar(word)?, word)))?;
-    let (java_and_options, from_main_class) = rest.split_at_checked(index + 1)?;
-    Some(build(role, word, java_and_options, from_main_class.get(1..)?, call))
+    if !is_java && !is_runner {
+        return None;
+    }
+    let main_index = 1 + after.iter().position(|word| role_of_main_class_or_jar(word).is_some())?;
+    let (java_and_options, from_main_class) = rest.split_at_checked(main_index)?;
+    let (main_class, arguments) = from_main_class.split_first()?;
+    let role = role_of_main_class_or_jar(main_class)?;
+    Some(build(role, main_class, java_and_options, arguments, call))
 }
 
 /// Returns the RocketMQ program of a container that runs only this command, without a shell script.

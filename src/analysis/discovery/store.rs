@@ -42,8 +42,9 @@ impl Inventory {
     ///
     /// Returns `None` if the store is persistent, and for other roles.
     pub(super) fn restart_loss_reason(&self, component: &DiscoveredComponent, workload: &Workload) -> Option<Message> {
-        let is_controller = !self.runs_broker(component);
-        if is_controller && !self.runs_controller(component) {
+        let is_broker = self.runs_broker(component);
+        let is_controller = !is_broker && self.runs_controller(component);
+        if !is_broker && !is_controller {
             return None;
         }
         let container = component.container.as_ref()?;
@@ -55,11 +56,12 @@ impl Inventory {
             Config::None => (&[][..], true),
             Config::Unknown(_) => (component.templates(), false),
         };
-        let mut directories: Vec<Option<String>> =
-            files.iter().flat_map(|file| store.directories(|key| self.setting(*file, key))).collect();
-        if files.is_empty() {
-            directories = store.directories(|_| None);
-        }
+        let directories: Vec<Option<String>> = if files.is_empty() {
+            // Without a config file, every key has its default value.
+            store.directories(|_key| None)
+        } else {
+            files.iter().flat_map(|file| store.directories(|key| self.setting(*file, key))).collect()
+        };
         let cause = directories.into_iter().find_map(|directory| store.loss_reason(directory, is_config_known))?;
         Some(if is_controller {
             msg!("a restart can lose the controller's metadata, after which no broker can register: {}", cause)
@@ -77,7 +79,8 @@ impl Inventory {
         self.store_volume(component).map_err(String::from)
     }
 
-    /// Returns the same storage as [`Self::store`], but with a translatable error message.
+    /// Returns the storage type of a broker's messages or a controller's metadata, with the volume if there is one.
+    /// Fails with a translatable reason if the manifests do not determine the storage type.
     pub(crate) fn store_volume(
         &self,
         component: &DiscoveredComponent,
@@ -96,25 +99,27 @@ impl Inventory {
         let directory = store.directories(setting).into_iter().next().flatten();
         let candidates = directory.clone().map_or_else(|| store.default_directories(), |directory| vec![directory]);
         let mount = candidates.iter().find_map(|directory| volume::mount_of(&container.mounts, directory));
-        let storage = mount.map(|mount| storage_type(workload, mount));
-        // An unknown config file may move the store, so an ephemeral volume at the default path proves nothing.
-        let has_config = unknown_reason.is_none() || file.is_some();
-        let is_persistent =
-            |storage: &Result<(PersistenceType, _), _>| storage.as_ref().is_ok_and(|(kind, _)| !is_ephemeral(*kind));
-        match (storage, unknown_reason) {
-            (Some(storage), _) if has_config || is_persistent(&storage) => storage,
-            // With no config file the store is under `/home/rocketmq` or `/root`, and no volume is mounted at it.
-            (None, None) if directory.is_some() || container.has_standard_home() => {
-                Ok((PersistenceType::EmptyDir, None))
+        if let Some(mount) = mount {
+            let storage = storage_type(workload, mount);
+            // An unknown config file may move the store, so an ephemeral volume at the default path proves nothing.
+            let has_config_or_template = unknown_reason.is_none() || file.is_some();
+            let is_persistent = storage.as_ref().is_ok_and(|(kind, _)| !is_ephemeral(*kind));
+            if has_config_or_template || is_persistent {
+                return storage;
             }
-            (_, Some(reason)) => store
-                .common_ephemeral_type(workload)
-                .ok_or_else(|| msg!("the config file that sets the store path is unknown: {}", reason)),
-            (_, None) => store.common_ephemeral_type(workload).ok_or_else(|| {
-                let key = if store.is_controller { "controllerStorePath" } else { "storePathRootDir" };
-                msg!("`{}` does not determine the store path, and the user's home directory is unknown", key)
-            }),
+        } else if unknown_reason.is_none() && (directory.is_some() || container.has_standard_home()) {
+            // The store is at a known path, or under `/home/rocketmq` or `/root`, and no volume is mounted there.
+            return Ok((PersistenceType::EmptyDir, None));
         }
+        // The store directory is unknown, but that does not matter if every candidate volume is ephemeral.
+        if let Some(storage) = store.common_ephemeral_type(workload) {
+            return Ok(storage);
+        }
+        if let Some(reason) = unknown_reason {
+            return Err(msg!("the config file that sets the store path is unknown: {}", reason));
+        }
+        let key = if store.is_controller { "controllerStorePath" } else { "storePathRootDir" };
+        Err(msg!("`{}` does not determine the store path, and the user's home directory is unknown", key))
     }
 
     /// Returns the persistent directories that hold the messages and consumer offsets of the Pod `ordinal`.
@@ -126,11 +131,16 @@ impl Inventory {
         };
         let store = StoreResolver::for_broker(container, workload);
         let file = pod_config_file(component, ordinal).or(component.templates().first().copied());
-        let directories =
-            |home| StoreResolver { home: Some(home), ..store }.directories(|key| self.setting(file?, key));
+        let setting = |key: &str| file.and_then(|file| self.setting(file, key));
+        // If the home directory is unknown, the store can be under either of the usual ones.
         let homes = store.home.map_or_else(|| vec![IMAGE_HOME, ROOT_HOME], |home| vec![home]);
-        let all = homes.into_iter().flat_map(directories).flatten();
-        let mut persistent: Vec<String> = all.filter_map(|directory| store.backing_path(&directory, ordinal)).collect();
+        let mut persistent: Vec<String> = Vec::new();
+        for home in homes {
+            let store_under_home = StoreResolver { home: Some(home), ..store };
+            for directory in store_under_home.directories(setting).into_iter().flatten() {
+                persistent.extend(store.backing_path(&directory, ordinal));
+            }
+        }
         if persistent.is_empty() && matches!(component.config, Config::Unknown(_)) {
             persistent.extend(self.likely_store(component).and_then(|mount| store.backing_path(&mount.path, ordinal)));
         }
@@ -140,16 +150,20 @@ impl Inventory {
     /// Detects a persistent volume that is mounted at the wrong path. Returns the mount, and the store directory that
     /// the broker writes to instead.
     pub fn misplaced_volume<'a>(&self, component: &'a DiscoveredComponent) -> Option<(&'a Mount, String)> {
-        let (container, workload) = (component.container.as_ref()?, self.workload(component)?);
-        let store = StoreResolver::for_broker(container, workload);
+        let container = component.container.as_ref()?;
+        let store = StoreResolver::for_broker(container, self.workload(component)?);
         let file = component.files().first();
-        let directory = store.directories(|key| self.setting(*file?, key)).into_iter().next()?;
-        let is_config_known = !matches!(component.config, Config::Unknown(_)) && container.has_standard_home();
-        let directory =
-            directory.or_else(|| store.default_directories().into_iter().next().filter(|_| is_config_known))?;
-        let root = directory.rsplit_once('/').map_or(directory.as_str(), |(root, _)| root).to_owned();
-        // A volume mounted at `root` would hide the RocketMQ installation, so it cannot be suggested.
-        if root.contains('$') || "/home/rocketmq/rocketmq".starts_with(&format!("{root}/")) {
+        let setting = |key: &str| file.and_then(|file| self.setting(*file, key));
+        let uses_default_store = !matches!(component.config, Config::Unknown(_)) && container.has_standard_home();
+        let directory = match store.directories(setting).into_iter().next().flatten() {
+            Some(commit_log) => commit_log,
+            None if uses_default_store => store.default_directories().into_iter().next()?,
+            None => return None,
+        };
+        let root = directory.rsplit_once('/').map_or(directory.as_str(), |(parent, _)| parent).to_owned();
+        // A volume cannot be suggested for a path that has a variable, or where it would hide the installation.
+        let contains_installation = "/home/rocketmq/rocketmq".starts_with(&format!("{root}/"));
+        if root.contains('$') || contains_installation {
             return None;
         }
         let is_persistent = |mount: &&Mount| {
@@ -232,8 +246,9 @@ impl<'a> StoreResolver<'a> {
             VolumeSource::Remote => format!("remote/{}", volume.address),
             VolumeSource::ConfigMaps(_) | VolumeSource::EmptyDir | VolumeSource::Other => return None,
         };
-        let (sub_path, rest) = (mount.sub_path.as_deref().unwrap_or("."), volume::relative_to(&mount.path, directory)?);
-        volume::absolute(&format!("/{storage_id}/{sub_path}/{rest}"), None)
+        let sub_path = mount.sub_path.as_deref().unwrap_or(".");
+        let path_in_mount = volume::relative_to(&mount.path, directory)?;
+        volume::absolute(&format!("/{storage_id}/{sub_path}/{path_in_mount}"), None)
     }
 
     /// Returns the default store directories under `/home/rocketmq` and under `/root`.
@@ -246,43 +261,48 @@ impl<'a> StoreResolver<'a> {
     /// Returns a broker's message and consumer offset directories, or a controller's metadata directory. An entry is
     /// `None` if that directory is unknown. `setting` looks up a config key.
     fn directories(&self, setting: impl Fn(&str) -> Option<String>) -> Vec<Option<String>> {
-        let path = |key| setting(key).map(|path| path.trim().to_owned()).filter(|path| !path.is_empty());
+        let non_empty = |key| setting(key).map(|value| value.trim().to_owned()).filter(|value| !value.is_empty());
         if self.is_controller {
-            let kind = path("controllerType").unwrap_or_else(|| "DLedger".to_owned());
-            let home = || self.home.map(|home| format!("{home}/{kind}Controller"));
-            return vec![path("controllerStorePath").or_else(home)];
+            let kind = non_empty("controllerType").unwrap_or_else(|| "DLedger".to_owned());
+            let default_directory = || self.home.map(|home| format!("{home}/{kind}Controller"));
+            return vec![non_empty("controllerStorePath").or_else(default_directory)];
         }
-        let home = self.home.map(|home| format!("{home}/store"));
-        let root = path("storePathRootDir").or_else(|| home.clone());
-        let below =
-            |directory: &Option<String>, name: &str| directory.as_ref().map(|directory| format!("{directory}/{name}"));
+        let join = |parent: &Option<String>, name: &str| parent.as_ref().map(|parent| format!("{parent}/{name}"));
+        let default_root = self.home.map(|home| format!("{home}/store"));
+        let root = non_empty("storePathRootDir").or_else(|| default_root.clone());
         let version = self.container.image.as_deref().and_then(Image::version);
-        let messages = if setting("enableDLegerCommitLog").is_some_and(|flag| is_true(&flag)) {
-            let name = format!("dledger-{}", path("dLegerSelfId").unwrap_or_default());
-            path("storePathDLedgerCommitLog").or_else(|| below(&root, &name))
+        let commit_log = if setting("enableDLegerCommitLog").is_some_and(|flag| is_true(&flag)) {
+            let name = format!("dledger-{}", non_empty("dLegerSelfId").unwrap_or_default());
+            non_empty("storePathDLedgerCommitLog").or_else(|| join(&root, &name))
         } else {
             // Older versions ignore `storePathRootDir` for the commit log.
-            let base = if version.is_none_or(Version::keeps_messages_below_root) { &root } else { &home };
-            path("storePathCommitLog").or_else(|| below(base, "commitlog"))
+            let parent = if version.is_none_or(Version::keeps_messages_below_root) { &root } else { &default_root };
+            non_empty("storePathCommitLog").or_else(|| join(parent, "commitlog"))
         };
-        // The value can be a comma-separated list of commit log directories.
-        let split_paths = messages.iter().flat_map(|paths| paths.split(',')).map(|path| Some(path.trim().to_owned()));
-        let split_paths: Vec<Option<String>> = split_paths.collect();
-        let messages = if split_paths.is_empty() { vec![None] } else { split_paths };
-        messages.into_iter().chain([below(&root, "config")]).collect()
+        let mut directories: Vec<Option<String>> = match commit_log {
+            // The commit log can span a comma-separated list of directories.
+            Some(list) => list.split(',').map(|path| Some(path.trim().to_owned())).collect(),
+            None => vec![None],
+        };
+        let consumer_offsets = join(&root, "config");
+        directories.push(consumer_offsets);
+        directories
     }
 
     /// Returns why a directory does not survive a Pod restart, or `None` if it survives. If `directory` is `None`,
     /// checks the default directories.
     fn loss_reason(&self, directory: Option<String>, is_config_known: bool) -> Option<Message> {
-        let is_config_known = is_config_known && directory.is_some();
-        let candidates = directory.map_or_else(|| self.default_directories(), |directory| vec![directory]);
-        let mounted = candidates
-            .iter()
-            .find_map(|directory| Some((directory, volume::mount_of(&self.container.mounts, directory)?)));
-        match mounted {
+        let is_directory_certain = is_config_known && directory.is_some();
+        let candidates = match directory {
+            Some(directory) => vec![directory],
+            None => self.default_directories(),
+        };
+        let first_mounted = candidates.iter().find_map(|directory| {
+            volume::mount_of(&self.container.mounts, directory).map(|mount| (directory, mount))
+        });
+        match first_mounted {
             Some((directory, mount)) => self.mount_loss_reason(mount, directory),
-            None if is_config_known => {
+            None if is_directory_certain => {
                 let directory = candidates.first().map(String::as_str).unwrap_or_default();
                 Some(msg!(
                     "{} is not on a volume and is deleted with the Pod; move the store to a persistent volume first",

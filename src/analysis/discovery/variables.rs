@@ -56,11 +56,17 @@ impl Variables {
         let mut rest = text;
         while let Some((before, after)) = rest.split_once('$') {
             out.push_str(before);
-            let name = after.strip_prefix('(').and_then(|inside| inside.split_once(')'));
-            let resolved = name.and_then(|(name, remainder)| Some((self.get(name)?, remainder)));
-            let (value, remainder) = resolved.unwrap_or_else(|| ("$", after.strip_prefix('$').unwrap_or(after)));
-            out.push_str(value);
-            rest = remainder;
+            if let Some(inside) = after.strip_prefix('(')
+                && let Some((name, remainder)) = inside.split_once(')')
+                && let Some(value) = self.get(name)
+            {
+                out.push_str(value);
+                rest = remainder;
+            } else {
+                // Keep a literal `$`. If it is escaped as `$$`, skip the second one.
+                out.push('$');
+                rest = after.strip_prefix('$').unwrap_or(after);
+            }
         }
         out + rest
     }

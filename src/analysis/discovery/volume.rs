@@ -108,8 +108,11 @@ impl ConfigMapSource {
 
     /// Returns the `ConfigMap` key that is projected to this path in the volume.
     pub fn key<'a>(&'a self, path: &'a str) -> Option<&'a str> {
-        let item = self.items.iter().find(|(_, file)| file == path).map(|(key, _)| key.as_str());
-        if self.items.is_empty() { Some(path) } else { item }
+        // Without `items`, every key becomes a file of the same name.
+        if self.items.is_empty() {
+            return Some(path);
+        }
+        self.items.iter().find(|(_, file)| file == path).map(|(key, _)| key.as_str())
     }
 
     /// Returns the keys that a mount exposes; `None` if it may expose all of them.

@@ -59,8 +59,9 @@ fn ready_replicas(status: &Node) -> Option<u32> {
     let number = |field| status.get(field)?.scalar_to_string()?.parse::<u32>().ok();
     let is_observed = number("observedGeneration").is_some_and(|generation| generation > 0);
     // A DaemonSet reports `numberReady` instead, so a missing `readyReplicas` does not mean 0.
-    let is_counted = is_observed && status.get("numberReady").is_none();
-    number("readyReplicas").or(is_counted.then_some(0))
+    let is_daemon_set = status.get("numberReady").is_some();
+    let default = if is_observed && !is_daemon_set { Some(0) } else { None };
+    number("readyReplicas").or(default)
 }
 
 impl Inventory {

@@ -42,19 +42,22 @@ impl ZoneConstraints {
             |term: &&Node| matches!(term.get("topologyKey").and_then(Node::as_str), Some(ZONE_LABEL | REGION_LABEL));
         let terms = required_anti_affinity(Some(spec.node())).iter().filter(separates_zones);
         // Anti-affinity allows one Pod per zone. That equals `maxSkew: 1` with a `minDomains` that is never reached.
-        let terms = terms.filter_map(anti_affinity_selector).map(|selector| SpreadConstraint {
+        let from_anti_affinity = terms.filter_map(anti_affinity_selector).map(|selector| SpreadConstraint {
             selector,
             match_label_keys: Vec::new(),
             max_skew: 1,
             min_domains: u32::MAX,
         });
-        let constraint =
+        let topology_spread =
             spec.node().items("topologySpreadConstraints").iter().find(|node| is_required_zone_spread(node));
-        let selected =
-            spec.get("nodeSelector").and_then(|labels| Some(vec![labels.get(ZONE_LABEL)?.scalar_to_string()?]));
+        let selected_zone = spec.get("nodeSelector").and_then(|labels| labels.get(ZONE_LABEL));
+        let allowed = match selected_zone.and_then(Node::scalar_to_string) {
+            Some(zone) => vec![zone],
+            None => pinned::allowed_label_values(spec, &[ZONE_LABEL]).unwrap_or_default(),
+        };
         Self {
-            allowed: selected.or_else(|| pinned::allowed_label_values(spec, &[ZONE_LABEL])).unwrap_or_default(),
-            spreads: terms.chain(constraint.and_then(SpreadConstraint::from_node)).collect(),
+            allowed,
+            spreads: from_anti_affinity.chain(topology_spread.and_then(SpreadConstraint::from_node)).collect(),
         }
     }
 }
@@ -90,12 +93,11 @@ impl ZoneRuleResolver {
         // A constraint spreads only the Pods that it selects.
         let constraint = spreads.iter().find(|constraint| constraint.selector.matches(&workload.labels));
         let spread = constraint.map(|constraint| self.resolve_spread(inventory, workload, constraint));
+        if spread.is_none() && allowed.is_empty() {
+            return None;
+        }
         let has_node_constraint = workload.nodes == NodeConstraint::Chosen;
-        (spread.is_some() || !allowed.is_empty()).then(|| ZoneRule {
-            allowed: allowed.clone(),
-            has_node_constraint,
-            spread,
-        })
+        Some(ZoneRule { allowed: allowed.clone(), has_node_constraint, spread })
     }
 
     /// Returns the [`ZoneSpread`] of a constraint. Workloads in one namespace share it if their constraints are equal

@@ -22,7 +22,8 @@ pub fn root_causes(findings: &Diagnostics) -> Diagnostics {
             return false;
         }
         let may_be_duplicate = DEDUPLICATED_CODES.contains(&code) && location.is_some();
-        !may_be_duplicate || reported.insert((code.number, location, key))
+        let is_duplicate = may_be_duplicate && !reported.insert((code.number, location, key));
+        !is_duplicate
     });
     causes.cloned().collect()
 }
@@ -38,8 +39,8 @@ pub(crate) fn is_about_address(finding: &Diagnostic) -> bool {
         || (finding.code == config_line::CODE && first_quoted_name(finding) == Some("brokerIP1"))
 }
 
-/// Returns a predicate that filters like [`root_causes`], but compares only code and location. The predicate returns
-/// true for a finding to keep. Call it on the findings in their original order.
+/// Returns a stateful filter that accepts a finding unless it is a duplicate, or only a consequence of another finding.
+/// Unlike [`root_causes`], the filter compares only code and location. Call it once per finding, in the original order.
 pub(crate) fn root_cause_filter<I: Iterator<Item = (Code, Option<Location>)>>(
     findings: I,
 ) -> impl FnMut(Code, Option<Location>) -> bool + use<I> {
@@ -49,11 +50,13 @@ pub(crate) fn root_cause_filter<I: Iterator<Item = (Code, Option<Location>)>>(
             return false;
         }
         let may_be_duplicate = DEDUPLICATED_CODES.contains(&code) && location.is_some();
-        !may_be_duplicate || reported.insert((code.number, location))
+        let is_duplicate = may_be_duplicate && !reported.insert((code.number, location));
+        !is_duplicate
     }
 }
 
-/// Returns a predicate over a code and a location. It returns true if one of `findings` suppresses such a finding.
+/// Returns a predicate that takes the code and location of a finding. The predicate returns true if that finding is
+/// only a consequence of one of `findings`, according to `SUPPRESSIONS`.
 fn consequence_predicate<I: Iterator<Item = (Code, Option<Location>)>>(
     findings: I,
 ) -> impl Fn(Code, Option<Location>) -> bool + use<I> {

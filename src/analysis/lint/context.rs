@@ -54,9 +54,11 @@ impl<'a> LintContext<'a> {
         documents: &'a [Node],
         files: &[(Role, ConfigText)],
     ) -> Self {
-        let object = |path: &ObjectPath| documents.get(path.document)?.at(&path.path);
+        let manifest_at = |path: &ObjectPath| documents.get(path.document)?.at(&path.path);
         let servers = inventory.parts.iter().filter_map(|component| {
-            Server::new(inventory, sources, component, object(&inventory.workload(component)?.place)?)
+            let workload = inventory.workload(component)?;
+            let manifest = manifest_at(&workload.place)?;
+            Server::new(inventory, sources, component, manifest)
         });
         let mut servers: Vec<Server<'a>> = servers.collect();
         servers.shrink_to_fit();
@@ -70,10 +72,9 @@ impl<'a> LintContext<'a> {
             .filter(|(_, file)| file.text.location.is_none_or(|location| !read_locations.contains(&location)));
         // The RocketMQ operator mounts the broker config at run time, so check unmounted files against the version of
         // the operator's brokers.
-        let mut managed = inventory.workloads.iter().filter_map(|workload| workload.operated.as_ref());
-        let version = managed
-            .find(|managed| managed.role == Role::Broker)
-            .and_then(|managed| managed.image.as_ref()?.likely_version());
+        let mut operator_resources = inventory.workloads.iter().filter_map(|workload| workload.operated.as_ref());
+        let operator_brokers = operator_resources.find(|resource| resource.role == Role::Broker);
+        let version = operator_brokers.and_then(|brokers| brokers.image.as_ref()?.likely_version());
         let mut context = Self {
             inventory,
             sources,
@@ -81,7 +82,7 @@ impl<'a> LintContext<'a> {
             unmounted: inventory
                 .unmounted
                 .iter()
-                .filter_map(|path| UnmountedConfigMap::new(sources, path, object(path)?, version))
+                .filter_map(|path| UnmountedConfigMap::new(sources, path, manifest_at(path)?, version))
                 .collect(),
             standalone_files: standalone_files
                 .map(|(role, file)| ServerConfig::from_file(sources, *role, file))
@@ -94,21 +95,25 @@ impl<'a> LintContext<'a> {
             services: BTreeMap::new(),
             stateful_sets: BTreeMap::new(),
         };
-        context
-            .services
-            .extend(inventory.services.iter().flat_map(|service| index_entries(&service.identity, service)));
+        context.build_indexes(&servers);
+        Self { servers, ..context }
+    }
+
+    /// Fills the lookup tables for Services, StatefulSets and `servers`.
+    fn build_indexes(&mut self, servers: &[Server<'a>]) {
+        let inventory = self.inventory;
+        self.services.extend(inventory.services.iter().flat_map(|service| index_entries(&service.identity, service)));
         let stateful = inventory.workloads.iter().filter(|workload| workload.is_stateful());
-        context.stateful_sets.extend(stateful.flat_map(|workload| index_entries(&workload.identity, workload)));
+        self.stateful_sets.extend(stateful.flat_map(|workload| index_entries(&workload.identity, workload)));
         for (index, server) in servers.iter().enumerate() {
-            context.servers_by_workload.entry(server.component.workload).or_default().push(index);
-            context.servers_by_role.entry(server.role).or_default().push(index);
-            context.servers_by_namespace.entry((server.namespace(), server.role)).or_default().push(index);
+            self.servers_by_workload.entry(server.component.workload).or_default().push(index);
+            self.servers_by_role.entry(server.role).or_default().push(index);
+            self.servers_by_namespace.entry((server.namespace(), server.role)).or_default().push(index);
             for service in inventory.services_of(server.workload) {
-                let (_, backends) = context.servers_by_service.entry(&service.place).or_insert((service, Vec::new()));
+                let (_, backends) = self.servers_by_service.entry(&service.place).or_insert((service, Vec::new()));
                 backends.push(index);
             }
         }
-        Self { servers, ..context }
     }
 
     /// Returns the parsed manifest of the object at `path`.
@@ -176,7 +181,7 @@ impl<'a> LintContext<'a> {
         find_by_name(&self.services, namespace, name, |service| &service.identity)
     }
 
-    /// Finds a StatefulSet by namespace and name, with the same rules as [`Self::service`].
+    /// Finds a StatefulSet that is in `namespace` or has no namespace. `None` searches all namespaces.
     pub(super) fn stateful_set(&self, namespace: Option<&str>, name: &str) -> Option<&'a Workload> {
         find_by_name(&self.stateful_sets, namespace, name, |workload| &workload.identity)
     }
@@ -216,13 +221,12 @@ impl UnmountedConfigMap {
             return None;
         }
         let map = ConfigMap::new(path.clone(), Identity::from_object(object), object);
-        let files = map
-            .entries
-            .iter()
-            .filter_map(|text| {
-                Some(ServerConfig { version, ..ServerConfig::from_file(sources, config_role(text)?, text) })
-            })
-            .collect();
+        let mut files = Vec::new();
+        for entry in &map.entries {
+            if let Some(role) = config_role(entry) {
+                files.push(ServerConfig { version, ..ServerConfig::from_file(sources, role, entry) });
+            }
+        }
         Some(Self { map, files })
     }
 }

@@ -35,30 +35,39 @@ pub fn apply_ignores(sources: &Sources, files: &[SourceId], findings: &Diagnosti
     is_suppressed.extend(findings.iter().filter_map(finding_key).map(|key| (key, false)));
     let mut warnings = Diagnostics::new();
     for ignore in files.iter().flat_map(|file| parse_ignores(*file, sources.text(*file))) {
-        let (source, mut is_used) = (ignore.location.source, false);
-        for code in ignore.codes.iter().filter(|_| ignore.has_reason) {
-            let covered_keys = key(*code, source, ignore.span.start)..key(*code, source, ignore.span.end);
-            for (_, flag) in is_suppressed.range_mut(covered_keys) {
-                *flag = true;
-                is_used = true;
+        let source = ignore.location.source;
+        let mut is_used = false;
+        // A directive without a reason suppresses nothing.
+        if ignore.has_reason {
+            for code in &ignore.codes {
+                let covered_keys = key(*code, source, ignore.span.start)..key(*code, source, ignore.span.end);
+                for (_, suppressed) in is_suppressed.range_mut(covered_keys) {
+                    *suppressed = true;
+                    is_used = true;
+                }
             }
         }
-        warnings
-            .extend(ignore.unknown_codes.iter().map(|token| unknown_code_warning(token).at(ignore.location)).collect());
-        let (message, help) = match ignore {
-            _ if is_used || !ignore.unknown_codes.is_empty() => continue,
-            IgnoreDirective { ref codes, .. } if codes.is_empty() => {
-                ("this ignore directive has no effect: it has no code", EXAMPLE_HELP)
-            }
-            IgnoreDirective { has_reason: false, .. } => {
-                ("this ignore directive has no effect: it has no reason", EXAMPLE_HELP)
-            }
-            _ => ("unused ignore directive: it matches no finding", "remove it"),
-        };
-        warnings.push(Diagnostic::warning(code::IGNORE_WITHOUT_EFFECT, message).at(ignore.location).help(help));
+        for token in &ignore.unknown_codes {
+            warnings.push(unknown_code_warning(token).at(ignore.location));
+        }
+        if !is_used && ignore.unknown_codes.is_empty() {
+            warnings.push(no_effect_warning(&ignore));
+        }
     }
     let is_kept = |finding: &&Diagnostic| finding_key(finding).is_none_or(|key| is_suppressed.get(&key) != Some(&true));
     findings.iter().filter(is_kept).chain(warnings.iter()).cloned().collect()
+}
+
+/// Returns the warning for a directive that suppresses no finding.
+fn no_effect_warning(ignore: &IgnoreDirective<'_>) -> Diagnostic {
+    let (message, help) = if ignore.codes.is_empty() {
+        ("this ignore directive has no effect: it has no code", EXAMPLE_HELP)
+    } else if ignore.has_reason {
+        ("unused ignore directive: it matches no finding", "remove it")
+    } else {
+        ("this ignore directive has no effect: it has no reason", EXAMPLE_HELP)
+    };
+    Diagnostic::warning(code::IGNORE_WITHOUT_EFFECT, message).at(ignore.location).help(help)
 }
 
 /// Returns the warning for a suppression that names no existing code.
@@ -86,10 +95,8 @@ fn parse_ignores(file: SourceId, text: &str) -> Vec<IgnoreDirective<'_>> {
             next_content_line = Some(line_span);
         }
         let is_comment = line.contains('#') && line.contains(IGNORE_COMMENT_MARKER);
-        let Some((before, rest)) = line.split_once(if is_comment { IGNORE_COMMENT_MARKER } else { IGNORE_ANNOTATION })
-        else {
-            continue;
-        };
+        let marker = if is_comment { IGNORE_COMMENT_MARKER } else { IGNORE_ANNOTATION };
+        let Some((before, rest)) = line.split_once(marker) else { continue };
         let document = || documents.get(documents.partition_point(|span| span.end <= line_span.start)).copied();
         let covered_span = if is_comment { next_content_line } else { document() };
         let location = Location { source: file, span: Span::new(start + before.len(), start + line.trim_end().len()) };
@@ -106,17 +113,21 @@ fn parse_directive(text: &str, span: Span, location: Location) -> IgnoreDirectiv
         IgnoreDirective { codes: Vec::new(), unknown_codes: Vec::new(), has_reason: false, span, location };
     let tokens = text.split([' ', '\t', ',', '，', ':', '：', '"', '\'', '\n', '\r']).filter(|token| !token.is_empty());
     for (index, token) in tokens.enumerate() {
-        let rmq_prefixed = token.split_at_checked("rmq".len()).filter(|(start, _)| start.eq_ignore_ascii_case("rmq"));
-        match find_code(token).filter(|_| index == 0 || token.starts_with(char::is_alphabetic)) {
-            Some(code) => ignore.codes.push(code),
-            None if rmq_prefixed.is_some_and(|(_, digits)| digits.parse::<u32>().is_ok()) => {
-                ignore.unknown_codes.push(token);
-            }
-            None => {
-                ignore.has_reason = true;
-                break;
-            }
+        let may_be_code = index == 0 || token.starts_with(char::is_alphabetic);
+        if may_be_code && let Some(code) = find_code(token) {
+            ignore.codes.push(code);
+        } else if has_code_syntax(token) {
+            ignore.unknown_codes.push(token);
+        } else {
+            ignore.has_reason = true;
+            break;
         }
     }
     ignore
+}
+
+/// Returns true for `RMQ`, in any case, followed by a number.
+fn has_code_syntax(token: &str) -> bool {
+    let Some((prefix, digits)) = token.split_at_checked("rmq".len()) else { return false };
+    prefix.eq_ignore_ascii_case("rmq") && digits.parse::<u32>().is_ok()
 }

@@ -151,24 +151,26 @@ pub(super) fn is_config(file_name: &str, text: &str) -> bool {
 /// Returns the server role that a standalone config file is for. If no key identifies the role, returns the first role
 /// for which most keys in the file are valid.
 pub fn standalone_config_role(file: &ConfigText) -> Option<Role> {
-    config_role(file).or_else(|| {
-        let content = file.text.value.trim_start();
-        let is_setting =
-            |line: &str| line.trim().is_empty() || line.trim_start().starts_with('#') || line.contains('=');
+    if let Some(role) = config_role(file) {
+        return Some(role);
+    }
+    let content = file.text.value.trim_start();
+    let is_properties_line =
+        |line: &str| line.trim().is_empty() || line.trim_start().starts_with('#') || line.contains('=');
+    let roles: &[Role] = if content.starts_with('{') {
         // Only proxies have a JSON config.
-        let roles: &[Role] = match content.starts_with('{') {
-            true => &[Role::Proxy],
-            false if content.lines().all(is_setting) => &[Role::Broker, Role::NameServer, Role::Controller],
-            false => &[],
-        };
+        &[Role::Proxy]
+    } else if content.lines().all(is_properties_line) {
+        &[Role::Broker, Role::NameServer, Role::Controller]
+    } else {
         // The input may be a large manifest file, which must not be parsed as a config.
-        let lines = if roles.is_empty() { Vec::new() } else { file.lines() };
-        let has_most_keys = |role: &Role| {
-            let known =
-                lines.iter().filter(|(_, key, _)| !versions_with(config_file_kind(*role), key).is_empty()).count();
-            known * 2 > lines.len()
-        };
-        roles.iter().copied().find(has_most_keys)
+        return None;
+    };
+    let entries = file.lines();
+    roles.iter().copied().find(|role| {
+        let is_valid_key = |key: &str| !versions_with(config_file_kind(*role), key).is_empty();
+        let valid_count = entries.iter().filter(|(_, key, _)| is_valid_key(key)).count();
+        valid_count * 2 > entries.len()
     })
 }
 

@@ -153,11 +153,14 @@ fn metadata_filetype(metadata: &Metadata) -> Filetype {
 }
 
 fn to_wasi_filetype(host_type: fs::FileType) -> Filetype {
-    match host_type {
-        host_type if host_type.is_dir() => wasi::FILETYPE_DIRECTORY,
-        host_type if host_type.is_file() => wasi::FILETYPE_REGULAR_FILE,
-        host_type if host_type.is_symlink() => wasi::FILETYPE_SYMBOLIC_LINK,
-        _ => wasi::FILETYPE_UNKNOWN,
+    if host_type.is_dir() {
+        wasi::FILETYPE_DIRECTORY
+    } else if host_type.is_file() {
+        wasi::FILETYPE_REGULAR_FILE
+    } else if host_type.is_symlink() {
+        wasi::FILETYPE_SYMBOLIC_LINK
+    } else {
+        wasi::FILETYPE_UNKNOWN
     }
 }
 

@@ -54,21 +54,7 @@ impl Host {
     pub(super) fn open(&self, dir_fd: u32, path: &[u8], open_flags: OpenFlags) -> Result<Descriptor, Errno> {
         let (preopen, target) = self.resolve(dir_fd, path)?;
         if open_flags.has_flag(wasi::OFLAGS_DIRECTORY) {
-            return match target {
-                ResolvedPath::Root(directory) if preopen.allows(Permission::WriteDirectory) => {
-                    descriptors::list_directory(directory, |_| true)
-                }
-                ResolvedPath::Root(directory) if preopen.allows(Permission::TempFiles) => {
-                    descriptors::list_directory(directory, atomic_write::is_temp_file)
-                }
-                ResolvedPath::Root(directory) if preopen.allows(Permission::ReadTree) => {
-                    descriptors::list_directory(directory, |_| true)
-                }
-                ResolvedPath::Descendant(directory) => descriptors::list_directory(&directory, |_| true),
-                _ => return Err(wasi::ERRNO_NOTCAPABLE),
-            }
-            .map(Descriptor::Directory)
-            .map_err(|error| errno::from_io_error(&error));
+            return open_directory(preopen, target);
         }
         let required_permission = if open_flags.requests_write() { Permission::Write } else { Permission::Read };
         let file = match target {
@@ -135,6 +121,24 @@ impl Host {
         };
         renamed.map_err(|error| errno::from_io_error(&error))
     }
+}
+
+/// Lists the entries of a directory that the permissions of `preopen` make visible.
+fn open_directory(preopen: &Preopen, target: ResolvedPath<'_>) -> Result<Descriptor, Errno> {
+    let entries = match target {
+        ResolvedPath::Root(directory) if preopen.allows(Permission::WriteDirectory) => {
+            descriptors::list_directory(directory, |_| true)
+        }
+        ResolvedPath::Root(directory) if preopen.allows(Permission::TempFiles) => {
+            descriptors::list_directory(directory, atomic_write::is_temp_file)
+        }
+        ResolvedPath::Root(directory) if preopen.allows(Permission::ReadTree) => {
+            descriptors::list_directory(directory, |_| true)
+        }
+        ResolvedPath::Descendant(directory) => descriptors::list_directory(&directory, |_| true),
+        _ => return Err(wasi::ERRNO_NOTCAPABLE),
+    };
+    entries.map(Descriptor::Directory).map_err(|error| errno::from_io_error(&error))
 }
 
 fn is_symlink(path: &Path) -> bool {

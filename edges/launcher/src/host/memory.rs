@@ -33,8 +33,10 @@ impl Memory<'_> {
     pub(super) fn read_iovecs(&self, offset: u32, count: u32) -> Result<Vec<(u32, u32)>, Errno> {
         let array = self.bytes(offset, count.checked_mul(IOVEC_BYTES).ok_or(wasi::ERRNO_INVAL)?)?;
         let (iovecs, _) = array.as_chunks::<{ IOVEC_BYTES as usize }>();
-        let decode_pointer_and_length = |[a, b, c, d, e, f, g, h]: &[u8; 8]| {
-            (u32::from_le_bytes([*a, *b, *c, *d]), u32::from_le_bytes([*e, *f, *g, *h]))
+        let decode_pointer_and_length = |&[p0, p1, p2, p3, l0, l1, l2, l3]: &[u8; 8]| {
+            let pointer = u32::from_le_bytes([p0, p1, p2, p3]);
+            let length = u32::from_le_bytes([l0, l1, l2, l3]);
+            (pointer, length)
         };
         Ok(iovecs.iter().map(decode_pointer_and_length).collect())
     }

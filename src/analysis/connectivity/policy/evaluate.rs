@@ -150,19 +150,18 @@ impl Policies {
     ) -> Decision<'_> {
         let labels = Cow::Owned(Labels::new());
         let client = Pod { namespace: to.namespace, labels, container: None, is_on_host_network: false };
-        match self.decide_egress(&client, Peer::Pod(to), port).and(self.decide_dns(&client)) {
-            Decision::Denied(policy) => {
-                let is_same_namespace = |other: &&Policy| other.identity.namespace == policy.namespace;
-                // A policy that selects Pods by label might select the client, and allow its egress.
-                let may_allow = |other: &Policy| {
-                    !is_empty(&other.selector) && other.egress.as_ref().is_some_and(|rules| !rules.is_empty())
-                };
-                let is_certain =
-                    self.spend_comparisons(self.all.len()) && !self.all.iter().filter(is_same_namespace).any(may_allow);
-                if is_certain { Decision::Denied(policy) } else { Decision::Unknown(policy) }
-            }
-            decision => decision,
+        let decision = self.decide_egress(&client, Peer::Pod(to), port).and(self.decide_dns(&client));
+        let Decision::Denied(policy) = decision else { return decision };
+        if !self.spend_comparisons(self.all.len()) {
+            return Decision::Unknown(policy);
         }
+        // A policy that selects Pods by label might select the client, and allow its egress.
+        let may_allow_client = |other: &Policy| {
+            let selects_by_label = !is_empty(&other.selector);
+            let has_egress_rules = other.egress.as_ref().is_some_and(|rules| !rules.is_empty());
+            other.identity.namespace == policy.namespace && selects_by_label && has_egress_rules
+        };
+        if self.all.iter().any(may_allow_client) { Decision::Unknown(policy) } else { Decision::Denied(policy) }
     }
 
     /// Decides a request from the policies that select its Pod. The connection is allowed if no policy isolates the
@@ -171,31 +170,39 @@ impl Policies {
         let pod = request.pod;
         let (mut isolating_policy, mut third_party_policy) = (None, None);
         let (mut best, mut sources) = (Match::No, Vec::new());
-        let mut is_certain = false;
+        let mut is_namespace_certain = false;
         for policy in self.candidate_policies(pod.namespace, &pod.labels) {
             if !self.spend_comparisons(comparison_cost(&policy.selector)) {
                 return Decision::Unknown(&policy.identity);
             }
             let rules = if request.is_ingress { &policy.ingress } else { &policy.egress };
-            let Some(rules) = rules.as_ref().filter(|_| policy.selector.matches(&pod.labels)) else { continue };
+            let Some(rules) = rules else { continue };
+            if !policy.selector.matches(&pod.labels) {
+                continue;
+            }
             if !policy.is_standard {
                 third_party_policy = Some(&policy.identity);
                 continue;
             }
             // The result is uncertain if the policy has a namespace and the workload has none: the workload may be
             // applied to a different namespace.
-            is_certain |= pod.namespace.is_some() || policy.identity.namespace.is_none();
+            is_namespace_certain |= pod.namespace.is_some() || policy.identity.namespace.is_none();
             isolating_policy = isolating_policy.or(Some(&policy.identity));
             for rule in rules {
                 best = best.max(self.match_rule(rule, request, &mut sources));
             }
         }
-        is_certain &= !pod.is_on_host_network;
-        match (third_party_policy, isolating_policy, best) {
-            (None, None, _) | (None, _, Match::Yes) => Decision::Allowed,
-            (None, Some(policy), Match::Some) if is_certain => Decision::Restricted(policy, sources),
-            (None, Some(policy), Match::No) if is_certain => Decision::Denied(policy),
-            (Some(policy), ..) | (None, Some(policy), _) => Decision::Unknown(policy),
+        if let Some(policy) = third_party_policy {
+            return Decision::Unknown(policy);
+        }
+        let Some(policy) = isolating_policy else { return Decision::Allowed };
+        // The network plugin decides whether policies apply to a `hostNetwork` Pod.
+        let is_isolation_certain = is_namespace_certain && !pod.is_on_host_network;
+        match best {
+            Match::Yes => Decision::Allowed,
+            Match::Some if is_isolation_certain => Decision::Restricted(policy, sources),
+            Match::No if is_isolation_certain => Decision::Denied(policy),
+            _ => Decision::Unknown(policy),
         }
     }
 
@@ -219,7 +226,9 @@ impl Policies {
                 return Match::Maybe;
             }
             let matched = self.match_peer(peer, request).min(port_match);
-            sources.extend((matched == Match::Some).then(|| to_allowed_source(peer)));
+            if matched == Match::Some {
+                sources.push(to_allowed_source(peer));
+            }
             best = best.max(matched);
         }
         best
@@ -238,15 +247,7 @@ impl Policies {
             (RulePeer::IpBlock { .. } | RulePeer::Pods { namespaces: None, pods: None }, _) => Match::Maybe,
             (RulePeer::Pods { .. }, Peer::External | Peer::Address) => Match::No,
             (RulePeer::Pods { namespaces, pods }, other) => {
-                let pods = pods.as_ref().filter(|selector| !is_empty(selector));
-                let by_labels = pods.map_or(Match::Yes, |selector| match other {
-                    Peer::Pod(pod) => selector.matches(&pod.labels).into(),
-                    Peer::Dns if selector.matches(&single_label("k8s-app", "kube-dns")) => Match::Yes,
-                    // The rule selects, in all namespaces, Pods whose labels have nothing to do with DNS.
-                    Peer::Dns if namespaces.as_ref().is_some_and(is_empty) && !mentions_dns(selector) => Match::No,
-                    Peer::Dns => Match::Maybe,
-                    _ => Match::Some,
-                });
+                let by_labels = match_pod_labels(pods.as_ref(), namespaces.as_ref(), other);
                 // Most network plugins treat traffic from a `hostNetwork` Pod as traffic from its node.
                 let is_node = matches!(other, Peer::Pod(pod) if pod.is_on_host_network);
                 let best_possible = if is_node { Match::Maybe } else { Match::Yes };
@@ -258,31 +259,23 @@ impl Policies {
     /// Matches a `namespaceSelector`; without one, a peer must be in the namespace of the policy.
     fn match_peer_namespace(&self, selector: Option<&Selector>, request: &Request<'_>) -> Match {
         let own_namespace = request.pod.namespace;
-        let name = match request.peer {
+        let peer_namespace = match request.peer {
             Peer::Pod(pod) => pod.namespace.or(own_namespace),
             Peer::Dns => Some("kube-system"),
             _ => own_namespace,
         };
-        match (selector, request.peer) {
-            (Some(selector), _) if is_empty(selector) => Match::Yes,
-            (None, Peer::OtherNamespace) => Match::No,
-            (None, Peer::Dns) => (own_namespace == name).into(),
-            (None, _) => (own_namespace.is_none() || own_namespace == name).into(),
-            // Some other namespace can match, unless the selector names only the Pod's own namespace.
-            (Some(selector), Peer::OtherNamespace) => {
-                let allows_only_own_namespace = |expression: &Expression| {
-                    let has_only_own = expression.values.iter().all(|value| Some(value.as_str()) == own_namespace);
-                    expression.key == NAMESPACE_NAME_LABEL && expression.operator == "In" && has_only_own
-                };
-                let names_own_namespace = own_namespace.is_some()
-                    && selector.labels.get(NAMESPACE_NAME_LABEL).map(String::as_str) == own_namespace;
-                if names_own_namespace || selector.expressions.iter().any(allows_only_own_namespace) {
-                    Match::No
-                } else {
-                    Match::Some
-                }
-            }
-            (Some(selector), _) => name.map_or(Match::Maybe, |name| self.namespace_matches(selector, name)),
+        let Some(selector) = selector else {
+            return match request.peer {
+                Peer::OtherNamespace => Match::No,
+                Peer::Dns => (own_namespace == peer_namespace).into(),
+                _ => (own_namespace.is_none() || own_namespace == peer_namespace).into(),
+            };
+        };
+        match request.peer {
+            _ if is_empty(selector) => Match::Yes,
+            Peer::OtherNamespace if selects_only_namespace(selector, own_namespace) => Match::No,
+            Peer::OtherNamespace => Match::Some,
+            _ => peer_namespace.map_or(Match::Maybe, |name| self.namespace_matches(selector, name)),
         }
     }
 
@@ -320,11 +313,9 @@ fn port_matches(rule: &RulePort, request: &Request<'_>) -> Match {
         (PortRange::Numbers(first, last), Some(port)) => (*first..=*last).contains(&i64::from(port)).into(),
         (PortRange::Name(name), _) if is_dns => (name == "dns").into(),
         (PortRange::Name(name), Some(port)) => {
-            let destination = match request.peer {
-                _ if request.is_ingress => request.pod,
-                Peer::Pod(pod) => pod,
-                _ => return Match::No,
-            };
+            // A named port refers to a container port of the destination Pod.
+            let destination_peer = if request.is_ingress { Peer::Pod(request.pod) } else { request.peer };
+            let Peer::Pod(destination) = destination_peer else { return Match::No };
             destination.container.map_or(Match::Maybe, |container| (container.named_port(name) == Some(port)).into())
         }
     }
@@ -336,10 +327,34 @@ fn single_label(key: &str, value: &str) -> Labels {
     labels
 }
 
+/// Matches the `podSelector` of a rule against a peer. An absent or empty selector matches every Pod.
+fn match_pod_labels(pod_selector: Option<&Selector>, namespace_selector: Option<&Selector>, peer: Peer<'_>) -> Match {
+    let Some(selector) = pod_selector.filter(|selector| !is_empty(selector)) else { return Match::Yes };
+    match peer {
+        Peer::Pod(pod) => selector.matches(&pod.labels).into(),
+        Peer::Dns if selector.matches(&single_label("k8s-app", "kube-dns")) => Match::Yes,
+        // The rule selects, in all namespaces, Pods whose labels have nothing to do with DNS.
+        Peer::Dns if namespace_selector.is_some_and(is_empty) && !may_select_dns(selector) => Match::No,
+        Peer::Dns => Match::Maybe,
+        _ => Match::Some,
+    }
+}
+
 /// Returns true if a selector may select the cluster DNS: a label contains `dns`, or it has `matchExpressions`.
-fn mentions_dns(selector: &Selector) -> bool {
+fn may_select_dns(selector: &Selector) -> bool {
     !selector.expressions.is_empty()
         || selector.labels.iter().any(|(key, value)| [key, value].iter().any(|text| text.contains("dns")))
+}
+
+/// Returns true if a `namespaceSelector` excludes every namespace other than `namespace` by name.
+fn selects_only_namespace(selector: &Selector, namespace: Option<&str>) -> bool {
+    let is_namespace = |name: &String| Some(name.as_str()) == namespace;
+    let lists_only_namespace = |expression: &Expression| {
+        let lists_names = expression.key == NAMESPACE_NAME_LABEL && expression.operator == "In";
+        lists_names && expression.values.iter().all(is_namespace)
+    };
+    selector.labels.get(NAMESPACE_NAME_LABEL).is_some_and(is_namespace)
+        || selector.expressions.iter().any(lists_only_namespace)
 }
 
 fn is_empty(selector: &Selector) -> bool {

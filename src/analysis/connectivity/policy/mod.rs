@@ -110,9 +110,11 @@ impl Policies {
         let keys = labels.iter().map(label_key).chain([String::new()]);
         let lists = keys.filter_map(|key| self.by_label.get(&key)).flat_map(move |by_namespace| {
             // A policy without a namespace may apply anywhere, and a Pod without one may be in any namespace.
-            let matching = namespace.map(|name| [by_namespace.get(&Some(name.to_owned())), by_namespace.get(&None)]);
-            let any = namespace.is_none().then(|| by_namespace.values());
-            matching.into_iter().flatten().flatten().chain(any.into_iter().flatten())
+            let (in_pod_namespace, without_namespace, in_any_namespace) = match namespace {
+                Some(name) => (by_namespace.get(&Some(name.to_owned())), by_namespace.get(&None), None),
+                None => (None, None, Some(by_namespace.values())),
+            };
+            in_pod_namespace.into_iter().chain(without_namespace).chain(in_any_namespace.into_iter().flatten())
         });
         lists.flatten().filter_map(|index| self.all.get(*index))
     }
@@ -142,21 +144,22 @@ impl Policy {
     /// Returns `None` for other kinds of object.
     fn new(Object { identity, node, .. }: &Object<'_>) -> Option<Self> {
         let spec = node.get("spec");
-        let selector = |field| spec?.get(field).and_then(Selector::from_node);
+        let selector_at = |field| spec?.get(field).and_then(Selector::from_node);
         let items = |field| spec.map_or(&[][..], |spec| spec.items(field));
         if identity.is_kind("networking.k8s.io", "NetworkPolicy") {
             let types = items("policyTypes");
+            let lists_type = |policy_type: &str| types.iter().any(|listed| listed.as_str() == Some(policy_type));
             // Without `policyTypes`, a policy restricts ingress, and restricts egress only if it has egress rules.
-            let rules_for = |policy_type: &str, is_default: bool, field, peers_field| {
-                let is_listed = types.iter().any(|listed| listed.as_str() == Some(policy_type));
-                let rules = items(field).iter().map(|rule| Rule::new(rule, peers_field));
-                (is_listed || (types.is_empty() && is_default)).then(|| rules.collect())
+            let restricts_ingress = types.is_empty() || lists_type("Ingress");
+            let restricts_egress = if types.is_empty() { !items("egress").is_empty() } else { lists_type("Egress") };
+            let read_rules = |field, peers_field| -> Vec<Rule> {
+                items(field).iter().map(|rule| Rule::new(rule, peers_field)).collect()
             };
             return Some(Self {
                 identity: identity.clone(),
-                selector: selector("podSelector").unwrap_or_default(),
-                ingress: rules_for("Ingress", true, "ingress", "from"),
-                egress: rules_for("Egress", !items("egress").is_empty(), "egress", "to"),
+                selector: selector_at("podSelector").unwrap_or_default(),
+                ingress: restricts_ingress.then(|| read_rules("ingress", "from")),
+                egress: restricts_egress.then(|| read_rules("egress", "to")),
                 is_standard: true,
             });
         }
@@ -167,7 +170,7 @@ impl Policy {
             return None;
         }
         // Drop the labels that Cilium matches on but Pods do not carry. An unreadable selector may select any Pod.
-        let mut selector = selector("endpointSelector").or_else(|| selector("selector")).unwrap_or_default();
+        let mut selector = selector_at("endpointSelector").or_else(|| selector_at("selector")).unwrap_or_default();
         selector.labels.retain(|key, _| !key.contains(':') && !key.starts_with("io."));
         selector.expressions.clear();
         let (ingress, egress) = (Some(Vec::new()), Some(Vec::new()));
@@ -186,13 +189,13 @@ impl Rule {
 impl RulePeer {
     fn new(node: &Node) -> Self {
         let selector = |field| node.get(field).and_then(Selector::from_node);
-        match node.get("ipBlock").and_then(|block| Some((block.get("cidr")?.scalar_to_string()?, block))) {
-            Some((cidr, block)) => Self::IpBlock {
-                cidr,
-                except: block.items("except").iter().filter_map(Node::scalar_to_string).collect(),
-            },
-            None => Self::Pods { namespaces: selector("namespaceSelector"), pods: selector("podSelector") },
+        if let Some(block) = node.get("ipBlock")
+            && let Some(cidr) = block.get("cidr").and_then(Node::scalar_to_string)
+        {
+            let except = block.items("except").iter().filter_map(Node::scalar_to_string).collect();
+            return Self::IpBlock { cidr, except };
         }
+        Self::Pods { namespaces: selector("namespaceSelector"), pods: selector("podSelector") }
     }
 }
 

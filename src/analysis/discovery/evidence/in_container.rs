@@ -81,18 +81,17 @@ pub(in crate::analysis::discovery) fn collect_from_container(
         collected.push(new_evidence(EvidenceKind::Entrypoint, Weight::Weak, Some(role), text, Some(field)));
     }
     for (_, port) in &container.ports {
-        let entry = ROLE_BY_PORT.iter().find(|(number, _)| *number == port.value);
-        let role_and_text = entry.map(|(_, role)| (*role, msg!("it declares port {}", port.value)));
-        collected.extend(role_and_text.map(|(role, text)| Evidence {
-            location: port.location,
-            ..new_evidence(EvidenceKind::Port, Weight::Weak, Some(role), text, None)
-        }));
+        if let Some((_, role)) = ROLE_BY_PORT.iter().find(|(number, _)| *number == port.value) {
+            let text = msg!("it declares port {}", port.value);
+            let evidence = new_evidence(EvidenceKind::Port, Weight::Weak, Some(*role), text, None);
+            collected.push(Evidence { location: port.location, ..evidence });
+        }
     }
     for name in ["ROCKETMQ_HOME", "NAMESRV_ADDR"] {
-        let text = msg!("it sets the environment variable `{}`", name);
-        let entry = env_entry(node, name);
-        collected
-            .extend(entry.map(|entry| new_evidence(EvidenceKind::Variable, Weight::Weak, None, text, Some(entry))));
+        if let Some(entry) = env_entry(node, name) {
+            let text = msg!("it sets the environment variable `{}`", name);
+            collected.push(new_evidence(EvidenceKind::Variable, Weight::Weak, None, text, Some(entry)));
+        }
     }
     collected.extend(name_evidence(&container.name, |name| msg!("the container is named `{}`", name), node));
     if !collected.iter().any(|evidence| evidence.sign == EvidenceKind::Name) {
@@ -104,21 +103,28 @@ pub(in crate::analysis::discovery) fn collect_from_container(
 /// Returns the roles that the first argument and `NODE_ROLE` select, each with a description and its YAML node. The
 /// entrypoint of newer official images reads the role from these two places.
 fn entrypoint_roles<'a>(container: &Container, node: view::Container<'a>) -> Vec<(Role, Message, &'a Node)> {
-    let role = |word: &str| match word {
+    let parse_role = |word: &str| match word {
         "nameserver" => Some(Role::NameServer),
         "broker" => Some(Role::Broker),
         "controller" => Some(Role::Controller),
         _ => None,
     };
+    let mut roles = Vec::new();
     // If the command starts a program directly, its arguments do not reach the entrypoint.
-    let first = container.start.entrypoint_words.first().filter(|_| container.start.programs.is_empty());
-    let argument =
-        first.and_then(|word| Some((role(word)?, msg!("its argument is `{}`", word), node.node().get("args")?)));
-    let from_env = env_entry(node, "NODE_ROLE").and_then(|entry| {
-        let word = entry.get("value").and_then(Node::as_str)?;
-        Some((role(word)?, msg!("`NODE_ROLE` is `{}`", word), entry))
-    });
-    argument.into_iter().chain(from_env).collect()
+    if container.start.programs.is_empty()
+        && let Some(word) = container.start.entrypoint_words.first()
+        && let Some(role) = parse_role(word)
+        && let Some(args) = node.node().get("args")
+    {
+        roles.push((role, msg!("its argument is `{}`", word), args));
+    }
+    if let Some(entry) = env_entry(node, "NODE_ROLE")
+        && let Some(word) = entry.get("value").and_then(Node::as_str)
+        && let Some(role) = parse_role(word)
+    {
+        roles.push((role, msg!("`NODE_ROLE` is `{}`", word), entry));
+    }
+    roles
 }
 
 fn env_entry<'a>(container: view::Container<'a>, name: &str) -> Option<&'a Node> {

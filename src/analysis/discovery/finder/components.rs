@@ -31,15 +31,14 @@ pub(super) fn identify_components(
     {
         let config = Config::Unknown("the RocketMQ operator generates it".into());
         let role = evidence.role.unwrap_or(Role::Broker);
-        let (evidence, mounted, can_read_mounted) = (vec![evidence], Vec::new(), false);
         components.push(DiscoveredComponent {
             role,
             workload: workload_index,
             container: None,
-            evidence,
+            evidence: vec![evidence],
             config,
-            mounted,
-            can_read_mounted,
+            mounted: Vec::new(),
+            can_read_mounted: false,
             program: None,
         });
     }
@@ -61,14 +60,12 @@ pub(super) fn identify_components(
             }),
             Verdict::Roles(roles) => {
                 container.resolve_environment(roles.first().copied().unwrap_or(Role::Broker), &workload, files);
-                let component = |role| new_component(role, workload_index, &container, &evidence, &workload, files);
-                let mounted_for =
-                    |role| mounted.iter().filter(move |(other, ..)| *other == role).map(|(_, file, _)| *file);
-                components.extend(
-                    roles
-                        .into_iter()
-                        .map(|role| DiscoveredComponent { mounted: mounted_for(role).collect(), ..component(role) }),
-                );
+                for role in roles {
+                    let mut component = new_component(role, workload_index, &container, &evidence, &workload, files);
+                    let files_for_role = mounted.iter().filter(|(file_role, ..)| *file_role == role);
+                    component.mounted = files_for_role.map(|(_, file, _)| *file).collect();
+                    components.push(component);
+                }
             }
         }
     }

@@ -91,13 +91,12 @@ impl Finder {
     fn add_object(&mut self, object_path: ObjectPath, origin: &Origin, object: &Object<'_>) {
         let identity = &object.identity;
         self.live.add(object);
-        // Remember each object with a beta `apiVersion`.
-        let version =
-            object.node.get("apiVersion").filter(|version| version.as_str().is_some_and(|text| text.contains("beta")));
-        self.betas.extend(version.and_then(|version| {
-            let name = version.as_str()?.to_owned();
-            Some((fact(name, &FieldPath::from(["apiVersion"]), version), identity.clone()))
-        }));
+        if let Some(field) = object.node.get("apiVersion")
+            && let Some(api_version) = field.as_str()
+            && api_version.contains("beta")
+        {
+            self.betas.push((fact(api_version.to_owned(), &FieldPath::from(["apiVersion"]), field), identity.clone()));
+        }
         if identity.is_kind("", "ConfigMap") || ConfigMap::lacks_kind(object.node) {
             self.maps.push((object_path, identity.clone()));
         } else if identity.is_kind("", "Service") {
@@ -134,18 +133,18 @@ impl Finder {
     /// Records an object as a candidate workload if one of its containers may run RocketMQ, or if it is a custom
     /// resource of the RocketMQ operator. Ignores any other object.
     fn add_workload(&mut self, object_path: ObjectPath, origin: &Origin, object: &Object<'_>) {
-        let pod = Workload::pod_template(object);
-        let managed = if pod.is_none() { OperatorManaged::from_object(object) } else { None };
+        let (template_path, template, managed) = if let Some((path, template)) = Workload::pod_template(object) {
+            (path, template, None)
+        } else {
+            let Some(managed) = OperatorManaged::from_object(object) else { return };
+            // An operator resource has Pod fields such as `volumes` directly in its spec, so it is its own template.
+            (object_path.path.clone(), object.node, Some(managed))
+        };
         let operator_evidence = managed.as_ref().map(|managed| resource_evidence(object, managed.role));
-        if pod.is_none() && operator_evidence.is_none() {
-            return;
-        }
-        // An operator resource has Pod fields such as `volumes` directly in its spec.
-        let (path, pod) = pod.unwrap_or((object_path.path.clone(), object.node));
-        let spec = PodSpec::new(pod.get("spec").unwrap_or(pod));
+        let spec = PodSpec::new(template.get("spec").unwrap_or(template));
         let volumes = volume::volumes(object.node, spec);
         let pod_context = PodContext { volumes: &volumes, workload: &object.identity.name, spec };
-        let containers_path = path.key("spec").key("containers");
+        let containers_path = template_path.key("spec").key("containers");
         let containers = spec
             .containers()
             .enumerate()
@@ -169,7 +168,7 @@ impl Finder {
             volumes.into_iter().filter(|volume| managed.is_none() || volume.config_maps().is_empty()).collect();
         self.workload_facts.insert(object_path.clone(), WorkloadFacts::new(object.node, spec));
         let mut workload =
-            Workload { variables: env_config_maps, ..Workload::new(object, object_path, pod, volumes, managed) };
+            Workload { variables: env_config_maps, ..Workload::new(object, object_path, template, volumes, managed) };
         workload.template = origin.template().map(str::to_owned);
         self.detail.clear_unused_fields(&mut workload, &mut containers);
         containers.shrink_to_fit();
@@ -234,15 +233,7 @@ impl Finder {
         for workload in &mut inventory.workloads {
             set_pvc_sizes(workload, &self.pvc_sizes);
         }
-        // Keep only the `ConfigMaps` that the remaining workloads read, and list those that none of them mounts.
-        let by_read_map = index_by_config_map(inventory.workloads.iter());
-        let by_mounted_map = index_by_mounted_map(inventory.workloads.iter());
-        let is_used: Vec<bool> = config_maps.iter().map(|map| is_referenced(&by_read_map, &map.identity)).collect();
-        inventory.config_maps = config_maps;
-        inventory.retain_config_maps(&is_used);
-        let is_unmounted = |(_, identity): &&(ObjectPath, Identity)| !is_referenced(&by_mounted_map, identity);
-        inventory.unmounted =
-            self.maps.iter().filter(is_unmounted).map(|(object_path, _)| object_path.clone()).collect();
+        inventory.keep_used_config_maps(config_maps, &self.maps);
         inventory.record_restart_loss_reasons();
         inventory
     }
@@ -306,6 +297,19 @@ fn set_pvc_sizes(workload: &mut Workload, pvc_sizes: &PvcSizes) {
 }
 
 impl Inventory {
+    /// Stores those of `config_maps` that a workload reads. Lists in `unmounted` those of `all_maps` that no workload
+    /// mounts.
+    fn keep_used_config_maps(&mut self, config_maps: Vec<ConfigMap>, all_maps: &[(ObjectPath, Identity)]) {
+        let readers = index_by_config_map(self.workloads.iter());
+        let is_used: Vec<bool> = config_maps.iter().map(|map| is_referenced(&readers, &map.identity)).collect();
+        self.config_maps = config_maps;
+        self.retain_config_maps(&is_used);
+
+        let mounters = index_by_mounted_map(self.workloads.iter());
+        let unmounted = all_maps.iter().filter(|(_, identity)| !is_referenced(&mounters, identity));
+        self.unmounted = unmounted.map(|(object_path, _)| object_path.clone()).collect();
+    }
+
     /// Stores in each workload's `loss` the reason why a restart can lose its data, if there is one.
     fn record_restart_loss_reasons(&mut self) {
         let loss_reason = |workload: &Workload| {
@@ -320,13 +324,13 @@ impl Inventory {
     /// Drops the `ConfigMaps` that no component uses, and renumbers the references to the rest. `is_used` has one entry
     /// for each element of `config_maps`.
     fn retain_config_maps(&mut self, is_used: &[bool]) {
-        let mut kept_count: usize = 0;
-        let new_index = |is_kept: &bool| {
-            let index = kept_count;
-            kept_count += usize::from(*is_kept);
-            index
-        };
-        let new_indexes: Vec<usize> = is_used.iter().map(new_index).collect();
+        // The new index of a `ConfigMap` is the number of used ones before it.
+        let mut new_indexes: Vec<usize> = Vec::with_capacity(is_used.len());
+        let mut used_count = 0;
+        for is_map_used in is_used {
+            new_indexes.push(used_count);
+            used_count += usize::from(*is_map_used);
+        }
         for component in &mut self.parts {
             let config_files = match &mut component.config {
                 Config::Files(files) => files.as_mut_slice(),

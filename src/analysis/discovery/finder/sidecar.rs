@@ -22,15 +22,20 @@ pub(super) fn excluded_roles(containers: &[Container]) -> Vec<Vec<Role>> {
     }
     let excluded = |container: &Container| {
         let has_rocketmq_image = container.evidence.iter().any(|evidence| evidence.sign == EvidenceKind::Image);
-        match (has_rocketmq_image, container.start.has_command) {
-            // A container whose command starts a RocketMQ program is not a sidecar.
-            _ if !container.start.programs.is_empty() => Vec::new(),
-            _ if is_exporter(container) && containers.len() > 1 => SERVER_ROLES.into(),
-            // Without a command, the entrypoint of a RocketMQ image can start a server.
-            (true, false) => Vec::new(),
+        let starts_rocketmq_program = !container.start.programs.is_empty();
+        if starts_rocketmq_program {
+            // This container is a server, not a sidecar.
+            Vec::new()
+        } else if is_exporter(container) && containers.len() > 1 {
+            SERVER_ROLES.into()
+        } else if !has_rocketmq_image {
+            strong_roles.clone()
+        } else if container.start.has_command {
             // If two containers have the same image, only the command shows which one is the server.
-            (true, true) => command_roles.clone(),
-            (false, _) => strong_roles.clone(),
+            command_roles.clone()
+        } else {
+            // Without a command, the entrypoint of a RocketMQ image can start a server.
+            Vec::new()
         }
     };
     containers.iter().map(excluded).collect()

@@ -104,11 +104,8 @@ impl InventoryIndex {
         let mut large_groups = std::mem::take(&mut index.large_groups);
         large_groups.prune_and_find_selectors(|namespace, selector| {
             let candidates = index.workloads.get(namespace.as_deref(), [index.rarest_label_key(&selector.labels)]);
-            candidates
-                .filter(|position| {
-                    inventory.workloads.get(*position).is_some_and(|workload| selector.matches(&workload.labels))
-                })
-                .count()
+            let workloads = candidates.filter_map(|position| inventory.workloads.get(position));
+            workloads.filter(|workload| selector.matches(&workload.labels)).count()
         });
         index.large_groups = large_groups;
         // Workloads with the same namespace and selector match the same Pods, so count those Pods only once.
@@ -173,10 +170,13 @@ impl InventoryIndex {
                 self.components_by_mounted_file.add(None, &file_key(*file), position);
             }
         }
-        let workload = inventory.workload(component).filter(|_| component.role == Role::Broker);
-        if let Some((workload, group)) = workload.zip(inventory.broker_group_key(component).ok())
-            && seen_group_members.insert(format!("{} {group}", workload.identity.key()))
-        {
+        if component.role != Role::Broker {
+            return;
+        }
+        let Some(workload) = inventory.workload(component) else { return };
+        let Ok(group) = inventory.broker_group_key(component) else { return };
+        let is_new_member = seen_group_members.insert(format!("{} {group}", workload.identity.key()));
+        if is_new_member {
             self.groups.add(namespace_of(&workload.identity), &group, component.workload);
             self.large_groups.add(workload, &group);
         }
@@ -191,11 +191,12 @@ impl InventoryIndex {
         selector: &Selector,
     ) -> SelectedPodIndexes {
         let mut selection = SelectedPodIndexes::default();
-        for (position, other) in self.selected_workloads(inventory, workload, selector) {
-            selection.first = selection.first.or(Some(position));
-            selection.other =
-                selection.other.or_else(|| (other.selector.as_ref() != Some(selector)).then_some(position));
-            selection.pods = selection.pods.saturating_add(other.count());
+        for (position, selected) in self.selected_workloads(inventory, workload, selector) {
+            selection.first.get_or_insert(position);
+            if selected.selector.as_ref() != Some(selector) {
+                selection.other.get_or_insert(position);
+            }
+            selection.pods = selection.pods.saturating_add(selected.count());
         }
         selection
     }

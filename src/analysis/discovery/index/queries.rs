@@ -145,11 +145,11 @@ impl Inventory {
 
     /// Returns a NodePort or `LoadBalancer` Service for the workload. Prefers one that selects only the Pod `ordinal`.
     pub fn external_service<'a>(&'a self, workload: &'a Workload, ordinal: u32) -> Option<&'a Service> {
-        let external = |keys| self.selecting_services(&self.index().external, workload, keys);
-        let mut per_pod = external(vec![label_key(POD_NAME, &workload.identity.name)]);
-        per_pod
-            .find(|service| service.ordinal(workload) == Some(ordinal))
-            .or_else(|| external(lookup_keys(workload)).next())
+        let external_services = |keys| self.selecting_services(&self.index().external, workload, keys);
+        // A Service that selects one Pod is indexed under the Pod name label, with the workload's name as the value.
+        let mut per_pod_services = external_services(vec![label_key(POD_NAME, &workload.identity.name)]);
+        let for_this_pod = per_pod_services.find(|service| service.ordinal(workload) == Some(ordinal));
+        for_this_pod.or_else(|| external_services(lookup_keys(workload)).next())
     }
 
     /// Finds an Ingress that routes to the workload's Pods, and returns the name of its backend Service.

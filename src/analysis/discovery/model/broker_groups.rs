@@ -70,13 +70,14 @@ impl BrokerGroups {
         let mut groups: BTreeMap<usize, Known<Vec<Group>>> = BTreeMap::new();
         groups.extend(brokers.map(|(index, _)| (index, Ok(Vec::new()))));
         for mut pods in builder.groups {
-            // Move the master to the front.
-            if let Some(master) = pods.iter().position(|pod| !pod.is_replica) {
-                pods.get_mut(..=master).unwrap_or_default().rotate_right(1);
+            if let Some(master_index) = pods.iter().position(|pod| !pod.is_replica) {
+                let master = pods.remove(master_index);
+                pods.insert(0, master);
             }
-            let groups_of_master = pods.first().and_then(|first| groups.get_mut(&first.component)?.as_mut().ok());
-            if let Some(groups_of_master) = groups_of_master {
-                groups_of_master.push(build_group(inventory, &pods, &node_usage));
+            if let Some(first_pod) = pods.first()
+                && let Some(Ok(groups_of_component)) = groups.get_mut(&first_pod.component)
+            {
+                groups_of_component.push(build_group(inventory, &pods, &node_usage));
             }
         }
         groups.extend(unknown.into_iter().map(|(index, reason)| (index, Err(reason))));
@@ -152,11 +153,8 @@ impl<'a> GroupBuilder<'a> {
                 by_config.entry(format!("{:?}", broker.component.mounted)).or_default().push(broker);
             }
             for (files, brokers) in by_config {
-                let mut ids = BTreeSet::new();
-                let has_distinct_id = |broker: &UnnamedBroker<'_>| {
-                    broker.component.env_setting("brokerId").is_some_and(|id| ids.insert(id.to_owned()))
-                };
-                if !is_single_pod && !brokers.iter().all(has_distinct_id) {
+                let can_be_grouped = is_single_pod || have_distinct_broker_ids(&brokers);
+                if !can_be_grouped {
                     unknown.extend(brokers.into_iter().map(|broker| (broker.index, broker.reason)));
                     continue;
                 }
@@ -173,6 +171,13 @@ impl<'a> GroupBuilder<'a> {
     }
 }
 
+/// Returns true if each broker sets a `brokerId` in its environment, and no two set the same one.
+fn have_distinct_broker_ids(brokers: &[UnnamedBroker<'_>]) -> bool {
+    let mut ids = BTreeSet::new();
+    ids.extend(brokers.iter().filter_map(|broker| broker.component.env_setting("brokerId")).map(str::to_owned));
+    ids.len() == brokers.len()
+}
+
 /// Builds a broker group from its Pods, which start with the master. Determines its name, its nodes, and whether its
 /// Pods run on separate nodes.
 fn build_group(inventory: &Inventory, pods: &[BrokerPod<'_>], node_usage: &BrokerPodsPerNode<'_>) -> Group {
@@ -184,8 +189,9 @@ fn build_group(inventory: &Inventory, pods: &[BrokerPod<'_>], node_usage: &Broke
     let first = pods.first();
     let is_single_pod = pods.len() <= 1;
     let name = first.map(|first| {
-        let uses_workload_name =
-            first.workload.pods() == 1 || pods.iter().filter(|pod| pod.component == first.component).count() > 1;
+        // A workload that has only one of its Pods in this group spans several groups, so its name would be ambiguous.
+        let pods_in_first_component = pods.iter().filter(|pod| pod.component == first.component).count();
+        let uses_workload_name = first.workload.pods() == 1 || pods_in_first_component > 1;
         if uses_workload_name { first.workload.identity.name.clone() } else { first.workload.pod_name(first.ordinal) }
     });
     // `is_apart` means that the Pods run on separate nodes. `circle` is the group's anti-affinity key.
@@ -196,7 +202,10 @@ fn build_group(inventory: &Inventory, pods: &[BrokerPod<'_>], node_usage: &Broke
         nodes: nodes.unwrap_or_default(),
         circle: anti_affinity_key,
     };
-    if let Some(first) = first.filter(|first| pods.iter().all(|pod| pod.component == first.component)) {
+    // The node affinity of a workload applies to the group only if all Pods of the group belong to that workload.
+    if let Some(first) = first
+        && pods.iter().all(|pod| pod.component == first.component)
+    {
         pod_group.restrict_to_nodes(inventory.allowed_nodes(first.workload));
     }
     Group { pod_group, distinct_ids: pods.iter().map(|pod| u32::from(pod.has_distinct_id)).sum() }
@@ -223,18 +232,16 @@ impl<'a> BrokerPodsPerNode<'a> {
     /// Returns the anti-affinity key of a broker group. Two Pods never share a node if their groups have the same key.
     /// Returns `None` if nothing keeps `pods` on separate nodes. `nodes` holds their nodes if all are pinned.
     fn anti_affinity_key(&self, pods: &[BrokerPod<'_>], nodes: Option<&[String]>) -> Option<String> {
-        // Each Pod is pinned to a node that has no other broker Pod.
-        if nodes.is_some_and(|nodes| nodes.iter().all(|node| self.nodes.get(node.as_str()) == Some(&1))) {
+        let has_one_broker_pod = |node: &String| self.nodes.get(node.as_str()) == Some(&1);
+        if nodes.is_some_and(|nodes| nodes.iter().all(has_one_broker_pod)) {
             return Some("node".to_owned());
         }
         // Pods never share a node if each one matches a selector and has required anti-affinity to it (`apart`).
-        let workload = pods.first()?.workload;
-        let is_shared = |selector: &&Selector| {
-            let is_exclusive =
-                |pod: &BrokerPod<'_>| pod.workload.apart.contains(selector) && selector.matches(&pod.workload.labels);
-            pods.iter().all(is_exclusive)
+        let matches_and_avoids = |pod: &BrokerPod<'_>, selector: &Selector| {
+            selector.matches(&pod.workload.labels) && pod.workload.apart.contains(selector)
         };
-        let selector = workload.apart.iter().find(is_shared)?;
+        let workload = pods.first()?.workload;
+        let selector = workload.apart.iter().find(|selector| pods.iter().all(|pod| matches_and_avoids(pod, selector)))?;
         Some(format!("{:?} {selector:?}", workload.identity.namespace))
     }
 }

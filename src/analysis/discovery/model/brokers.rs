@@ -3,7 +3,7 @@
 use std::net::Ipv4Addr;
 
 use super::{ModelBuilder, broker_groups, operator, replica_count_fact, replication_mode, workload_fact};
-use crate::analysis::discovery::{ConfigEntries, DiscoveredComponent, Image, Workload};
+use crate::analysis::discovery::{ConfigEntries, DiscoveredComponent, Image, LargeGroup, Workload};
 use crate::cluster::model::{Brokers, Known, WriteQuorum};
 use crate::cluster::{Advertised, ConfigEntry, Fact, KnownKeys, Role};
 use crate::diagnostic::msg;
@@ -24,16 +24,21 @@ impl ModelBuilder<'_> {
         }
         let image = component.container.as_ref().and_then(|container| container.image.as_ref());
         let version = self.version(workload, image);
-        let (config, large_group) = (self.config(component), self.inventory.large_group(workload));
+        let config = self.config(component);
+        let settings = effective_settings(component, &config);
+        // A large group is summarized, so its other workloads are not listed.
+        let large_group = self.inventory.large_group(workload);
         let members =
             if large_group.is_some() { Ok(vec![workload]) } else { self.inventory.replica_workloads(workload) };
-        let settings = effective_settings(component, &config);
+        let pod_count = |members: &[&Workload]| match large_group {
+            Some(group) => group.pods,
+            None => members.iter().map(|member| member.count()).sum(),
+        };
         let groups = self.broker_groups.groups(index);
         let own_groups = groups.as_deref().unwrap_or_default();
-        let largest_group_by = |size: fn(&broker_groups::Group) -> u32| own_groups.iter().map(size).max().unwrap_or(0);
-        let sum_pods = |members: &[&Workload]| members.iter().map(|member| member.count()).sum();
-        let pod_count = |members: &[&Workload]| large_group.map_or_else(|| sum_pods(members), |group| group.pods);
-        let replica_count = members.as_deref().map_or(0, pod_count).max(largest_group_by(|group| group.distinct_ids));
+        let max_distinct_ids = own_groups.iter().map(|group| group.distinct_ids).max().unwrap_or(0);
+        let max_group_size = own_groups.iter().map(broker_groups::Group::size).max().unwrap_or(0);
+        let replica_count = members.as_deref().map_or(0, pod_count).max(max_distinct_ids);
         let mode = settings.as_ref().map(|settings| replication_mode(settings, replica_count));
         let mode = match (mode, &groups) {
             // If the broker groups are unknown, these brokers may have replicas, so the mode is unknown too.
@@ -47,7 +52,7 @@ impl ModelBuilder<'_> {
                 let is_v5 = version.as_ref().map(|version| version.is_v5()).map_err(Clone::clone);
                 // The write quorum depends on the group size, so it is unknown if the groups are unknown.
                 groups.as_ref().map_err(Clone::clone)?;
-                write_quorum(&settings?, mode, largest_group_by(broker_groups::Group::size), is_v5)
+                write_quorum(&settings?, mode, max_group_size, is_v5)
             }),
             teams: own_groups.iter().map(|group| group.pod_group.clone()).collect(),
             unknown_teams: groups.err(),
@@ -57,13 +62,7 @@ impl ModelBuilder<'_> {
             config: config.map(|config| config.0),
             replicas: members.clone().map(|members| replica_count_fact(workload, pod_count(&members))),
             anti_affinity: members.map(|members| {
-                let group_selector = large_group.map(|large_group| large_group.selector.as_ref());
-                let is_covered = |selector| workload.apart.iter().any(|rule| rule.covers(selector));
-                let avoids =
-                    |member: &&Workload| workload.has_anti_affinity(member) || cannot_share_node(workload, member);
-                let is_apart =
-                    group_selector.map_or_else(|| members.iter().all(avoids), |exact| exact.is_some_and(is_covered));
-                let value = if is_apart { AntiAffinity::Required } else { AntiAffinity::None };
+                let value = group_anti_affinity(workload, &members, large_group);
                 workload_fact(workload, value, "spec.template.spec.affinity", workload.affinity)
             }),
             store: self.store_persistence(component, workload),
@@ -89,17 +88,22 @@ impl ModelBuilder<'_> {
     /// Returns the RocketMQ version from the image tag. An unofficial image falls back to the version label of `rmq`.
     fn version(&self, workload: &Workload, image: Option<&Fact<Image>>) -> Known<Fact<Version>> {
         let image = image.ok_or("its container has no image")?;
-        let version =
-            image.version().or_else(|| self.inventory.rendered_version(workload).filter(|_| !image.is_official()));
-        Ok(image.with(version.ok_or("the image tag contains no version")?))
+        let version = if image.is_official() {
+            image.version()
+        } else {
+            image.version().or_else(|| self.inventory.rendered_version(workload))
+        };
+        let version = version.ok_or("the image tag contains no version")?;
+        Ok(image.with(version))
     }
 
     /// Returns the size in bytes of the broker's store PVC. If the store volume is unknown, uses the most likely one.
     fn claim_size(&self, component: &DiscoveredComponent) -> Option<Fact<u64>> {
-        let likely = || self.inventory.workload(component)?.volume(self.inventory.likely_store(component)?);
-        let volume = match self.inventory.store_volume(component) {
-            Ok((_, volume)) => volume,
-            Err(_) => likely(),
+        let volume = if let Ok((_, store_volume)) = self.inventory.store_volume(component) {
+            store_volume
+        } else {
+            let likely_mount = self.inventory.likely_store(component)?;
+            self.inventory.workload(component)?.volume(likely_mount)
         };
         volume?.claim_size.clone()
     }
@@ -114,6 +118,18 @@ fn cannot_share_node(workload: &Workload, other: &Workload) -> bool {
     workload.node.is_some() && other.node.is_some() && workload.node != other.node
 }
 
+/// Returns `Required` if the Pods of `workload` never share a node with another Pod of their broker group. `members`
+/// lists the workloads of the group, unless `large_group` summarizes them.
+fn group_anti_affinity(workload: &Workload, members: &[&Workload], large_group: Option<&LargeGroup>) -> AntiAffinity {
+    let uses_separate_nodes = if let Some(group) = large_group {
+        let avoided_selectors = &workload.apart;
+        group.selector.as_ref().is_some_and(|selector| avoided_selectors.iter().any(|avoided| avoided.covers(selector)))
+    } else {
+        members.iter().all(|member| workload.has_anti_affinity(member) || cannot_share_node(workload, member))
+    };
+    if uses_separate_nodes { AntiAffinity::Required } else { AntiAffinity::None }
+}
+
 /// Returns a broker's config entries. `brokerId` and `brokerRole` from environment variables override the config file.
 fn effective_settings(component: &DiscoveredComponent, config: &Known<ConfigEntries>) -> Known<ConfigEntries> {
     let env_value =
@@ -121,14 +137,14 @@ fn effective_settings(component: &DiscoveredComponent, config: &Known<ConfigEntr
     let from_env = ["brokerId", "brokerRole"].into_iter().filter_map(|key| Some((key, component.env_setting(key)?)));
     let from_env: Vec<ConfigEntry> =
         from_env.map(|(key, value)| ConfigEntry { key: env_value(key), value: env_value(value) }).collect();
-    match config {
-        Err(reason) if from_env.is_empty() => Err(reason.clone()),
-        config => {
-            let file = config.iter().flat_map(|config| config.iter());
-            let file = file.filter(|entry| from_env.iter().all(|other| other.key.value != entry.key.value)).cloned();
-            Ok(ConfigEntries(file.chain(from_env.clone()).collect()))
-        }
-    }
+    let from_file: &[ConfigEntry] = match config {
+        Ok(entries) => entries.0.as_slice(),
+        Err(reason) if from_env.is_empty() => return Err(reason.clone()),
+        Err(_) => &[],
+    };
+    let is_overridden = |entry: &ConfigEntry| from_env.iter().any(|variable| variable.key.value == entry.key.value);
+    let kept = from_file.iter().filter(|entry| !is_overridden(entry));
+    Ok(ConfigEntries(kept.chain(&from_env).cloned().collect()))
 }
 
 /// Returns how many replicas acknowledge a write. A synchronous master waits for one slave in 4.x, and for

@@ -70,19 +70,21 @@ impl ModelBuilder<'_> {
 
     /// Counts the name servers per namespace. All name servers in a namespace are assumed to serve one cluster.
     fn name_server_counts<'p>(&self, name_servers: impl Iterator<Item = &'p DiscoveredComponent>) -> Vec<Fact<u32>> {
-        let (mut counts, mut positions): (Vec<Fact<u32>>, BTreeMap<String, usize>) = (Vec::new(), BTreeMap::new());
+        let mut totals: Vec<Fact<u32>> = Vec::new();
+        let mut index_by_namespace: BTreeMap<String, usize> = BTreeMap::new();
         for component in name_servers {
             let Some(workload) = self.inventory.workload(component) else { continue };
             // Without `replicas`, an autoscaler or the number of nodes sets the Pod count, so treat it as unlimited.
             let count = workload.replicas.as_ref().map_or(u32::MAX, |replicas| replicas.value);
-            // The position of this namespace in `counts`. A new namespace gets the next free position.
-            let index = *positions.entry(format!("{:?}", workload.identity.namespace)).or_insert(counts.len());
-            match counts.get_mut(index) {
-                Some(all) => all.value = all.value.saturating_add(count),
-                None => counts.push(replica_count_fact(workload, count)),
+            let namespace = format!("{:?}", workload.identity.namespace);
+            if let Some(total) = index_by_namespace.get(&namespace).and_then(|index| totals.get_mut(*index)) {
+                total.value = total.value.saturating_add(count);
+            } else {
+                index_by_namespace.insert(namespace, totals.len());
+                totals.push(replica_count_fact(workload, count));
             }
         }
-        counts
+        totals
     }
 
     /// Returns the RocketMQ controllers that a component runs, either standalone or embedded in name servers.
@@ -116,34 +118,41 @@ impl ModelBuilder<'_> {
 
     /// Returns the broker groups. Workloads that list the same DLedger peers are merged into one group.
     fn build_broker_groups<'p>(&self, brokers: impl Iterator<Item = &'p DiscoveredComponent>) -> Vec<Group> {
-        let (mut groups, mut positions): (Vec<Group>, BTreeMap<String, usize>) = (Vec::new(), BTreeMap::new());
+        let mut groups: Vec<Group> = Vec::new();
+        let mut index_by_key: BTreeMap<String, usize> = BTreeMap::new();
         for component in brokers {
-            // Skip brokers that read the image's default `broker.conf`: a separate lint rule reports them.
-            let is_user_file = |files: &[FileId]| !files.contains(&FileId::SHIPPED);
-            let workload = self
-                .inventory
-                .workload(component)
-                .filter(|_| matches!(&component.config, Config::Files(files) if is_user_file(files)));
-            let group = workload.and_then(|workload| build_broker_group(workload, &self.config(component).ok()?));
-            let Some(mut group) = group else { continue };
-            // `repeated` is the number of Pods that register with the same `brokerName` and `brokerId`.
-            let repeated = workload.filter(|workload| self.inventory.has_duplicate_identity(component, workload));
-            group.repeated = repeated.map(|workload| replica_count_fact(workload, workload.count()));
+            let Some(group) = self.configured_group(component) else { continue };
             // A group is identified by its name servers (`registry`), its name and its DLedger peers.
             let key = format!("{} {} {:?}", group.registry, group.name.value, group.peers.as_deref());
-            // Merge only into a DLedger group that has none of these member IDs yet.
-            let existing = positions.get(&key).and_then(|index| groups.get_mut(*index)).filter(|existing| {
-                let is_new = |member: &Member| existing.members.iter().all(|other| other.id != member.id);
-                group.peers.is_some() && group.members.iter().all(is_new)
-            });
-            if let Some(existing) = existing {
+            let is_dledger = group.peers.is_some();
+            if is_dledger
+                && let Some(existing) = index_by_key.get(&key).and_then(|index| groups.get_mut(*index))
+                && !share_member_id(existing, &group)
+            {
                 existing.members.extend(group.members);
             } else {
-                positions.insert(key, groups.len());
+                index_by_key.insert(key, groups.len());
                 groups.push(group);
             }
         }
         groups
+    }
+
+    /// Returns the broker group that a component's config files define. Returns `None` for brokers that read the
+    /// image's default `broker.conf`, because a separate lint rule reports them.
+    fn configured_group(&self, component: &DiscoveredComponent) -> Option<Group> {
+        let Config::Files(files) = &component.config else { return None };
+        if files.contains(&FileId::SHIPPED) {
+            return None;
+        }
+        let workload = self.inventory.workload(component)?;
+        let config = self.config(component).ok()?;
+        let mut group = build_broker_group(workload, &config)?;
+        if self.inventory.has_duplicate_identity(component, workload) {
+            // All Pods of the workload register with the same `brokerName` and `brokerId`.
+            group.repeated = Some(replica_count_fact(workload, workload.count()));
+        }
+        Some(group)
     }
 
     fn config(&self, component: &DiscoveredComponent) -> Known<ConfigEntries> {
@@ -154,12 +163,11 @@ impl ModelBuilder<'_> {
     /// reads them from that resource.
     fn build_container(&self, component: &DiscoveredComponent) -> Option<Container> {
         let workload = self.inventory.workload(component)?;
-        let memory = component
-            .container
-            .as_ref()
-            .map(|container| &container.memory)
-            .or(workload.operated.as_ref().map(|managed| &managed.memory));
-        Some(Container { name: workload.identity.to_string(), role: component.role, memory: memory?.clone() })
+        let memory = match &component.container {
+            Some(container) => &container.memory,
+            None => &workload.operated.as_ref()?.memory,
+        };
+        Some(Container { name: workload.identity.to_string(), role: component.role, memory: memory.clone() })
     }
 
     /// Returns the size limit of the log volume of a name server or broker, if it has one.
@@ -176,10 +184,12 @@ impl ModelBuilder<'_> {
     /// externally.
     fn build_console(&self, component: &DiscoveredComponent) -> Option<Console> {
         let workload = self.inventory.workload(component)?;
-        let service = self.inventory.services_of(workload).find_map(Service::external_exposure);
-        let is_outside = service.or_else(|| self.inventory.ingress_to(workload))?.with(true);
-        let is_guarded = component.container.as_ref()?.asks_for_login || self.inventory.may_require_login(component);
-        Some(Console { is_outside, is_guarded })
+        let service_exposure = self.inventory.services_of(workload).find_map(Service::external_exposure);
+        let exposure = service_exposure.or_else(|| self.inventory.ingress_to(workload))?;
+        let container = component.container.as_ref()?;
+        let requires_login = container.asks_for_login || self.inventory.may_require_login(component);
+        // `is_outside` keeps the location of the field that exposes the dashboard, for use in diagnostics.
+        Some(Console { is_outside: exposure.with(true), is_guarded: requires_login })
     }
 }
 
@@ -197,25 +207,31 @@ fn replication_mode(config: &ConfigEntries, replicas: u32) -> Mode {
     }
 }
 
-/// Returns the Pods of a name server or proxy workload. Preferred or required anti-affinity sets `is_apart`. Only
-/// required anti-affinity sets `circle`, which is the anti-affinity key.
+/// Returns the Pods of a name server or proxy workload. They count as being on separate nodes even if their
+/// anti-affinity is only preferred, unless Pod affinity forces them onto one node.
 fn stateless_pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
     let mut group = pod_group(inventory, workload);
-    group.circle = group.is_apart.then(|| workload.identity.key());
-    group.is_apart |= workload.has_any_anti_affinity(workload) && !inventory.is_colocated(workload);
+    let requires_separate_nodes = group.is_apart;
+    if requires_separate_nodes {
+        // Only required anti-affinity gives the group an anti-affinity key.
+        group.circle = Some(workload.identity.key());
+    } else {
+        group.is_apart = workload.has_any_anti_affinity(workload) && !inventory.is_colocated(workload);
+    }
     group.restrict_to_nodes(inventory.allowed_nodes(workload));
     group
 }
 
-/// Returns the Pods of a workload. `nodes` is filled only if every Pod is pinned to a node. `is_apart` is true if
-/// anti-affinity requires separate nodes. The anti-affinity key (`circle`) is left unset.
+/// Returns the Pods of a workload and their placement. Lists their nodes only if every Pod is pinned to a node.
 fn pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
     let nodes = (0..workload.pods()).map_while(|ordinal| inventory.node_of(workload, ordinal).map(str::to_owned));
     let mut group = PodGroup {
         name: workload.identity.name.clone(),
         pods: (0..workload.pods()).map(|ordinal| workload.pod_name(ordinal)).collect(),
         nodes: nodes.collect(),
+        // Anti-affinity to its own labels puts each Pod of the workload on a separate node.
         is_apart: workload.has_anti_affinity(workload),
+        // The anti-affinity key, which the caller sets if it needs one.
         circle: None,
     };
     if group.nodes.len() < group.pods.len() {
@@ -225,23 +241,32 @@ fn pod_group(inventory: &Inventory, workload: &Workload) -> PodGroup {
     group
 }
 
+fn share_member_id(left: &Group, right: &Group) -> bool {
+    left.members.iter().any(|member| right.members.iter().any(|other| other.id == member.id))
+}
+
 /// Returns the broker group of a workload; `None` unless its config files set exactly one `brokerName`.
 /// The group's `registry` identifies the name servers that it registers with.
 fn build_broker_group(workload: &Workload, config: &ConfigEntries) -> Option<Group> {
     let mut names = config.values_of("brokerName");
-    let (Some(name), None) = (names.next().cloned(), names.next()) else { return None };
+    let name = names.next()?.clone();
+    if names.next().is_some() {
+        return None;
+    }
     // The replica count is irrelevant: it only distinguishes `Replicated` from `Standalone`.
     let mode = replication_mode(config, 0);
     let is_raft = mode == Mode::Dledger;
-    let mut ids: Vec<String> =
-        config.values_of(if is_raft { "dLegerSelfId" } else { "brokerId" }).map(|id| id.trim().to_owned()).collect();
-    match mode {
-        Mode::Dledger => {}
+    let read_ids = |key| config.values_of(key).map(|id| id.trim().to_owned()).collect::<Vec<String>>();
+    let ids = match mode {
+        Mode::Dledger => read_ids("dLegerSelfId"),
         // The controllers assign the IDs, regardless of the config files.
-        Mode::Controller => ids.clear(),
-        // `brokerId` defaults to 0, the master.
-        Mode::Replicated | Mode::Standalone => ids.extend(ids.is_empty().then(|| "0".to_owned())),
-    }
+        Mode::Controller => Vec::new(),
+        Mode::Replicated | Mode::Standalone => {
+            let configured = read_ids("brokerId");
+            // `brokerId` defaults to 0, the master.
+            if configured.is_empty() { vec!["0".to_owned()] } else { configured }
+        }
+    };
     let unknown_address = || Err("a Pod may be reachable at several addresses".into());
     Some(Group {
         label: format!("`{}`", workload.identity),
@@ -258,9 +283,9 @@ fn name_server_key(workload: &Workload, config: &ConfigEntries) -> String {
     let value_of = |key: &'static str| config.values_of(key).next().map(|value| value.trim().to_owned());
     let namespace = &workload.identity.namespace;
     match value_of("namesrvAddr").filter(|list| !list.is_empty()) {
+        Some(list) if list.split(';').all(|address| address.contains(".svc")) => list,
         // A short DNS name resolves differently in each namespace.
-        Some(list) if !list.split(';').all(|address| address.contains(".svc")) => format!("{namespace:?} {list}"),
-        Some(list) => list,
+        Some(list) => format!("{namespace:?} {list}"),
         None => format!("{namespace:?} {:?}", value_of("brokerClusterName")),
     }
 }

@@ -6,7 +6,7 @@ use super::{BrokerGroups, ModelBuilder};
 use crate::analysis::discovery::live::{self, LivePod};
 use crate::analysis::discovery::zones::ZoneRuleResolver;
 use crate::analysis::discovery::{Inventory, Workload};
-use crate::analysis::survival::{Assumption, AssumptionKind, Setup, Status, UnreadyPodCount};
+use crate::analysis::survival::{Assumption, AssumptionKind, Setup, Status, UnreadyPodCount, ZoneRule};
 use crate::cluster::Role;
 use crate::cluster::model::Model;
 use crate::diagnostic::source::Sources;
@@ -17,7 +17,7 @@ impl Setup {
     ///
     /// `clusters` lists the workload indexes of each independent cluster. It is empty unless there are several.
     pub(crate) fn from_manifests(inventory: &Inventory, sources: &Sources, clusters: &[Vec<usize>]) -> Self {
-        let workloads = |role| {
+        let workloads_with_role = |role| {
             inventory
                 .parts
                 .iter()
@@ -25,28 +25,25 @@ impl Setup {
                 .filter_map(|component| inventory.workload(component))
         };
         let mut setup = Self::from(Model::from_manifests(inventory, sources));
-        setup.has_coordinator = workloads(Role::Broker).all(|workload| inventory.has_coordinator(workload));
+        setup.has_coordinator = workloads_with_role(Role::Broker).all(|workload| inventory.has_coordinator(workload));
         let has_node_port = |workload: &&Workload| {
             inventory.services_of(workload).any(|service| service.kind.value == ServiceType::NodePort.as_str())
         };
-        let exposed = workloads(Role::Proxy).filter(has_node_port).map(|workload| &workload.identity.name);
+        let exposed = workloads_with_role(Role::Proxy).filter(has_node_port).map(|workload| &workload.identity.name);
         setup.assumptions.extend(Assumption::with_subjects(AssumptionKind::ProxyAddress, exposed));
 
         let mut reader = StatusReader::new(inventory);
         let is_server = |role| matches!(role, Role::NameServer | Role::Controller | Role::Broker | Role::Proxy);
-        for workload in inventory
-            .workloads
-            .iter()
-            .filter(|workload| inventory.components_of(workload).any(|component| is_server(component.role)))
-        {
-            reader.add_workload(workload);
+        for workload in &inventory.workloads {
+            if inventory.components_of(workload).any(|component| is_server(component.role)) {
+                reader.add_workload(workload);
+            }
         }
         apply_live_pod_names(&mut setup.model, &reader.live_names);
-        for (workloads, mut model) in clusters.iter().zip(cluster_models(inventory, sources, clusters)) {
+        for (workload_indexes, mut model) in clusters.iter().zip(cluster_models(inventory, sources, clusters)) {
             apply_live_pod_names(&mut model, &reader.live_names);
-            setup
-                .clusters
-                .push((inventory.first_broker(workloads).map(Workload::qualified_name).unwrap_or_default(), model));
+            let cluster_name = inventory.first_broker(workload_indexes).map(Workload::qualified_name);
+            setup.clusters.push((cluster_name.unwrap_or_default(), model));
         }
         setup.status = reader.status;
         setup
@@ -128,31 +125,55 @@ impl<'a> StatusReader<'a> {
         ordinals.map(|_| owned.next()).collect()
     }
 
+    /// Records the node and the zone rule of the Pod that the model calls `ordinal_name`. Returns the name under which
+    /// they are recorded: the Pod's live name, if that is known.
+    fn record_placement(
+        &mut self,
+        ordinal_name: String,
+        pod: Option<&LivePod>,
+        zone_rule: Option<&ZoneRule>,
+    ) -> String {
+        let is_duplicate = !self.seen_pod_names.insert(ordinal_name.clone());
+        if is_duplicate {
+            // The model identifies Pods by name only. If two namespaces have a Pod of the same name, leave its
+            // placement unknown.
+            let name = self.live_names.get(&ordinal_name).cloned().unwrap_or(ordinal_name);
+            self.status.placement.remove(&name);
+            self.status.zone_rules.remove(&name);
+            return name;
+        }
+        let name = match pod {
+            Some(pod) if pod.name != ordinal_name => {
+                self.live_names.insert(ordinal_name, pod.name.clone());
+                pod.name.clone()
+            }
+            _ => ordinal_name,
+        };
+        match pod.and_then(|pod| pod.node.clone()) {
+            Some(node) => self.status.placement.insert(name.clone(), node),
+            None => self.status.placement.remove(&name),
+        };
+        match zone_rule {
+            Some(rule) => self.status.zone_rules.insert(name.clone(), rule.clone()),
+            None => self.status.zone_rules.remove(&name),
+        };
+        name
+    }
+
     /// Records the node, the zone rule and the readiness of each Pod of a workload in `status`.
     fn add_workload(&mut self, workload: &Workload) {
-        let (mut unknown_readiness, mut known_unready) = (Vec::new(), 0);
+        let mut unknown_readiness = Vec::new();
+        let mut known_unready = 0;
         let zone_rule = self.zone_rules.resolve(self.inventory, workload);
         for (ordinal, pod) in (0..).zip(self.pods_of(workload)) {
-            let ordinal_name = workload.pod_name(ordinal);
-            // The model identifies Pods by name only. If two namespaces have a Pod of the same name, leave its node
-            // unknown.
-            let is_unique = self.seen_pod_names.insert(ordinal_name.clone());
-            let name = match pod.filter(|pod| is_unique && pod.name != ordinal_name) {
-                Some(pod) => self.live_names.entry(ordinal_name).or_insert_with(|| pod.name.clone()).clone(),
-                None => self.live_names.get(&ordinal_name).cloned().unwrap_or(ordinal_name),
-            };
-            match pod.and_then(|pod| pod.node.clone()).filter(|_| is_unique) {
-                Some(node) => self.status.placement.insert(name.clone(), node),
-                None => self.status.placement.remove(&name),
-            };
-            match zone_rule.clone().filter(|_| is_unique) {
-                Some(rule) => self.status.zone_rules.insert(name.clone(), rule),
-                None => self.status.zone_rules.remove(&name),
-            };
+            let name = self.record_placement(workload.pod_name(ordinal), pod, zone_rule.as_ref());
+            let readiness = pod.and_then(|pod| pod.is_ready);
+            if readiness == Some(false) {
+                known_unready += 1;
+            }
             if pod.is_some_and(|pod| self.is_down(pod)) {
-                known_unready += usize::from(pod.is_some_and(|pod| pod.is_ready == Some(false)));
                 self.status.unready.insert(name);
-            } else if pod.is_none_or(|pod| pod.is_ready.is_none()) {
+            } else if readiness.is_none() {
                 unknown_readiness.push(name);
             }
         }

@@ -52,7 +52,7 @@ mod tests {
         let result = hover_at(start + 4);
         assert_eq!((&result["from"], &result["to"]), (&start.into(), &(start + "replicas".len()).into()));
         assert_eq!((&result["path"], &result["default"]), (&"broker.replicas".into(), &"3".into()));
-        let (in_indentation, after_value, past_the_end) = (start - 1, start + 11, 9999);
+        let (in_indentation, after_value, past_the_end) = (start - 1, start + "replicas: 3".len(), 9999);
         assert!(hover_at(in_indentation).is_null());
         assert!(hover_at(after_value).is_null());
         assert!(hover_at(past_the_end).is_null());

@@ -73,11 +73,8 @@ pub(crate) fn draw_with_failure_outcome(
     let without: Vec<String> = without.into_iter().filter(|name| label(name).is_some()).collect();
     let labels = without.iter().filter_map(label).collect();
     // The assessment needs the node and Pod names, but the report prints their translated labels.
-    let [failure, labelled_failure] = if without.is_empty() {
-        [Failure::OneNode, Failure::OneNode]
-    } else {
-        [Failure::Named(without.clone()), Failure::Named(labels)]
-    };
+    let failure = if without.is_empty() { Failure::OneNode } else { Failure::Named(without.clone()) };
+    let labelled_failure = if without.is_empty() { Failure::OneNode } else { Failure::Named(labels) };
     let assessments = assess(setup, diagram.node_zones(), &failure);
     let verdict = assessments.as_ref().ok().and_then(|all| all.first());
     let diagram = if without.is_empty() { diagram } else { diagram.with_assessment(&without, verdict) };
@@ -100,12 +97,17 @@ pub(crate) fn draw_with_failure_outcome(
 /// For an unnamed failure in a cluster with zones, also assesses the loss of any one zone. That assessment comes
 /// first, because the first one decides whether the cluster survives.
 fn assess(setup: Setup, node_zones: Vec<(String, String)>, failure: &Failure) -> Known<Vec<Assessment>> {
-    Ok(match failure {
-        Failure::Named(names) => vec![setup.with_zones(node_zones).with_nodes(names).assess(failure)?],
-        _ if node_zones.is_empty() => vec![setup.assess(failure)?],
-        // The diagram's zones are left out, because this verdict must hold wherever the nodes really are.
-        _ => vec![setup.assess_any_zone()?, setup.assess(failure)?],
-    })
+    if let Failure::Named(names) = failure {
+        let assessment = setup.with_zones(node_zones).with_nodes(names).assess(failure)?;
+        return Ok(vec![assessment]);
+    }
+    if node_zones.is_empty() {
+        return Ok(vec![setup.assess(failure)?]);
+    }
+    // The diagram's zones are left out, because this verdict must hold wherever the nodes really are.
+    let zone_assessment = setup.assess_any_zone()?;
+    let node_assessment = setup.assess(failure)?;
+    Ok(vec![zone_assessment, node_assessment])
 }
 
 #[cfg(test)]

@@ -34,8 +34,8 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
     // Discard the notices about pasted terminal output: the web UI's `lint` call already reports them.
     let (files, _) = add_pasted_files(request.files, sources);
     let options = SvgOptions { width: request.width, language: request.language, is_alone: false };
-    let survey = pipeline::survey(sources, &files);
-    if let Some(mut survey) = survey.value {
+    let Report { value: survey, diagnostics: survey_diagnostics } = pipeline::survey(sources, &files);
+    if let Some(mut survey) = survey {
         // Keep only the findings that the user's ignore directives do not suppress.
         let findings = survey.faults.iter().map(|entry| entry.finding.clone()).collect();
         let reported = lint::apply_ignores(sources, &files, &findings);
@@ -51,28 +51,23 @@ pub(crate) fn handle(request: Request, sources: &mut Sources) -> Report<Response
         let inputs: Vec<Input> = files.iter().copied().map(Input::File).collect();
         let diagram = with_connectivity(diagram, sources, &inputs);
         let setup = pipeline::setup(sources, &inputs, &RequestedRelease::default()).value;
-        return Report::ok(draw_with_failure_outcome(
-            diagram,
-            setup.unwrap_or_else(|| survey.model.into()),
-            options,
-            request.without,
-        ));
+        let setup = setup.unwrap_or_else(|| survey.model.into());
+        return Report::ok(draw_with_failure_outcome(diagram, setup, options, request.without));
     }
-    // `seen` counts the RocketMQ components that lint found. Without any, there is nothing to draw.
     let linted = pipeline::lint(sources, &files);
-    let Some(file) = files.first().filter(|_| linted.seen > 0) else { return Report::failed(survey.diagnostics) };
+    let has_rocketmq_components = linted.seen > 0;
+    let file = match files.first() {
+        Some(file) if has_rocketmq_components => file,
+        _ => return Report::failed(survey_diagnostics),
+    };
     // The values are either the whole file, or one document in the `helm template` output of our chart.
     let values = [pipeline::cluster_documents(sources, *file).into_iter().next().unwrap_or(Input::File(*file))];
     let Report { value, diagnostics } = pipeline::cluster_without_notes(sources, &values, &RequestedRelease::default());
     if let Some(cluster) = value {
         let setup = pipeline::setup(sources, &values, &RequestedRelease::default()).value;
         let setup = setup.unwrap_or_else(|| Setup::from(&cluster));
-        return Report::ok(draw_with_failure_outcome(
-            with_connectivity(Diagram::from_cluster(&cluster, &diagnostics), sources, &values),
-            setup,
-            options,
-            request.without,
-        ));
+        let diagram = with_connectivity(Diagram::from_cluster(&cluster, &diagnostics), sources, &values);
+        return Report::ok(draw_with_failure_outcome(diagram, setup, options, request.without));
     }
     match Diagram::from_config(sources.text(*file), &lint::apply_ignores(sources, &files, &linted.findings)) {
         Some(diagram) => Report::ok(Response::from(diagram::svg(&diagram, options))),
