@@ -31,7 +31,8 @@ const MUTATION_TABLE: &str = include_str!("flips.txt");
 #[test]
 fn every_value_has_an_effect() {
     let rows = parse_mutation_table();
-    let (leaves, listed): (BTreeSet<String>, BTreeSet<String>) = (leaf_field_paths(), rows.keys().cloned().collect());
+    let leaves = leaf_field_paths();
+    let listed: BTreeSet<String> = rows.keys().cloned().collect();
     let differences: Vec<_> = leaves.symmetric_difference(&listed).collect();
     assert!(differences.is_empty(), "leaves without a row, or rows without a leaf: {differences:?}");
     let failures: Vec<String> = rows.iter().filter_map(|(path, row)| describe_failure(path, row)).collect();
@@ -124,13 +125,14 @@ fn describe_failure(path: &str, row: &FieldMutation) -> Option<String> {
     let (before, after) = (render_with_smoke_test(&base, None), render_with_smoke_test(&base, Some(&set_json)));
     for finding in after.iter().flat_map(|outcome| outcome.diagnostics.iter()) {
         assert_finding_style(finding, &set_json);
-        // Codes below 100 report invalid input.
-        if finding.code.number < 100 && finding.code != code::IGNORED_KEY && !row.is_rejected {
+        // Codes below 100 report invalid input, except for the warning about an ignored key.
+        let is_input_error = finding.code.number < 100 && finding.code != code::IGNORED_KEY;
+        if is_input_error && !row.is_rejected {
             return Some(format!("{set_json} is not accepted in `{}`: {}", row.base, finding.message));
         }
     }
-    (observable_output(&before) == observable_output(&after))
-        .then(|| format!("{set_json} changes nothing in `{}`", row.base))
+    let is_unchanged = observable_output(&before) == observable_output(&after);
+    is_unchanged.then(|| format!("{set_json} changes nothing in `{}`", row.base))
 }
 
 /// Replaces the placeholders `[]` and `N` in a path of `flips.txt` with index 0.
@@ -185,11 +187,8 @@ fn parse_mutation_table() -> BTreeMap<String, FieldMutation> {
 
 /// Expands every `{a,b}` in a path.
 fn expand_braces(path: &str) -> Vec<String> {
-    let Some((before, (choices, after))) =
-        path.split_once('{').and_then(|(before, rest)| Some((before, rest.split_once('}')?)))
-    else {
-        return vec![path.to_owned()];
-    };
+    let Some((before, rest)) = path.split_once('{') else { return vec![path.to_owned()] };
+    let Some((choices, after)) = rest.split_once('}') else { return vec![path.to_owned()] };
     choices.split(',').flat_map(|name| expand_braces(&format!("{before}{name}{after}"))).collect()
 }
 

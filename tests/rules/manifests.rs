@@ -104,11 +104,8 @@ fn manifests_have_the_findings_of_their_values() {
         }
     }
     for name in values_files("examples", "") {
-        let _ = write!(
-            report,
-            "examples/{name}\n{}",
-            lint(render_without_lint(&read(&format!("examples/{name}")))).format_findings()
-        );
+        let run = lint(render_without_lint(&read(&format!("examples/{name}"))));
+        let _ = write!(report, "examples/{name}\n{}", run.format_findings());
     }
     if std::env::var_os("RMQ_BLESS").is_some() {
         std::fs::write(project_path(FINDINGS_PATH), &report).unwrap();

@@ -108,11 +108,9 @@ fn config_files_are_recognised_when_most_keys_are_wrong() {
     assert_findings("mq.yaml", &config_map, &["1 error[RMQ124]", expected[0], expected[1]]);
     assert_findings("mq.yaml", &config_map.replace("rmq-proxy", "other"), &[]);
     assert_findings("broker.conf", "brokerName=a\nfirst=1\nsecond=2\n", &["`first`", "`second`"]);
-    assert!(
-        !lint_findings(&[("broker.conf", "clusterName=a\nbrokerServicePort=6650\nwebServicePort=80\n")])
-            .concat()
-            .contains("RMQ302")
-    );
+    // Apache Pulsar's config file has the same name.
+    let pulsar_config = "clusterName=a\nbrokerServicePort=6650\nwebServicePort=80\n";
+    assert!(!lint_findings(&[("broker.conf", pulsar_config)]).concat().contains("RMQ302"));
 }
 
 /// Each expected text starts with the finding's line number.

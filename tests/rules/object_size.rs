@@ -9,10 +9,11 @@ use crate::call::render;
 fn render_size_verdict(values: &str, only: &[&str]) -> (Option<&'static str>, bool) {
     let outcome = render("values.yaml", values, None, only);
     let finding = outcome.diagnostics.iter().find(|finding| finding.code.number == 23);
-    (
-        finding.inspect(|finding| assert_translated(finding)).map(|finding| finding.severity.as_str()),
-        outcome.manifests.is_some(),
-    )
+    if let Some(finding) = finding {
+        assert_translated(finding);
+    }
+    let severity = finding.map(|finding| finding.severity.as_str());
+    (severity, outcome.manifests.is_some())
 }
 
 /// etcd stores protobuf, which is smaller than YAML: a Job with 1.7 MB of YAML can still fit.

@@ -11,25 +11,32 @@ use crate::call::{read, render};
 /// already has.
 fn colliding_values_items(pod: &Node) -> Vec<(&'static str, String)> {
     let container = &pod.get("containers").unwrap().as_sequence().unwrap()[0];
-    let item_fields = |node: &Node, list: &str, key: &str| -> Vec<String> {
-        let items = node.get(list).and_then(Node::as_sequence).unwrap_or_default();
-        items.iter().map(|item| item.get(key).unwrap().as_str().unwrap().to_owned()).collect()
-    };
-    let json_item = |name: String, rest: &str| format!("{{\"name\": \"{name}\"{rest}}}");
-    let name = container.get("name").unwrap().as_str().unwrap().to_owned();
-    let mut items = vec![("sidecars", json_item(name, ", \"image\": \"x\""))];
-    // `rmq` leaves this variable out if the user sets it.
-    let variables = item_fields(container, "env", "name").into_iter().filter(|name| name != "ROCKSDB_SHAREDLIB_DIR");
-    items.extend(variables.map(|name| ("extraEnv", json_item(name, ""))));
-    items.extend(item_fields(pod, "volumes", "name").into_iter().map(|name| ("extraVolumes", json_item(name, ""))));
-    // Skip the mounts in the RocketMQ directory, whose path depends on the version.
-    let mounts =
-        item_fields(container, "volumeMounts", "mountPath").into_iter().filter(|path| !path.contains("/rocketmq-"));
-    let mount = |path| format!("{{\"name\": \"tmp\", \"mountPath\": \"{path}\"}}");
-    items.extend(mounts.map(|path| ("extraVolumeMounts", mount(path))));
+    let container_name = container.get("name").unwrap().as_str().unwrap();
+    let mut items = vec![("sidecars", format!(r#"{{"name": "{container_name}", "image": "x"}}"#))];
+    for name in strings_in_list(container, "env", "name") {
+        // `rmq` leaves this variable out if the user sets it.
+        if name != "ROCKSDB_SHAREDLIB_DIR" {
+            items.push(("extraEnv", format!(r#"{{"name": "{name}"}}"#)));
+        }
+    }
+    for name in strings_in_list(pod, "volumes", "name") {
+        items.push(("extraVolumes", format!(r#"{{"name": "{name}"}}"#)));
+    }
+    for path in strings_in_list(container, "volumeMounts", "mountPath") {
+        // Skip the mounts in the RocketMQ directory, whose path depends on the version.
+        if !path.contains("/rocketmq-") {
+            items.push(("extraVolumeMounts", format!(r#"{{"name": "tmp", "mountPath": "{path}"}}"#)));
+        }
+    }
     // The agent's volume and heap variable are not reserved: the user may reuse their names. See `tests/agent.rs`.
     items.retain(|(_, item)| !item.contains("rmq-agent") && !item.contains("RMQ_AGENT_HEAP"));
     items
+}
+
+/// Returns `node.LIST[*].KEY`, such as the `name` of each of a Pod's `volumes`.
+fn strings_in_list(node: &Node, list: &str, key: &str) -> Vec<String> {
+    let items = node.get(list).and_then(Node::as_sequence).unwrap_or_default();
+    items.iter().map(|item| item.get(key).unwrap().as_str().unwrap().to_owned()).collect()
 }
 
 fn parse_object(text: &str) -> Node {
@@ -74,7 +81,7 @@ fn assert_names_are_rejected(role: Role, base: &str) {
 }
 
 #[test]
-fn duplicate_names_are_rejected() {
+fn colliding_names_and_mount_paths_are_rejected() {
     for (set, expected) in [
         (r#"broker.extraEnv=[{"name": "A"}, {"name": "A"}]"#, "broker.extraEnv[1].name"),
         (

@@ -84,7 +84,8 @@ fn render_to_yaml(values: &str) -> Option<String> {
 fn apply_set_json(base: &str, set_json: &str) -> Option<String> {
     let mut sources = Sources::new();
     let inputs = [Input::File(sources.add("base.yaml", base)), Input::SetJson(sources.add("--set-json[0]", set_json))];
-    Some(write::document(&rmq::values::load(&sources, &inputs).value?.tree))
+    let merged = rmq::values::load(&sources, &inputs).value?;
+    Some(write::document(&merged.tree))
 }
 
 /// Lints a text, and returns the code number and severity of each finding.
@@ -100,28 +101,38 @@ fn lint(text: &str) -> BTreeSet<(u16, Severity)> {
 
 /// Returns whether a lint code may be reported only for values, because manifests lack the necessary information.
 fn is_values_only_code(code: u16) -> bool {
-    let is_model_rule = |rule: &&ModelRule| rule.code.number == code && matches!(rule.rule, ModelCheck::Model(_));
-    // RMQ402 needs the address of each broker, RMQ405 also warns of untested versions, RMQ501 and RMQ502 need
-    // `external`.
-    !MODEL_RULES.iter().any(is_model_rule) || [402, 405, 501, 502].contains(&code)
+    let checks_only_model = |rule: &&ModelRule| rule.code.number == code && matches!(rule.rule, ModelCheck::Model(_));
+    let inspects_values = !MODEL_RULES.iter().any(checks_only_model);
+    // These rules check the cluster model, but need more than manifests show. RMQ402 needs the address of each broker.
+    // RMQ405 also warns of untested versions. RMQ501 and RMQ502 need `external`.
+    let needs_more_than_manifests = [402, 405, 501, 502].contains(&code);
+    inspects_values || needs_more_than_manifests
 }
 
 /// Describes each finding that only the values or only the manifests have, and each error in the values.
 fn lint_differences(values: &str, manifests: &str) -> Vec<String> {
-    let (from_values, from_manifests) = (lint(values), lint(manifests));
-    // A finding in the manifests needs at least the same severity in the values, but a warning matches an error.
-    let has_finding = |all: &BTreeSet<(u16, Severity)>, code, minimum| {
-        all.iter().any(|&(found_code, severity)| found_code == code && severity >= minimum)
-    };
-    let missing =
-        from_manifests.iter().filter(|(code, level)| !has_finding(&from_values, *code, *level.min(&Severity::Warning)));
-    let surplus = from_values
-        .iter()
-        .filter(|(code, _)| !has_finding(&from_manifests, *code, Severity::Info) && !is_values_only_code(*code));
+    let from_values = lint(values);
+    let from_manifests = lint(manifests);
+    let mut differences = Vec::new();
+    for &finding in &from_manifests {
+        let (code, severity) = finding;
+        // The values need at least the same severity, except that a warning is enough to match an error.
+        let minimum = severity.min(Severity::Warning);
+        let is_in_values = from_values.iter().any(|&(other_code, level)| other_code == code && level >= minimum);
+        if !is_in_values {
+            differences.push(format!("only the manifests have {finding:?}"));
+        }
+    }
+    for &finding in &from_values {
+        let (code, _) = finding;
+        let is_in_manifests = from_manifests.iter().any(|&(other_code, _)| other_code == code);
+        if !is_in_manifests && !is_values_only_code(code) {
+            differences.push(format!("only the values have {finding:?}"));
+        }
+    }
     let errors = from_values.iter().filter(|(_, severity)| *severity == Severity::Error);
-    let missing = missing.map(|finding| format!("only the manifests have {finding:?}"));
-    let surplus = surplus.map(|finding| format!("only the values have {finding:?}"));
-    missing.chain(surplus).chain(errors.map(|finding| format!("the values render, but have {finding:?}"))).collect()
+    differences.extend(errors.map(|finding| format!("the values render, but have {finding:?}")));
+    differences
 }
 
 /// Loads values or manifests as the cluster model that `rmq survives` analyzes.
@@ -142,6 +153,7 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
     let model = from_values.model();
     // `entrance` is the address for external clients.
     let has_external_proxy = model.proxies.iter().any(|proxies| proxies.entrance.is_some());
+    // Values that list no nodes do not limit them.
     let has_too_few_nodes = (1..*cluster.brokers.replicas as usize).contains(&model.nodes.len());
     if !has_external_proxy && !has_too_few_nodes {
         other_setups.push(("manifests", load_failure_setup(manifests)));
@@ -163,10 +175,14 @@ fn survival_differences(values: &str, manifests: &str) -> Vec<String> {
             setup.assess(&failure).map(|result: Assessment| (result.outcome().clone(), result.is_pause_measured()))
         };
         let expected = answer(&from_values);
-        differences.extend(expected.as_ref().err().map(|reason| format!("{failure:?} is unknown: {reason}")));
-        for (name, actual) in other_setups.iter().map(|(name, other)| (name, answer(other))) {
-            differences
-                .extend((actual != expected).then(|| format!("{failure:?}: {expected:?}, but {name}: {actual:?}")));
+        if let Err(reason) = &expected {
+            differences.push(format!("{failure:?} is unknown: {reason}"));
+        }
+        for (name, other_setup) in &other_setups {
+            let actual = answer(other_setup);
+            if actual != expected {
+                differences.push(format!("{failure:?}: {expected:?}, but {name}: {actual:?}"));
+            }
         }
     }
     differences

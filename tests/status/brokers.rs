@@ -19,7 +19,8 @@ const SEND_QUEUE_WAITING: u16 = 807;
 /// Returns the healthy cluster with fixed roles instead of controllers.
 fn with_fixed_roles() -> Value {
     mutated(&healthy(), |snapshot| {
-        (snapshot["controllers"], snapshot["syncStates"]) = (json!([]), json!([]));
+        snapshot["controllers"] = json!([]);
+        snapshot["syncStates"] = json!([]);
         for broker in [MASTER, REPLICA] {
             snapshot["brokers"][broker]["config"]["enableControllerMode"] = "false".into();
         }
@@ -208,7 +209,8 @@ fn a_send_delay_is_reported_only_if_both_samples_show_it() {
     assert_check(&waiting, SEND_QUEUE_WAITING, Failed, "wait at least 180 ms");
     let locked = mutated(&healthy(), |snapshot| set_stat(snapshot, MASTER, "pageCacheLockTimeMills", "2500"));
     assert_check(&locked, SEND_QUEUE_WAITING, Failed, "blocked for at least 2500 ms");
-    let momentary = mutated(&waiting, |snapshot| snapshot["brokers"][MASTER]["laterStats"][QUEUE_WAIT_STAT] = "0".into());
+    let momentary =
+        mutated(&waiting, |snapshot| snapshot["brokers"][MASTER]["laterStats"][QUEUE_WAIT_STAT] = "0".into());
     assert_check(&momentary, SEND_QUEUE_WAITING, Passed, "");
     let one_sample = mutated(&waiting, |snapshot| remove(&mut snapshot["brokers"][MASTER], "laterStats"));
     assert_check(&one_sample, SEND_QUEUE_WAITING, Unknown, "RMQ807");

@@ -110,7 +110,8 @@ fn a_cluster_may_use_only_some_of_the_name_servers() {
         let group = json!({"cluster": "Other", "name": "other", "brokers": {"0": "other-0:10911"}});
         push(&mut snapshot["nameServers"][0]["groups"], group);
         let mut broker = snapshot["brokers"][crate::MASTER].clone();
-        (broker["address"], broker["group"]) = ("other-0:10911".into(), "other".into());
+        broker["address"] = "other-0:10911".into();
+        broker["group"] = "other".into();
         push(&mut snapshot["brokers"], broker);
     });
     assert_check(&shared, NAME_SERVERS_DISAGREE, Passed, "these clusters use only some of the name servers: `Other`");

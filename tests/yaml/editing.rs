@@ -20,13 +20,18 @@ fn parse_changes(case: &Case) -> Vec<Change> {
 #[test]
 fn edits_match_the_case_file() {
     // A case's `results` lines hold its changes and the expected error, and `after` holds the expected text.
-    let edited = cases().into_iter().map(|mut case| {
+    let mut edited_cases = Vec::new();
+    for mut case in cases() {
         let outcome = edit::apply_changes(&case.text, &parse_changes(&case));
+        // Replace the recorded outcome with the actual one.
         case.results.retain(|line| !line.starts_with(ERROR_PREFIX));
-        case.results.extend(outcome.as_ref().err().map(|reason| format!("{ERROR_PREFIX}{reason}")));
-        Case { after: outcome.unwrap_or_default(), ..case }
-    });
-    casebook::assert_matches(&crate::fixture_path("editing.txt"), &edited.collect::<Vec<_>>());
+        if let Err(reason) = &outcome {
+            case.results.push(format!("{ERROR_PREFIX}{reason}"));
+        }
+        case.after = outcome.unwrap_or_default();
+        edited_cases.push(case);
+    }
+    casebook::assert_matches(&crate::fixture_path("editing.txt"), &edited_cases);
 }
 
 #[test]

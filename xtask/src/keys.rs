@@ -83,19 +83,17 @@ fn build_key_tables(
     let mut tables: BTreeMap<&str, KeyTable> =
         CONFIG_CLASSES.iter().map(|class| (class.name, KeyTable::new())).collect();
     for (release_index, release) in releases.iter().enumerate().filter(|(_, release)| should_dump(release)) {
-        for (class, key, definition) in
-            process::timed_step(&format!("keys of {}", release.version), || dump_config_keys(release))?
-        {
+        let version = &release.version;
+        let dumped_keys = process::timed_step(&format!("keys of {version}"), || dump_config_keys(release))?;
+        for (class, key, definition) in dumped_keys {
             let definitions = tables.entry(class).or_default().entry(key).or_default();
-            ensure!(
-                definitions.insert(release_index, definition).is_none(),
-                "{class} has a duplicate key in {}",
-                release.version
-            );
+            let duplicate = definitions.insert(release_index, definition);
+            ensure!(duplicate.is_none(), "{class} has a duplicate key in {version}");
         }
     }
     for class in &CONFIG_CLASSES {
-        let should_keep = |release: &Release| !(should_dump(release) && release.has_published(class.artifact));
+        let was_dumped = |release: &Release| should_dump(release) && release.has_published(class.artifact);
+        let should_keep = |release: &Release| !was_dumped(release);
         copy_existing_definitions(class.name, releases, should_keep, tables.entry(class.name).or_default())?;
     }
     Ok(tables)
@@ -128,12 +126,15 @@ fn dump_config_keys(release: &Release) -> Result<Vec<(&'static str, String, KeyD
     let first = dump_keys_in_environment(release, "first", &["-XX:ActiveProcessorCount=1", "-Xmx128m"])?;
     let second = dump_keys_in_environment(release, "second", &["-XX:ActiveProcessorCount=64", "-Xmx256m"])?;
     ensure!(first.keys().eq(second.keys()), "the keys depend on the machine");
-    let definition = |((class, key), (kind, default)): ((&'static str, String), KeyDefinition)| {
-        let differs = second.get(&(class, key.clone())).is_none_or(|(_, second_default)| *second_default != default);
-        let is_computed = differs || HOST_DEPENDENT_KEYS.contains(&key.as_str());
-        (class, key, (kind, if is_computed { "computed".to_owned() } else { default }))
-    };
-    Ok(first.into_iter().map(definition).collect())
+    let mut keys = Vec::new();
+    for ((class, key), first_definition) in first {
+        let (kind, first_default) = first_definition;
+        let (_, second_default) = &second[&(class, key.clone())];
+        let is_computed = first_default != *second_default || HOST_DEPENDENT_KEYS.contains(&key.as_str());
+        let default = if is_computed { "computed".to_owned() } else { first_default };
+        keys.push((class, key, (kind, default)));
+    }
+    Ok(keys)
 }
 
 /// Returns a release's key definitions, by config class and key.

@@ -27,7 +27,8 @@ pub fn is_translated(english: &str) -> bool {
 
 /// Returns whether a text has none of the common `ENGLISH_WORDS`. Text between backticks is user input and is ignored.
 pub fn is_chinese(text: &str) -> bool {
-    let mut words = text.split('`').step_by(2).flat_map(|part| part.split(|ch: char| !ch.is_ascii_graphic()));
+    let outside_backticks = text.split('`').step_by(2);
+    let mut words = outside_backticks.flat_map(|part| part.split(|ch: char| !ch.is_ascii_graphic()));
     !words.any(|word| ENGLISH_WORDS.contains(&word))
 }
 

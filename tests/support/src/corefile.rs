@@ -57,9 +57,11 @@ pub fn check_merge_properties(clusters: [&Access; 2], text: &str) -> usize {
         assert_eq!(merge_block(first, &merged, strategy).as_ref(), Some(&merged), "{strategy:?} twice: {text:?}");
         assert_eq!(remove_block(first, &merged), text, "{strategy:?} removed");
         for next in STRATEGIES {
+            // Switching the strategy must leave no trace of the earlier one.
             if let Some(changed) = merge_block(first, &merged, next) {
                 assert_eq!(remove_block(first, &changed), text, "{strategy:?}, then {next:?}: {text:?}");
             }
+            // A second cluster's block must not disturb the first, whichever is removed first.
             let Some(both) = merge_block(second, &merged, next) else { continue };
             assert_eq!(
                 merge_block(first, &both, strategy).as_ref(),
@@ -86,8 +88,7 @@ fn parsed_tokens(corefile: &str) -> Vec<String> {
 
 /// Returns whether `after` is `before` with tokens inserted at one position.
 fn is_single_insertion(before: &[String], after: &[String]) -> bool {
-    let prefix_length = before.iter().zip(after).take_while(|(before, after)| before == after).count();
-    let pairs_from_end = before.iter().skip(prefix_length).rev().zip(after.iter().rev());
-    let suffix_length = pairs_from_end.take_while(|(before, after)| before == after).count();
-    prefix_length + suffix_length == before.len()
+    let common_prefix_length = before.iter().zip(after).take_while(|(old, new)| old == new).count();
+    let (_, rest_of_before) = before.split_at(common_prefix_length);
+    after.ends_with(rest_of_before)
 }

@@ -68,10 +68,11 @@ impl Invocation {
         let mut child = self.command.spawn().expect("the command starts");
         let mut stdin = child.stdin.take().expect("a pipe");
         // A broken pipe is not an error: the program may exit without reading its stdin.
-        match stdin.write_all(&self.stdin) {
-            Err(error) if error.kind() != ErrorKind::BrokenPipe => panic!("{error}"),
-            _ => drop(stdin),
+        if let Err(error) = stdin.write_all(&self.stdin) {
+            assert!(error.kind() == ErrorKind::BrokenPipe, "{error}");
         }
+        // Close the pipe, so that the program sees the end of its input.
+        drop(stdin);
         child.wait_with_output().expect("the command exits")
     }
 

@@ -8,11 +8,16 @@ const CHECKSUM_ANNOTATION: &str = "    rmq.dev/agent-sha256: ";
 
 /// Zeroes the hashes that depend on the agent, and empties the files in the agent's ConfigMap. Manifests stay valid.
 pub fn mask_agent_build(text: &str) -> String {
+    zero_name_hashes(mask_agent_files_and_checksum(text))
+}
+
+fn mask_agent_files_and_checksum(text: &str) -> String {
     let mut out = String::new();
     // Whether the current line belongs to the content of an agent file, which is indented by four spaces.
     let mut is_in_file = false;
     for line in text.split_inclusive('\n') {
-        is_in_file &= line.starts_with("    ") || line == "\n";
+        let can_continue_file = line.starts_with("    ") || line == "\n";
+        is_in_file = is_in_file && can_continue_file;
         let starts_file = |name: &&str| line.strip_prefix("  ").is_some_and(|rest| rest.starts_with(name));
         if let Some(name) = ["probe.sh: ", "run.sh: ", "rmq-agent.jar: "].into_iter().find(starts_file) {
             out.extend(["  ", name, "\"\"\n"]);
@@ -23,13 +28,18 @@ pub fn mask_agent_build(text: &str) -> String {
             out.push_str(line);
         }
     }
+    out
+}
+
+fn zero_name_hashes(mut text: String) -> String {
     for (prefix, length) in HASH_PREFIXES {
-        let starts: Vec<usize> = out.match_indices(prefix).map(|(start, _)| start + prefix.len()).collect();
-        for start in starts {
-            if out.bytes().skip(start).take_while(u8::is_ascii_hexdigit).count() == length {
-                out.replace_range(start..start + length, &"0".repeat(length));
+        let hash_starts: Vec<usize> = text.match_indices(prefix).map(|(start, _)| start + prefix.len()).collect();
+        for start in hash_starts {
+            let hex_digit_count = text.bytes().skip(start).take_while(u8::is_ascii_hexdigit).count();
+            if hex_digit_count == length {
+                text.replace_range(start..start + length, &"0".repeat(length));
             }
         }
     }
-    out
+    text
 }

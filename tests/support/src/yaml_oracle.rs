@@ -68,14 +68,15 @@ pub fn compare_results(
         .iter()
         .zip(&kubernetes_result.documents)
         .all(|(rmq_json, kubernetes_json)| is_same_json_text(rmq_json, kubernetes_json));
+    let has_same_count = rmq_result.documents.len() == kubernetes_result.documents.len();
     match (&rmq_result.error, &kubernetes_result.error) {
         (None, Some(_)) => Some(Ok(Deviation::Lenient)),
         // Both parsers reject the stream.
         (Some(_), Some(_)) => None,
-        _ if !is_same => Some(Err("another value")),
-        (Some(_), None) => Some(Ok(Deviation::Strict)),
-        (None, None) => (rmq_result.documents.len() != kubernetes_result.documents.len())
-            .then_some(Err("another number of documents")),
+        (Some(_), None) if is_same => Some(Ok(Deviation::Strict)),
+        (None, None) if is_same && has_same_count => None,
+        (None, None) if is_same => Some(Err("another number of documents")),
+        (_, None) => Some(Err("another value")),
     }
 }
 

@@ -17,7 +17,8 @@ fn every_rendered_field_exists_in_its_kubernetes_type() {
     let (mut checked, mut skipped) = (0, BTreeSet::new());
     for file in files.filter(|file| file.extension().is_some_and(|extension| extension == "yaml")) {
         let text = std::fs::read_to_string(&file).unwrap();
-        for document in text.split("\n---\n").filter(|document| document.lines().any(|line| !line.starts_with('#'))) {
+        let is_only_comments = |document: &str| document.lines().all(|line| line.starts_with('#'));
+        for document in text.split("\n---\n").filter(|document| !is_only_comments(document)) {
             let object: Value = serde_yaml::from_str(document).unwrap_or_else(|error| panic!("{error}\n{document}"));
             let has_field = |field: &str, value: &str| object[field] == *value;
             let Some(kind) =

@@ -45,7 +45,12 @@ async function fetchHoverTooltip(engine: Engine, language: Language, view: Edito
 }
 
 function renderTooltip(help: HoverHelp, language: Language): HTMLElement {
-  const signature = [help.type, help.default === undefined ? undefined : `= ${help.default}`].filter(Boolean).join("  ");
-  return h("div", { class: "cm-hover" }, h("strong", {}, help.title), signature === "" ? null : `  ${signature}`, "\n",
-    ...renderInlineCode(language === "zh" && help.docZh !== "" ? help.docZh : help.doc));
+  const defaultValue = help.default === undefined ? undefined : `= ${help.default}`;
+  const signature = [help.type, defaultValue].filter(Boolean).join("  ");
+  const description = language === "zh" && help.docZh !== "" ? help.docZh : help.doc;
+  return h("div", { class: "cm-hover" },
+    h("strong", {}, help.title),
+    signature === "" ? null : `  ${signature}`,
+    "\n",
+    ...renderInlineCode(description));
 }

@@ -121,7 +121,8 @@ export function onPasteReplacingDocument(handle: (text: string) => boolean): Ext
   return EditorView.domEventHandlers({
     paste: (event, { state }) => {
       const { from, to } = state.selection.main;
-      return to - from === state.doc.length && handle(event.clipboardData?.getData("text/plain") ?? "");
+      const isAllSelected = to - from === state.doc.length;
+      return isAllSelected && handle(event.clipboardData?.getData("text/plain") ?? "");
     },
   });
 }

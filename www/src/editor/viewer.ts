@@ -64,8 +64,12 @@ export class Viewer {
   /** Folds multi-line base64 values, such as the Java agent's jar. Copied and downloaded text still includes them. */
   #foldBinaryData(text: string): void {
     // A double-quoted YAML value with escaped line breaks and at least 1,000 characters. The quotes stay visible.
-    const effects = [...text.matchAll(/: "\\\n[\w+/= \\\n]{1000,}"/g)].map(({ index, 0: match }) =>
-      foldEffect.of({ from: index + ': "'.length, to: index + match.length - 1 }));
+    const matches = [...text.matchAll(/: "\\\n[\w+/= \\\n]{1000,}"/g)];
+    const effects = matches.map((match) => {
+      const afterOpeningQuote = match.index + ': "'.length;
+      const closingQuote = match.index + match[0].length - 1;
+      return foldEffect.of({ from: afterOpeningQuote, to: closingQuote });
+    });
     if (effects.length > 0) this.#view.dispatch({ effects });
   }
 

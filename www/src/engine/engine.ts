@@ -63,6 +63,7 @@ export class Engine {
   run<C extends Call>(call: C, request: Request<C>, coalesceKey: string | null = null): Promise<Response<C>> {
     return new Promise((resolve, reject) => {
       const { status } = this;
+      // An `incomplete` engine has only the startup module, which exports some of the calls.
       if (status.state === "unavailable" || (status.state === "incomplete" && !this.#exportedCalls.has(call))) {
         reject(new EngineError("unavailable", status.detail));
         return;

@@ -30,8 +30,9 @@ function handleCall(id: number, call: string, request: string): void {
     if (handler === undefined) throw new Error(`the module does not export ${call}`);
     post({ id, response: handler(request) });
   } catch (error) {
-    // A WebAssembly trap is fatal, because it leaves the module's memory in an unknown state. Other errors are not.
-    post({ id, failed: errorMessage(error), fatal: error instanceof WebAssembly.RuntimeError || error instanceof RangeError });
+    // A trap or a stack overflow (`RangeError`) leaves the module's memory in an unknown state. Other errors do not.
+    const fatal = error instanceof WebAssembly.RuntimeError || error instanceof RangeError;
+    post({ id, failed: errorMessage(error), fatal });
   }
 }
 

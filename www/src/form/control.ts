@@ -68,5 +68,9 @@ export function createControl(field: Field, binding: FieldBinding): Control {
 
 /** Formats a field path in the notation that findings use, such as `nodes[0].name`. */
 export function formatPath(path: Path): string {
-  return path.map((segment, index) => (typeof segment === "number" ? `[${segment}]` : index === 0 ? segment : `.${segment}`)).join("");
+  const segments = path.map((segment, index) => {
+    if (typeof segment === "number") return `[${segment}]`;
+    return index === 0 ? segment : `.${segment}`;
+  });
+  return segments.join("");
 }

@@ -11,19 +11,18 @@ import { suggestKeys } from "./suggestions";
 export function keyValueControl(field: Field, binding: FieldBinding): Control {
   const { t } = binding.context;
   const list = h("div", { class: "rows" });
-  const key = h("input", { type: "text", spellcheck: "false", "aria-label": `${field.name}: ${t("formKey")}`, placeholder: t("formKey") });
-  const value = h("input", { type: "text", spellcheck: "false", "aria-label": `${field.name}: ${t("formValue")}`, placeholder: t("formValue") });
+  const keyInput = h("input", { type: "text", spellcheck: "false", "aria-label": `${field.name}: ${t("formKey")}`, placeholder: t("formKey") });
+  const valueInput = h("input", { type: "text", spellcheck: "false", "aria-label": `${field.name}: ${t("formValue")}`, placeholder: t("formValue") });
   const add = button(t("formAdd"), () => {
-    if (key.value === "") {
-      key.focus();
-      return;
+    if (keyInput.value !== "") {
+      binding.edit([...binding.path, keyInput.value], parseValue(field, valueInput.value));
+      keyInput.value = "";
+      valueInput.value = "";
     }
-    binding.edit([...binding.path, key.value], parseValue(field, value.value));
-    key.value = "";
-    value.value = "";
-    key.focus();
+    keyInput.focus();
   }, { "aria-label": `${t("formAdd")}: ${field.name}` });
-  const body = h("div", {}, list, h("div", { class: "row-edit" }, key, value, add), field.type === "settings" ? suggestKeys(binding, key) : null);
+  const newEntryRow = h("div", { class: "row-edit" }, keyInput, valueInput, add);
+  const body = h("div", {}, list, newEntryRow, field.type === "settings" ? suggestKeys(binding, keyInput) : null);
   const frame = createFrame(field, binding, () => body, true);
   const inputs = new Map<string, HTMLInputElement>();
   return {

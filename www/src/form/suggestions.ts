@@ -17,7 +17,8 @@ async function loadSuggestions(binding: FieldBinding, list: HTMLElement): Promis
   // The `given` call parses the values. Their RocketMQ version determines which keys are valid.
   const { tree } = await engine.run("given", { text: editor.text }).catch(() => ({ tree: undefined }));
   const version = (tree as Record<string, unknown> | undefined)?.["version"];
-  const text = `${typeof version === "string" ? `version: "${version}"\n` : ""}${yamlPrefix(binding)}`;
+  const versionLine = typeof version === "string" ? `version: "${version}"\n` : "";
+  const text = versionLine + yamlPrefix(binding);
   const { items = [] } = await engine.run("complete", { text, offset: text.length }).catch(() => ({ items: [] }));
   list.replaceChildren(...items.map((item) => h("option", { value: item.label }, item.detail)));
 }

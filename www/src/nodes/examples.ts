@@ -43,7 +43,9 @@ export function hasExampleNodes({ mode, values, options }: State): boolean {
 }
 
 export function hasExampleDomain({ mode, values }: State): boolean {
-  return mode === "cluster" && /\bdomain: *["']?([\w.-]+)/.exec(withoutComments(values))?.[1] === EXAMPLE_DOMAIN;
+  if (mode !== "cluster") return false;
+  const domain = /\bdomain: *["']?([\w.-]+)/.exec(withoutComments(values))?.[1];
+  return domain === EXAMPLE_DOMAIN;
 }
 
 function withoutComments(values: string): string {

@@ -83,8 +83,9 @@ export class NodesForm {
     const isEnough = selected.length === requirements.count;
     const couldUseControlPlane = !isEnough && skipped.some(({ reason }) => reason === "controlPlane");
     this.#controlPlaneCheckbox.hidden = !this.#allowsControlPlane && !couldUseControlPlane;
-    const shortage = isEnough ? null : t("nodesTooFew", requirements.count, selected.length);
-    const problem = selected.length + skipped.length === 0 ? t("nodesNone") : shortage;
+    let problem: string | null = null;
+    if (selected.length + skipped.length === 0) problem = t("nodesNone");
+    else if (!isEnough) problem = t("nodesTooFew", requirements.count, selected.length);
     setChildren(this.#statusArea, problem !== null && h("p", { class: "bad" }, ...renderInlineCode(problem)), ...this.#renderSelection(selection));
     return isEnough ? selected : null;
   }

@@ -28,7 +28,9 @@ export function selectNodes(text: string, { count, needsAddress, allowsControlPl
     return isControlPlane && !allowsControlPlane ? "controlPlane" : null;
   };
   const usable = rows.filter((row) => skipReason(row) === null);
-  const selected = usable.sort((a, b) => Number(a.isControlPlane) - Number(b.isControlPlane)).slice(0, count);
+  const workers = usable.filter((row) => !row.isControlPlane);
+  const controlPlaneNodes = usable.filter((row) => row.isControlPlane);
+  const selected = [...workers, ...controlPlaneNodes].slice(0, count);
   return {
     selected: selected.map(({ name, address, isControlPlane }) => ({ name, address, isControlPlane })),
     skipped: rows.filter((row) => !selected.includes(row)).map((row) => ({ name: row.name, reason: skipReason(row) ?? "surplus" })),

@@ -8,15 +8,21 @@ import { toSentence } from "./note";
 
 /** The catalogues' lines. Each English line is followed by its Chinese translation. */
 const LINES = [messageCatalogue, connectorCatalogue, statusCatalogue].flatMap((table) => table.split("\n").filter((line) => line !== ""));
-/** Maps each English line of the catalogues (even index) to the Chinese line that follows it. */
-const TRANSLATIONS = new Map(LINES.flatMap((line, index) => (index % 2 === 0 ? [[line, LINES[index + 1] ?? ""] as const] : [])));
+/** Maps each English line of the catalogues to the Chinese line that follows it. */
+const TRANSLATIONS = new Map<string, string>();
+for (let index = 0; index < LINES.length; index += 2) {
+  const [english = "", chinese = ""] = LINES.slice(index, index + 2);
+  TRANSLATIONS.set(english, chinese);
+}
 
 /** Translates a text of a finding into a full sentence. Falls back to English if the catalogue lacks it. */
 export function toChinese(english: string, { sentences = [] }: Finding): string {
   // `sentences` holds the template and the arguments (`gaps`) of each formatted text of the finding.
   const formatted = sentences.find((message) => message.text === english);
   const text = translate(formatted ?? { text: english, template: english, gaps: [] });
-  return text === null ? toSentence(english) : text + (/[。？！：）]$/.test(text) ? "" : "。");
+  if (text === null) return toSentence(english);
+  const endsWithPunctuation = /[。？！：）]$/.test(text);
+  return endsWithPunctuation ? text : `${text}。`;
 }
 
 /** Translates a message, or returns null if its template has no translation. Mirrors src/i18n/chinese/mod.rs. */
@@ -29,16 +35,23 @@ function translate({ template, gaps: args }: Message): string | null {
     // A piece is literal text, `{}` for the next argument, or `{N}` for argument N.
     const placeholderIndex = /^\{(\d*)\}$/.exec(piece)?.[1];
     // Text between backticks is user input. Do not translate it, even if it matches a catalogue entry.
-    const isCode = text.split("`").length % 2 === 0;
+    const backtickCount = text.split("`").length - 1;
+    const isCode = backtickCount % 2 === 1;
     let added = piece;
     if (placeholderIndex !== undefined) {
-      const arg = args[placeholderIndex === "" ? nextArgIndex++ : Number(placeholderIndex)] ?? "";
-      if (typeof arg === "string") added = isCode ? arg : (TRANSLATIONS.get(arg) ?? arg);
-      else added = translate(arg) ?? arg.text;
+      const argIndex = placeholderIndex === "" ? nextArgIndex++ : Number(placeholderIndex);
+      added = translateArgument(args[argIndex] ?? "", isCode);
     }
     text += (!isCode && needsSpace(text, added) ? " " : "") + added;
   }
   return text;
+}
+
+/** Translates a placeholder's argument, if it has a translation. A string between backticks (`isCode`) is kept. */
+function translateArgument(arg: string | Message, isCode: boolean): string {
+  if (typeof arg !== "string") return translate(arg) ?? arg.text;
+  if (isCode) return arg;
+  return TRANSLATIONS.get(arg) ?? arg;
 }
 
 /** Returns true at a boundary between Chinese and Latin text or code, which needs a space. */

@@ -19,15 +19,21 @@ export function renderHeader(context: AppContext, props: HeaderProps, hasResult:
   const link = new ShareLink(context, "page");
   const { preferences } = props;
   const otherLanguage = context.language === "zh" ? "en" : "zh";
-  const language = button(otherLanguage === "zh" ? "中文" : "English", () => props.onPreferencesChange({ ...preferences, language: otherLanguage }), { class: "plain", lang: otherLanguage });
+  const switchLanguage = () => props.onPreferencesChange({ ...preferences, language: otherLanguage });
+  const languageButton = button(otherLanguage === "zh" ? "中文" : "English", switchLanguage, { class: "plain", lang: otherLanguage });
   const isDark = preferences.theme === "dark" || (preferences.theme === "system" && matchMedia("(prefers-color-scheme: dark)").matches);
-  const theme = iconButton(t(isDark ? "themeLight" : "themeDark"), "theme", () => props.onPreferencesChange({ ...preferences, theme: isDark ? "light" : "dark" }));
-  const share = h("button", { type: "button", class: "plain", "aria-label": t("share"), on: { click: () => void link.copy(store.state) } }, icon("share"), h("span", { class: "wide-only" }, t("share")));
+  const switchTheme = () => props.onPreferencesChange({ ...preferences, theme: isDark ? "light" : "dark" });
+  const themeButton = iconButton(t(isDark ? "themeLight" : "themeDark"), "theme", switchTheme);
+  const copyLink = () => void link.copy(store.state);
+  const shareButton = h("button", { type: "button", class: "plain", "aria-label": t("share"), on: { click: copyLink } },
+    icon("share"), h("span", { class: "wide-only" }, t("share")));
   return h("header", { class: "top" },
     hasResult && h("a", { class: "skip", href: "#result", on: { click: (event) => skipToResult(event) } }, t("skip")),
     h("h1", { class: "brand" }, icon("brand"), "rmq", h("span", { class: "visually-hidden" }, `: ${t("title")}`)),
-    context.isConnectionCardOnly ? null : renderModeSwitch(store, t, props), hasResult ? renderNameAndNamespace(store, t) : null,
-    h("div", { class: "right" }, hasResult ? share : null, language, theme), link.status);
+    !context.isConnectionCardOnly && renderModeSwitch(store, t, props),
+    hasResult && renderNameAndNamespace(store, t),
+    h("div", { class: "right" }, hasResult && shareButton, languageButton, themeButton),
+    link.status);
 }
 
 /** Handles the "skip to the result" link. It only moves the focus, because the URL fragment holds the share link. */

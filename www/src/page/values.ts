@@ -75,7 +75,9 @@ export class ValuesPane {
     clearTimeout(this.#notesTimer);
     this.#notesTimer = setTimeout(() => {
       // If the user has typed since, the offsets of the findings are stale.
-      if (preview.state.values === editor.text) editor.showFindings(preview.findings, VALUES_FILE, (finding) => renderNote(this.#context, finding, () => this.#applyFix(finding)));
+      if (preview.state.values !== editor.text) return;
+      const renderFixableNote = (finding: Finding) => renderNote(this.#context, finding, () => this.#applyFix(finding));
+      editor.showFindings(preview.findings, VALUES_FILE, renderFixableNote);
     }, NOTES_DELAY_MS);
   }
 
@@ -88,11 +90,11 @@ export class ValuesPane {
     const list = h("div", { class: "list" });
     const menu = h("details", { class: "menu" }, h("summary", {}, VALUES_FILE, icon("open")), list);
     const item = (label: string, action: () => void, attributes = {}) => {
-      const close = () => {
+      const closeAndRun = () => {
         menu.open = false;
         action();
       };
-      return button(label, close, { class: "plain", ...attributes });
+      return button(label, closeAndRun, { class: "plain", ...attributes });
     };
     const examples = PRESETS.map(({ id, names, text }) => item(names[language], () => actions.loadExample(text), { "data-example": id, title: id }));
     list.append(

@@ -11,12 +11,17 @@ export function connectionCard(context: AppContext, { nameServers, names, connec
   const all = grpc == null ? connections : [...connections, grpc];
   const endpoints = [...new Set(all.map(({ host, port }) => shellQuote(`${host}:${port}`)))];
   const ports = [...new Set(all.map(({ port }) => port))].sort((a, b) => a - b);
+  const hostsEntries = names
+    .filter(({ by: resolver }) => resolver === "hosts-file")
+    .map(({ name, leadsTo: address }) => `${address} ${name}`);
+  // The shell splits each `HOST:PORT` at its last colon.
+  const portTest = `for end in ${endpoints.join(" ")}; do nc -zvw3 "\${end%:*}" "\${end##*:}"; done`;
   const sections: [MessageKey, string][] = [
     ["cardServers", nameServers.join(";")],
     ["cardGrpc", grpc == null ? "" : `${grpc.host}:${grpc.port}`],
-    ["cardHosts", names.filter(({ by }) => by === "hosts-file").map(({ name, leadsTo }) => `${leadsTo} ${name}`).join("\n")],
+    ["cardHosts", hostsEntries.join("\n")],
     ["cardPorts", ports.join(", ")],
-    ["cardTest", endpoints.length === 0 ? "" : `for end in ${endpoints.join(" ")}; do nc -zvw3 "\${end%:*}" "\${end##*:}"; done`],
+    ["cardTest", endpoints.length === 0 ? "" : portTest],
   ];
   return sections.filter(([, text]) => text !== "").flatMap(([title, text]) => [h("h3", {}, context.t(title)), commandBlock(context, text)]);
 }

@@ -32,7 +32,8 @@ class ChangesView implements TabView {
     const { input, postRendered } = preview.result;
     this.#output = postRendered?.output ?? input;
     this.#actions.hidden = postRendered === null;
-    this.#hint.textContent = t(postRendered === null ? "changesImpossible" : this.#output === input ? "changesNone" : "changesHelp");
+    if (postRendered === null) this.#hint.textContent = t("changesImpossible");
+    else this.#hint.textContent = t(postRendered.output === input ? "changesNone" : "changesHelp");
     this.#diff.show(input, this.#output, t("tabDiff"));
   }
 

@@ -66,7 +66,9 @@ class ConnectView implements TabView {
   /** The state for a link to the connection card. It holds the values and this tab's options. */
   get #sharedState(): State {
     const { values, name, namespace, options } = this.#context.store.state;
-    return { ...DEFAULT_STATE, values, name, namespace, tab: TAB_ID, options: { nodes: options["nodes"] ?? {}, [TAB_ID]: { ...options[TAB_ID], from: this.#clientLocation } } };
+    const tabOptions = { ...options[TAB_ID], from: this.#clientLocation };
+    const sharedOptions = { nodes: options["nodes"] ?? {}, [TAB_ID]: tabOptions };
+    return { ...DEFAULT_STATE, values, name, namespace, tab: TAB_ID, options: sharedOptions };
   }
 
   async show(preview: Preview): Promise<void> {

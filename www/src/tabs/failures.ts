@@ -9,6 +9,14 @@ import type { AppContext } from "../page/context";
 
 const MAP_TAB_ID = "map";
 
+/** Renders the outcome's first line. With placeholder nodes, a survived failure is not highlighted as a success. */
+function renderSummary(summary: string, isSurvived: boolean, hasPlaceholderNodes: boolean): HTMLElement {
+  const text = renderInlineCode(summary);
+  if (!isSurvived) return h("p", { class: "bad" }, icon("error"), " ", ...text);
+  if (hasPlaceholderNodes) return h("p", { class: "" }, " ", ...text);
+  return h("p", { class: "good" }, icon("good"), " ", ...text);
+}
+
 /** Lets the user fail zones, nodes and Pods on the cluster map, and shows the outcome. */
 export class FailureSimulationPanel {
   /** The banner above the map. It shows the failures, their outcome and a reset button, or else a usage hint. */
@@ -50,12 +58,13 @@ export class FailureSimulationPanel {
     const summaryAfterColon = summary.replace(/^.*?(: |：)/, "");
     const consequence = isSurvived === null ? t("failUnknown") : toSentence(summaryAfterColon);
     this.#updateBanner(failedLabels, hasZones, isSurvived, consequence);
-    // The reason why the outcome is unknown has no translation, so only the English UI shows it.
-    if (isSurvived === null) return setChildren(this.#outcome, h("p", {}, t("failUnknown")), language === "en" && h("p", { class: "quiet" }, ...renderInlineCode(toSentence(outcome))));
-    // With placeholder nodes, a survived failure is not highlighted as a success.
-    const style = !isSurvived ? "bad" : hasExampleNodes(store.state) ? "" : "good";
-    setChildren(this.#outcome, h("p", { class: style }, style !== "" && icon(isSurvived ? "good" : "error"), " ", ...renderInlineCode(summary)),
-      ...reasons.map((reason) => h("p", { class: "quiet" }, ...renderInlineCode(reason.trim()))));
+    if (isSurvived === null) {
+      // The reason why the outcome is unknown has no translation, so only the English UI shows it.
+      const reason = language === "en" && h("p", { class: "quiet" }, ...renderInlineCode(toSentence(outcome)));
+      return setChildren(this.#outcome, h("p", {}, t("failUnknown")), reason);
+    }
+    const reasonLines = reasons.map((reason) => h("p", { class: "quiet" }, ...renderInlineCode(reason.trim())));
+    setChildren(this.#outcome, renderSummary(summary, isSurvived, hasExampleNodes(store.state)), ...reasonLines);
   }
 
   /**
@@ -64,8 +73,12 @@ export class FailureSimulationPanel {
    */
   #updateBanner(labels: readonly string[], hasZones: boolean, isSurvived: boolean | null, result: string): void {
     const { t } = this.#context;
-    this.banner.className = labels.length === 0 ? "on" : `off ${isSurvived === null ? "unknown" : isSurvived ? "survived" : "outage"}`;
-    if (labels.length === 0) return setChildren(this.banner, t(hasZones ? "failZoneHint" : "failHint"));
+    if (labels.length === 0) {
+      this.banner.className = "on";
+      return setChildren(this.banner, t(hasZones ? "failZoneHint" : "failHint"));
+    }
+    if (isSurvived === null) this.banner.className = "off unknown";
+    else this.banner.className = isSurvived ? "off survived" : "off outage";
     const failureSummary = t(labels.length === 1 ? "failOne" : "failMany", labels.join(t("comma")), labels.length);
     setChildren(this.banner, h("span", {}, h("strong", {}, failureSummary), " ", ...renderInlineCode(result)), button(t("failReset"), () => this.#setFailed([])));
   }

@@ -46,10 +46,13 @@ export function renderStatus(context: AppContext, findings: readonly Finding[], 
 
 /** Renders the findings, most severe first, each with a link to its line in the editor. */
 function renderNotes(context: AppContext, findings: readonly Finding[]): HTMLElement[] {
-  return SEVERITY_ORDER.flatMap((severity) => findings.filter((finding) => finding.severity === severity)).map((finding) => {
+  const mostSevereFirst = SEVERITY_ORDER.flatMap((severity) => findings.filter((finding) => finding.severity === severity));
+  return mostSevereFirst.map((finding) => {
     const note = renderNote(context, finding);
-    const { line } = finding;
-    if (line !== undefined) note.querySelector(".do")?.prepend(button(context.t("goTo", line), () => revealInEditor(context, finding), { class: "link" }));
+    if (finding.line === undefined) return note;
+    const goToLine = button(context.t("goTo", finding.line), () => revealInEditor(context, finding), { class: "link" });
+    // `.do` is the note's row of buttons.
+    note.querySelector(".do")?.prepend(goToLine);
     return note;
   });
 }

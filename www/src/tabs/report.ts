@@ -44,8 +44,9 @@ class ReportView implements TabView {
     if (postRendered === null) return setChildren(this.element, h("p", {}, t("changesImpossible")), notes);
     const actions = h("div", { class: "actions" },
       copyButton(this.#context, () => postRendered.report), button(t("download"), () => download("report.txt", postRendered.report, "text/plain")));
-    setChildren(this.element, h("div", { class: "title" }, h("p", {}, t(postRendered.output === input ? "reportNone" : "reportHelp")), actions),
-      notes, ...postRendered.sections.map((entry) => renderSection(entry, t)));
+    const isUnchanged = postRendered.output === input;
+    const title = h("div", { class: "title" }, h("p", {}, t(isUnchanged ? "reportNone" : "reportHelp")), actions);
+    setChildren(this.element, title, notes, ...postRendered.sections.map((section) => renderSection(section, t)));
   }
 }
 

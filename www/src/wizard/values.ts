@@ -47,9 +47,11 @@ function externalSection({ clients, domain }: Answers, t: Translate): YamlLine[]
   if (clients === "inside") return [];
   if (clients === "nodes") return ["external:", "  type: nodePort", "  advertise: address"];
   const name = domain.trim();
+  const loadBalancer = ["external:", "  type: loadBalancer"];
+  if (name === "") return loadBalancer;
   // Quote anything but a plain domain name, so that the input cannot break the YAML.
   const scalar = /^[a-z][a-z\d-]*(\.[a-z\d-]+)+$/.test(name) ? name : JSON.stringify(name);
-  return ["external:", "  type: loadBalancer", name !== "" && `  # ${t("commentDomain")}`, name !== "" && `  domain: ${scalar}`];
+  return [...loadBalancer, `  # ${t("commentDomain")}`, `  domain: ${scalar}`];
 }
 
 /** Returns the `broker` values for a trial cluster or for local disks. Other answers use the defaults. */

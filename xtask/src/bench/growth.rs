@@ -54,10 +54,9 @@ pub fn run_benchmark() -> Result<bool> {
             large_millis / small_millis,
             MAX_GROWTH_RATIO,
         );
-        #[expect(clippy::cast_precision_loss, reason = "megabytes")]
-        let [small_megabytes, large_megabytes] = subjects
-            .map(|subject| measure::measure_peak_memory(&(subject.make_command)()).map(|bytes| bytes as f64 / 1e6));
-        let (small_megabytes, large_megabytes) = (small_megabytes?, large_megabytes?);
+        let [small, large] = &subjects;
+        let small_megabytes = measure_peak_megabytes(small)?;
+        let large_megabytes = measure_peak_megabytes(large)?;
         within_budget &= report_budget_row(
             "  memory",
             &format!("{small_megabytes:>8.1} {large_megabytes:>8.1}"),
@@ -66,6 +65,12 @@ pub fn run_benchmark() -> Result<bool> {
         );
     }
     Ok(within_budget)
+}
+
+#[expect(clippy::cast_precision_loss, reason = "megabytes")]
+fn measure_peak_megabytes(subject: &BenchmarkSubject) -> Result<f64> {
+    let bytes = measure::measure_peak_memory(&(subject.make_command)())?;
+    Ok(bytes as f64 / 1e6)
 }
 
 /// Writes one file with `count` entries, and returns its path as the only list element.

@@ -144,7 +144,8 @@ fn benchmark_subject(name: String, make_command: impl Fn() -> Command + 'static)
 }
 
 fn build_release_and_dist(package: &str) -> Result<[PathBuf; 2]> {
-    Ok([build::native_binary(package, PROFILES[0])?, build::native_binary(package, PROFILES[1])?])
+    let [release, dist] = PROFILES;
+    Ok([build::native_binary(package, release)?, build::native_binary(package, dist)?])
 }
 
 fn render_command(rmq: &Path) -> Command {

@@ -66,7 +66,9 @@ pub fn run_benchmark() -> Result<bool> {
     let mut is_latency_met = true;
     for (typing, (name, budget)) in measured.typing.iter().zip(MAX_TYPING_LATENCY_RATIOS) {
         let ratio = typing.p95 / typing.echo_p95;
-        is_latency_met &= ratio <= budget && typing.name == name;
+        // Budgets are paired with measurements by position, so check that they describe the same scenario.
+        let is_same_scenario = typing.name == name;
+        is_latency_met &= is_same_scenario && ratio <= budget;
         println!(
             "{:<20} {:>6} {:>8.1} {:>8.1} {:>10.1} {:>10.1} {ratio:>7.2}  budget at most {budget}: {}",
             typing.name,

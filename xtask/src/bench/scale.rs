@@ -19,7 +19,7 @@ pub(super) const RUN_COUNT: usize = 5;
 
 /// The size in bytes of the YAML list in the memory benchmark.
 const LARGE_LIST_BYTES: usize = 60 * 1024 * 1024;
-/// The maximum peak memory per byte of that YAML list.
+/// The maximum peak memory per byte of the YAML list in the memory benchmark.
 const MAX_MEMORY_RATIO: f64 = 2.0;
 
 /// A row's name, a function that generates an input of a given size, and the arguments before the file name.
@@ -50,10 +50,9 @@ pub fn run_benchmark() -> Result<bool> {
             };
             Ok(BenchmarkSubject { name: name.to_owned(), object_count, make_command: Box::new(make_command) })
         };
-        let samples = measure::measure_interleaved(
-            &[make_subject(OBJECT_COUNTS[0])?, make_subject(OBJECT_COUNTS[1])?],
-            RUN_COUNT,
-        )?;
+        let [small_count, large_count] = OBJECT_COUNTS;
+        let subjects = [make_subject(small_count)?, make_subject(large_count)?];
+        let samples = measure::measure_interleaved(&subjects, RUN_COUNT)?;
         let [small_millis, large_millis] = measure::median_millis::<2>(&samples);
         within_budget &= report_budget_row(
             name,

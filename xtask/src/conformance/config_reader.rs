@@ -11,7 +11,7 @@ use anyhow::{Context, Result, anyhow, bail, ensure};
 use rmq::diagnostic::source::{Sources, Span};
 use rmq::rocketmq::{Version, keys};
 use rmq::yaml::edit::{self, Change};
-use rmq::yaml::{Duplicates, FieldPath, Mapping, Value, parse};
+use rmq::yaml::{Duplicates, FieldPath, Value, parse};
 
 use crate::process;
 use crate::support::build::{self, Profile};
@@ -151,8 +151,12 @@ fn parse_broker_config(values: &str) -> Result<BTreeMap<String, String>> {
         anyhow!("{:?}", diagnostics.iter().map(|diagnostic| diagnostic.message.clone()).collect::<Vec<_>>())
     })?;
     let path = FieldPath::root().key("broker").key("config");
-    let entries = node.at(&path).and_then(|config| config.as_mapping()).map(Mapping::iter).into_iter().flatten();
-    entries.map(|entry| Ok((entry.key.clone(), scalar_to_string(&entry.value.value)?))).collect()
+    let mut settings = BTreeMap::new();
+    let Some(config) = node.at(&path).and_then(|config| config.as_mapping()) else { return Ok(settings) };
+    for entry in config {
+        settings.insert(entry.key.clone(), scalar_to_string(&entry.value.value)?);
+    }
+    Ok(settings)
 }
 
 fn scalar_to_string(value: &Value) -> Result<String> {

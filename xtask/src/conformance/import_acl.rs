@@ -59,27 +59,28 @@ pub fn run() -> Result<()> {
         allowed_before.push((version, probe_allowed_requests(version, &work_dir, &broker_home)?));
     }
     // Import with and without metadata.json: `rmq import` needs it to expand a default permission into topic names.
-    for (version, files) in
-        ACL_2_VERSIONS.into_iter().zip([&["plain_acl.yml"][..], &["plain_acl.yml", "metadata.json"]])
-    {
+    let import_inputs: [&[&str]; 2] = [&["plain_acl.yml"], &["plain_acl.yml", "metadata.json"]];
+    for (version, files) in ACL_2_VERSIONS.into_iter().zip(import_inputs) {
         let broker_home = work_dir.join(version);
         let warnings = run_rmq_import(&rmq, &work_dir, &broker_home, files)?;
         configure_broker(&rmq, &broker_home, version)?;
         let mut allowed_after = probe_allowed_requests(version, &work_dir, &broker_home)?;
+        // Each documented gain must still occur. Remove it, because the comparison below rejects any gain.
         for gap in KNOWN_PERMISSION_GAINS {
-            let is_gap = allowed_after.remove(gap)
-                && !allowed_before.iter().any(|(_, allowed_before)| allowed_before.contains(gap));
-            ensure!(is_gap, "`{gap}` is no gap in {version}: update docs/accounts.md");
+            let was_allowed = allowed_before.iter().any(|(_, allowed)| allowed.contains(gap));
+            let is_gained = allowed_after.contains(gap) && !was_allowed;
+            ensure!(is_gained, "`{gap}` is no gap in {version}: update docs/accounts.md");
+            allowed_after.remove(gap);
         }
         let names: BTreeSet<&str> = requests.lines().filter_map(|request| request.split(' ').next()).collect();
         // Accounts that no warning names must keep all their permissions, so enough of them must exist.
         let unwarned = names.iter().filter(|name| !warnings.contains(&format!("`{name}`"))).count();
         ensure!(unwarned >= 40, "only {unwarned} accounts are imported without a warning");
         println!("    {unwarned} of {} accounts are imported without a warning", names.len());
-        for (old_version, allowed_before) in &allowed_before {
-            let lost = compare_permissions(allowed_before, &allowed_after, &warnings)
+        for (old_version, old_allowed) in &allowed_before {
+            let lost = compare_permissions(old_allowed, &allowed_after, &warnings)
                 .with_context(|| format!("from {old_version} to {version}"))?;
-            let (all, before, after) = (requests.lines().count(), allowed_before.len(), allowed_after.len());
+            let (all, before, after) = (requests.lines().count(), old_allowed.len(), allowed_after.len());
             println!(
                 "    {old_version} to {version}: {all} requests, {before} allowed before, {after} after, {lost} lost"
             );
@@ -164,9 +165,9 @@ fn configure_broker(rmq: &Path, broker_home: &Path, version: &str) -> Result<()>
     render.args(["--set", "mode=standalone,broker.replicas=1"]);
     let rendered: Value = serde_json::from_slice(&process::output(render.current_dir(broker_home))?)?;
     let objects = rendered["items"].as_array().context("no objects")?;
-    let files =
-        objects.iter().filter_map(|object| object["data"].as_object()).find(|data| data.contains_key("users.yml"));
-    for (name, text) in files.context("no ConfigMap has users.yml")? {
+    let mut config_map_data = objects.iter().filter_map(|object| object["data"].as_object());
+    let files = config_map_data.find(|data| data.contains_key("users.yml")).context("no ConfigMap has users.yml")?;
+    for (name, text) in files {
         write(&broker_home.join("etc").join(name), text.as_str().unwrap_or_default())?;
     }
     let is_broker =
@@ -181,6 +182,7 @@ fn configure_broker(rmq: &Path, broker_home: &Path, version: &str) -> Result<()>
     process::output(
         Command::new("bash").args(["-c", &script]).env("POD_NAME", BROKER_POD_NAME).current_dir(broker_home),
     )?;
+    // Give the script's output the file names that the ACL probe reads.
     fs::rename(broker_home.join("conf/users.yml"), broker_home.join("conf/plain_acl.yml"))?;
     Ok(fs::rename(broker_home.join(format!("conf/{BROKER_POD_NAME}.conf")), broker_home.join("broker.conf"))?)
 }

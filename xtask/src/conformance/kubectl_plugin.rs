@@ -158,8 +158,8 @@ fn check_examples(fixture: &Fixture) -> Result<()> {
             continue;
         }
         let name = file.to_str().context("a path is not valid UTF-8")?;
-        let (from_file, from_stdin) =
-            (["render", "mq", "-n", "mq", "-f", name], ["render", "mq", "-n", "mq", "-f", "-"]);
+        let from_file = ["render", "mq", "-n", "mq", "-f", name];
+        let from_stdin = ["render", "mq", "-n", "mq", "-f", "-"];
         let expected = fixture.run_native_rmq(&from_file, Path::new("/dev/null"))?;
         ensure!(expected.status.success() && !expected.stdout.is_empty(), "rmq does not render {name}");
         for (args, stdin) in [(from_file, Path::new("/dev/null")), (from_stdin, &file)] {

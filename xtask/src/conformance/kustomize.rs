@@ -149,7 +149,8 @@ fn check_transformer(fixture: &Fixture) -> Result<()> {
     )?;
     let rendered = fixture.run_rmq(&["render", "team-a-rocketmq", "-n", "mq", "-f", "values/values.yaml"])?;
     fixture.write_files("rendered", &[("all.yaml", &rendered), ("kustomization.yaml", "resources: [all.yaml]\n")])?;
-    let (built, expected) = (fixture.kustomize_build("transformer")?, fixture.kustomize_build("rendered")?);
+    let built = fixture.kustomize_build("transformer")?;
+    let expected = fixture.kustomize_build("rendered")?;
     ensure!(built == expected, "the transformer and rmq render produce different objects: {}", fixture.dir.display());
     ensure!(
         expected.matches("\nkind: StatefulSet\n").count() == EXPECTED_STATEFUL_SETS,
@@ -283,8 +284,8 @@ fn check_documented_commands(fixture: &Fixture) -> Result<()> {
     let blocks: Vec<&str> = page.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
     ensure!(blocks.len() == 4, "expected four blocks in {DOC_PAGE}, found {}", blocks.len());
     for block in blocks {
-        let text =
-            successful_stdout(&fixture.command(Path::new("/bin/sh"))?.args(["-e", "-c", block]).output()?, block)?;
+        let output = fixture.command(Path::new("/bin/sh"))?.args(["-e", "-c", block]).output()?;
+        let text = successful_stdout(&output, block)?;
         ensure!(
             text.matches("kind: StatefulSet\n").count() == EXPECTED_STATEFUL_SETS,
             "the cluster is missing:\n{block}\n{text}"

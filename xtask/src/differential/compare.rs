@@ -122,7 +122,7 @@ fn node_to_json(node: &Node) -> Value {
 
 /// Returns whether the plan for a document neither edits the document nor adds objects.
 fn is_unchanged(original: &Value, planned: &[Value]) -> bool {
-    planned.len() == 1 && is_equivalent_json(original, planned.first())
+    matches!(planned, [only_object] if is_equivalent_json(original, only_object))
 }
 
 /// Checks that the output differs from the input by exactly the planned edits.
@@ -149,7 +149,7 @@ pub(super) fn assess_output(
     }
     let mut expected: Vec<&Value> = Vec::new();
     for (kubernetes_input, (rmq_input, planned_output)) in before.documents.iter().zip(&attempt.planned) {
-        if !is_equivalent_json(rmq_input, Some(kubernetes_input)) {
+        if !is_equivalent_json(rmq_input, kubernetes_input) {
             return Verdict::Failed("Kubernetes and rmq parse the input differently");
         }
         expected.extend(planned_output);
@@ -159,7 +159,7 @@ pub(super) fn assess_output(
     let is_as_planned = expected
         .iter()
         .zip(&after.documents)
-        .all(|(expected, kubernetes_value)| is_equivalent_json(expected, Some(kubernetes_value)));
+        .all(|(expected, kubernetes_value)| is_equivalent_json(expected, kubernetes_value));
     if is_complete && is_as_planned {
         Verdict::EditedAsPlanned
     } else {
@@ -168,22 +168,19 @@ pub(super) fn assess_output(
 }
 
 /// Compares two JSON values. Ignores number formatting, and the file name annotation that Helm 4 needs on new objects.
-/// Returns false if `right` is `None`.
-fn is_equivalent_json(left: &Value, right: Option<&Value>) -> bool {
+fn is_equivalent_json(left: &Value, right: &Value) -> bool {
     match (left, right) {
-        (Value::Number(left), Some(Value::Number(right))) => left == right || left.as_f64() == right.as_f64(),
-        (Value::Array(left), Some(Value::Array(right))) => {
-            left.len() == right.len()
-                && left.iter().zip(right).all(|(left, right)| is_equivalent_json(left, Some(right)))
+        (Value::Number(left), Value::Number(right)) => left == right || left.as_f64() == right.as_f64(),
+        (Value::Array(left), Value::Array(right)) => {
+            left.len() == right.len() && left.iter().zip(right).all(|(left, right)| is_equivalent_json(left, right))
         }
-        (Value::Object(left), Some(Value::Object(right))) => {
-            let is_counted = |name: &&String| name.as_str() != HELM_FILENAME_ANNOTATION;
-            left.keys().filter(is_counted).count() == right.keys().filter(is_counted).count()
-                && left
-                    .iter()
-                    .filter(|(name, _)| is_counted(name))
-                    .all(|(name, value)| is_equivalent_json(value, right.get(name)))
+        (Value::Object(left), Value::Object(right)) => {
+            let is_compared = |key: &&String| key.as_str() != HELM_FILENAME_ANNOTATION;
+            let has_same_size = left.keys().filter(is_compared).count() == right.keys().filter(is_compared).count();
+            let has_same_value =
+                |key: &String| right.get(key).is_some_and(|value| is_equivalent_json(&left[key], value));
+            has_same_size && left.keys().filter(is_compared).all(has_same_value)
         }
-        (left, right) => Some(left) == right,
+        _ => left == right,
     }
 }

@@ -84,12 +84,13 @@ fn post_render_and_assess(oracle: &Path, config: &Config, inputs: &[String]) -> 
         inputs.iter().map(|input| compare::attempt_post_render(config, input)).collect();
     let before: Vec<&str> = inputs.iter().map(String::as_str).collect();
     let after: Vec<&str> = attempts.iter().map(|attempt| attempt.output.as_str()).collect();
-    let parsed: Vec<(ParsedYaml, ParsedYaml)> = go_oracle::parse_yaml_streams(oracle, &before)?
-        .into_iter()
-        .zip(go_oracle::parse_yaml_streams(oracle, &after)?)
-        .collect();
-    let cases = inputs.iter().zip(&attempts).zip(&parsed);
-    Ok(cases.map(|((input, attempt), (before, after))| compare::assess_output(input, attempt, before, after)).collect())
+    let parsed_inputs: Vec<ParsedYaml> = go_oracle::parse_yaml_streams(oracle, &before)?;
+    let parsed_outputs: Vec<ParsedYaml> = go_oracle::parse_yaml_streams(oracle, &after)?;
+    let mut verdicts = Vec::new();
+    for (index, input) in inputs.iter().enumerate() {
+        verdicts.push(compare::assess_output(input, &attempts[index], &parsed_inputs[index], &parsed_outputs[index]));
+    }
+    Ok(verdicts)
 }
 
 /// An input that was post-rendered wrongly with `config`.

@@ -104,9 +104,9 @@ fn add_missing_dll(program: &Path) -> Result<()> {
 fn check_documented_install(artifacts: &Artifacts) -> Result<()> {
     for page in ["docs/releases.md", "docs/zh/releases.md"] {
         let text = std::fs::read_to_string(process::project_root().join(page))?;
-        let lines = text.split("```sh\n").find(|block| block.starts_with("tar "));
-        let lines =
-            lines.and_then(|block| block.split("```").next()).with_context(|| format!("{page} installs no archive"))?;
+        let mut code_blocks = text.split("```sh\n").filter_map(|rest| rest.split("```").next());
+        let documented =
+            code_blocks.find(|block| block.starts_with("tar ")).with_context(|| format!("{page} installs no archive"))?;
         let dir = build::recreate_target_subdir(&format!("{WORK_DIR}/installed"))?;
         for entry in std::fs::read_dir(&artifacts.dir)? {
             let path = entry?.path();
@@ -115,9 +115,9 @@ fn check_documented_install(artifacts: &Artifacts) -> Result<()> {
         // Install into a scratch directory instead of this machine's /usr/local/bin.
         let bin = dir.join("bin");
         std::fs::create_dir_all(&bin)?;
-        let lines = lines.replace("sudo ", "").replace("/usr/local/bin", &bin.display().to_string());
+        let script = documented.replace("sudo ", "").replace("/usr/local/bin", &bin.display().to_string());
         let mut shell = Command::new("sh");
-        shell.args(["-e", "-c", &lines]).env("PATH", format!("{}:/usr/bin:/bin", bin.display())).current_dir(&dir);
+        shell.args(["-e", "-c", &script]).env("PATH", format!("{}:/usr/bin:/bin", bin.display())).current_dir(&dir);
         let stdout = String::from_utf8(process::output(&mut shell)?)?;
         ensure!(stdout.starts_with(&format!("rmq {VERSION}\n")), "{page}: the commands print\n{stdout}");
     }

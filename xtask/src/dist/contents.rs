@@ -146,6 +146,7 @@ fn push_yaml_list(text: &mut String, key: &str, items: &[String]) {
 fn query_completions(rmq: &Path, args: &[&str]) -> Result<Vec<String>> {
     let output = process::output(Command::new(rmq).arg("__complete").args(args))?;
     let lines = String::from_utf8(output)?;
+    // Each line is `COMPLETION<tab>DESCRIPTION`, except for the final directive, which starts with a colon.
     let completions = lines.lines().filter(|line| !line.starts_with(':')).filter_map(|line| line.split('\t').next());
     Ok(completions.map(str::to_owned).collect())
 }

@@ -46,12 +46,9 @@ pub fn write_checksums_and_signatures(dir: &Path, url: Option<&str>, gpg_key: Op
     }
     write(&dir.join(CHECKSUMS_FILE), lines.as_bytes())?;
     let Some(gpg_key) = gpg_key else { return Ok(()) };
-    for (name, checksum) in checksums.iter().filter(|(name, _)| Path::new(name).extension() == Some(OsStr::new("tgz")))
-    {
-        if let Some(metadata) = read_helm_metadata(&dir.join(name))? {
-            // A Helm provenance file has the metadata, then `...`, then the checksums.
-            let text = format!("{metadata}\n...\nfiles:\n  {name}: sha256:{checksum}\n");
-            write(&dir.join(format!("{name}.prov")), &sign_with_gpg(gpg_key, "--clearsign", text.into())?)?;
+    for (name, checksum) in &checksums {
+        if Path::new(name).extension() == Some(OsStr::new("tgz")) {
+            write_helm_provenance(dir, name, checksum, gpg_key)?;
         }
     }
     write(&dir.join(format!("{CHECKSUMS_FILE}.asc")), &sign_with_gpg(gpg_key, "--detach-sign", lines.into())?)?;
@@ -72,6 +69,15 @@ fn compute_checksums(dir: &Path) -> Result<BTreeMap<String, String>> {
         }
     }
     Ok(checksums)
+}
+
+/// Writes the signed `.prov` file of an archive, if the archive is a Helm plugin or chart.
+fn write_helm_provenance(dir: &Path, archive: &str, checksum: &str, gpg_key: &str) -> Result<()> {
+    let Some(metadata) = read_helm_metadata(&dir.join(archive))? else { return Ok(()) };
+    // A Helm provenance file has the metadata, then `...`, then the checksums.
+    let text = format!("{metadata}\n...\nfiles:\n  {archive}: sha256:{checksum}\n");
+    let signed = sign_with_gpg(gpg_key, "--clearsign", text.into())?;
+    write(&dir.join(format!("{archive}.prov")), &signed)
 }
 
 /// Returns the krew manifest, with one platform entry for each `kubectl-rmq` archive.

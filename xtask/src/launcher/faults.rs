@@ -67,15 +67,20 @@ pub fn check() -> Result<()> {
     let launcher = super::build(Profile::Dev)?.join(KUBECTL_PLUGIN_NAME);
     let native = build::native_binary("rmq", Profile::Dev)?;
     for (script, expected) in FAULT_SCRIPTS {
-        let (native, launcher) = (run_in_mount_namespace(&native, script)?, run_in_mount_namespace(&launcher, script)?);
-        let mut rest = native.as_str();
+        let native_output = run_in_mount_namespace(&native, script)?;
+        let launcher_output = run_in_mount_namespace(&launcher, script)?;
+        let mut unsearched = native_output.as_str();
         for part in *expected {
-            let (_, after_part) = rest
+            let (_, after_part) = unsearched
                 .split_once(part)
-                .with_context(|| format!("{script}\ndoes not print `{part}`, but\n{}", excerpt(&native)))?;
-            rest = after_part;
+                .with_context(|| format!("{script}\ndoes not print `{part}`, but\n{}", excerpt(&native_output)))?;
+            unsearched = after_part;
         }
-        ensure!(native == launcher, "{script}\n{}", describe_first_difference(&native, &launcher));
+        ensure!(
+            native_output == launcher_output,
+            "{script}\n{}",
+            describe_first_difference(&native_output, &launcher_output)
+        );
     }
     println!("    {} scripts with full disks, bind mounts and immutable files", FAULT_SCRIPTS.len());
     Ok(())

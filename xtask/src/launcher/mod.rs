@@ -68,7 +68,8 @@ fn build_into(dir: &Path, profile: Profile, platform: Platform) -> Result<()> {
 /// Compares the launcher with the native program. Also tests that it rejects invalid modules, and that its sandbox
 /// confines a hostile guest: a WebAssembly program that tries to escape.
 pub fn check() -> Result<()> {
-    let (native, dir) = (build::native_binary("rmq", Profile::Dev)?, build(Profile::Dev)?);
+    let native = build::native_binary("rmq", Profile::Dev)?;
+    let dir = build(Profile::Dev)?;
     let launcher = dir.join(KUBECTL_PLUGIN_NAME);
     let scratch = |name: &str| build::target().join(name);
     process::timed_step("invalid modules", || {
@@ -112,8 +113,8 @@ fn excerpt(text: &str) -> String {
 fn describe_first_difference(native: &str, launcher: &str) -> String {
     let lines_with_end_marker =
         |text: &str| text.lines().map(str::to_owned).chain(["(the end)".to_owned()]).collect::<Vec<_>>();
-    let (native, launcher) = (lines_with_end_marker(native), lines_with_end_marker(launcher));
-    let mismatch = native.iter().zip(&launcher).enumerate().find(|(_, (left, right))| left != right);
-    let (line, (left, right)) = mismatch.unwrap_or((0, (&native[0], &launcher[0])));
-    format!("line {} is `{left}`, and in the launcher `{right}`", line + 1)
+    let native_lines = lines_with_end_marker(native);
+    let launcher_lines = lines_with_end_marker(launcher);
+    let index = native_lines.iter().zip(&launcher_lines).position(|(left, right)| left != right).unwrap_or(0);
+    format!("line {} is `{}`, and in the launcher `{}`", index + 1, native_lines[index], launcher_lines[index])
 }

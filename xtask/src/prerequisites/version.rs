@@ -19,7 +19,8 @@ impl fmt::Display for Version {
 pub fn parse(output: &str) -> Option<Version> {
     let stripped = strip_colours(output);
     let start = stripped.find(|c: char| c.is_ascii_digit())?;
-    let mut numbers = stripped[start..].split(|c: char| !c.is_ascii_digit() && c != '.').next()?.split('.');
+    let dotted: String = stripped[start..].chars().take_while(|c| c.is_ascii_digit() || *c == '.').collect();
+    let mut numbers = dotted.split('.');
     let major = numbers.next()?.parse().ok()?;
     let minor = numbers.next().and_then(|number| number.parse().ok()).unwrap_or(0);
     Some(Version(major, minor))

@@ -58,9 +58,10 @@ impl Platform {
 
     /// Installs the target's standard library. For Linux, also configures a self-contained linker and a C compiler.
     pub fn prepare_cross_compilation(self, cargo: &mut Command) -> Result<()> {
-        let mut libraries = Command::new("rustc");
-        libraries.args(["--print", "target-libdir", "--target", self.target]).current_dir(process::project_root());
-        if !Path::new(String::from_utf8(process::output(&mut libraries)?)?.trim()).is_dir() {
+        let mut rustc = Command::new("rustc");
+        rustc.args(["--print", "target-libdir", "--target", self.target]).current_dir(process::project_root());
+        let standard_library_dir = String::from_utf8(process::output(&mut rustc)?)?;
+        if !Path::new(standard_library_dir.trim()).is_dir() {
             let mut add = Command::new("rustup");
             process::output(add.args(["target", "add", self.target]).current_dir(process::project_root()))?;
         }

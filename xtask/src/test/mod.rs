@@ -64,7 +64,8 @@ fn run(suites: &[Suite], args: &[String]) -> Result<()> {
 
 /// Runs a step, then prints and returns its outcome and duration.
 fn run_timed(name: &'static str, run: impl FnOnce() -> Outcome) -> Result<StepResult> {
-    let (start, cpu_time_before) = (Instant::now(), child_cpu_time()?);
+    let start = Instant::now();
+    let cpu_time_before = child_cpu_time()?;
     let outcome = run();
     let seconds = start.elapsed().as_secs_f64();
     let cpu_seconds = child_cpu_time()?.saturating_sub(cpu_time_before).as_secs_f64();
@@ -95,9 +96,10 @@ fn select_steps(suites: &[Suite], names: &[String]) -> Result<Vec<&'static Step>
     if let Some(unknown) = names.iter().find(|name| STEPS.iter().all(|step| step.name != name.as_str())) {
         bail!("no step `{unknown}`; `--list` shows them");
     }
-    let is_named = |step: &Step| names.iter().any(|name| *name == step.name);
-    let is_default = |step: &Step| names.is_empty() && suites.contains(&step.suite);
-    Ok(STEPS.iter().filter(|step| is_named(step) || is_default(step)).collect())
+    if names.is_empty() {
+        return Ok(STEPS.iter().filter(|step| suites.contains(&step.suite)).collect());
+    }
+    Ok(STEPS.iter().filter(|step| names.iter().any(|name| *name == step.name)).collect())
 }
 
 fn run_step(step: &Step) -> Outcome {

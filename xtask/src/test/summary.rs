@@ -48,7 +48,8 @@ pub struct Summary {
 impl Summary {
     /// Returns true if no step failed. With `fail_on_skip`, a skipped step counts as a failure.
     pub fn is_success(&self, fail_on_skip: bool) -> bool {
-        self.failed_count() == 0 && !(fail_on_skip && self.skipped_count() > 0)
+        let skips_as_failures = if fail_on_skip { self.skipped_count() } else { 0 };
+        self.failed_count() + skips_as_failures == 0
     }
 
     fn failed_count(&self) -> usize {

@@ -30,8 +30,11 @@ const CRD_SOURCES: [CrdSource; 2] = [
 
 /// Returns the directory with all CRD files.
 pub fn download_all() -> Result<PathBuf> {
-    let cache_key: Vec<&str> =
-        CRD_SOURCES.iter().flat_map(|source| [source.module].into_iter().chain(source.files.iter().copied())).collect();
+    let mut cache_key: Vec<&str> = Vec::new();
+    for source in &CRD_SOURCES {
+        cache_key.push(source.module);
+        cache_key.extend_from_slice(source.files);
+    }
     cache::get_or_build("types", &cache_key, |dir| CRD_SOURCES.iter().try_for_each(|source| source.download_into(dir)))
 }
 

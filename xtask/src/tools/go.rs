@@ -82,12 +82,16 @@ pub fn ensure_installed(program: &str, package: &str, mode: BuildMode) -> Result
 
 fn install_command(package: &str, mode: BuildMode, dir: &Path) -> Command {
     let mut go = match mode {
-        BuildMode::Unoptimised => reproducible_command("install"),
-        BuildMode::Default => Command::new("go"),
-    };
-    match mode {
-        BuildMode::Unoptimised => go.args([UNOPTIMISED_GCFLAGS, "-ldflags=-s -w"]),
-        BuildMode::Default => go.arg("install").env_remove("GOFLAGS").env_remove("CGO_ENABLED"),
+        BuildMode::Unoptimised => {
+            let mut unoptimised = reproducible_command("install");
+            unoptimised.args([UNOPTIMISED_GCFLAGS, "-ldflags=-s -w"]);
+            unoptimised
+        }
+        BuildMode::Default => {
+            let mut optimised = Command::new("go");
+            optimised.arg("install").env_remove("GOFLAGS").env_remove("CGO_ENABLED");
+            optimised
+        }
     };
     go.arg(package).env("GOBIN", dir);
     go

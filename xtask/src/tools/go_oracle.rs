@@ -86,8 +86,11 @@ fn check_cases(
 /// Formats the CoreDNS parser's result for a golden file: one line per server block.
 /// If the result is a status string instead, such as for an invalid Corefile, that string is the only line.
 fn server_block_lines(result: &Value) -> Vec<String> {
-    let status = result.as_str().map(str::to_owned);
-    status.into_iter().chain(result.as_array().into_iter().flatten().map(Value::to_string)).collect()
+    match result {
+        Value::String(status) => vec![status.clone()],
+        Value::Array(server_blocks) => server_blocks.iter().map(Value::to_string).collect(),
+        _ => Vec::new(),
+    }
 }
 
 /// Parses each text with the CoreDNS parser.
@@ -104,7 +107,7 @@ fn check_writer_output(oracle: &Path, dir: &Path, mode: GoldenMode) -> Result<Ve
         std::fs::write(&path, &results)?;
     }
     let is_current = std::fs::read(&path).is_ok_and(|golden| golden == results);
-    Ok((!is_current).then(|| path.display().to_string()).into_iter().collect())
+    Ok(if is_current { Vec::new() } else { vec![path.display().to_string()] })
 }
 
 /// Parses each multi-document YAML text with the Kubernetes parser.

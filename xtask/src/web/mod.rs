@@ -56,7 +56,9 @@ pub fn build(profile: Profile) -> Result<WebUiPaths> {
     let _guard = cache::lock_exclusive(&output_dir.join(".lock"), "the web UI")?;
     npm::install()?;
     let modules = build_modules(profile)?;
-    let (stamp, digest) = (output_dir.join(".sources"), input_digest(profile, &modules)?);
+    // The stamp file records the digest of the inputs of the last complete build.
+    let stamp = output_dir.join(".sources");
+    let digest = input_digest(profile, &modules)?;
     if std::fs::read_to_string(&stamp).is_ok_and(|recorded| recorded == digest) {
         return Ok(paths);
     }
@@ -92,9 +94,10 @@ fn write_bindings(profile: Profile, modules: &[Module]) -> Result<()> {
         let dir = build::target().join("page/engine").join(exports.dir());
         build::generate_js_bindings(module, BindgenTarget::Browser, &dir)?;
         if profile == Profile::Dist {
-            let (module, optimised) = (dir.join("rmq_web_bg.wasm"), dir.join("small.wasm"));
-            wasm_opt::optimise(&module, &optimised, OptimisationGoal::CompressedSize)?;
-            std::fs::rename(optimised, module).context("cannot replace the module with the optimised one")?;
+            let bound_module = dir.join("rmq_web_bg.wasm");
+            let optimised = dir.join("small.wasm");
+            wasm_opt::optimise(&bound_module, &optimised, OptimisationGoal::CompressedSize)?;
+            std::fs::rename(optimised, bound_module).context("cannot replace the module with the optimised one")?;
         }
     }
     Ok(())

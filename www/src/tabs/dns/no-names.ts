@@ -58,20 +58,26 @@ function noDnsReason({ external }: Values): MessageKey {
   return (external?.domain ?? "") === "" ? "dnsWhyBalancers" : "dnsWhyExternalDns";
 }
 
+/** Returns the edits that add placeholder nodes up to one per replica, and a placeholder address where one is missing. */
+function editsToCompleteNodes(nodes: readonly Partial<Node>[], replicas: number): ValueEdit[] {
+  const edits: ValueEdit[] = [];
+  for (const [index, placeholder] of exampleNodes(Math.max(replicas, nodes.length)).entries()) {
+    const listed = nodes[index];
+    if (listed === undefined) edits.push({ path: ["nodes", index], value: placeholder });
+    else if ((listed.address ?? "") === "") edits.push({ path: ["nodes", index, "address"], value: placeholder.address });
+  }
+  return edits;
+}
+
 /** Returns the edits that make brokers advertise host names. They enable node ports and list a node per replica. */
 function editsToAdvertiseNames(tree: unknown, defaults: [string, unknown][]): ValueEdit[] {
   const values = tree as Values;
   const { nodes, external, broker } = values;
   const replicas = broker?.replicas ?? Number(new Map(defaults).get("broker.replicas") ?? DEFAULT_BROKER_REPLICAS);
-  const nodeEdits = exampleNodes(Math.max(replicas, nodes?.length ?? 0)).flatMap((example, index): ValueEdit[] => {
-    const listed = nodes?.[index];
-    if (listed === undefined) return [{ path: ["nodes", index], value: example }];
-    return (listed.address ?? "") === "" ? [{ path: ["nodes", index, "address"], value: example.address }] : [];
-  });
   const nodePortRangeStart = Number.parseInt(external?.nodePortRange ?? `${FIRST_NODE_PORT}`);
   const isPortTooLow = (broker?.port ?? FIRST_NODE_PORT) < nodePortRangeStart;
   return [
-    ...nodeEdits,
+    ...editsToCompleteNodes(nodes ?? [], replicas),
     { path: ["external"], value: { type: "nodePort", advertise: "name" } },
     // An edit without a value removes the key.
     ...(isPortTooLow ? [{ path: ["broker", "port"] }] : []),

@@ -29,22 +29,11 @@ struct Progress {
 
 /// Builds `rmq` as WebAssembly and the launcher that runs it, then compiles the module to machine code.
 pub fn build_plugins() -> Result<BuiltPlugins> {
-    let (start, progress) = (Instant::now(), Progress::default());
+    let start = Instant::now();
     eprintln!(
         "[1/3] Building rmq for WebAssembly, and its runtime. The first build takes about six minutes on two cores."
     );
-    // Build the module and the launcher concurrently, because each build has long single-threaded phases.
-    let build_module = || progress.build_executable("--package rmq --bin rmq --target wasm32-wasip1 --profile guest");
-    let build_host_programs =
-        || Ok((progress.build_executable("--package sandbox")?, progress.build_executable("--package rmq-launcher")?));
-    let (wasm, host): (Result<PathBuf>, Result<(PathBuf, PathBuf)>) = thread::scope(|scope| {
-        let (module_thread, host_thread) = (scope.spawn(build_module), scope.spawn(build_host_programs));
-        let status = || format!("{} crates compiled", progress.compiled_crates.load(Relaxed));
-        print_progress_until(start, status, || module_thread.is_finished() && host_thread.is_finished());
-        let panicked = |_| anyhow!("a build thread panicked");
-        (module_thread.join().map_err(panicked).flatten(), host_thread.join().map_err(panicked).flatten())
-    });
-    let (wasm, (compiler, launcher)) = (wasm?, host?);
+    let CargoOutputs { wasm, compiler, launcher } = build_concurrently(start)?;
 
     eprintln!("[2/3] Compiling the module to machine code, so that it starts quickly");
     // `cargo xtask prove launcher` uses this directory too, so its tests check the module that gets installed.
@@ -59,6 +48,36 @@ pub fn build_plugins() -> Result<BuiltPlugins> {
     print_progress_until(start, || "still compiling".to_owned(), has_exited);
     ensure!(child.wait()?.success(), "cannot compile {}; nothing was installed", wasm.display());
     Ok(BuiltPlugins { launcher, module })
+}
+
+/// The files that cargo builds for an installation.
+struct CargoOutputs {
+    wasm: PathBuf,
+    /// The `sandbox` tool, which compiles `wasm` to machine code.
+    compiler: PathBuf,
+    launcher: PathBuf,
+}
+
+/// Builds the module and the host programs concurrently, because each build has long single-threaded phases.
+fn build_concurrently(start: Instant) -> Result<CargoOutputs> {
+    let progress = Progress::default();
+    let build_module = || progress.build_executable("--package rmq --bin rmq --target wasm32-wasip1 --profile guest");
+    let build_host_programs = || -> Result<(PathBuf, PathBuf)> {
+        let compiler = progress.build_executable("--package sandbox")?;
+        let launcher = progress.build_executable("--package rmq-launcher")?;
+        Ok((compiler, launcher))
+    };
+    let (module_result, host_result) = thread::scope(|scope| {
+        let module_thread = scope.spawn(build_module);
+        let host_thread = scope.spawn(build_host_programs);
+        let status = || format!("{} crates compiled", progress.compiled_crates.load(Relaxed));
+        print_progress_until(start, status, || module_thread.is_finished() && host_thread.is_finished());
+        let panicked = |_| anyhow!("a build thread panicked");
+        (module_thread.join().map_err(panicked).flatten(), host_thread.join().map_err(panicked).flatten())
+    });
+    let wasm = module_result?;
+    let (compiler, launcher) = host_result?;
+    Ok(CargoOutputs { wasm, compiler, launcher })
 }
 
 /// Prints the elapsed time and a status line every 15 seconds.
@@ -99,7 +118,9 @@ impl Progress {
             if line.contains(r#""reason":"compiler-artifact""#) {
                 self.compiled_crates.fetch_add(1, Relaxed);
             }
-            program = parse_executable_path(&line).or(program);
+            if let Some(executable) = parse_executable_path(&line) {
+                program = Some(executable);
+            }
         }
         ensure!(child.wait()?.success(), "see cargo's messages above");
         program.context("cargo reported no executable")

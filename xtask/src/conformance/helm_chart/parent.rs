@@ -50,11 +50,8 @@ pub fn run(helm: &Helm, fixture: &Fixture) -> Result<()> {
     }
     ensure!(names.contains(&"ConfigMap/shop".to_owned()) && names.contains(&"Pod/shop-test".to_owned()), "{names:?}");
     ensure!(count_jobs(&with_both_subcharts) == clusters.len(), "unexpected test Jobs: {names:?}");
-    let without_audit = compare::parse_objects(&helm.template(
-        &chart,
-        RELEASE_AND_NAMESPACE,
-        &["--set".to_owned(), "audit.enabled=false".to_owned()],
-    )?)?;
+    let disable_audit = ["--set".to_owned(), "audit.enabled=false".to_owned()];
+    let without_audit = compare::parse_objects(&helm.template(&chart, RELEASE_AND_NAMESPACE, &disable_audit)?)?;
     let text = serde_json::to_string(&without_audit)?;
     ensure!(
         text.contains("orders-events-broker") && !text.contains("audit-log"),

@@ -69,8 +69,9 @@ pub fn from_helm(output: &Output) -> Result<Outcome> {
         return Ok(rejected_outcome(output, Vec::new()));
     }
     let stdout = String::from_utf8_lossy(&output.stdout);
-    let merged = stdout.lines().find_map(|line| line.strip_prefix("merged: "));
-    Ok(Outcome::Values(serde_json::from_str(merged.with_context(|| format!("the chart printed {stdout}"))?)?))
+    let merged_line = stdout.lines().find_map(|line| line.strip_prefix("merged: "));
+    let json = merged_line.with_context(|| format!("the chart printed {stdout}"))?;
+    Ok(Outcome::Values(serde_json::from_str(json)?))
 }
 
 /// Parses the output of `--show-values`, omitting defaults.

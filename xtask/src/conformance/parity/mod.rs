@@ -181,8 +181,12 @@ impl ParityRun {
     fn run_processes(&self, frontend: &str, program: &Path) -> Result<Outputs> {
         let dir = self.dir.join(frontend);
         std::fs::create_dir_all(&dir)?;
-        let run = |case: &Case| Ok((case.id.clone(), self.run_process(program, case, &dir)?));
-        self.cases.iter().map(run).collect()
+        let mut outputs = Outputs::new();
+        for case in &self.cases {
+            let output = self.run_process(program, case, &dir)?;
+            outputs.insert(case.id.clone(), output);
+        }
+        Ok(outputs)
     }
 
     /// Runs one case, and also saves its stdout and stderr in the directory `out`.

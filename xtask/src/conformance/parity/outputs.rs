@@ -30,7 +30,11 @@ pub type Outputs = BTreeMap<String, Output>;
 
 /// Reads `ID.stdout`, `ID.stderr` and `ID.code` for each case from a directory.
 pub fn read(dir: &Path, cases: &[Case]) -> Result<Outputs> {
-    cases.iter().map(|case| Ok((case.id.clone(), read_case_output(dir, &case.id)?))).collect()
+    let mut outputs = Outputs::new();
+    for case in cases {
+        outputs.insert(case.id.clone(), read_case_output(dir, &case.id)?);
+    }
+    Ok(outputs)
 }
 
 fn read_case_output(dir: &Path, id: &str) -> Result<Output> {

@@ -72,24 +72,34 @@ fn test_cluster_endpoints() -> Option<Access> {
 fn is_expected_merge(before: &Value, after: &Value, strategy: Strategy) -> bool {
     let (Some(before), Some(after)) = (before.as_array(), after.as_array()) else { return false };
     if strategy == Strategy::Zone {
-        let is_cluster_zone =
-            |block: &&Value| block["keys"][0].as_str().is_some_and(|key| key.starts_with("dns://mq.example.:"));
-        let zones: Vec<&Value> = after.iter().filter(is_cluster_zone).collect();
-        let rest = after.iter().filter(|block| !zones.contains(block));
-        return zones.len() == 1 && before.iter().map(block_tokens).eq(rest.map(block_tokens));
+        return adds_only_cluster_zone(before, after);
     }
-    let changed = before.iter().zip(after).filter(|(before, after)| block_tokens(before) != block_tokens(after));
-    let changed: Vec<(&Value, &Value)> = changed.collect();
-    let [(old_block, new_block)] = changed.as_slice() else { return false };
+    if before.len() != after.len() {
+        return false;
+    }
+    let block_pairs = before.iter().map(block_tokens).zip(after.iter().map(block_tokens));
+    let mut changed_pairs = block_pairs.filter(|(old_block, new_block)| old_block != new_block);
+    let Some((mut old_block, mut new_block)) = changed_pairs.next() else { return false };
+    if changed_pairs.next().is_some() {
+        return false;
+    }
+    // The strategy's name is also the name of the directive that it extends.
     let directive = strategy.as_str();
-    let (mut old_block, mut new_block) = (block_tokens(old_block), block_tokens(new_block));
     let old_tokens = old_block.remove(directive).unwrap_or_default();
     let Some(new_tokens) = new_block.remove(directive) else { return false };
-    let added_count = token_count(&new_tokens) - token_count(&old_tokens);
-    before.len() == after.len()
-        && old_block == new_block
+    let are_other_directives_unchanged = old_block == new_block;
+    let old_count = token_count(&old_tokens);
+    are_other_directives_unchanged
         && is_subsequence(&old_tokens, &new_tokens)
-        && added_count == added_token_count(strategy, token_count(&old_tokens))
+        && token_count(&new_tokens) == old_count + added_token_count(strategy, old_count)
+}
+
+/// Returns whether the server blocks `after` are those `before`, plus one block for the test cluster's domain.
+fn adds_only_cluster_zone(before: &[Value], after: &[Value]) -> bool {
+    let is_cluster_zone =
+        |block: &&Value| block["keys"][0].as_str().is_some_and(|key| key.starts_with("dns://mq.example.:"));
+    let (cluster_zones, other_blocks): (Vec<&Value>, Vec<&Value>) = after.iter().partition(is_cluster_zone);
+    cluster_zones.len() == 1 && before.iter().map(block_tokens).eq(other_blocks.into_iter().map(block_tokens))
 }
 
 /// Returns how many Corefile tokens a merge adds for the six host names of the test cluster.
@@ -111,8 +121,9 @@ fn token_count(tokens: &Value) -> usize {
 
 /// Returns whether `tokens` is a subsequence of `sequence`.
 fn is_subsequence(tokens: &Value, sequence: &Value) -> bool {
-    let mut sequence = sequence.as_array().into_iter().flatten();
-    tokens.as_array().into_iter().flatten().all(|token| sequence.any(|other| other == token))
+    // Each search continues after the previous match, so the tokens must appear in order.
+    let mut unsearched = sequence.as_array().into_iter().flatten();
+    tokens.as_array().into_iter().flatten().all(|token| unsearched.any(|other| other == token))
 }
 
 /// Returns the keys and directives of a server block, without line numbers.

@@ -66,7 +66,9 @@ pub fn run() -> Result<()> {
     let mut rng = Rng::new(SEED);
     let texts: Vec<String> = (0..MUTATED_INPUT_COUNT).map(|_| mutated_input(&seeds, &mut rng)).collect();
     let borrowed: Vec<&str> = texts.iter().map(String::as_str).collect();
-    let (mut rejected, mut undecided, mut failures) = (0, 0, Vec::new());
+    let mut rejected = 0;
+    let mut undecided = 0;
+    let mut failures = Vec::new();
     for (text, coredns_result) in texts.iter().zip(go_oracle::parse_corefiles(&oracle, &borrowed)?) {
         let rmq_result = answer::parse_to_json(text);
         rejected += usize::from(coredns_result.as_str() == Some(INVALID_RESULT));
@@ -98,8 +100,9 @@ fn mutated_input(seeds: &[String], rng: &mut Rng) -> String {
     let mut text = seed(rng);
     if rng.next_below(4) == 0 {
         let other = seed(rng);
-        let (head, tail) = (random_offset(&text, rng), random_offset(&other, rng));
-        text = text.get(..head).unwrap_or_default().to_owned() + other.get(tail..).unwrap_or_default();
+        let (head, _) = text.split_at(random_offset(&text, rng));
+        let (_, tail) = other.split_at(random_offset(&other, rng));
+        text = format!("{head}{tail}");
     }
     for _ in 0..=rng.next_below(4) {
         text = mutate(&text, rng);

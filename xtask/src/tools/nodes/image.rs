@@ -128,20 +128,25 @@ fn copy_system_files(root: &Path) -> Result<()> {
 
 /// Copies the JDK and RocketMQ's jars into the image's file system at `root`. `home` is RocketMQ's path in the image.
 fn copy_jdk_and_rocketmq(root: &Path, home: &str, jdk: &Path, jars: &Path) -> Result<()> {
-    let [java, home] = [JAVA_HOME, home].map(|path| root.join(path.trim_start_matches('/')));
-    [&java, &home.join("bin"), &home.join("conf")].into_iter().try_for_each(fs::create_dir_all)?;
-    ["bin", "jre", "lib"].into_iter().try_for_each(|name| copy_recursively(&jdk.join(name), &java.join(name)))?;
-    copy_recursively(jars, &home.join("lib"))?;
+    let java_dir = root.join(JAVA_HOME.trim_start_matches('/'));
+    let rocketmq_dir = root.join(home.trim_start_matches('/'));
+    fs::create_dir_all(&java_dir)?;
+    fs::create_dir_all(rocketmq_dir.join("bin"))?;
+    fs::create_dir_all(rocketmq_dir.join("conf"))?;
+    for name in ["bin", "jre", "lib"] {
+        copy_recursively(&jdk.join(name), &java_dir.join(name))?;
+    }
+    copy_recursively(jars, &rocketmq_dir.join("lib"))?;
     // Extract each jar's logback configuration to conf/, where the official distribution also has it.
     for name in ["broker", "controller", "namesrv", "proxy", "tools"] {
         let mut jar = Command::new("jar");
         jar.arg("xf")
             .arg(jars.join(format!("rocketmq-{name}-{ROCKETMQ_VERSION}.jar")))
             .arg(format!("rmq.{name}.logback.xml"));
-        process::output(jar.current_dir(home.join("conf")))?;
+        process::output(jar.current_dir(rocketmq_dir.join("conf")))?;
     }
-    fs::write(home.join("bin/mqadmin"), MQADMIN_SCRIPT)?;
-    fs::set_permissions(home.join("bin/mqadmin"), fs::Permissions::from_mode(0o755))?;
+    fs::write(rocketmq_dir.join("bin/mqadmin"), MQADMIN_SCRIPT)?;
+    fs::set_permissions(rocketmq_dir.join("bin/mqadmin"), fs::Permissions::from_mode(0o755))?;
     process::output(Command::new("chmod").args(["-R", "a+rX"]).arg(root))?;
     process::output(Command::new("chown").args(["-R", "3000:3000"]).arg(root.join("home/rocketmq")))?;
     Ok(fs::set_permissions(root.join("home/rocketmq"), fs::Permissions::from_mode(0o750))?)

@@ -29,12 +29,17 @@ pub fn required_field<T: Into<Value> + 'static>(
 
 /// Returns a mapping of these fields.
 pub fn arbitrary_object(fields: Vec<FieldStrategy>) -> ValueStrategy {
-    let (names, values): (Vec<_>, Vec<_>) = fields.into_iter().unzip();
-    let to_mapping = move |values: Vec<Option<Value>>| -> Value {
-        let present = names.iter().zip(values).filter_map(|(name, value)| Some(((*name).to_owned(), value?)));
-        Value::Object(present.collect::<Map<_, _>>())
+    let (names, strategies): (Vec<_>, Vec<_>) = fields.into_iter().unzip();
+    let to_mapping = move |generated: Vec<Option<Value>>| -> Value {
+        let mut mapping = Map::new();
+        for (name, value_if_present) in names.iter().zip(generated) {
+            if let Some(value) = value_if_present {
+                mapping.insert((*name).to_owned(), value);
+            }
+        }
+        Value::Object(mapping)
     };
-    values.prop_map(to_mapping).boxed()
+    strategies.prop_map(to_mapping).boxed()
 }
 
 /// Selects one of these strings.
