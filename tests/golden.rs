@@ -187,28 +187,25 @@ fn sync_waves_do_not_block_brokers_and_order_dependencies_first() {
                     sync_wave(object) + 1
                 );
             }
-            for reference_key in ["name", "serviceName", "serviceAccountName", "secretName"] {
-                let is_referenced =
-                    |other: &&&Rendered| object.text.contains(&format!(" {reference_key}: {}\n", other.name));
-                let dependency_kinds = ["ConfigMap", "ServiceAccount", "Certificate"];
-                let is_dependency = |other: &&&Rendered| {
-                    dependency_kinds.contains(&other.kind)
-                        || (reference_key == "serviceName" && other.kind == "Service")
-                };
-                for other in
-                    objects.iter().filter(is_dependency).filter(is_referenced).filter(|other| other.name != object.name)
-                {
-                    assert!(
-                        sync_wave(other) <= sync_wave(object),
-                        "{context} comes before {}/{}",
-                        other.kind,
-                        other.name
-                    );
-                }
+            for dependency in objects.iter().filter(|other| depends_on(object, other)) {
+                let (kind, name) = (dependency.kind, &dependency.name);
+                assert!(sync_wave(dependency) <= sync_wave(object), "{context} comes before {kind}/{name}");
             }
         }
     }
     assert!(blocking_objects > 10, "{blocking_objects}");
+}
+
+/// Returns whether `object` refers to `other` by name. An object with the same name does not count, because `name`
+/// would also match the object's own metadata.
+fn depends_on(object: &Rendered, other: &Rendered) -> bool {
+    let reference_keys: &[&str] = match other.kind {
+        "ConfigMap" | "ServiceAccount" | "Certificate" => &["name", "serviceName", "serviceAccountName", "secretName"],
+        "Service" => &["serviceName"],
+        _ => &[],
+    };
+    let is_referenced = reference_keys.iter().any(|key| object.text.contains(&format!(" {key}: {}\n", other.name)));
+    is_referenced && other.name != object.name
 }
 
 #[test]

@@ -93,12 +93,13 @@ fn module_imports() -> BTreeMap<String, BTreeSet<String>> {
 /// Returns the identifier after each occurrence of `prefix`. Skips occurrences that continue a longer name or path.
 fn identifiers_after<'a>(code: &'a str, prefix: &'a str) -> impl Iterator<Item = String> + 'a {
     let is_name = |ch: char| ch.is_alphanumeric() || ch == '_';
-    let starts = code.match_indices(prefix).filter(move |(start, _)| {
-        let before = code.get(..*start).and_then(|before| before.chars().next_back());
-        !before.is_some_and(|ch| is_name(ch) || ch == ':' || ch == '$')
-    });
-    starts.map(move |(start, _)| {
-        code.get(start + prefix.len()..).unwrap_or_default().chars().take_while(|c| is_name(*c)).collect()
+    code.match_indices(prefix).filter_map(move |(start, _)| {
+        let (before, from_prefix) = code.split_at(start);
+        if before.ends_with(|ch: char| is_name(ch) || ch == ':' || ch == '$') {
+            return None;
+        }
+        let after_prefix = from_prefix.strip_prefix(prefix)?;
+        Some(after_prefix.chars().take_while(|ch| is_name(*ch)).collect::<String>())
     })
 }
 
@@ -312,7 +313,7 @@ fn no_file_exceeds_the_line_limit() {
 ///
 /// The names are concatenated, so that this file does not match its own search.
 fn registry_hosts() -> Vec<String> {
-    let pairs: [(&str, &[&str]); 9] = [
+    let split_names: [(&str, &[&str]); 9] = [
         ("crates", &[".io-index", ".io/api"]),
         ("npm", &["js.org", "mirror.com"]),
         ("registry.yarn", &["pkg.com"]),
@@ -323,7 +324,11 @@ fn registry_hosts() -> Vec<String> {
         ("pypi", &[".org", ".tuna"]),
         ("mirrors", &[".aliyun", ".ustc", ".tuna", ".cloud.tencent", ".huaweicloud"]),
     ];
-    pairs.iter().flat_map(|(first, rest)| rest.iter().map(move |second| format!("{first}{second}"))).collect()
+    let mut hosts = Vec::new();
+    for (prefix, suffixes) in split_names {
+        hosts.extend(suffixes.iter().map(|suffix| format!("{prefix}{suffix}")));
+    }
+    hosts
 }
 
 /// Returns the prefixes of home and build directories, and the path of this checkout.

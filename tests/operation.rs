@@ -21,8 +21,8 @@ fn component_label(object: &Value) -> &str {
 /// Returns the main container of a component.
 fn main_container(values: &str, component: &str) -> Value {
     let mut workloads = ["StatefulSet", "Deployment", "Job"].into_iter().flat_map(|kind| render_objects(values, kind));
-    workloads.find(|object| component_label(object) == component).unwrap()["spec"]["template"]["spec"]["containers"][0]
-        .clone()
+    let workload = workloads.find(|object| component_label(object) == component).unwrap();
+    workload["spec"]["template"]["spec"]["containers"][0].clone()
 }
 
 /// Renders a standalone broker with `config` as its `broker.config`. Returns every value of `key` in its config file.

@@ -82,8 +82,8 @@ fn every_component_is_discovered_once() {
         assert_eq!(example.components(Role::Proxy).len(), usize::from(cluster.proxies.is_some()), "{name}");
         // `unsure` lists the containers whose role could not be determined.
         assert!(example.inventory.unsure.is_empty(), "{name}: {:?}", example.inventory.unsure);
-        let is_server = |role: &Role| matches!(role, Role::NameServer | Role::Broker);
-        for component in example.inventory.parts.iter().filter(|component| is_server(&component.role)) {
+        let is_server = |role: Role| matches!(role, Role::NameServer | Role::Broker);
+        for component in example.inventory.parts.iter().filter(|component| is_server(component.role)) {
             assert_eq!(component.image().and_then(Image::version), Some(*cluster.version), "{name}");
             assert!(matches!(component.config, Config::Files(_)), "{name}: {:?}", component.config);
         }
@@ -122,10 +122,10 @@ fn replicas_listeners_and_addresses_match_the_cluster() {
                 // RocketMQ opens its VIP channel two ports below the main port.
                 assert_eq!(port_of(Listener::Vip), Some(member.port - 2));
                 // `copy_port` is the replication or Raft port. A standalone broker still opens the default one.
-                let default = (Listener::Replication, member.port + 1);
-                let (listener, expected) = group.copy_port().unwrap_or(default);
-                assert_eq!(port_of(listener), Some(expected));
-                assert_eq!(port_of(Listener::Raft).is_some(), listener == Listener::Raft);
+                let (listener, port) = group.copy_port().unwrap_or((Listener::Replication, member.port + 1));
+                assert_eq!(port_of(listener), Some(port));
+                let uses_raft = listener == Listener::Raft;
+                assert_eq!(port_of(Listener::Raft).is_some(), uses_raft);
             }
         }
     }

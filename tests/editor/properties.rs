@@ -82,8 +82,7 @@ proptest! {
 
     #[test]
     fn arbitrary_text_causes_no_panic(text in "\\PC{0,80}|([ a-z:\\-\n#{}]|中|🚀){0,60}", seed in 0..400_usize) {
-        // Use the last character boundary at or before `seed` as the cursor.
-        let offset = (0..=seed.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0);
+        let offset = text.floor_char_boundary(seed);
         check_ranges(&text, offset);
         let _ = editor::edit(&text, &parse_path("broker.replicas"), Some(Node::generated(5)));
         let _ = editor::edit(&text, &parse_path("broker.replicas"), None);

@@ -207,10 +207,10 @@ fn a_config_file_is_unchanged_unless_exactly_one_known_version_reads_it() {
 #[test]
 fn lines_keep_their_order_indentation_and_comments() {
     let conf = "# 第一\nbrokerName = a\n# 第二\nisolateLogs=true\n\n  deleteWhen=04\nfileReservedTime = 96\t";
-    let (map, set) =
-        broker_manifests(IMAGE_V4, conf).split_once("---\n").map(|(a, b)| (a.to_owned(), b.to_owned())).unwrap();
+    let manifests = broker_manifests(IMAGE_V4, conf);
+    let (config_map, stateful_set) = manifests.split_once("---\n").unwrap();
     // Double the indentation of broker.conf in the ConfigMap.
-    let stream = format!("{}---\n{set}", map.replace("    ", "        "));
+    let stream = format!("{}---\n{stateful_set}", config_map.replace("    ", "        "));
     let expected = "        # 第一\n        brokerName = a\n        # 第二\n\n          deleteWhen=04\n        fileReservedTime = 96\n---";
     let output = run_pass("config-keys", &stream);
     assert!(output.text.contains(expected), "{}\n{}", output.text, output.report);

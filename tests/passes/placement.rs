@@ -141,14 +141,13 @@ fn replicas_of_a_group_and_name_servers_get_anti_affinity() {
 
 #[test]
 fn a_deployment_also_gets_a_strategy_without_surge() {
-    let anti_affinity = ANTI_AFFINITY;
     let strategy = ["strategy:", "rollingUpdate:", "maxSurge: 0", "maxUnavailable: 1"];
     check_pass(
         "placement",
         vec![Case {
             name: "no strategy",
             stream: namesrv_manifest("Deployment", 3, ""),
-            expected: Expected::Changed { added: [&anti_affinity[..], &strategy].concat(), removed: vec![] },
+            expected: Expected::Changed { added: [ANTI_AFFINITY.as_slice(), &strategy].concat(), removed: vec![] },
         }],
     );
 }

@@ -299,15 +299,18 @@ fn simultaneous_restarts_within_a_broker_group_get_a_warning() {
 /// RMQ110 warns that replicas of one broker group restart at the same time.
 #[test]
 fn the_broker_name_env_var_identifies_groups_for_the_restart_warning() {
-    let broker = |name, variable: &str| {
+    let broker = |name, group: &str| {
         let stream = Broker { name, replicas: 1, container: STORE_MOUNT, ..Broker::default() }.to_yaml();
-        let env = format!("env: [{{name: BROKER_NAME, value: {variable}}}, ");
+        let env = format!("env: [{{name: BROKER_NAME, value: {group}}}, ");
         stream.replace("        command: [sh, mqbroker, -c, /etc/mq/broker.conf]\n", "").replace("env: [", &env)
     };
-    let report = |first, second| harden(&(broker("m", first) + &broker("r", second))).report;
-    assert!(report("a", "a").contains("restart at the same time, and run replicas"), "{}", report("a", "a"));
-    assert!(!report("a", "b").contains("RMQ110"), "{}", report("a", "b"));
-    assert!(report("''", "''").contains("restart at the same time, and may run replicas"), "{}", report("''", "''"));
+    let report = |master_group, replica_group| harden(&(broker("m", master_group) + &broker("r", replica_group))).report;
+    let same_group = report("a", "a");
+    assert!(same_group.contains("restart at the same time, and run replicas"), "{same_group}");
+    let different_groups = report("a", "b");
+    assert!(!different_groups.contains("RMQ110"), "{different_groups}");
+    let unknown_groups = report("''", "''");
+    assert!(unknown_groups.contains("restart at the same time, and may run replicas"), "{unknown_groups}");
 }
 
 #[test]

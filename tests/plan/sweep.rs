@@ -57,15 +57,12 @@ fn list_harmless_mutations(old: &str, mutants: impl Iterator<Item = (String, Str
 fn collect_verdicts<T: Sync>(cases: &[T], run: impl Fn(&[T]) -> Vec<String> + Sync) -> BTreeSet<String> {
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     let lines: BTreeSet<String> = std::thread::scope(|scope| {
-        let chunks: Vec<_> =
+        let workers: Vec<_> =
             cases.chunks(cases.len().div_ceil(threads)).map(|chunk| scope.spawn(|| run(chunk))).collect();
-        chunks.into_iter().flat_map(|chunk| chunk.join().unwrap()).collect()
+        workers.into_iter().flat_map(|worker| worker.join().unwrap()).collect()
     });
-    assert!(
-        lines.iter().all(|line| !line.contains("NO VERDICT")),
-        "{:#?}",
-        lines.iter().filter(|line| line.contains("NO VERDICT")).collect::<Vec<_>>()
-    );
+    let unnoticed: Vec<&String> = lines.iter().filter(|line| line.contains("NO VERDICT")).collect();
+    assert!(unnoticed.is_empty(), "{unnoticed:#?}");
     lines
 }
 
@@ -132,9 +129,10 @@ fn collect_mutations(root: &Value, pointer: &str, mutants: &mut Vec<(String, Val
     };
     match root.pointer(pointer).unwrap() {
         Value::Object(fields) => {
-            fields
-                .keys()
-                .for_each(|key| collect_mutations(root, &format!("{pointer}/{}", key.replace('/', "~1")), mutants));
+            for key in fields.keys() {
+                // A JSON pointer escapes `/` as `~1`.
+                collect_mutations(root, &format!("{pointer}/{}", key.replace('/', "~1")), mutants);
+            }
         }
         Value::Array(items) => {
             (0..items.len()).for_each(|index| collect_mutations(root, &format!("{pointer}/{index}"), mutants));
@@ -143,12 +141,12 @@ fn collect_mutations(root: &Value, pointer: &str, mutants: &mut Vec<(String, Val
         Value::Number(number) => push(pointer.to_owned(), (number.as_i64().unwrap() + 1).into()),
         Value::String(text) if pointer.contains("-0.conf") || pointer.contains("namesrv.conf") => {
             for (key, value) in text.lines().filter_map(|line| line.split_once('=')) {
-                let other =
-                    value.parse::<i64>().map_or_else(|_| format!("{value}x"), |number| (number + 1).to_string());
-                push(
-                    format!("{pointer}#{key}"),
-                    text.replace(&format!("{key}={value}\n"), &format!("{key}={other}\n")).into(),
-                );
+                let new_value = match value.parse::<i64>() {
+                    Ok(number) => (number + 1).to_string(),
+                    Err(_) => format!("{value}x"),
+                };
+                let new_text = text.replace(&format!("{key}={value}\n"), &format!("{key}={new_value}\n"));
+                push(format!("{pointer}#{key}"), new_text.into());
             }
         }
         Value::String(text) => push(pointer.to_owned(), format!("{text}x").into()),

@@ -41,7 +41,7 @@ impl Release {
         Self::install_modified(testbed, namespace, arguments, |_| Ok(()))
     }
 
-    /// Like [`Self::install`], but `edit` modifies the objects before they are applied.
+    /// Renders a test-sized cluster, lets `edit` modify its objects, and applies them to a new namespace.
     pub fn install_modified(
         testbed: &Arc<Testbed>,
         namespace: &str,
@@ -110,8 +110,9 @@ impl Release {
 
     /// Renders with additional arguments, applies the result, and returns the updated release.
     pub fn upgrade(&self, extra_args: &[&str]) -> Result<Self> {
-        let arguments = self.arguments.iter().map(String::as_str).chain(extra_args.iter().copied()).map(str::to_owned);
-        let (arguments, objects) = (arguments.collect(), self.render(extra_args)?);
+        let objects = self.render(extra_args)?;
+        let mut arguments = self.arguments.clone();
+        arguments.extend(extra_args.iter().map(|argument| (*argument).to_owned()));
         let testbed = Arc::clone(&self.testbed);
         let namespace = self.namespace.clone();
         let upgraded = Self { testbed, namespace, name: self.name, objects, applied: Instant::now(), arguments };
@@ -135,8 +136,8 @@ impl Release {
     pub fn create_volume_directories(&self) -> Result<()> {
         for volume in self.objects.iter().filter(|object| object["kind"] == "PersistentVolume") {
             let affinity = &volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0];
-            let (node, path) = (affinity["values"][0].as_str(), volume["spec"]["local"]["path"].as_str());
-            let (node, path) = node.zip(path).context("a volume that is not local")?;
+            let node = affinity["values"][0].as_str().context("a volume that is not local")?;
+            let path = volume["spec"]["local"]["path"].as_str().context("a volume that is not local")?;
             std::fs::create_dir_all(node_disk_path(&self.testbed.scratch, node, path))?;
         }
         Ok(())
@@ -209,8 +210,8 @@ impl Release {
     pub fn run_smoke_test(&self, extra_args: &[&str]) -> Result<(bool, String)> {
         let mut arguments = vec!["--only", "smoke-test"];
         arguments.extend(extra_args);
-        let job = self.render(&arguments)?;
-        let job = job.iter().find(|object| object["kind"] == "Job").context("no Job among the smoke test")?;
+        let objects = self.render(&arguments)?;
+        let job = objects.iter().find(|object| object["kind"] == "Job").context("no Job among the smoke test")?;
         self.testbed.client().delete(job, &json!({"propagationPolicy": "Background"}))?;
         let name = job["metadata"]["name"].as_str().context("a Job without a name")?;
         let is_deleted = || Ok(self.testbed.client().find(&self.job_path(name))?.is_none().then_some(()));

@@ -214,7 +214,8 @@ impl Testbed {
         if let Some(address) = self.kubelet.pod(namespace, short_name).and_then(|pod| pod.snapshot().address) {
             return Some(address.into());
         }
-        let service = self.client().find(&format!("/api/v1/namespaces/{namespace}/services/{short_name}")).ok()??;
+        let path = format!("/api/v1/namespaces/{namespace}/services/{short_name}");
+        let Ok(Some(service)) = self.client().find(&path) else { return None };
         service["spec"]["clusterIP"].as_str()?.parse().ok()
     }
 

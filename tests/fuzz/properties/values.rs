@@ -62,13 +62,12 @@ fn parse_rendered(object: &Rendered) -> Node {
 
 /// Returns a copy of the values. In each string with a special character, `x` replaces all non-alphanumeric characters.
 fn sanitize(node: &Node) -> Node {
-    let entry = |entry: &Entry| Entry { value: sanitize(&entry.value), ..entry.clone() };
     Node::generated(match &node.value {
         Value::String(text) if text.contains(is_special) => text.replace(|ch: char| !ch.is_alphanumeric(), "x").into(),
         Value::Sequence(items) => items.iter().map(sanitize).collect::<Vec<_>>().into(),
         Value::Mapping(mapping) => {
             let mut sanitized = Mapping::new();
-            mapping.iter().for_each(|item| sanitized.insert(entry(item)));
+            mapping.iter().for_each(|entry| sanitized.insert(Entry { value: sanitize(&entry.value), ..entry.clone() }));
             sanitized.into()
         }
         scalar => scalar.clone(),

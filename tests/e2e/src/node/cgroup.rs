@@ -40,31 +40,38 @@ pub struct Cgroup {
 /// Returns the parent cgroup for a test run in each hierarchy under `cgroup_root`.
 /// `proc_self_cgroup` is the content of /proc/self/cgroup.
 fn parent_cgroups(proc_self_cgroup: &str, cgroup_root: &Path) -> Result<Vec<Cgroup>> {
-    // Each line is `ID:CONTROLLERS:PATH`. The v2 hierarchy has no controllers in this list.
-    let entries = proc_self_cgroup.lines().filter_map(|line| line.split_once(':')?.1.split_once(':'));
-    let join_relative = |hierarchy: &Path, path: &str| hierarchy.join(path.trim_start_matches('/'));
+    let entries = parse_proc_cgroup(proc_self_cgroup);
     let is_v2 = cgroup_root.join("cgroup.controllers").is_file();
     if is_v2 {
-        let (_, path) = entries.clone().find(|(controllers, _)| controllers.is_empty()).context("no v2 cgroup")?;
-        let delegates = |group: &&Path| {
-            let enabled = fs::read_to_string(group.join("cgroup.subtree_control")).unwrap_or_default();
-            REQUIRED_CONTROLLERS
-                .iter()
-                .all(|required| enabled.split_whitespace().any(|controller| controller == *required))
-        };
-        let own_cgroup = join_relative(cgroup_root, path);
-        let parent = own_cgroup.ancestors().take_while(|group| group.starts_with(cgroup_root)).find(delegates);
-        let parent = parent
+        let (_, path) = entries.iter().find(|(controllers, _)| controllers.is_empty()).context("no v2 cgroup")?;
+        let own_cgroup = cgroup_root.join(path.trim_start_matches('/'));
+        let mut ancestors = own_cgroup.ancestors().take_while(|group| group.starts_with(cgroup_root));
+        let parent = ancestors
+            .find(|group| delegates_required_controllers(group))
             .with_context(|| format!("no cgroup above this process delegates {}", REQUIRED_CONTROLLERS.join(", ")))?;
         return Ok(vec![Cgroup { controllers: String::new(), path: parent.to_owned() }]);
     }
-    let cgroups = entries.filter(|(controllers, _)| !controllers.is_empty()).map(|(controllers, path)| Cgroup {
-        controllers: controllers.to_owned(),
-        path: join_relative(&cgroup_root.join(controllers.trim_start_matches("name=")), path),
-    });
-    let cgroups: Vec<Cgroup> = cgroups.filter(|group| group.path.is_dir()).collect();
+    let mut cgroups = Vec::new();
+    for (controllers, own_path) in entries.into_iter().filter(|(controllers, _)| !controllers.is_empty()) {
+        let hierarchy = cgroup_root.join(controllers.trim_start_matches("name="));
+        let path = hierarchy.join(own_path.trim_start_matches('/'));
+        if path.is_dir() {
+            cgroups.push(Cgroup { controllers: controllers.to_owned(), path });
+        }
+    }
     ensure!(!cgroups.is_empty(), "no cgroup hierarchy is mounted at {}", cgroup_root.display());
     Ok(cgroups)
+}
+
+/// Returns `(controllers, path)` for each `ID:CONTROLLERS:PATH` line. The v2 hierarchy lists no controllers.
+fn parse_proc_cgroup(text: &str) -> Vec<(&str, &str)> {
+    let without_ids = text.lines().filter_map(|line| line.split_once(':')).map(|(_id, rest)| rest);
+    without_ids.filter_map(|rest| rest.split_once(':')).collect()
+}
+
+fn delegates_required_controllers(group: &Path) -> bool {
+    let enabled = fs::read_to_string(group.join("cgroup.subtree_control")).unwrap_or_default();
+    REQUIRED_CONTROLLERS.iter().all(|required| enabled.split_whitespace().any(|controller| controller == *required))
 }
 
 fn current_parent_cgroups() -> Result<Vec<Cgroup>> {
@@ -140,7 +147,7 @@ pub fn enter(cgroups: &[Cgroup]) -> Result<()> {
         let name = controllers.trim_start_matches("name=");
         fs::create_dir(cgroup_root.join(name))?;
         // A named hierarchy, such as `name=systemd`, has no controller and is mounted with `none`.
-        let options = if name == controllers { name.to_owned() } else { format!("none,{controllers}") };
+        let options = if controllers.starts_with("name=") { format!("none,{controllers}") } else { name.to_owned() };
         mount_fs("cgroup", &cgroup_root.join(name), MsFlags::empty(), &options)?;
         // A combined hierarchy, such as `cpu,cpuacct`, also gets a symlink for each of its controllers.
         for alias in name.split(',').filter(|alias| *alias != name) {
@@ -157,14 +164,7 @@ impl CpuCgroup {
     /// Returns the CPU cgroup of a process. Fails unless the process runs on a real node of a test run.
     pub fn from_process(process: Pid) -> Result<Self> {
         let cgroups = fs::read_to_string(format!("/proc/{process}/cgroup"))?;
-        // Each line is `ID:CONTROLLERS:PATH`. Prefer the v1 `cpu` hierarchy to the v2 one, which lists no controllers.
-        let entries: Vec<(&str, &str)> = cgroups
-            .lines()
-            .filter_map(|line| {
-                let (_id, controllers_and_path) = line.split_once(':')?;
-                controllers_and_path.split_once(':')
-            })
-            .collect();
+        let entries = parse_proc_cgroup(&cgroups);
         let v1 = entries.iter().find(|(controllers, _)| controllers.split(',').any(|controller| controller == "cpu"));
         let v2 = entries.iter().find(|(controllers, _)| controllers.is_empty());
         let &(hierarchy, path) = v1.or(v2).context("no cgroup")?;

@@ -97,9 +97,13 @@ fn relabel_configs(selector: &Selector, endpoint: &Endpoint, job: &str) -> Vec<V
 fn to_relabel_config(relabeling: &Relabeling) -> Value {
     let mut config = serde_json::Map::new();
     let Relabeling { source_labels, target_label, action, regex } = relabeling;
-    config.extend(source_labels.iter().map(|labels| ("source_labels".to_owned(), json!(labels))));
-    for (key, value) in [("target_label", target_label), ("action", action), ("regex", regex)] {
-        config.extend(value.iter().map(|value| (key.to_owned(), json!(value))));
+    if let Some(labels) = source_labels {
+        config.insert("source_labels".to_owned(), json!(labels));
+    }
+    for (key, field) in [("target_label", target_label), ("action", action), ("regex", regex)] {
+        if let Some(value) = field {
+            config.insert(key.to_owned(), json!(value));
+        }
     }
     config.into()
 }

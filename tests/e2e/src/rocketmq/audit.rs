@@ -28,9 +28,10 @@ pub struct DeliveryAudit {
 /// A new master may still be rebuilding its consume queues, and a restarted name server has no routes yet. So the topic
 /// is read again while messages are missing, until `timeout`.
 pub fn audit_topic(driver: &Driver, topic: &str, journals: &[PathBuf], timeout: Duration) -> Result<DeliveryAudit> {
-    let acknowledged: Vec<Vec<AckedMessage>> =
-        journals.iter().map(|journal| ledger::parse_acked_messages(journal)).collect::<Result<_>>()?;
-    let acknowledged = acknowledged.concat();
+    let mut acknowledged: Vec<AckedMessage> = Vec::new();
+    for journal in journals {
+        acknowledged.extend(ledger::parse_acked_messages(journal)?);
+    }
     let mut deadline = Deadline::new(timeout);
     loop {
         let audit = audit_once(driver, topic, &acknowledged, TOPIC_READ_TIMEOUT.min(timeout));

@@ -102,7 +102,7 @@ pub fn create_and_await_sync(
     loop {
         // Write all entries before waiting, so that one sync replicates all of them.
         let results: Vec<Result<()>> = entries.iter().map(|entry| entry.ensure_replicated(cluster, group)).collect();
-        let Err(error) = results.into_iter().collect::<Result<()>>() else { return Ok(()) };
+        let Some(error) = results.into_iter().find_map(Result::err) else { return Ok(()) };
         if begin.elapsed() > timeout {
             let names: Vec<&str> = entries.iter().map(|entry| entry.name.as_str()).collect();
             let description = format!("{} not known to all of {group} after {timeout:?}", names.join(", "));

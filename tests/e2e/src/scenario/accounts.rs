@@ -69,13 +69,11 @@ pub(super) fn install(
     harness.delete_shared_cluster()?;
     let release = Release::prepare(&harness.testbed, "mq", arguments, |_| Ok(()))?;
     let authority = CertificateAuthority::new(&harness.testbed.scratch, "company")?;
-    for (name, secret_data) in [
-        ("rocketmq-admin", json!({"username": ADMIN_CREDENTIALS[0], "password": ADMIN_CREDENTIALS[1]})),
-        ("orders-account", json!({"password": ORDERS_PASSWORD})),
-        (TLS_SECRET_NAME, authority.sign(&render_certificate(&release)?)?),
-    ] {
-        release.add_secret(name, &secret_data)?;
-    }
+    let [admin_name, admin_password] = ADMIN_CREDENTIALS;
+    let tls_data = authority.sign(&render_certificate(&release)?)?;
+    release.add_secret("rocketmq-admin", &json!({"username": admin_name, "password": admin_password}))?;
+    release.add_secret("orders-account", &json!({"password": ORDERS_PASSWORD}))?;
+    release.add_secret(TLS_SECRET_NAME, &tls_data)?;
     Assertion::ApiServer.label_error(release.apply(&release.objects))?;
     await_cluster_ready(&release, measured)?;
     Ok((release, authority))
@@ -215,11 +213,12 @@ pub(super) fn install_certificate(release: &Release, secret_data: &Value) -> Res
 /// Checks that plaintext is rejected, installs a new certificate, and waits until every server presents it.
 fn check_certificate_renewal(release: &Release, secret_data: &Value) -> Result<()> {
     let client = release.testbed.network.add_pod("renewal")?;
-    let addresses = TLS_SERVER_PORTS.map(|(component, port)| {
+    let mut addresses = Vec::new();
+    for (component, port) in TLS_SERVER_PORTS {
         let pod = release.pods(component).into_iter().next().with_context(|| format!("no {component}"))?;
-        Ok(SocketAddr::new(pod.snapshot().address.context("a Pod without an address")?.into(), port))
-    });
-    let addresses = addresses.into_iter().collect::<Result<Vec<_>>>()?;
+        let ip = pod.snapshot().address.context("a Pod without an address")?;
+        addresses.push(SocketAddr::new(ip.into(), port));
+    }
     for address in &addresses {
         let response = client
             .in_namespace(|| Request::new(RequestCode::ClusterInfo).send_plaintext(*address, Duration::from_secs(3)))?;
@@ -266,7 +265,7 @@ fn check_acl_after_wipe(release: &Release, authority: &CertificateAuthority) -> 
         killed_masters.push(faults::kill_master(release, BROKER_GROUP)?);
         if killed_masters.len() == 1 {
             // Only an in-sync replica can be elected.
-            faults::await_healthy(release, BROKER_GROUP, 2)?;
+            faults::await_healthy(release, BROKER_GROUP, BROKERS_PER_GROUP - 1)?;
         }
     }
     for killed in &killed_masters {

@@ -57,9 +57,9 @@ struct InstallMethod {
 /// Runs the commands of each install method that the web UI lists (`ways`). `word` is the ID of a method.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let dir = harness.inputs.commands.clone().context("no folder; give one by --commands DIR")?;
-    let instructions = std::fs::read(dir.join(INSTRUCTIONS_FILE))
+    let json = std::fs::read(dir.join(INSTRUCTIONS_FILE))
         .with_context(|| format!("no {INSTRUCTIONS_FILE} in {}", dir.display()))?;
-    let instructions: InstallInstructions = serde_json::from_slice(&instructions)?;
+    let instructions: InstallInstructions = serde_json::from_slice(&json)?;
     ensure!(!instructions.ways.is_empty(), "the page names no tool");
     harness.delete_shared_cluster()?;
     for method in &instructions.ways {

@@ -131,11 +131,10 @@ fn run_with_stale_epoch(harness: &mut Harness, measured: &mut Measurements) -> R
 fn advance_epoch(file: &Path) -> Result<()> {
     let text = std::fs::read_to_string(file)?;
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
-    let (epoch, start_offset) =
-        lines.last().and_then(|last| last.split_once('-')).context("a broker that knows no master")?;
-    let last = format!("{}-{start_offset}", epoch.parse::<u32>()? + BROKER_EPOCH_LEAD);
-    lines.pop();
-    lines.push(last);
+    let last_line = lines.pop().unwrap_or_default();
+    let (epoch, start_offset) = last_line.split_once('-').context("a broker that knows no master")?;
+    let advanced_epoch = epoch.parse::<u32>()? + BROKER_EPOCH_LEAD;
+    lines.push(format!("{advanced_epoch}-{start_offset}"));
     let checksum = lines.get_mut(1).context("no checksum")?;
     "0".clone_into(checksum);
     std::fs::write(file, lines.join("\n") + "\n")?;

@@ -49,8 +49,9 @@ const FILE_AGE: Duration = Duration::from_hours(5);
 /// Lets retention delete the oldest commit log files, empties a replica's store, and waits until the replica has
 /// resynced. Then kills the master, and verifies the acknowledged messages.
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
-    let mode: &[_] = if harness.uses_controllers { &[] } else { &["--set", "mode=dledger"] };
-    let release = harness.install_dedicated_cluster("deleted", &[&SHORT_RETENTION_ARGS, mode].concat(), measured)?;
+    let mode_args: &[&str] = if harness.uses_controllers { &[] } else { &["--set", "mode=dledger"] };
+    let arguments = [SHORT_RETENTION_ARGS.as_slice(), mode_args].concat();
+    let release = harness.install_dedicated_cluster("deleted", &arguments, measured)?;
     let mut traffic = Traffic::start(&release, BROKER_GROUP, &ClientKind::InCluster)?;
     traffic.driver().send(traffic.topic(), MESSAGE_COUNT, Duration::ZERO, Duration::from_mins(3))?;
     traffic.await_acknowledgements()?;

@@ -133,11 +133,15 @@ fn cpu_time(processes: &[Pid]) -> Result<Duration> {
 /// Measures each sidecar's average CPU use for one phase, and fails if one exceeds the budget.
 /// Each element of `sidecars` lists the processes of one sidecar.
 fn check_cpu_budget(sidecars: &[Vec<Pid>], measured: &mut Measurements) -> Result<()> {
-    let times = || sidecars.iter().map(|sidecar| cpu_time(sidecar)).collect::<Result<Vec<_>>>();
-    let (begin, before) = (Instant::now(), times()?);
+    let read_cpu_times = || sidecars.iter().map(|sidecar| cpu_time(sidecar)).collect::<Result<Vec<_>>>();
+    let begin = Instant::now();
+    let times_before = read_cpu_times()?;
     sleep(PHASE_DURATION);
-    let used = times()?.into_iter().zip(before).map(|(after, before)| after.saturating_sub(before));
-    let millicores: Vec<f64> = used.map(|used| 1000.0 * used.div_duration_f64(begin.elapsed())).collect();
+    let times_after = read_cpu_times()?;
+    let mut millicores: Vec<f64> = Vec::new();
+    for (after, before) in times_after.into_iter().zip(times_before) {
+        millicores.push(1000.0 * after.saturating_sub(before).div_duration_f64(begin.elapsed()));
+    }
     let text = format!("coordinators use {millicores:.1?} millicores; the budget is {MAX_SIDECAR_MILLICORES}");
     log_note(measured, text.clone());
     Assertion::Footprint.check(millicores.iter().all(|used| *used <= MAX_SIDECAR_MILLICORES), || text)
@@ -172,17 +176,25 @@ fn throttle_cpu(sidecars: &[Vec<Pid>]) -> Result<()> {
 
 /// Fails if a process in a broker Pod leaves a child unreaped for two seconds.
 fn check_no_zombies(release: &Release) -> Result<()> {
-    let parents = [container_processes(release, "broker")?, container_processes(release, "coordinator")?].concat();
-    let parents: Vec<String> = parents.iter().flatten().map(Pid::to_string).collect();
-    let zombies = || -> Result<BTreeSet<Pid>> {
-        let all = fs::read_dir("/proc")?.flatten().filter_map(|entry| entry.file_name().to_str()?.parse().ok());
-        // The first two fields are the process state and the parent's PID.
-        let is_zombie =
-            |process: &Pid| read_proc_stat(*process).is_ok_and(|stat| stat[0] == "Z" && parents.contains(&stat[1]));
-        Ok(all.map(Pid::from_raw).filter(is_zombie).collect())
-    };
-    let before = zombies()?;
+    let containers = [container_processes(release, "broker")?, container_processes(release, "coordinator")?].concat();
+    let parents: Vec<String> = containers.iter().flatten().map(Pid::to_string).collect();
+    let before = zombie_children(&parents)?;
     sleep(Duration::from_secs(2));
-    let count = zombies()?.intersection(&before).count();
+    let count = zombie_children(&parents)?.intersection(&before).count();
     Assertion::Footprint.check(count == 0, || format!("the broker Pods have {count} zombie processes"))
+}
+
+/// Returns the zombie processes whose parent has one of these PIDs.
+fn zombie_children(parents: &[String]) -> Result<BTreeSet<Pid>> {
+    let mut zombies = BTreeSet::new();
+    for entry in fs::read_dir("/proc")?.flatten() {
+        let Ok(number) = entry.file_name().to_string_lossy().parse::<i32>() else { continue };
+        let process = Pid::from_raw(number);
+        let Ok(fields) = read_proc_stat(process) else { continue };
+        let (state, parent) = (&fields[0], &fields[1]);
+        if state == "Z" && parents.contains(parent) {
+            zombies.insert(process);
+        }
+    }
+    Ok(zombies)
 }

@@ -43,14 +43,14 @@ const COORDINATOR_REACTION_TIME: Duration = Duration::from_secs(15);
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     let (release, _) = accounts::install(harness, &RENDER_ARGS, measured)?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
-    let (former_master, master) = faults::await_master(&release, BROKER_GROUP)?;
+    let (first_master_address, first_master) = faults::await_master(&release, BROKER_GROUP)?;
     let read_only_at_start = check_brokers_read_only(&release).context("after the start");
-    let replica = faults::stop_and_await_replacement(&release, &master, measured)?;
+    let replica = faults::stop_and_await_replacement(&release, &first_master, measured)?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     assertion::combine_checks([
         read_only_at_start,
         check_brokers_read_only(&release).context("after a switchover"),
-        check_stale_switchover_ignored(&release, &former_master),
+        check_stale_switchover_ignored(&release, &first_master_address),
         Assertion::Restart.label_error(check_frozen_broker_restarts(&release, &replica, measured)),
     ])?;
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;

@@ -118,16 +118,17 @@ fn compare_with_untuned(harness: &mut Harness, measured: &mut Measurements) -> R
 /// Removes `rmq`'s failover tuning from the manifests: config keys, the coordinator sidecar, the Java agent, the custom
 /// probes and the preStop switchover.
 fn remove_failover_tuning(objects: &mut [Value]) -> Result<()> {
+    let is_tuning = |line: &str| FAILOVER_TUNING_KEYS.iter().any(|key| line.split('=').next() == Some(key));
     let config_files = objects.iter_mut().filter_map(|object| object.get_mut("data")?.as_object_mut()).flatten();
     for (_, text) in config_files {
         if let Some(old) = text.as_str() {
-            let is_not_tuning =
-                |line: &&str| FAILOVER_TUNING_KEYS.iter().all(|key| line.split('=').next() != Some(key));
-            *text = old.lines().filter(is_not_tuning).flat_map(|line| [line, "\n"]).collect::<String>().into();
+            let kept_lines = old.lines().filter(|line| !is_tuning(line));
+            *text = kept_lines.flat_map(|line| [line, "\n"]).collect::<String>().into();
         }
     }
     // Keep only the broker container, which removes the coordinator sidecar.
-    value_at(broker_pod_spec(objects)?, "/containers")?.as_array_mut().context("no containers")?.truncate(1);
+    let containers = value_at(broker_pod_spec(objects)?, "/containers")?;
+    containers.as_array_mut().context("no containers")?.truncate(1);
     let container = value_at(broker_pod_spec(objects)?, "/containers/0")?;
     remove_argument(container, "-javaagent:")?;
     for probe in ["livenessProbe", "readinessProbe"] {
@@ -174,8 +175,8 @@ pub(super) fn median(values: &mut [f64]) -> f64 {
 
 /// Logs and records the median pause in sending. `gaps` are in seconds, and `name` identifies the fault.
 pub(super) fn report_median_gap(measured: &mut Measurements, name: &str, mut gaps: Vec<f64>) {
-    let median = median(&mut gaps);
-    log_note(measured, format!("{name}: a median of {median:.1} s without an acknowledgement, of {gaps:.1?}"));
+    let median_gap = median(&mut gaps);
+    log_note(measured, format!("{name}: a median of {median_gap:.1} s without an acknowledgement, of {gaps:.1?}"));
 }
 
 /// Logs `text`, and adds it to the scenario's report.

@@ -66,6 +66,7 @@ impl<'a> GuideSession<'a> {
         for step in steps {
             self.install_kubectl_wrapper()?;
             let result = self.shell.run_step(self.page, &format!("step: {step}"));
+            // Report a kubelet failure first, because it may be the cause of a failed step.
             Assertion::Kubelet.label_error(self.testbed.kubelet.ensure_no_failures())?;
             result?;
         }

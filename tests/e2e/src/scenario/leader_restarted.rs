@@ -44,11 +44,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
             traffic.record_fault(&format!("SIGTERM {}", pod.name))?;
             faults::stop_and_await_replacement(release, &pod, measured)?;
         } else {
-            traffic.record_fault(&format!(
-                "kill -9 {}{}",
-                pod.name,
-                if was_restarted_before { ", which had come back" } else { "" }
-            ))?;
+            let suffix = if was_restarted_before { ", which had come back" } else { "" };
+            traffic.record_fault(&format!("kill -9 {}{suffix}", pod.name))?;
             faults::kill_and_await_restart(release, &pod)?;
         }
         traffic.await_acknowledgements()?;

@@ -42,17 +42,19 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
 /// Waits until the first Pod of each component is ready, and lists the native libraries in its `/tmp`.
 fn list_extracted_libraries(release: &Release) -> Result<BTreeMap<&'static str, Vec<String>>> {
-    let libraries_of = |component| {
-        let pod = wait_for(&format!("ready {component}"), Duration::from_mins(2), || {
-            Ok(release.pods(component).first().map(|pod| pod.snapshot()).filter(|pod| pod.is_ready))
+    let mut libraries = BTreeMap::new();
+    for component in COMPONENTS {
+        let snapshot = wait_for(&format!("ready {component}"), Duration::from_mins(2), || {
+            Ok(release.pods(component).first().map(|pod| pod.snapshot()).filter(|state| state.is_ready))
         })?;
+        let tmp_dir = snapshot.volumes.get("tmp").context("a Pod without /tmp")?;
         let mut names = Vec::new();
-        for entry in std::fs::read_dir(pod.volumes.get("tmp").context("a Pod without /tmp")?)? {
+        for entry in std::fs::read_dir(tmp_dir)? {
             names.push(entry?.file_name().to_string_lossy().into_owned());
         }
         names.retain(|name| name.starts_with("lib"));
         names.sort();
-        Ok((component, names))
-    };
-    COMPONENTS.into_iter().map(libraries_of).collect()
+        libraries.insert(component, names);
+    }
+    Ok(libraries)
 }

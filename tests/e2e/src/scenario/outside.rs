@@ -113,11 +113,12 @@ fn run_with_node_addresses(harness: &mut Harness, measured: &mut Measurements) -
 /// Returns the name servers as `host:port;host:port`. Name server `i` has the port `first_port + i`. Its host is
 /// `prefix` followed by `i`, or the address of node `i` if `prefix` is empty.
 fn name_servers(prefix: &str, first_port: u16) -> String {
-    let server = |(ordinal, (_, address)): (u16, (&str, &str))| {
-        let host = if prefix.is_empty() { address.to_owned() } else { format!("{prefix}{ordinal}") };
-        format!("{host}:{}", first_port + ordinal)
-    };
-    (0..).zip(NODES).map(server).collect::<Vec<_>>().join(";")
+    let mut servers = Vec::new();
+    for (ordinal, (_, node_address)) in (0_u16..).zip(NODES) {
+        let host = if prefix.is_empty() { node_address.to_owned() } else { format!("{prefix}{ordinal}") };
+        servers.push(format!("{host}:{}", first_port + ordinal));
+    }
+    servers.join(";")
 }
 
 /// How long to wait until the Pods of an unreachable node are marked unready. That takes 12 s without a heartbeat.

@@ -44,9 +44,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     Assertion::Quorum.check(rejected.acknowledged == 0, || "a message was taken without a master".to_owned())?;
     // RMQ801: the broker group has no master.
     status::expect_problem(&release, "RMQ801", "Unavailable", measured)?;
-    let replicas = [1, 2].map(|ordinal| release.pod(&format!("{BROKER_GROUP}-{ordinal}")));
-    let replicas: Vec<_> = replicas.into_iter().collect::<Result<_>>()?;
-    for pod in &replicas {
+    let first_replica = release.pod(&format!("{BROKER_GROUP}-1"))?;
+    let second_replica = release.pod(&format!("{BROKER_GROUP}-2"))?;
+    for pod in [&first_replica, &second_replica] {
         pod.block_restart();
         pod.kill();
     }
@@ -59,9 +59,9 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
         .check(has_only_errors, || format!("no replica, and not only errors: {}", without_replicas.summary()))?;
     // RMQ803: replicas are missing or out of sync.
     status::expect_problem(&release, "RMQ803", "Unavailable", measured)?;
-    replicas[0].allow_restart();
+    first_replica.allow_restart();
     status::expect_problem(&release, "RMQ803", "Degraded: producers can send", measured)?;
-    replicas[1].allow_restart();
+    second_replica.allow_restart();
     faults::await_healthy(&release, BROKER_GROUP, BROKERS_PER_GROUP)?;
     traffic.driver().start_producing(traffic.topic(), Duration::from_millis(5), None)?;
     traffic.await_acknowledgements()?;

@@ -22,9 +22,10 @@ pub fn check_pod_services(release: &Release) -> Result<()> {
     for name in names.filter(|name| release.pod(name).is_ok()) {
         let mut actual = BTreeSet::new();
         let result = wait_for("Service with this one Pod", PUBLISH_TIMEOUT, || {
-            let pod_address = release.pod(name)?.snapshot().address.map(|address| address.to_string());
+            let pod_address = release.pod(name)?.snapshot().address;
             actual = endpoints(release, name)?;
-            Ok((pod_address.is_some() && actual.iter().eq(pod_address.iter())).then_some(()))
+            let is_only_endpoint = pod_address.is_some_and(|ip| actual.len() == 1 && actual.contains(&ip.to_string()));
+            Ok(is_only_endpoint.then_some(()))
         });
         result.with_context(|| format!("the Service {name} leads to {actual:?}"))?;
     }

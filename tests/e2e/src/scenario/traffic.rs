@@ -125,7 +125,7 @@ impl<'a> Traffic<'a> {
         self.await_acknowledgements_within(self.max_send_gap)
     }
 
-    /// Like [`Self::await_acknowledgements`], but the first acknowledgement must arrive within `timeout`.
+    /// Waits until [`MIN_MESSAGES`] more messages are acknowledged. The first must be acknowledged within `timeout`.
     pub fn await_acknowledgements_within(&self, timeout: Duration) -> Result<()> {
         let now = SystemTime::now();
         let first_ack = self.driver.wait_for_acknowledged(&self.topic, now, 1, timeout);
@@ -208,16 +208,17 @@ impl<'a> Traffic<'a> {
     ///
     /// The broker group must be accepting messages when this function is called.
     pub fn stop_and_verify_load(&self, topics: &[String]) -> Result<u64> {
-        let sent: Vec<ProducerStats> =
+        let producers: Vec<ProducerStats> =
             topics.iter().map(|topic| self.driver.stop_producing(topic)).collect::<Result<_>>()?;
-        let mut lost = Vec::new();
-        for (topic, sent) in topics.iter().zip(&sent) {
-            let reconciliation =
-                audit_topic(&self.driver, topic, slice::from_ref(&sent.file), DISPATCH_TIMEOUT)?.reconciliation;
-            lost.extend((!reconciliation.lost.is_empty()).then(|| reconciliation.describe_lost()));
+        let mut losses = Vec::new();
+        for (topic, producer) in topics.iter().zip(&producers) {
+            let audit = audit_topic(&self.driver, topic, slice::from_ref(&producer.file), DISPATCH_TIMEOUT)?;
+            if !audit.reconciliation.lost.is_empty() {
+                losses.push(audit.reconciliation.describe_lost());
+            }
         }
-        Assertion::NothingLost.check(lost.is_empty(), || lost.join("\n"))?;
-        Ok(sent.iter().map(|sent| sent.acknowledged).sum())
+        Assertion::NothingLost.check(losses.is_empty(), || losses.join("\n"))?;
+        Ok(producers.iter().map(|producer| producer.acknowledged).sum())
     }
 
     /// Records that a fault is being injected now.

@@ -27,13 +27,12 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     harness.delete_shared_cluster()?;
     let release = Release::install(&harness.testbed, "two-groups", &["-f", "examples/two-groups.yaml"])?;
     await_groups(&release, &BROKER_GROUPS, BROKERS_PER_GROUP, measured)?;
-    let (healthy_traffic, failing_traffic) = (
-        Traffic::start(&release, BROKER_GROUPS[0], &ClientKind::InCluster)?,
-        Traffic::start(&release, BROKER_GROUPS[1], &ClientKind::InCluster)?,
-    );
+    let [healthy_group, failing_group] = BROKER_GROUPS;
+    let healthy_traffic = Traffic::start(&release, healthy_group, &ClientKind::InCluster)?;
+    let failing_traffic = Traffic::start(&release, failing_group, &ClientKind::InCluster)?;
     healthy_traffic.await_acknowledgements()?;
     failing_traffic.await_acknowledgements()?;
-    let (_, master) = faults::await_master(&release, BROKER_GROUPS[1])?;
+    let (_, master) = faults::await_master(&release, failing_group)?;
     let brokers = release.pods("broker-g1");
     let replicas: Vec<_> = brokers.into_iter().filter(|pod| pod.uid != master.uid).collect();
     for pod in &replicas {
@@ -52,7 +51,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     for pod in replicas.iter().chain([&master]) {
         pod.allow_restart();
     }
-    faults::await_healthy(&release, BROKER_GROUPS[1], BROKERS_PER_GROUP)?;
+    faults::await_healthy(&release, failing_group, BROKERS_PER_GROUP)?;
     failing_traffic.await_acknowledgements()?;
     status::expect_healthy(&release, measured)?;
     failing_traffic.verify(measured)?;

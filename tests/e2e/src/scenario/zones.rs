@@ -136,9 +136,12 @@ fn label_nodes<'a>(
     nodes: &[(&'a str, &str)],
     zones: &[&'a str],
 ) -> Result<BTreeMap<&'a str, &'a str>> {
-    let zones: BTreeMap<_, _> = nodes.iter().map(|(node, _)| *node).zip(zones.iter().copied().cycle()).collect();
-    zones.iter().try_for_each(|(node, zone)| testbed.set_zone(node, Some(zone)))?;
-    Ok(zones)
+    let node_names = nodes.iter().map(|(name, _)| *name);
+    let zone_by_node: BTreeMap<_, _> = node_names.zip(zones.iter().copied().cycle()).collect();
+    for (node, zone) in &zone_by_node {
+        testbed.set_zone(node, Some(*zone))?;
+    }
+    Ok(zone_by_node)
 }
 
 /// Installs a cluster whose Pods are scheduled but never start, because their image cannot be pulled.

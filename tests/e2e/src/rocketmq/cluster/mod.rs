@@ -184,7 +184,7 @@ impl<'a> Cluster<'a> {
         })
     }
 
-    /// Polls all name servers until the closure returns a value. On timeout, the error shows their last responses.
+    /// Polls all name servers until `extract` returns a value. On timeout, the error shows their last responses.
     pub fn poll_name_servers<T>(
         &self,
         description: &str,
@@ -199,7 +199,7 @@ impl<'a> Cluster<'a> {
             let snapshots: Vec<ClusterInfoSnapshot> =
                 responses.iter().filter_map(|response| response.as_ref().ok().cloned()).collect();
             let all_responded = snapshots.len() == responses.len();
-            if let Some(value) = all_responded.then(|| extract(&snapshots)).flatten() {
+            if all_responded && let Some(value) = extract(&snapshots) {
                 return Ok(value);
             }
             if begin.elapsed() > timeout {

@@ -117,10 +117,9 @@ impl Driver {
         send_interval: Duration,
         route_refresh: Option<Duration>,
     ) -> Result<ProducerStats> {
-        let route_refresh =
-            route_refresh.map_or_else(String::new, |route_refresh| format!(" {}", route_refresh.as_millis()));
+        let refresh_arg = route_refresh.map_or_else(String::new, |interval| format!(" {}", interval.as_millis()));
         // Use the long startup timeout, because the first producer has to load the client library.
-        self.run_command(&format!("produce {topic} start {}{route_refresh}", send_interval.as_millis()), START_TIMEOUT)
+        self.run_command(&format!("produce {topic} start {}{refresh_arg}", send_interval.as_millis()), START_TIMEOUT)
     }
 
     /// Starts sending incompressible messages of `bytes` bytes at a fixed rate.

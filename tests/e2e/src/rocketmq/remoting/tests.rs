@@ -61,7 +61,8 @@ fn invalid_responses_are_reported() {
         (vec![0, 0], "closed in the middle"),
     ];
     for (bytes, expected) in cases {
-        let error = format!("{:#}", send_to_mock_server(vec![bytes]).0.unwrap_err());
+        let (response, _request) = send_to_mock_server(vec![bytes]);
+        let error = format!("{:#}", response.unwrap_err());
         assert!(error.contains("for ClusterInfo") && error.contains(expected), "{expected}: {error}");
     }
 }

@@ -14,8 +14,12 @@ pub(super) fn exchange(address: SocketAddr, frame: &[u8], timeout: Duration) -> 
     let mut client = openssl_client_command(address, timeout);
     let mut child = client.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
     let mut stdin = child.stdin.take().context("a client without stdin")?;
-    let response = stdin.write_all(frame).map_err(Into::into);
-    let response = response.and_then(|()| Response::read(child.stdout.as_mut().context("a client without stdout")?));
+    let stdout = child.stdout.as_mut().context("a client without stdout")?;
+    // Defer a write or read error, so that the child is reaped first.
+    let response = match stdin.write_all(frame) {
+        Ok(()) => Response::read(stdout),
+        Err(error) => Err(error.into()),
+    };
     // `s_client` exits when its stdin is closed.
     drop(stdin);
     child.wait()?;

@@ -127,8 +127,8 @@ fn panel_queries(objects: &[Value]) -> Result<Vec<String>> {
 
 /// Returns the query of every alert.
 fn alert_queries(objects: &[Value]) -> Result<Vec<String>> {
-    let rules = extract_rule_file(objects)?;
-    let groups = rules["groups"].as_array().context("rules without groups")?;
+    let rule_file = extract_rule_file(objects)?;
+    let groups = rule_file["groups"].as_array().context("rules without groups")?;
     let rules = groups.iter().flat_map(|group| group["rules"].as_array().into_iter().flatten());
     Ok(rules.filter_map(|rule| rule["expr"].as_str()).map(str::to_owned).collect())
 }

@@ -30,24 +30,21 @@ const EXPECTED_BROKER_SETTINGS: [(&str, &str); 3] =
 /// Waits until at least one name server reports all brokers of the group, including a master.
 pub(super) fn check_master_elected(context: &mut CheckContext) -> Result<()> {
     let broker_count = context.broker_count;
+    let description = format!("{BROKER_GROUP} has {broker_count} members and a leader");
+    let is_complete = |group: &BrokerGroup| group.brokers.len() == broker_count && group.master().is_some();
     context.release.with_admin_client(|cluster| {
-        cluster.poll_name_servers(
-            &format!("{BROKER_GROUP} has {broker_count} members and a leader"),
-            ELECTION_TIMEOUT,
-            |snapshots| {
-                let is_complete = |group: &BrokerGroup| group.brokers.len() == broker_count && group.master().is_some();
-                snapshots.iter().any(|snapshot| is_complete(&snapshot.group(BROKER_GROUP))).then_some(())
-            },
-        )
+        cluster.poll_name_servers(&description, ELECTION_TIMEOUT, |snapshots| {
+            snapshots.iter().any(|snapshot| is_complete(&snapshot.group(BROKER_GROUP))).then_some(())
+        })
     })
 }
 
 /// Checks that all name servers report the same brokers.
 pub(super) fn check_name_servers_agree(context: &mut CheckContext) -> Result<()> {
-    let all = context.release.with_admin_client(|cluster| {
+    let group = context.release.with_admin_client(|cluster| {
         cluster.wait_for_brokers(BROKER_GROUP, context.broker_count, REGISTRATION_TIMEOUT)
     })?;
-    ensure!(all.brokers.len() == context.broker_count, "{all}");
+    ensure!(group.brokers.len() == context.broker_count, "{group}");
     Ok(())
 }
 

@@ -57,8 +57,8 @@ fn check_published_before_ready(context: &CheckContext, pod: &PodHandle) -> Resu
     wait_for(&format!("published name of {}", pod.name), PUBLISH_TIMEOUT, || {
         let is_published = is_in_endpoint_slice(context, pod)?;
         // Read readiness after the endpoints: without `publishNotReadyAddresses`, a Pod is ready before it is listed.
-        let in_time = was_ready || !pod.snapshot().is_ready;
-        ensure!(in_time, "{} is ready, and nobody could resolve its name before", pod.name);
+        let has_become_ready = !was_ready && pod.snapshot().is_ready;
+        ensure!(!has_become_ready, "{} is ready, and nobody could resolve its name before", pod.name);
         Ok(is_published.then_some(()))
     })
 }

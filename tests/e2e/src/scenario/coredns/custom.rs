@@ -55,7 +55,9 @@ fn check_imported_config(fixture: &Fixture, names: &[BrokerName], distribution: 
         data.iter().map(|(key, text)| (format!("custom/{key}"), text.as_str().unwrap_or_default())).collect();
     let stock = fixture.read_stock_corefile(distribution)?;
     let mut files = vec![("Corefile", stock.as_str()), ("NodeHosts", "192.168.1.176 node1\n")];
-    let before = unrelated_responses(&fixture.start_coredns(&format!("{distribution}-{strategy}-before"), &files)?)?;
+    let stock_server = fixture.start_coredns(&format!("{distribution}-{strategy}-before"), &files)?;
+    let before = unrelated_responses(&stock_server)?;
+    drop(stock_server);
     files.extend(custom_files.iter().map(|(path, text)| (path.as_str(), *text)));
     let server = fixture.start_coredns(&format!("{distribution}-{strategy}-custom"), &files)?;
     ensure_resolution(&server, names, expected_resolution(strategy))?;
@@ -71,9 +73,9 @@ fn check_replaced_corefile(fixture: &Fixture, names: &[BrokerName], distribution
     };
     let corefile = corefile.as_str().context("no Corefile")?;
     let stock = fixture.read_stock_corefile(distribution)?;
-    let before = unrelated_responses(
-        &fixture.start_coredns(&format!("{distribution}-{strategy}-stock"), &[("Corefile", &stock)])?,
-    )?;
+    let stock_server = fixture.start_coredns(&format!("{distribution}-{strategy}-stock"), &[("Corefile", &stock)])?;
+    let before = unrelated_responses(&stock_server)?;
+    drop(stock_server);
     let server = fixture.start_coredns(&format!("{distribution}-{strategy}-whole"), &[("Corefile", corefile)])?;
     ensure_resolution(&server, names, expected_resolution(strategy))?;
     ensure_same_responses(&before, &unrelated_responses(&server)?)

@@ -98,10 +98,11 @@ impl<'a> Fixture<'a> {
 
     /// Runs an `rmq coredns` command with the release's values, and returns its stdout.
     fn rmq_output(&self, args: &[&str], stdin: &str) -> Result<String> {
-        let values = self.release.render_arguments().iter().map(String::as_str);
-        let args: Vec<&str> =
-            ["coredns"].into_iter().chain(args.iter().copied()).chain(["-n", NAMESPACE]).chain(values).collect();
-        manifest::run_rmq(&self.testbed.tools, &args, stdin)
+        let mut command_line = vec!["coredns"];
+        command_line.extend_from_slice(args);
+        command_line.extend(["-n", NAMESPACE]);
+        command_line.extend(self.release.render_arguments().iter().map(String::as_str));
+        manifest::run_rmq(&self.testbed.tools, &command_line, stdin)
     }
 
     /// Reads a distribution's default Corefile from tests/data/coredns/stock.

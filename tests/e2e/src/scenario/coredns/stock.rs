@@ -140,9 +140,9 @@ fn check_reload(fixture: &Fixture, names: &[BrokerName]) -> Result<()> {
     let server = fixture.start_coredns("live", &[("Corefile", &text)])?;
     ensure_resolution(&server, names, ExpectedResolution::NxDomain)?;
     let before = unrelated_responses(&server)?;
-    for (corefile, resolution) in
-        [(fixture.rmq_output(&["merge", "-"], &text)?, ExpectedResolution::Nodes), (text, ExpectedResolution::NxDomain)]
-    {
+    let merged = fixture.rmq_output(&["merge", "-"], &text)?;
+    // Load the merged Corefile, and then the original one again.
+    for (corefile, resolution) in [(merged, ExpectedResolution::Nodes), (text, ExpectedResolution::NxDomain)] {
         server.replace_corefile(&corefile)?;
         // NXDOMAIN is cached for 30 s, but a reload clears the cache.
         wait_for("new Corefile", Duration::from_secs(15), || Ok(ensure_resolution(&server, names, resolution).ok()))

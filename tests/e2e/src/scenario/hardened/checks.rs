@@ -290,20 +290,24 @@ fn missing_restrictions(status: &str, mounts: &str, uid: u32) -> Vec<String> {
         let value = status.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'));
         value.and_then(|value| value.split_whitespace().next()).unwrap_or_default().to_owned()
     };
-    let uid = uid.to_string();
-    let mut expected = vec![("Uid", uid.as_str())];
-    if uid != "0" {
-        expected.extend([("Gid", uid.as_str()), ("CapBnd", "0000000000000000"), ("NoNewPrivs", "1")]);
+    let runs_as_root = uid == 0;
+    let id = uid.to_string();
+    let mut expected_fields = vec![("Uid", id.as_str())];
+    if !runs_as_root {
+        expected_fields.extend([("Gid", id.as_str()), ("CapBnd", "0000000000000000"), ("NoNewPrivs", "1")]);
     }
-    let mut missing: Vec<String> = expected
-        .into_iter()
-        .filter(|(name, expected)| field(name) != *expected)
-        .map(|(name, expected)| format!("{name} {expected} but {}", field(name)))
-        .collect();
+    let mut missing = Vec::new();
+    for (name, expected) in expected_fields {
+        let actual = field(name);
+        if actual != expected {
+            missing.push(format!("{name} {expected} but {actual}"));
+        }
+    }
     // Each line of `mounts` is `DEVICE MOUNT_POINT TYPE OPTIONS …`. The last mount on `/` is the visible one.
-    let root = mounts.lines().rfind(|line| line.split(' ').nth(1) == Some("/")).unwrap_or_default();
-    let is_read_only = root.split(' ').nth(3).is_some_and(|options| options.split(',').any(|option| option == "ro"));
-    if uid != "0" && !is_read_only {
+    let root_mount = mounts.lines().rfind(|line| line.split(' ').nth(1) == Some("/")).unwrap_or_default();
+    let options = root_mount.split(' ').nth(3).unwrap_or_default();
+    let is_read_only = options.split(',').any(|option| option == "ro");
+    if !runs_as_root && !is_read_only {
         missing.push("a read-only root".to_owned());
     }
     missing

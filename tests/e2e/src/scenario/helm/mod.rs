@@ -136,10 +136,9 @@ impl HelmTest<'_> {
 
     /// Checks that installing and uninstalling a second release changes none of the `installed` objects.
     fn check_second_release_coexists(&self, installed: &[Value]) -> Result<()> {
-        let namespace_flags = ["-n", self.namespace];
-        self.helm.run_with_post_renderer(&[&["install", SECOND_RELEASE, CHART][..], &namespace_flags].concat())?;
+        self.helm.run_with_post_renderer(&["install", SECOND_RELEASE, CHART, "-n", self.namespace])?;
         objects::ensure_unchanged(installed, &self.live_objects(installed)?).context("a second release")?;
-        self.helm.run(&[&["uninstall", SECOND_RELEASE][..], &namespace_flags].concat())?;
+        self.helm.run(&["uninstall", SECOND_RELEASE, "-n", self.namespace])?;
         objects::ensure_unchanged(installed, &self.live_objects(installed)?).context("a second release is gone")
     }
 

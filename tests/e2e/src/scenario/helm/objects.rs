@@ -80,8 +80,9 @@ pub fn ensure_same(expected: &[Value], actual: &[Value]) -> Result<()> {
 
 /// Fails if anything but a status has changed, or if Helm has rewritten an object.
 pub fn ensure_unchanged(before: &[Value], after: &[Value]) -> Result<()> {
-    let (before, after): (Vec<Value>, Vec<Value>) =
-        (before.iter().map(without_server_fields).collect(), after.iter().map(without_server_fields).collect());
+    let before: Vec<Value> = before.iter().map(without_server_fields).collect();
+    let after: Vec<Value> = after.iter().map(without_server_fields).collect();
+    // One comparison ignores extra fields in its second argument, so compare in both directions.
     compare::ensure_fields_match(&before, &after)?;
     compare::ensure_fields_match(&after, &before)
 }

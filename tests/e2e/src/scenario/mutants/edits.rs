@@ -83,8 +83,11 @@ pub fn remove_vip_port(objects: &mut [Value]) -> Result<()> {
 /// Starts the broker's JVM as a child of `sh`, which does not forward SIGTERM.
 pub fn wrap_java_in_shell(objects: &mut [Value]) -> Result<()> {
     let container = value_at(broker_pod_spec(objects)?, "/containers/0")?;
-    let args = [&container["command"], &container["args"]].into_iter().filter_map(|args| args.as_array());
-    let args: Vec<String> = args.flatten().filter_map(Value::as_str).map(|arg| format!("'{arg}'")).collect();
+    let mut args: Vec<String> = Vec::new();
+    for field in ["command", "args"] {
+        let items = container[field].as_array().into_iter().flatten();
+        args.extend(items.filter_map(Value::as_str).map(|arg| format!("'{arg}'")));
+    }
     ensure!(args.iter().any(|arg| arg == "'java'"), "the container does not run java");
     container["command"] = json!(["sh", "-c"]);
     // The trailing `true` keeps the shell from replacing itself with the JVM.

@@ -63,7 +63,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements, is_selected: fn(&Muta
         }
         for mutant in same_topology {
             match test_mutant(harness, mutant) {
-                Ok(detection_time) => measured.notes.push(describe_detection(mutant, detection_time)),
+                Ok(detection_time) => measured.notes.push(log_detection(mutant, detection_time)),
                 Err(error) => undetected.push(format!("{error:#}")),
             }
         }
@@ -73,7 +73,7 @@ fn run(harness: &mut Harness, measured: &mut Measurements, is_selected: fn(&Muta
 }
 
 /// Logs and returns a line that says which assertion detected the mutant, and after how long.
-fn describe_detection(mutant: &Mutant, detection_time: Duration) -> String {
+fn log_detection(mutant: &Mutant, detection_time: Duration) -> String {
     let text = format!("{} fails at {} after {:.1} s", mutant.name, mutant.assertion, detection_time.as_secs_f64());
     log_progress(&text);
     text

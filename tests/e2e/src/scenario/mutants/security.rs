@@ -19,7 +19,7 @@ use crate::scenario::accounts::{
     SCENARIO as ACCOUNTS, TLS_SECRET_NAME, TOPIC, install_and_check_access, new_sample_run,
 };
 use crate::scenario::authority::{self, CertificateAuthority};
-use crate::scenario::clients::{Location, SampleClientRun};
+use crate::scenario::clients::Location;
 use crate::scenario::controllers::group_state;
 use crate::scenario::harness::{BROKER_GROUP, Harness};
 use crate::scenario::{RunTier, Scenario, faults, proxies};
@@ -73,8 +73,8 @@ fn with_injected_fault(
 
 /// Checks that an external client fails once the proxy's node port differs from its listen port.
 fn detect_wrong_node_port(release: &Release, authority: &CertificateAuthority) -> Result<()> {
-    // `0rders` is the valid password of the ACL user `orders`. Each run below replaces the empty run name.
-    let client = |run_name| SampleClientRun { run_name, ..new_sample_run(release, authority, "", "0rders") };
+    // `0rders` is the valid password of the ACL user `orders`.
+    let client = |run_name| new_sample_run(release, authority, run_name, "0rders");
     client("outside").expect_success("java", Location::External, TOPIC)?;
     with_injected_fault(release, "a proxy's node port that differs from its port", edits::shift_proxy_node_port, || {
         client("misled").expect_rejection_from("java", Location::External, TOPIC)

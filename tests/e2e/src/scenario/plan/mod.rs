@@ -115,16 +115,19 @@ fn find_plan_mismatches(testbed: &Testbed, change: &str, namespace: &str) -> Res
     let write_values_file = |prefix: &str| -> Result<_> {
         let file = testbed.scratch.path(&format!("{namespace}{prefix}.yaml"));
         let line = change.lines().find_map(|line| line.strip_prefix(prefix)?.strip_prefix(' '));
-        std::fs::write(&file, line.with_context(|| format!("no line begins with {prefix}"))?)?;
+        let values = line.with_context(|| format!("no line begins with {prefix}"))?;
+        std::fs::write(&file, values)?;
         Ok(file)
     };
-    let files = [write_values_file("-")?, write_values_file("+")?];
+    let old_file = write_values_file("-")?;
+    let new_file = write_values_file("+")?;
     // The names of PersistentVolumes contain the namespace.
-    let plan = Plan::run(&testbed.tools, &files, &["-n", namespace])?;
-    let [old, new] = files.map(|file| {
+    let plan = Plan::run(&testbed.tools, &[&old_file, &new_file], &["-n", namespace])?;
+    let render = |file: &Path| {
         manifest::render(&testbed.tools, Release::DEFAULT_NAME, namespace, &["-f", &file.display().to_string()])
-    });
-    let (old, new) = (old?, new?);
+    };
+    let old = render(&old_file)?;
+    let new = render(&new_file)?;
     testbed.create_namespace_for(&[&old[..], &new].concat(), namespace)?;
     apply(testbed.client(), &old)?;
     let before = workload_revisions(testbed.client(), &old)?;
@@ -135,9 +138,9 @@ fn find_plan_mismatches(testbed: &Testbed, change: &str, namespace: &str) -> Res
     testbed.drain_namespace(namespace)?;
     let restarted = before.keys().filter(|name| before[*name] != after[*name]).cloned().collect();
     let mut mismatches = Vec::new();
-    for (what, predicted, observed) in
-        [("refused", plan.rejected_objects(), rejected.into_keys().collect()), ("restarted", plan.restarts, restarted)]
-    {
+    let comparisons =
+        [("refused", plan.rejected_objects(), rejected.into_keys().collect()), ("restarted", plan.restarts, restarted)];
+    for (what, predicted, observed) in comparisons {
         if predicted != observed {
             mismatches.push(format!("{what} is {observed:?}, and rmq plan says {predicted:?}"));
         }
@@ -148,7 +151,8 @@ fn find_plan_mismatches(testbed: &Testbed, change: &str, namespace: &str) -> Res
 /// Returns the current Pod template revision of each workload.
 fn workload_revisions(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, Value>> {
     let workloads = objects.iter().filter(|object| object["kind"] == "StatefulSet" || object["kind"] == "Deployment");
-    let revision = |object: &Value| {
+    let mut revisions = BTreeMap::new();
+    for object in workloads {
         let name = manifest::display_name(object);
         let observed = wait_for(&format!("controller that has seen {name}"), OBSERVE_TIMEOUT, || {
             let live = client.get_live(object)?;
@@ -160,7 +164,7 @@ fn workload_revisions(client: &Client, objects: &[Value]) -> Result<BTreeMap<Str
         let revision =
             if deployment_revision.is_null() { &observed["status"]["updateRevision"] } else { deployment_revision };
         ensure!(revision.is_string(), "{name} has no revision");
-        Ok((name, revision.clone()))
-    };
-    workloads.map(revision).collect()
+        revisions.insert(name, revision.clone());
+    }
+    Ok(revisions)
 }

@@ -39,7 +39,8 @@ fn await_status(
 ) -> Result<()> {
     let toolbox = await_toolbox(release)?;
     let status = StatusPipeline { ignored_checks: IGNORED_CHECKS, ..StatusPipeline::new(&release.testbed, &toolbox) };
-    measured.notes.push(format!("rmq status: {}", status.run_until(expected, is_reached)?.summary()));
+    let run = status.run_until(expected, is_reached)?;
+    measured.notes.push(format!("rmq status: {}", run.summary()));
     Ok(())
 }
 

@@ -73,6 +73,7 @@ const MAX_RESPONSE_TIME: Duration = Duration::from_secs(15);
 /// The exit codes of `rmq status`.
 const EXIT_HEALTHY: i32 = 0;
 const EXIT_PROBLEM: i32 = 1;
+/// `rmq status` could not determine the cluster's health.
 const EXIT_UNKNOWN: i32 = 3;
 
 fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
@@ -92,10 +93,8 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
 
     first_client.driver().stop_consuming(TOPIC, ABANDONED_GROUP)?;
     let second_client = Traffic::connect_to_topic(&release, TOPIC, &client_kind)?;
-    record(
-        "faulty consumer groups",
-        &check_faulty_consumers(&status, [first_client.driver(), second_client.driver()])?,
-    );
+    let faulty_consumers = check_faulty_consumers(&status, [first_client.driver(), second_client.driver()])?;
+    record("faulty consumer groups", &faulty_consumers);
 
     let disconnected = check_disconnected_replica(&release, &status)?;
     record("replica's node disconnected", &disconnected);
@@ -152,12 +151,20 @@ fn check_healthy(release: &Release, status: &StatusPipeline) -> Result<StatusRun
 /// Fails unless `mqadmin clusterList` shows the same master and the same number of brokers as the report.
 fn compare_with_mqadmin(release: &Release, status: &StatusPipeline, run: &StatusRun) -> Result<()> {
     let table = status.run_in_pod("sh mqadmin clusterList")?;
-    // The columns start with the cluster, the broker group, the broker ID and the address.
-    let rows = table.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
-    let brokers: Vec<_> = rows.filter(|row| row.len() > 3 && row[1] == BROKER_GROUP).collect();
+    let mut brokers = Vec::new();
+    for line in table.lines() {
+        let columns: Vec<&str> = line.split_whitespace().collect();
+        if let [_cluster, group, id, address, ..] = columns[..]
+            && group == BROKER_GROUP
+        {
+            brokers.push((id, address));
+        }
+    }
     // The master has the broker ID 0.
-    let master = brokers.iter().find(|row| row[2] == "0").with_context(|| format!("no master in:\n{table}"))?;
-    run.check_table(release.pod_advertising(master[3])?.as_ref(), brokers.len())
+    let (_, master_address) =
+        brokers.iter().find(|(id, _)| *id == "0").with_context(|| format!("no master in:\n{table}"))?;
+    let master = release.pod_advertising(master_address)?;
+    run.check_table(&master, brokers.len())
 }
 
 /// Fails if the snapshot contains the password of a Secret in the release's namespace.

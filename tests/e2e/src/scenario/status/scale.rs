@@ -62,10 +62,13 @@ fn run(harness: &mut Harness, measured: &mut Measurements) -> Result<()> {
     // `message.at` is the time of the acknowledgement, in Unix milliseconds.
     let ack_times: Vec<u64> = parse_acked_messages(&sent.file)?.iter().map(|message| message.at).collect();
     for (name, periods) in [("without the collector", baselines), ("with the collector", collections)] {
-        let pairs = ack_times.iter().zip(ack_times.iter().skip(1));
-        let pairs = pairs.filter(|(_, acknowledged)| periods.iter().any(|period| period.contains(*acknowledged)));
-        // A send's latency is the time between two acknowledgements, minus the producer's pause.
-        let latencies = pairs.map(|(previous, next)| next.saturating_sub(previous + PAUSE_MS)).collect();
+        let mut latencies = Vec::new();
+        for (previous_ack, ack) in ack_times.iter().zip(ack_times.iter().skip(1)) {
+            if periods.iter().any(|period| period.contains(ack)) {
+                // A send's latency is the time between two acknowledgements, minus the producer's pause.
+                latencies.push(ack.saturating_sub(previous_ack + PAUSE_MS));
+            }
+        }
         measured.notes.push(format!("send latency {name}: {}", describe_latencies(latencies)?));
     }
     measured.notes.push(format!("producer: {}", sent.summary()));
