@@ -133,7 +133,8 @@ fn exposed_brokers_have_equal_container_service_and_node_ports() {
     // The values of these cases are flow mappings, so `nodes` is inserted after the opening brace.
     let nodes = "[{name: a, address: 10.0.0.1}, {name: b, address: 10.0.0.2}, {name: c, address: 10.0.0.3}]";
     for case in [TWO_GROUPS_CASE, MIN_PORT_STEP_CASE] {
-        check_exposure(&case, &Objects::render_from(&case.values.replacen('{', &format!("{{nodes: {nodes}, "), 1)));
+        let values_with_nodes = case.values.replacen('{', &format!("{{nodes: {nodes}, "), 1);
+        check_exposure(&case, &Objects::render_from(&values_with_nodes));
     }
 }
 
@@ -217,12 +218,15 @@ fn check_broker(case: &ExposureCase, objects: &Objects, (pod, host, port): (&str
     let container_ports = items_at(&items_at(pod_spec, "containers")[0], "ports");
     // RocketMQ also listens on the VIP port, two below the main port.
     let vip_port = port - 2;
-    for port in [port, vip_port] {
-        assert!(container_ports.iter().any(|entry| int_at(entry, "containerPort") == port), "{pod}: {}", case.values);
+    for expected_port in [port, vip_port] {
+        let is_declared = container_ports.iter().any(|entry| int_at(entry, "containerPort") == expected_port);
+        assert!(is_declared, "{pod}: {}", case.values);
     }
     check_host_aliases(case, pod_spec);
     if case.has_node_ports {
-        return check_service(objects.find_object("Service", pod), pod, &[[port, port], [vip_port, vip_port]]);
+        // Each node port has the same number as its container port.
+        check_service(objects.find_object("Service", pod), pod, &[[port, port], [vip_port, vip_port]]);
+        return;
     }
     let headless = objects.find_object("Service", &format!("{group}-headless"));
     let entry = items_at(headless, "spec.ports").iter().find(|entry| int_at(entry, "port") == port);
@@ -281,11 +285,11 @@ fn check_service(service: &Node, pod: &str, expected: &[[i64; 2]]) {
 
 /// Returns the node at a dotted path. The last key may contain dots.
 fn node_at<'a>(node: &'a Node, path: &str) -> Option<&'a Node> {
-    match (node.get(path), path.split_once('.')) {
-        (Some(child), _) => Some(child),
-        (None, Some((first, rest))) => node_at(node.get(first)?, rest),
-        (None, None) => None,
+    if let Some(child) = node.get(path) {
+        return Some(child);
     }
+    let (first_key, rest) = path.split_once('.')?;
+    node_at(node.get(first_key)?, rest)
 }
 
 fn str_at<'a>(node: &'a Node, path: &str) -> &'a str {

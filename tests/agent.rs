@@ -59,11 +59,7 @@ fn assert_mounts_resolve(objects: &[Rendered]) {
             assert!(objects.iter().any(|other| other.kind == "ConfigMap" && other.name == name), "{name}");
         }
         for container in list_items(pod, "initContainers").chain(list_items(pod, "containers")) {
-            let text = container.to_string();
-            let agent_files = ["/run.sh", "/probe.sh", "/rmq-agent.jar"];
-            for (before_file, _) in agent_files.iter().filter_map(|file| text.split_once(file)) {
-                // The file's directory starts after the opening quote of the argument, or after `-javaagent:`.
-                let directory = before_file.rsplit(['"', ':']).next().unwrap();
+            for directory in agent_directories(container) {
                 let mount =
                     list_items(container, "volumeMounts").find(|mount| mount["mountPath"] == directory).unwrap();
                 let volumes: Vec<_> =
@@ -75,6 +71,18 @@ fn assert_mounts_resolve(objects: &[Rendered]) {
     }
 }
 
+/// Returns the directory of each agent file that a container's spec refers to.
+fn agent_directories(container: &Value) -> Vec<String> {
+    let json = container.to_string();
+    let mut directories = Vec::new();
+    for file in ["/run.sh", "/probe.sh", "/rmq-agent.jar"] {
+        let Some((before_file, _)) = json.split_once(file) else { continue };
+        // The file's directory starts after the opening quote of the argument, or after `-javaagent:`.
+        directories.push(before_file.rsplit(['"', ':']).next().unwrap().to_owned());
+    }
+    directories
+}
+
 #[test]
 fn agent_config_map_contains_the_committed_jar_and_scripts() {
     let objects = render_valid("").objects;
@@ -82,10 +90,10 @@ fn agent_config_map_contains_the_committed_jar_and_scripts() {
     let (config_map, jar) = (to_json(object), read_agent_file("rmq-agent.jar"));
     let base64 = config_map["binaryData"]["rmq-agent.jar"].as_str().unwrap();
     assert!(decode_base64(base64) == jar);
-    assert!(
-        parse_object(&object.text).at(&FieldPath::from(["binaryData", "rmq-agent.jar"])).and_then(Node::as_str)
-            == Some(base64)
-    );
+    // `rmq`'s own YAML parser must read the same text as `serde_yaml`.
+    let parsed_by_rmq = parse_object(&object.text);
+    let jar_path = FieldPath::from(["binaryData", "rmq-agent.jar"]);
+    assert!(parsed_by_rmq.at(&jar_path).and_then(Node::as_str) == Some(base64));
     for name in ["run.sh", "probe.sh"] {
         assert_eq!(config_map["data"][name].as_str().unwrap().as_bytes(), read_agent_file(&format!("scripts/{name}")));
     }
@@ -93,7 +101,7 @@ fn agent_config_map_contains_the_committed_jar_and_scripts() {
         |bytes: &[u8]| Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat();
     assert_eq!(config_map["metadata"]["annotations"]["rmq.dev/agent-sha256"], sha256_hex(&jar));
     assert_eq!(config_map["immutable"], true);
-    // The name ends with a hash of the content: the hash of the JAR and both scripts, separated by NUL bytes.
+    // The name ends with the first 10 digits of a hash. Its input is the JAR's hash and both scripts, joined by NUL.
     let content =
         [sha256_hex(&jar).into_bytes(), read_agent_file("scripts/run.sh"), read_agent_file("scripts/probe.sh")]
             .join(&0);
@@ -163,15 +171,14 @@ fn legacy_config_map_names_work_in_patches_selectors_and_volumes() {
         assert_eq!(object.name, format!("{legacy_name}-v2"));
         assert_eq!(to_json(object)["metadata"]["labels"]["a"], "b");
 
-        let source = json!({"configMap": {"name": legacy_name}});
-        let volumes =
-            json!([{"name": "a", "configMap": source["configMap"]}, {"name": "b", "projected": {"sources": [source]}}]);
+        let volumes = json!([
+            {"name": "a", "configMap": {"name": legacy_name}},
+            {"name": "b", "projected": {"sources": [{"configMap": {"name": legacy_name}}]}},
+        ]);
         let objects = render_valid(&format!("{ALL_COMPONENTS_VALUES}toolbox: {{extraVolumes: {volumes}}}\n")).objects;
+        let toolbox = pod_spec(&objects, "rocketmq-toolbox").to_string();
         // Both volumes refer to the new name.
-        assert_eq!(
-            pod_spec(&objects, "rocketmq-toolbox").to_string().matches(&format!("\"{legacy_name}-v2\"")).count(),
-            2
-        );
+        assert_eq!(toolbox.matches(&format!("\"{legacy_name}-v2\"")).count(), 2);
     }
 }
 

@@ -35,12 +35,16 @@ fn collect_msg_templates(directory: &Path) -> Vec<String> {
 /// Parses a string literal. `code` starts after the opening quote.
 fn parse_string_literal(code: &str) -> String {
     let (mut text, mut chars) = (String::new(), code.chars());
-    while let Some(ch) = chars.next().filter(|ch| *ch != '"') {
-        let escaped = if ch == '\\' { chars.next() } else { None };
-        match escaped {
-            // A line continuation skips the indentation of the next line.
-            Some('\n') => chars = chars.as_str().trim_start().chars(),
-            _ => text.push(escaped.unwrap_or(ch)),
+    while let Some(ch) = chars.next() {
+        match ch {
+            '"' => break,
+            '\\' => match chars.next() {
+                // A line continuation skips the indentation of the next line.
+                Some('\n') => chars = chars.as_str().trim_start().chars(),
+                Some(escaped) => text.push(escaped),
+                None => text.push('\\'),
+            },
+            _ => text.push(ch),
         }
     }
     text
@@ -72,12 +76,14 @@ fn run_rmq(args: &[&str], locale: &str) -> String {
 fn help_pages(args: &[&str], locale: &str) -> String {
     let page = |locale| run_rmq(&[args, &["--help"]].concat(), locale);
     let english = page("C");
-    let commands = english.split_once("Commands:\n").and_then(|(_, rest)| rest.split_once("\n\n"));
-    let names =
-        commands.into_iter().flat_map(|(lines, _)| lines.lines()).filter_map(|line| line.split_whitespace().next());
-    let subcommand_pages: String =
-        names.filter(|name| *name != "help").map(|name| help_pages(&[args, &[name]].concat(), locale)).collect();
-    page(locale) + &subcommand_pages
+    let (_, after_heading) = english.split_once("Commands:\n").unwrap_or_default();
+    let (command_list, _) = after_heading.split_once("\n\n").unwrap_or_default();
+    let subcommands = command_list.lines().filter_map(|line| line.split_whitespace().next());
+    let mut pages = page(locale);
+    for subcommand in subcommands.filter(|name| *name != "help") {
+        pages += &help_pages(&[args, &[subcommand]].concat(), locale);
+    }
+    pages
 }
 
 #[test]
@@ -111,10 +117,11 @@ fn help_and_usage_errors_have_translations() {
     ];
     let text: String = usage_errors.map(|args| run_rmq(args, "C")).into_iter().chain([help_pages(&[], "C")]).collect();
     // The last column of a line is prose. A line without columns may be a command.
-    let texts = text.lines().map(|line| line.rsplit("  ").next().unwrap_or_default());
-    let is_command =
-        |text: &str| text.is_empty() || text.starts_with("--") || text.contains("rmq") || text.ends_with('|');
-    let mut untranslated: Vec<&str> = texts.filter(|text| !is_translated(text) && !is_command(text)).collect();
+    let last_columns = text.lines().map(|line| line.rsplit("  ").next().unwrap_or_default());
+    let is_blank_or_command =
+        |column: &str| column.is_empty() || column.starts_with("--") || column.contains("rmq") || column.ends_with('|');
+    let prose = last_columns.filter(|column| !is_blank_or_command(column));
+    let mut untranslated: Vec<&str> = prose.filter(|column| !is_translated(column)).collect();
     untranslated.sort_unstable();
     untranslated.dedup();
     // The lower bound guards against commands that print nothing.
@@ -125,13 +132,14 @@ fn help_and_usage_errors_have_translations() {
 #[cfg(target_os = "linux")]
 fn run_on_terminal(command_line: &str, locale: &str) -> String {
     let command_line = format!("'{}' {command_line} > /dev/null", env!("CARGO_BIN_EXE_rmq"));
-    let mut terminal = Command::new("script");
-    terminal
+    // `script` runs the command line on a pseudo-terminal, and copies the terminal's output to its own stdout.
+    let mut terminal = Command::new("script")
         .args(["-qec", &command_line, "/dev/null"])
         .env("LC_ALL", locale)
         .stdin(Stdio::piped())
-        .stdout(Stdio::piped());
-    let mut terminal = terminal.spawn().unwrap();
+        .stdout(Stdio::piped())
+        .spawn()
+        .unwrap();
     let (mut stdin, mut stdout) = (terminal.stdin.take().unwrap(), BufReader::new(terminal.stdout.take().unwrap()));
     let mut text = String::new();
     while let Some(chunk) = stdout.fill_buf().ok().filter(|chunk| !chunk.is_empty()) {
@@ -165,11 +173,13 @@ fn prompts_and_hints_have_translations() {
     let text = commands.map(|command| run_on_terminal(command, "C")).concat()
         + POST_CHANGE_NOTES
         + output_dir_message.lines().next().unwrap_or_default();
-    let is_command = |text: &str| text.is_empty() || text == "image:" || text.starts_with("# skopeo");
-    // The error and the help for an invalid answer share a line.
-    let is_translatable = |text: &str| is_translated(text) || text.splitn(2, "; ").all(is_translated);
-    let texts = text.lines().map(|line| line.trim_end().rsplit("  ").next().unwrap_or_default());
-    let untranslated: Vec<&str> = texts.filter(|text| !is_command(text) && !is_translatable(text)).collect();
+    // Columns are separated by two spaces. Only the last column of a line can be prose.
+    let last_columns = text.lines().map(|line| line.trim_end().rsplit("  ").next().unwrap_or_default());
+    let is_blank_or_code = |column: &str| column.is_empty() || column == "image:" || column.starts_with("# skopeo");
+    let prose = last_columns.filter(|column| !is_blank_or_code(column));
+    // The error and the help for an invalid answer share a line, separated by `; `.
+    let has_translation = |column: &str| is_translated(column) || column.splitn(2, "; ").all(is_translated);
+    let untranslated: Vec<&str> = prose.filter(|column| !has_translation(column)).collect();
     // The lower bound guards against commands that print nothing.
     assert!(text.lines().count() > 40 && untranslated.is_empty(), "add them to cli.txt:\n{}", untranslated.join("\n"));
 }
@@ -254,6 +264,9 @@ fn translation_keeps_message_arguments_unchanged() {
         assert_eq!(translate_formatted(english).as_deref(), Some(chinese));
     }
     assert_eq!(translate_formatted("something that nobody has said"), None);
-    // Deeply nested input must not overflow the stack.
+}
+
+#[test]
+fn a_deeply_nested_message_does_not_overflow_the_stack() {
     assert!(translate_formatted(&"a comes from ".repeat(100_000)).is_some());
 }

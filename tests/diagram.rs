@@ -42,8 +42,8 @@ fn wide_svg(diagram: &Diagram) -> String {
 
 /// Returns the attributes and the content of each `<text>` element.
 fn text_elements(image: &str) -> Vec<(&str, &str)> {
-    let elements = image.split("<text ").skip(1).filter_map(|rest| rest.split_once("</text>")?.0.split_once('>'));
-    elements.collect()
+    let elements = image.split("<text ").skip(1).filter_map(|rest| rest.split_once("</text>"));
+    elements.filter_map(|(element, _after)| element.split_once('>')).collect()
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn manifests_svg(manifests: &str) -> String {
 /// Returns the distinct values of an attribute, sorted.
 fn attribute_values<'a>(image: &'a str, attribute: &str) -> Vec<&'a str> {
     let prefix = format!("{attribute}=\"");
-    let mut values: Vec<&str> = image.split(&prefix).skip(1).filter_map(|rest| Some(rest.split_once('"')?.0)).collect();
+    let mut values: Vec<&str> = image.split(&prefix).skip(1).filter_map(|rest| rest.split('"').next()).collect();
     values.sort_unstable();
     values.dedup();
     values
@@ -160,7 +160,8 @@ fn a_finding_is_shown_on_the_affected_pods() {
 #[test]
 fn a_finding_in_a_config_file_is_shown_only_on_the_pods_that_read_it() {
     let image = manifests_svg(include_str!("data/lint/grown.yaml"));
-    // One ConfigMap holds the files of three controllers, the proxies and the dashboard.
+    // One ConfigMap holds the files of three controllers, the proxies and the dashboard. Each finding marks only the
+    // boxes that read the faulty file: RMQ414 the three controllers, and RMQ335 the proxies.
     let marked_boxes = |code: &str| image.matches(&format!("{code}: ")).count();
     assert_eq!((marked_boxes("RMQ414"), marked_boxes("RMQ335")), (3, 1), "{image}");
 }
@@ -173,7 +174,9 @@ fn a_pod_with_a_sidecar_is_one_box_with_one_finding_count_badge() {
          - {name: exporter, image: 'apache/rocketmq-exporter:0.0.2'}\n",
     );
     assert_eq!(image.matches("data-pod=").count(), 1, "{image}");
-    let [_, badge] = image.split("data-findings=\"").collect::<Vec<_>>()[..] else { panic!("{image}") };
+    assert_eq!(image.matches("data-findings=\"").count(), 1, "{image}");
+    // The badge's attribute lists the findings, and the next `<text>` element shows their number.
+    let (_, badge) = image.split_once("data-findings=\"").unwrap();
     let (finding_list, _) = badge.split_once('"').unwrap();
     let finding_count = finding_list.split(' ').count();
     assert!(finding_count > 1, "{image}");

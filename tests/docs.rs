@@ -30,9 +30,9 @@ fn pages_in(dir: &str) -> Vec<PathBuf> {
 fn translated_page_pairs() -> Vec<(PathBuf, PathBuf)> {
     let readme = (project_root().join("README.md"), project_root().join("README.zh-CN.md"));
     let zh = project_root().join("docs/zh");
-    let page = |chinese: PathBuf| (project_root().join("docs").join(chinese.strip_prefix(&zh).unwrap()), chinese);
-    let chinese = ["docs/zh", "docs/zh/guides", "docs/zh/rules"].map(pages_in).concat();
-    std::iter::once(readme).chain(chinese.into_iter().map(page)).collect()
+    let chinese_pages = ["docs/zh", "docs/zh/guides", "docs/zh/rules"].map(pages_in).concat();
+    let with_english = |page: PathBuf| (project_root().join("docs").join(page.strip_prefix(&zh).unwrap()), page);
+    std::iter::once(readme).chain(chinese_pages.into_iter().map(with_english)).collect()
 }
 
 /// The structure of a page, which must be the same in both languages.
@@ -51,11 +51,10 @@ fn parse_page(text: &str) -> PageStructure {
     let (mut in_code_block, mut in_table) = (false, false);
     for line in text.lines() {
         let is_row = !in_code_block && line.starts_with('|');
-        if is_row && !in_table {
-            page.tables.push(0);
-        }
-        if is_row {
+        if is_row && in_table {
             *page.tables.last_mut().unwrap() += 1;
+        } else if is_row {
+            page.tables.push(1);
         }
         in_table = is_row;
         match line.strip_prefix("```") {
@@ -286,10 +285,11 @@ fn rmq_arguments(line: &str) -> Option<&str> {
 
 /// Runs `rmq` with `line` up to the first pipe, honouring `> FILE`. `values_file_exists` adds `--force` to `rmq init`.
 fn run_documented_command(dir: &Path, line: &str, values_file_exists: bool) {
-    let call = line.split(" | ").next().unwrap_or_default();
-    let (args, file) = call.split_once(" > ").map_or((call, None), |(args, file)| (args, Some(file)));
-    let forced = values_file_exists && args.starts_with("init values.yaml");
-    let args = args.split_whitespace().chain(forced.then_some("--force"));
+    let before_pipe = line.split(" | ").next().unwrap_or_default();
+    let mut sides = before_pipe.splitn(2, " > ");
+    let (command, file) = (sides.next().unwrap(), sides.next());
+    let needs_force = values_file_exists && command.starts_with("init values.yaml");
+    let args = command.split_whitespace().chain(needs_force.then_some("--force"));
     let Output { status, stdout, stderr } =
         Command::new(env!("CARGO_BIN_EXE_rmq")).args(args).current_dir(dir).output().unwrap();
     assert!(status.success(), "rmq {line}: {status}\n{}", String::from_utf8_lossy(&stderr));

@@ -157,8 +157,10 @@ pub fn load(sources: &Sources, inputs: &[Input]) -> Report<Loaded> {
     unquote(ROOT, &mut tree);
     diagnostics.extend(validate::validate(ROOT, &tree, sources));
     diagnostics.sort();
-    Report::ok(tree).prepend(diagnostics).fail_on_errors().try_map(|tree| {
-        Ok(Loaded { values: decode(&with_defaults(&tree))?, tree, name, namespace, labels, annotations })
+    let validated = Report::ok(tree).prepend(diagnostics).fail_on_errors();
+    validated.try_map(|tree| {
+        let typed_values = decode(&with_defaults(&tree))?;
+        Ok(Loaded { values: typed_values, tree, name, namespace, labels, annotations })
     })
 }
 
@@ -167,9 +169,10 @@ pub(super) fn with_defaults(user_values: &Node) -> Node {
     let mut values = defaults::section_with_defaults(ROOT, Some(user_values));
     let specified = |key: &str| user_values.get(key).and_then(Node::as_str);
     let mode = super::mode_of(specified("mode"), specified("version"));
-    let mode_defaults =
-        [(FieldPath::from(["mode"]), mode.as_str().into())].into_iter().chain(fields::mode_default(mode));
-    for (path, default) in mode_defaults {
+    // Two defaults depend on other values: `mode` itself, and the field, if any, whose default this mode overrides.
+    let mode_field = (FieldPath::from(["mode"]), mode.as_str().into());
+    let overridden_field = fields::mode_default(mode);
+    for (path, default) in [mode_field].into_iter().chain(overridden_field) {
         // Only a value that the user set has a source location.
         let is_unset = values.at(&path).is_some_and(|field| field.location.is_none());
         if is_unset {
@@ -191,7 +194,10 @@ impl ParsedValues {
         }
         // Only a `--set*` expression has a value syntax.
         if let Some(syntax) = input.syntax() {
-            return apply(&mut self.values, &source.text, input.source(), &syntax).err().unwrap_or_default();
+            return match apply(&mut self.values, &source.text, input.source(), &syntax) {
+                Ok(()) => Diagnostics::new(),
+                Err(errors) => errors,
+            };
         }
         let Report { value, mut diagnostics } = document::read_input(input, &source.text);
         let Some(file) = value else { return diagnostics };

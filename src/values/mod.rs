@@ -46,17 +46,29 @@ pub fn mode_of(mode: Option<&str>, version: Option<&str>) -> Mode {
     mode.and_then(Mode::parse).unwrap_or_else(|| fields::implied_mode(version))
 }
 
-/// Returns (field path, default in `mode`) for the `mode` field itself and for every field whose default depends on it.
+/// Returns the path and value of each field that the choice of `mode` affects.
+///
+/// The first entry is the `mode` field itself. The others are the fields whose default any mode overrides, each with
+/// its default in `mode`.
 pub fn defaults_of_mode(mode: Mode) -> Vec<(String, Value)> {
-    let mode_dependent_paths =
-        Mode::ALL.iter().filter_map(|any_mode| fields::mode_default(*any_mode)).map(|(path, _)| path.to_string());
-    let defaults = mode_dependent_paths.filter_map(|path| Some((path.clone(), default_at(mode, &path)?)));
-    [("mode".to_owned(), mode.as_str().into())].into_iter().chain(defaults).collect()
+    let mut defaults: Vec<(String, Value)> = vec![("mode".to_owned(), mode.as_str().into())];
+    for (overridden_field, _) in Mode::ALL.iter().copied().filter_map(fields::mode_default) {
+        let path = overridden_field.to_string();
+        if let Some(default) = default_at(mode, &path) {
+            defaults.push((path, default));
+        }
+    }
+    defaults
 }
 
 /// Returns the default of the field at `path` in `mode`.
 pub fn default_at(mode: Mode, path: &str) -> Option<Value> {
-    let overridden = fields::mode_default(mode).filter(|(field, _)| field.to_string() == path);
+    if let Some((overridden_field, value)) = fields::mode_default(mode)
+        && overridden_field.to_string() == path
+    {
+        return Some(value);
+    }
     let steps: Vec<&str> = path.split('.').collect();
-    overridden.map(|(_, value)| value).or_else(|| default(&find_path(ROOT, &steps)?.kind))
+    let field = find_path(ROOT, &steps)?;
+    default(&field.kind)
 }

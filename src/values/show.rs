@@ -27,16 +27,16 @@ pub fn secret_locations(sources: &Sources, inputs: &[Input]) -> Vec<Location> {
 fn input_secret_locations(sources: &Sources, input: &Input) -> Vec<Location> {
     let Some(source) = sources.get(input.source()) else { return Vec::new() };
     let mut values = Mapping::new();
-    match input.syntax() {
-        // An input without a `--set` syntax is a values file.
-        None => values = document::read_input(input, &source.text).value.map_or(values, |parsed| parsed.values),
-        Some(syntax) => {
-            if set::apply(&mut values, &source.text, input.source(), &syntax).is_err() {
-                // The expression is invalid, so any part of its value may be a secret.
-                return vec![location_after_equals(input, &source.text)];
-            }
+    if let Some(set_syntax) = input.syntax() {
+        let applied = set::apply(&mut values, &source.text, input.source(), &set_syntax);
+        if applied.is_err() {
+            // The expression is invalid, so any part of its value may be a secret.
+            return vec![location_after_equals(input, &source.text)];
         }
+    } else if let Some(values_file) = document::read_input(input, &source.text).value {
+        values = values_file.values;
     }
+    // `mask` returns the locations that it masked. The masked values are not needed.
     secret::mask(ROOT, &mut Node::generated(values))
 }
 
@@ -59,21 +59,43 @@ impl Printer<'_> {
             return self.write_leaf(node);
         }
         // A node is a mapping or a list, so only one of the two loops runs.
+        // The first entry or item continues the current line, so it is not indented.
         for (index, entry) in node.as_mapping().into_iter().flatten().enumerate() {
-            self.write_indent(if index > 0 { indent } else { 0 });
-            self.out.extend([&write::scalar(&entry.key), ":"]);
-            let child_indent = if entry.value.as_sequence().is_some() { indent } else { indent + 2 };
-            self.out.push(if is_leaf(&entry.value) { ' ' } else { '\n' });
-            self.write_indent(if is_leaf(&entry.value) { 0 } else { child_indent });
-            self.write_node(&entry.value, child_indent);
+            if index > 0 {
+                self.write_indent(indent);
+            }
+            self.write_mapping_entry(&entry.key, &entry.value, indent);
         }
         for (index, item) in node.as_sequence().into_iter().flatten().enumerate() {
-            self.write_indent(if index > 0 { indent } else { 0 });
-            let is_list = item.as_sequence().is_some_and(|items| !items.is_empty());
-            self.out.push_str(if is_list { "-\n" } else { "- " });
-            self.write_indent(if is_list { indent + 2 } else { 0 });
-            self.write_node(item, indent + 2);
+            if index > 0 {
+                self.write_indent(indent);
+            }
+            self.write_list_item(item, indent);
         }
+    }
+
+    fn write_mapping_entry(&mut self, key: &str, value: &Node, indent: usize) {
+        self.out.extend([&write::scalar(key), ":"]);
+        // The dashes of a list are aligned with its key.
+        let value_indent = if value.as_sequence().is_some() { indent } else { indent + 2 };
+        if is_leaf(value) {
+            self.out.push(' ');
+        } else {
+            self.out.push('\n');
+            self.write_indent(value_indent);
+        }
+        self.write_node(value, value_indent);
+    }
+
+    fn write_list_item(&mut self, item: &Node, indent: usize) {
+        let is_nested_list = item.as_sequence().is_some_and(|items| !items.is_empty());
+        if is_nested_list {
+            self.out.push_str("-\n");
+            self.write_indent(indent + 2);
+        } else {
+            self.out.push_str("- ");
+        }
+        self.write_node(item, indent + 2);
     }
 
     fn write_leaf(&mut self, node: &Node) {
@@ -87,8 +109,8 @@ impl Printer<'_> {
 
     /// Returns where a value comes from: `FILE:LINE:COLUMN`, a command-line option, or `default` if it has no location.
     fn describe_origin(&self, location: Option<Location>) -> String {
-        let source_and_span = location.and_then(|location| Some((self.sources.get(location.source)?, location.span)));
-        let Some((source, span)) = source_and_span else { return "default".to_owned() };
+        let Some(Location { source: source_id, span }) = location else { return "default".to_owned() };
+        let Some(source) = self.sources.get(source_id) else { return "default".to_owned() };
         let name = display::clip(&source.name);
         // The source is a command-line option, such as `--set[0]`, so it has no file position.
         if source.name.starts_with("--") {

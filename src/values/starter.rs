@@ -178,9 +178,10 @@ impl StarterWriter {
         self.out.push('\n');
         self.write_description("nodes");
         let needs_nodes = options.external != Exposure::Inside || matches!(options.storage, Storage::Local(_));
-        let prefix = if needs_nodes && !options.nodes.is_empty() { "" } else { "# " };
+        let has_user_nodes = !options.nodes.is_empty();
+        let prefix = if needs_nodes && has_user_nodes { "" } else { "# " };
         let sample = [("node1".to_owned(), "192.168.1.176".to_owned())];
-        let nodes = if options.nodes.is_empty() { &sample[..] } else { &options.nodes };
+        let nodes = if has_user_nodes { options.nodes.as_slice() } else { sample.as_slice() };
         self.write_line(0, &format!("{prefix}nodes:"));
         for (name, address) in nodes {
             let line =
@@ -189,10 +190,12 @@ impl StarterWriter {
         }
     }
 
-    /// Writes `broker.config`. DLedger always deletes ten commit log files at once, so a new store gets smaller files.
+    /// Writes `broker.config`: a commented-out example, or in `dledger` mode a smaller commit log file size.
+    /// DLedger always deletes ten commit log files at once, so large files would delete too many messages.
     fn write_config(&mut self) {
         if self.mode != Mode::Dledger {
-            return self.write_field("# ", "broker.config", "{fileReservedTime: 72}");
+            self.write_field("# ", "broker.config", "{fileReservedTime: 72}");
+            return;
         }
         self.write_section("broker.config");
         let comment = Localized(

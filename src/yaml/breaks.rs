@@ -27,9 +27,12 @@ fn is_space_or_tab(ch: char) -> bool {
 
 /// Fails at the first Unicode line break. In a hand-written file it is invisible and unintended.
 pub(super) fn reject_unicode_breaks(text: &str, range: Range<usize>) -> Result<(), ParseError> {
-    // Fast path: ASCII text has no Unicode line breaks, so it is replaced with an empty string.
-    let non_ascii_text = text.get(range.clone()).filter(|slice| !slice.is_ascii()).unwrap_or_default();
-    match non_ascii_text.char_indices().find(|(_, ch)| is_unicode_break(*ch)) {
+    let document = text.get(range.clone()).unwrap_or_default();
+    // Fast path: ASCII text has no Unicode line breaks.
+    if document.is_ascii() {
+        return Ok(());
+    }
+    match document.char_indices().find(|(_, ch)| is_unicode_break(*ch)) {
         Some((offset, ch)) => Err(unicode_break_error(ch, range.start + offset)),
         None => Ok(()),
     }
@@ -56,41 +59,61 @@ pub(super) fn replace_unicode_breaks(text: &str) -> String {
 /// Decodes a scalar as Kubernetes does. Returns `None` for a block scalar with an explicit indentation indicator.
 pub(super) fn decode_scalar(raw: &str) -> Option<String> {
     let raw = &raw.replace("\r\n", "\n");
-    let strip_quotes = |quote: char| raw.strip_prefix(quote)?.strip_suffix(quote);
-    // Only a double-quoted scalar has escape sequences, so only that arm passes `true` to `fold_lines`.
     match raw.chars().next() {
         Some('|' | '>') => decode_block_scalar(raw),
-        Some('\'') => Some(fold_lines(strip_quotes('\'')?, false).replace("''", "'")),
-        Some('"') => unescape(&format!("\"{}\"", fold_lines(strip_quotes('"')?, true))),
-        _ => Some(fold_lines(raw, false)),
+        Some('\'') => {
+            let body = raw.strip_prefix('\'')?.strip_suffix('\'')?;
+            Some(fold_lines(body, /* has_escapes */ false).replace("''", "'"))
+        }
+        Some('"') => {
+            let body = raw.strip_prefix('"')?.strip_suffix('"')?;
+            let folded = fold_lines(body, /* has_escapes */ true);
+            unescape(&format!("\"{folded}\""))
+        }
+        _ => Some(fold_lines(raw, /* has_escapes */ false)),
     }
 }
 
 /// Folds the lines of a flow scalar: whitespace around line breaks is dropped, and a single line feed becomes a space.
 /// `has_escapes` is true for a double-quoted scalar, in which a backslash starts an escape sequence.
 fn fold_lines(raw: &str, has_escapes: bool) -> String {
-    let ends_with_escape = |line: &str| has_escapes && (line.len() - line.trim_end_matches('\\').len()) % 2 == 1;
-    let (mut out, mut rest) = (String::with_capacity(raw.len()), raw);
-    while let Some((line, tail)) = rest.find(is_break).and_then(|end| rest.split_at_checked(end)) {
-        let next = tail.trim_start_matches(|ch| is_break(ch) || is_space_or_tab(ch));
-        let whitespace = tail.strip_suffix(next).unwrap_or_default();
+    let ends_with_escape = |line: &str| has_escapes && ends_with_unescaped_backslash(line);
+    let mut out = String::with_capacity(raw.len());
+    let mut rest = raw;
+    while let Some(line_end) = rest.find(is_break) {
+        let (line, after_line) = rest.split_at_checked(line_end).unwrap_or_default();
+        rest = after_line.trim_start_matches(|ch| is_break(ch) || is_space_or_tab(ch));
+        let whitespace = after_line.strip_suffix(rest).unwrap_or_default();
         let breaks: String = whitespace.chars().filter(|ch| is_break(*ch)).map(normalize_break).collect();
-        let text = line.trim_end_matches(is_space_or_tab);
-        let (text, breaks) = match breaks.strip_prefix('\n') {
+        let (text, separator) = if ends_with_escape(line) {
             // A trailing backslash escapes the first line break, so both are dropped.
-            _ if ends_with_escape(line) => (line.strip_suffix('\\').unwrap_or(line), skip_first_char(&breaks)),
-            // One line feed becomes a space. Of several, the first is dropped. A leading LS or PS is kept.
-            Some("") => (text, " "),
-            Some(remaining) => (text, remaining),
-            None => (text, breaks.as_str()),
+            (line.strip_suffix('\\').unwrap_or(line), skip_first_char(&breaks))
+        } else {
+            (line.trim_end_matches(is_space_or_tab), fold_breaks(&breaks))
         };
         out.push_str(text);
-        // Restore the whitespace that was trimmed after a backslash: it is part of the escape sequence.
-        out.push_str(if ends_with_escape(text) { " " } else { "" });
-        out.push_str(&if has_escapes { escape_breaks(breaks) } else { breaks.to_owned() });
-        rest = next;
+        if ends_with_escape(text) {
+            // Restore the whitespace that was trimmed after a backslash: it is part of the escape sequence.
+            out.push(' ');
+        }
+        if has_escapes {
+            out.push_str(&escape_breaks(separator));
+        } else {
+            out.push_str(separator);
+        }
     }
     out + rest
+}
+
+/// Folds consecutive line breaks. One line feed becomes a space. Of several breaks, a leading line feed is dropped,
+/// but a leading LS (U+2028) or PS (U+2029) is kept.
+fn fold_breaks(breaks: &str) -> &str {
+    if breaks == "\n" { " " } else { breaks.strip_prefix('\n').unwrap_or(breaks) }
+}
+
+fn ends_with_unescaped_backslash(line: &str) -> bool {
+    let trailing_backslashes = line.len() - line.trim_end_matches('\\').len();
+    trailing_backslashes % 2 == 1
 }
 
 fn skip_first_char(text: &str) -> &str {
@@ -104,7 +127,8 @@ fn escape_breaks(breaks: &str) -> String {
     breaks.replace('\n', "\\n").replace('\u{2028}', "\\L").replace('\u{2029}', "\\P")
 }
 
-/// Returns the character that a line break becomes inside a scalar.
+/// Returns the character that a line break becomes inside a scalar. LS (U+2028) and PS (U+2029) are kept; every other
+/// line break becomes a line feed.
 fn normalize_break(ch: char) -> char {
     if matches!(ch, '\u{2028}' | '\u{2029}') { ch } else { '\n' }
 }
@@ -125,25 +149,20 @@ fn unescape(quoted: &str) -> Option<String> {
 /// Decodes a literal (`|`) or folded (`>`) block scalar, including its header line. Returns `None` if the header has an
 /// explicit indentation indicator, such as `|2`.
 fn decode_block_scalar(raw: &str) -> Option<String> {
-    let (header, body) = raw.split_at_checked(raw.find(is_break)?)?;
+    let header_end = raw.find(is_break)?;
+    let (header, after_header) = raw.split_at_checked(header_end)?;
     let indicators = header.split(is_space_or_tab).next()?;
     if indicators.contains(|ch: char| ch.is_ascii_digit()) {
         return None;
     }
-    let lines = || {
-        skip_first_char(body).split_inclusive(is_break).map(|line| line.split_at(line.trim_end_matches(is_break).len()))
-    };
-    let leading_spaces = |line: &str| line.len() - line.trim_start_matches(' ').len();
-    // The first line that is not blank determines the indentation of the block.
-    let indent = lines()
-        .find(|(line, _)| leading_spaces(line) < line.len())
-        .map_or(usize::MAX, |(line, _)| leading_spaces(line));
+    let body = skip_first_char(after_header);
+    let indent = block_indent(body);
     let mut out = String::new();
     // The line break after the previous text line, and the line breaks of the blank lines since then.
     let (mut last_break, mut blank_lines) = (String::new(), String::new());
     let mut was_indented = false;
-    for (line, line_break) in lines() {
-        let text = line.get(leading_spaces(line).min(indent)..)?;
+    for (line, line_break) in lines_and_breaks(body) {
+        let text = line.get(count_leading_spaces(line).min(indent)..)?;
         let line_break: String = line_break.chars().map(normalize_break).collect();
         if text.is_empty() {
             blank_lines.push_str(&line_break);
@@ -152,14 +171,15 @@ fn decode_block_scalar(raw: &str) -> Option<String> {
         let is_indented = text.starts_with(is_space_or_tab);
         // With `>`, a line feed between two unindented lines becomes a space, or is dropped if blank lines follow it.
         let is_folded = indicators.starts_with('>') && last_break == "\n" && !was_indented && !is_indented;
-        out.push_str(match (is_folded, blank_lines.as_str()) {
-            (true, "") => " ",
-            (true, _) => "",
-            (false, _) => &last_break,
-        });
+        if !is_folded {
+            out.push_str(&last_break);
+        } else if blank_lines.is_empty() {
+            out.push(' ');
+        }
         out.push_str(&blank_lines);
         out.push_str(text);
-        (last_break, was_indented) = (line_break, is_indented);
+        last_break = line_break;
+        was_indented = is_indented;
         blank_lines.clear();
     }
     // Apply the chomping indicator: `-` strips the final line breaks, `+` keeps all, and the default keeps one.
@@ -168,4 +188,19 @@ fn decode_block_scalar(raw: &str) -> Option<String> {
         Some('+') => out + &last_break + &blank_lines,
         _ => out + &last_break,
     })
+}
+
+/// Splits a text into (line, line break after it) pairs. The last line break may be empty.
+fn lines_and_breaks(text: &str) -> impl Iterator<Item = (&str, &str)> {
+    text.split_inclusive(is_break).map(|line| line.split_at(line.trim_end_matches(is_break).len()))
+}
+
+/// Returns the indentation of the first line that is not blank, or `usize::MAX` if all lines are blank.
+fn block_indent(body: &str) -> usize {
+    let first_text_line = lines_and_breaks(body).find(|(line, _)| count_leading_spaces(line) < line.len());
+    first_text_line.map_or(usize::MAX, |(line, _)| count_leading_spaces(line))
+}
+
+fn count_leading_spaces(line: &str) -> usize {
+    line.len() - line.trim_start_matches(' ').len()
 }

@@ -77,20 +77,29 @@ pub(super) fn character_at(text: &str, offset: usize) -> Range<usize> {
 /// Returns the parser's message without its "while parsing a …," prefix.
 fn parser_message(error: &ScanError) -> String {
     let info = error.info();
-    let message =
-        info.split_once(", ").filter(|(context, _)| context.starts_with("while ")).map_or(&*info, |(_, rest)| rest);
+    let message = match info.split_once(", ") {
+        Some((context, rest)) if context.starts_with("while ") => rest,
+        _ => &*info,
+    };
     message.trim_end_matches('.').to_owned()
 }
 
 /// Returns the offset of the offending character for errors that the parser locates only approximately.
 fn error_offset(kind: &ErrorKind, text: &str, approximate: usize) -> usize {
     let (before, after) = text.split_at_checked(approximate).unwrap_or((text, ""));
-    match kind {
-        ErrorKind::UnknownQuotedScalarEscape => approximate + find_unknown_escape(after).unwrap_or(0),
-        // For a tab error, find the tab: at the reported offset, just before it, or later in the text.
-        _ if !is_tab_error(kind) || after.starts_with('\t') => approximate,
-        _ if before.ends_with('\t') => approximate - 1,
-        _ => approximate + after.find('\t').unwrap_or(0),
+    if matches!(kind, ErrorKind::UnknownQuotedScalarEscape) {
+        return approximate + find_unknown_escape(after).unwrap_or(0);
+    }
+    if !is_tab_error(kind) {
+        return approximate;
+    }
+    // The tab is at the reported offset, just before it, or later in the text.
+    if after.starts_with('\t') {
+        approximate
+    } else if before.ends_with('\t') {
+        approximate - 1
+    } else {
+        approximate + after.find('\t').unwrap_or(0)
     }
 }
 
@@ -109,11 +118,15 @@ fn is_tab_error(kind: &ErrorKind) -> bool {
 
 /// Returns the offset of the first invalid escape sequence in a double-quoted scalar.
 fn find_unknown_escape(text: &str) -> Option<usize> {
+    const KNOWN_ESCAPES: &[u8] = b"0abtnvfreNLPxuU_ \"/\\\t\r\n";
     let mut bytes = text.bytes().enumerate();
     while let Some((offset, byte)) = bytes.next() {
-        let is_escape = byte == b'\\';
-        let is_known = |escaped: u8| b"0abtnvfreNLPxuU_ \"/\\\t\r\n".contains(&escaped);
-        if is_escape && !bytes.next().is_some_and(|(_, escaped)| is_known(escaped)) {
+        if byte != b'\\' {
+            continue;
+        }
+        // Consume the escaped byte too, so that the second backslash of `\\` starts no escape sequence.
+        let is_known = bytes.next().is_some_and(|(_, escaped)| KNOWN_ESCAPES.contains(&escaped));
+        if !is_known {
             return Some(offset);
         }
     }

@@ -50,8 +50,8 @@ pub(super) fn read(
     let original = with_final_newline(text.get(range.clone()).unwrap_or_default());
     let has_unicode_breaks = check_characters(&original, input_start)?;
     // Kubernetes treats Unicode line breaks as line breaks in YAML, but not in JSON.
-    let replaces_breaks =
-        has_unicode_breaks && !is_leading_json(text.get(..input_start).unwrap_or_default(), &original);
+    let preceding_text = text.get(..input_start).unwrap_or_default();
+    let replaces_breaks = has_unicode_breaks && !is_leading_json(preceding_text, &original);
     let input =
         if replaces_breaks { breaks::replace_unicode_breaks(&original).into() } else { Cow::Borrowed(&*original) };
     let options = granit_parser::options! {
@@ -62,10 +62,9 @@ pub(super) fn read(
         flow_nesting_limit: MAX_DEPTH,
         block_nesting_limit: MAX_DEPTH,
     };
-    let original = replaces_breaks.then_some(&*original);
     let mut converter = EventConverter {
         input: &input,
-        original,
+        original: replaces_breaks.then_some(&*original),
         input_start,
         end: range.end,
         flow_stack: Vec::new(),
@@ -111,9 +110,9 @@ impl<'a> EventConverter<'a> {
         let (event, range, anchor, tag, is_flow) = match parsed {
             Parsed::Scalar(text, style, anchor, tag) => {
                 let is_plain = style == ScalarStyle::Plain;
-                let end = range.end;
+                let untrimmed_end = range.end;
                 let range = self.scalar_range(range, style);
-                let text = self.restore_line_breaks(text, range.start..end)?;
+                let text = self.restore_line_breaks(text, range.start..untrimmed_end)?;
                 self.check_flow_scalar(&range, is_plain)?;
                 self.check_tag_before_comma(&range, tag.is_some())?;
                 self.check_root_scalar(&range, style)?;
@@ -121,17 +120,22 @@ impl<'a> EventConverter<'a> {
             }
             Parsed::SequenceStart(style, anchor, tag) => {
                 let range = self.sequence_range(range, style);
-                (Event::SequenceStart, range, anchor, tag, self.open_collection(style))
+                let is_flow = self.open_collection(style);
+                (Event::SequenceStart, range, anchor, tag, is_flow)
             }
             Parsed::MappingStart(style, anchor, tag) => {
-                (Event::MappingStart, range, anchor, tag, self.open_collection(style))
+                let is_flow = self.open_collection(style);
+                (Event::MappingStart, range, anchor, tag, is_flow)
             }
             Parsed::SequenceEnd | Parsed::MappingEnd => {
                 let is_flow = self.flow_stack.pop().unwrap_or(false);
                 (Event::End, range, 0, None, is_flow)
             }
             Parsed::Alias(anchor) => (Event::Alias(anchor), range, 0, None, false),
-            Parsed::Anchor(_, name) => return self.check_anchor(&range, &name).map(|()| None),
+            Parsed::Anchor(_, name) => {
+                self.check_anchor(&range, &name)?;
+                return Ok(None);
+            }
             _ => return Ok(None),
         };
         self.previous_end = range.end;
@@ -169,12 +173,11 @@ impl<'a> EventConverter<'a> {
         if !is_block_scalar(style) {
             return range;
         }
-        let header = self
-            .input
-            .get(self.previous_end..range.start)
-            .and_then(find_block_header)
-            .map(|offset| self.previous_end + offset);
-        let start = header.unwrap_or(range.start);
+        let preceding_text = self.input.get(self.previous_end..range.start);
+        let start = match preceding_text.and_then(find_block_header) {
+            Some(header_offset) => self.previous_end + header_offset,
+            None => range.start,
+        };
         let length = self.input.get(start..range.end).unwrap_or_default().trim_end().len();
         start..start + length
     }
@@ -183,10 +186,13 @@ impl<'a> EventConverter<'a> {
     /// list is not indented under its key.
     fn sequence_range(&self, range: Range<usize>, style: StructureStyle) -> Range<usize> {
         let preceding_text = self.input.get(self.previous_end..range.start).unwrap_or_default();
-        match find_first_dash(preceding_text) {
-            Some(dash) if style == StructureStyle::Block => self.previous_end + dash..self.previous_end + dash,
-            _ => range,
+        if style == StructureStyle::Block
+            && let Some(dash_offset) = find_first_dash(preceding_text)
+        {
+            let start = self.previous_end + dash_offset;
+            return start..start;
         }
+        range
     }
 
     /// Rejects anchor names such as `&a:b`: Kubernetes ends the name before the `:` and reads the rest as a scalar.
@@ -204,7 +210,9 @@ impl<'a> EventConverter<'a> {
 
     /// Rejects a document that is a single block scalar: Kubernetes reads it as empty if its text is not indented.
     fn check_root_scalar(&self, range: &Range<usize>, style: ScalarStyle) -> Result<(), ParseError> {
-        if !is_block_scalar(style) || !self.flow_stack.is_empty() {
+        let is_root = self.flow_stack.is_empty();
+        let is_root_block_scalar = is_root && is_block_scalar(style);
+        if !is_root_block_scalar {
             return Ok(());
         }
         let position = self.absolute_offset(range.start);
@@ -223,14 +231,18 @@ impl<'a> EventConverter<'a> {
         }
         let bytes = self.input.as_bytes();
         let text = bytes.get(range.clone()).unwrap_or_default();
-        let indicator_offset =
-            if text.first() == Some(&b':') { Some(0) } else { text.iter().position(|byte| *byte == b'?') };
         let is_key_without_space = bytes.get(range.end) == Some(&b':')
             && matches!(bytes.get(range.end + 1), Some(b',' | b'[' | b']' | b'{' | b'}'));
-        if indicator_offset.is_none() && !is_key_without_space {
+        let ambiguous_offset = if text.first() == Some(&b':') {
+            range.start
+        } else if let Some(question_mark) = text.iter().position(|byte| *byte == b'?') {
+            range.start + question_mark
+        } else if is_key_without_space {
+            range.end
+        } else {
             return Ok(());
-        }
-        let position = self.absolute_offset(indicator_offset.map_or(range.end, |offset| range.start + offset));
+        };
+        let position = self.absolute_offset(ambiguous_offset);
         Err(ParseError::new(
             position..position + 1,
             "this unquoted string in brackets or braces is ambiguous: YAML parsers read it differently",
@@ -242,7 +254,9 @@ impl<'a> EventConverter<'a> {
     fn check_tag_before_comma(&self, range: &Range<usize>, has_tag: bool) -> Result<(), ParseError> {
         let (before, after) = self.input.split_at_checked(range.start).unwrap_or_default();
         let is_tag_without_value = has_tag && range.is_empty();
-        if !is_tag_without_value || !after.starts_with(',') || before.ends_with(char::is_whitespace) {
+        let has_space_after_tag = before.ends_with(char::is_whitespace);
+        let tag_touches_comma = is_tag_without_value && after.starts_with(',') && !has_space_after_tag;
+        if !tag_touches_comma {
             return Ok(());
         }
         let position = self.absolute_offset(range.start);
@@ -275,8 +289,13 @@ fn is_block_scalar(style: ScalarStyle) -> bool {
 fn find_block_header(preceding_text: &str) -> Option<usize> {
     let mut start = 0;
     for line in preceding_text.split_inclusive('\n') {
-        let comment = line.find(" #").or_else(|| line.starts_with('#').then_some(0)).unwrap_or(line.len());
-        if let Some(offset) = line.get(..comment).and_then(|code| code.find(['|', '>'])) {
+        let comment_start = match line.find(" #") {
+            Some(offset) => offset,
+            None if line.starts_with('#') => 0,
+            None => line.len(),
+        };
+        let before_comment = line.get(..comment_start).unwrap_or_default();
+        if let Some(offset) = before_comment.find(['|', '>']) {
             return Some(start + offset);
         }
         start += line.len();
@@ -287,12 +306,17 @@ fn find_block_header(preceding_text: &str) -> Option<usize> {
 /// Returns true if the document is one of the JSON objects at the start of the input. Kubernetes parses those as JSON,
 /// where Unicode line breaks have no special meaning.
 fn is_leading_json(preceding_text: &str, document: &str) -> bool {
-    let preceding_text = preceding_text.trim_end();
-    let is_separated = || preceding_text.lines().next_back().is_some_and(|line| line.starts_with("---"));
-    let follows_json_object = || preceding_text.ends_with('}') && !is_separated();
-    document.trim_start().starts_with('{')
-        && (preceding_text.is_empty() || follows_json_object())
-        && serde_json::from_str::<IgnoredAny>(document).is_ok()
+    if !document.trim_start().starts_with('{') {
+        return false;
+    }
+    let before = preceding_text.trim_end();
+    let is_first_document = before.is_empty();
+    let follows_json_object = before.ends_with('}') && !ends_with_separator_line(before);
+    (is_first_document || follows_json_object) && serde_json::from_str::<IgnoredAny>(document).is_ok()
+}
+
+fn ends_with_separator_line(text: &str) -> bool {
+    text.lines().next_back().is_some_and(|line| line.starts_with("---"))
 }
 
 fn tag_text(tag: &Tag) -> String {

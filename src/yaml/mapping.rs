@@ -63,7 +63,7 @@ impl Mapping {
         self.entries.push(entry);
         // The mapping has just become large enough for an index, so build it from all entries.
         if self.entries.len() == INDEX_THRESHOLD {
-            let positions = (0..).zip(&self.entries).map(|(position, entry)| (entry.key.clone(), position));
+            let positions = self.entries.iter().enumerate().map(|(position, entry)| (entry.key.clone(), position));
             self.index.get_or_insert_default().extend(positions);
         }
     }

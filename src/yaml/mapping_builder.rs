@@ -82,8 +82,8 @@ impl MappingBuilder {
         if self.duplicates == Duplicates::Refuse
             && let Some(first) = self.explicit_entry(&name)
         {
-            let first = first.key_location.map_or(range.clone(), |location| location.span.range());
-            return Err(ParseError::duplicate_key(&name, range, first));
+            let first_range = first.key_location.map_or(range.clone(), |location| location.span.range());
+            return Err(ParseError::duplicate_key(&name, range, first_range));
         }
         self.key = Some(Key::Name(name, range));
         Ok(())

@@ -24,16 +24,26 @@ fn parse_float(text: &str) -> Option<f64> {
 pub(super) fn parse_leading_dot(text: &str) -> Option<f64> {
     let bytes = text.as_bytes();
     let has_digit = |index: usize| bytes.get(index).is_some_and(u8::is_ascii_digit);
-    let is_between_digits = |(index, _): (usize, &str)| has_digit(index.saturating_sub(1)) && has_digit(index + 1);
-    text.match_indices('_').all(is_between_digits).then(|| parse_float(&text.replace('_', "")))?
+    for (underscore, _) in text.match_indices('_') {
+        let is_between_digits = has_digit(underscore.saturating_sub(1)) && has_digit(underscore + 1);
+        if !is_between_digits {
+            return None;
+        }
+    }
+    parse_float(&text.replace('_', ""))
 }
 
+/// Parses an integer with an optional sign. As in Go, a number above `i64::MAX` is an integer only if it has no sign.
 fn parse_int(text: &str) -> Option<Value> {
-    let magnitude = parse_unsigned(text.strip_prefix(['-', '+']).unwrap_or(text))?;
-    match text.chars().next()? {
-        '-' => 0i64.checked_sub_unsigned(magnitude).map(Value::Int),
-        '+' => i64::try_from(magnitude).ok().map(Value::Int),
-        _ => Some(i64::try_from(magnitude).map_or(Value::Uint(magnitude), Value::Int)),
+    if let Some(digits) = text.strip_prefix('-') {
+        let magnitude = parse_unsigned(digits)?;
+        return 0i64.checked_sub_unsigned(magnitude).map(Value::Int);
+    }
+    let magnitude = parse_unsigned(text.strip_prefix('+').unwrap_or(text))?;
+    match i64::try_from(magnitude) {
+        Ok(int) => Some(Value::Int(int)),
+        Err(_) if text.starts_with('+') => None,
+        Err(_) => Some(Value::Uint(magnitude)),
     }
 }
 
@@ -48,7 +58,10 @@ fn parse_unsigned(text: &str) -> Option<u64> {
     };
     // `from_str_radix` would accept a `+` after the prefix.
     let is_alphanumeric = digits.bytes().all(|byte| byte.is_ascii_alphanumeric());
-    is_alphanumeric.then(|| u64::from_str_radix(digits, radix).ok())?
+    if !is_alphanumeric {
+        return None;
+    }
+    u64::from_str_radix(digits, radix).ok()
 }
 
 /// Parses `0b-101`, which Go reads as -5 because it allows a sign after `0b`.
@@ -70,15 +83,17 @@ pub(super) fn format_json_float(float: f64) -> String {
 #[expect(clippy::cast_possible_truncation, reason = "Go prints keys with the precision of 32 bits")]
 pub(super) fn format_float_key(float: f64) -> String {
     let single = float as f32;
+    if single.is_nan() {
+        return ".nan".to_owned();
+    }
+    if single.is_infinite() {
+        let infinity = if single > 0.0 { ".inf" } else { "-.inf" };
+        return infinity.to_owned();
+    }
     let scientific = format!("{single:e}");
     let exponent: i32 = scientific.split_once('e').and_then(|(_, digits)| digits.parse().ok()).unwrap_or(0);
-    match () {
-        () if single.is_nan() => ".nan".to_owned(),
-        () if single.is_infinite() => if single > 0.0 { ".inf" } else { "-.inf" }.to_owned(),
-        // Go uses an exponent of at least two digits for numbers below 1e-4, and from 1e6 on.
-        () if !(-4..6).contains(&exponent) => format_go_exponent(&scientific, 2),
-        () => single.to_string(),
-    }
+    // Go uses an exponent of at least two digits for numbers below 1e-4, and from 1e6 on.
+    if (-4..6).contains(&exponent) { single.to_string() } else { format_go_exponent(&scientific, 2) }
 }
 
 /// Formats the exponent of a number such as `1e21` as Go does: with a sign and at least `width` digits.
@@ -110,7 +125,9 @@ mod tests {
     fn number_parsing_matches_go() {
         for (text, want) in [
             ("0_7", Some(Value::Int(7))),
+            // The sign may follow the binary prefix.
             ("0b-101", Some(Value::Int(-5))),
+            // An unsigned integer cannot have a `+`, so this is parsed as a float.
             ("+18446744073709551615", Some(Value::Float(18_446_744_073_709_551_615.0))),
             ("18446744073709551615", Some(Value::Uint(u64::MAX))),
             ("-9223372036854775808", Some(Value::Int(i64::MIN))),

@@ -149,19 +149,22 @@ impl Builder {
 
     fn handle_event(&mut self, spanned: SpannedEvent<'_>) -> Result<(), ParseError> {
         match spanned.event {
-            Event::Scalar { ref text, is_plain } => return self.handle_scalar(&spanned, text, is_plain),
-            Event::SequenceStart | Event::MappingStart => self.open_collection(&spanned),
-            Event::End => return self.close_collection(spanned.range.end),
-            Event::Alias(anchor) => return self.handle_alias(anchor, spanned.range),
+            Event::Scalar { ref text, is_plain } => self.handle_scalar(&spanned, text, is_plain),
+            Event::SequenceStart | Event::MappingStart => {
+                self.open_collection(&spanned);
+                Ok(())
+            }
+            Event::End => self.close_collection(spanned.range.end),
+            Event::Alias(anchor) => self.handle_alias(anchor, spanned.range),
         }
-        Ok(())
     }
 
     fn open_collection(&mut self, spanned: &SpannedEvent<'_>) {
         self.budget.count_value();
         let range = spanned.range.clone();
         // Store anchored collections in full, because an alias may refer to them from a field that is stored.
-        let stored_content = if spanned.anchor == 0 { self.next_stored_content() } else { StoredContent::All };
+        let has_anchor = spanned.anchor != 0;
+        let stored_content = if has_anchor { StoredContent::All } else { self.next_stored_content() };
         let kind = match spanned.event {
             Event::MappingStart => Collection::Mapping(MappingBuilder::new(
                 self.source,
@@ -269,7 +272,8 @@ impl Builder {
     /// Attaches a completed node to the open collection. `range` is where the node, or its alias, appears in the text.
     fn attach(&mut self, mut completed: CompletedNode, range: Range<usize>) -> Result<(), ParseError> {
         // Only values are normalized, such as `1.0` to `1`. Keys follow other rules when they become strings.
-        if !self.current_mapping().is_some_and(|mapping| mapping.expects_key()) {
+        let is_key = self.current_mapping().is_some_and(|mapping| mapping.expects_key());
+        if !is_key {
             completed.node.value = scalar::normalize_float(completed.node.value).map_err(|message| {
                 ParseError::new(range.clone(), message, "use a finite number, or quote the value")
             })?;

@@ -32,7 +32,11 @@ pub fn quoted(text: &str) -> String {
 /// Formats a string as a literal (`|`) block scalar indented by `indent`, without a final newline. Falls back to double
 /// quotes if the block scalar might not round-trip.
 pub fn literal(text: &str, indent: usize) -> String {
-    let Some(body) = literal_block_body(text).filter(|_| indent > 0) else { return quoted(text) };
+    // In an unindented block scalar, a line such as `---` would end the document.
+    if indent == 0 {
+        return quoted(text);
+    }
+    let Some(body) = literal_block_body(text) else { return quoted(text) };
     let mut out = String::with_capacity(2 * text.len());
     push_literal(&mut out, text, body, indent);
     out
@@ -63,12 +67,17 @@ pub(super) fn push_spaces(out: &mut String, count: usize) {
 /// Returns `text` without its final newline, or `None` if it cannot safely be written as a literal block scalar.
 pub(super) fn literal_block_body(text: &str) -> Option<&str> {
     let body = text.strip_suffix('\n').unwrap_or(text);
-    let is_whitespace_only = |line: &str| !line.is_empty() && line.trim_start().is_empty();
-    let starts_or_ends_blank = body.starts_with([' ', '\t', '\n']) || body.ends_with('\n') || body.is_empty();
+    if body.is_empty() || body.starts_with([' ', '\t', '\n']) || body.ends_with('\n') {
+        return None;
+    }
     // `fold` does not short-circuit, so it can be vectorized. This is a hot path: most rendered bytes are scripts.
-    let is_ascii = text.bytes().fold(true, |all, byte| all & matches!(byte, b' '..=b'~' | b'\n' | b'\t'));
-    let has_escapes = !is_ascii && text.chars().any(|ch| needs_escape(ch) && ch != '\n' && ch != '\t');
-    (!starts_or_ends_blank && !has_escapes && !body.split('\n').any(is_whitespace_only)).then_some(body)
+    let is_plain_ascii = text.bytes().fold(true, |all, byte| all & matches!(byte, b' '..=b'~' | b'\n' | b'\t'));
+    let is_forbidden_in_block = |ch: char| needs_escape(ch) && ch != '\n' && ch != '\t';
+    if !is_plain_ascii && text.chars().any(is_forbidden_in_block) {
+        return None;
+    }
+    let has_whitespace_only_line = body.split('\n').any(|line| !line.is_empty() && line.trim_start().is_empty());
+    if has_whitespace_only_line { None } else { Some(body) }
 }
 
 fn push_escaped(out: &mut String, ch: char) {

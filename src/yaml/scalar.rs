@@ -88,7 +88,8 @@ fn tag_mismatch_message(text: &str, tag: &str) -> Message {
 
 /// Resolves `text` as the type `tag`: `int`, `float`, `bool` or `null`. Returns `None` if the text has another type.
 fn resolve_as(tag: &str, text: &str) -> Option<Value> {
-    match (tag, resolve_non_string(text)?) {
+    let resolved = resolve_non_string(text)?;
+    match (tag, resolved) {
         #[expect(clippy::cast_precision_loss, reason = "`!!float` asks for it")]
         ("float", Value::Int(int)) => Some(Value::Float(int as f64)),
         ("int", value @ (Value::Int(_) | Value::Uint(_)))
@@ -112,16 +113,22 @@ fn resolve_timestamp(text: &str) -> Option<Value> {
 /// Decodes base64 as Go does, ignoring line endings.
 pub(crate) fn from_base64(text: &str) -> Option<Vec<u8>> {
     let bytes: Vec<u8> = text.bytes().filter(|byte| !matches!(byte, b'\n' | b'\r')).collect();
-    let body = bytes.strip_suffix(b"==").or_else(|| bytes.strip_suffix(b"=")).unwrap_or(&bytes);
     if !bytes.len().is_multiple_of(4) {
         return None;
     }
+    let digits = bytes.strip_suffix(b"==").or_else(|| bytes.strip_suffix(b"=")).unwrap_or(&bytes);
     let mut out = Vec::with_capacity(bytes.len());
-    for group in body.chunks(4) {
-        // Each digit holds 6 bits. Four digits give three bytes; a shorter last group is padded with zero bits.
-        let bits = group.iter().try_fold(0u32, |bits, byte| Some(bits << 6 | decode_base64_digit(*byte)?))?;
-        let [_, first, second, third] = (bits << (6 * (4 - group.len()))).to_be_bytes();
-        out.extend([first, second, third].iter().take(group.len() * 3 / 4));
+    // Each digit holds 6 bits, so four digits give three bytes. A shorter last group is padded with zero bits.
+    for group in digits.chunks(4) {
+        let mut bits = 0u32;
+        for digit in group {
+            let digit_value = decode_base64_digit(*digit)?;
+            bits = bits << 6 | digit_value;
+        }
+        let missing_digits = 4 - group.len();
+        let [_, first, second, third] = (bits << (6 * missing_digits)).to_be_bytes();
+        let byte_count = group.len() * 3 / 4;
+        out.extend([first, second, third].iter().take(byte_count));
     }
     Some(out)
 }
@@ -132,9 +139,15 @@ pub(crate) fn to_base64(bytes: &[u8]) -> String {
     let mut out = String::with_capacity(bytes.len().div_ceil(3) * 4);
     for group in bytes.chunks(3) {
         // Pack up to three bytes into 24 bits. Emit them as four 6-bit digits, with `=` for each missing byte.
-        let bits = group.iter().fold(0, |bits, byte| bits << 8 | usize::from(*byte)) << (8 * (3 - group.len()));
-        for index in 0..4 {
-            out.push(if index <= group.len() { DIGITS[bits >> (18 - 6 * index) & 63].into() } else { '=' });
+        let missing_bytes = 3 - group.len();
+        let packed = group.iter().fold(0_usize, |bits, byte| bits << 8 | usize::from(*byte));
+        let bits = packed << (8 * missing_bytes);
+        for shift in [18, 12, 6, 0].into_iter().take(4 - missing_bytes) {
+            let digit = (bits >> shift) & 0b11_1111;
+            out.push(char::from(DIGITS[digit]));
+        }
+        for _ in 0..missing_bytes {
+            out.push('=');
         }
     }
     out
@@ -154,8 +167,14 @@ fn decode_base64_digit(byte: u8) -> Option<u32> {
 
 /// Decodes UTF-8 as `encoding/json` does: each invalid byte becomes one U+FFFD.
 fn decode_utf8_lossy(bytes: &[u8]) -> String {
-    let replacements = |chunk: &std::str::Utf8Chunk<'_>| "\u{fffd}".repeat(chunk.invalid().len());
-    bytes.utf8_chunks().fold(String::new(), |text, chunk| text + chunk.valid() + &replacements(&chunk))
+    let mut text = String::new();
+    for chunk in bytes.utf8_chunks() {
+        text.push_str(chunk.valid());
+        for _ in chunk.invalid() {
+            text.push(char::REPLACEMENT_CHARACTER);
+        }
+    }
+    text
 }
 
 /// Returns true if the scalar is the merge key `<<`.

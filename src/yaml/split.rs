@@ -46,7 +46,8 @@ pub fn split(text: &str) -> Result<Vec<Chunk>, SplitError> {
         if !rest.is_empty() && !rest.starts_with('#') {
             return Err(SplitError { line: Span::new(line.start, line.start + line_text.trim_end().len()) });
         }
-        if line.start > current.content_start {
+        let follows_content = line.start > current.content_start;
+        if follows_content {
             chunks.push(current.close(line.start));
             current = UnfinishedChunk { start: line.start, content_start: line.end, separated: true };
         } else {
@@ -81,13 +82,13 @@ impl UnfinishedChunk {
 /// Returns the ranges of the lines that start with `---`, including their line endings, from offset `start` on.
 fn separator_lines(text: &str, start: usize) -> impl Iterator<Item = Range<usize>> {
     let rest = text.as_bytes().get(start..).unwrap_or_default();
-    let first = rest.starts_with(DOCUMENT_SEPARATOR.as_bytes()).then_some(0);
-    // Each match starts at the newline before the separator line.
-    let others = memmem::find_iter(rest, b"\n---").map(|before| before + 1);
-    first.into_iter().chain(others).map(move |begin| {
-        let line = rest.get(begin..).unwrap_or_default();
-        let length = memchr(b'\n', line).map_or(line.len(), |end| end + 1);
-        start + begin..start + begin + length
+    let at_start = rest.starts_with(DOCUMENT_SEPARATOR.as_bytes()).then_some(0);
+    let after_newlines = memmem::find_iter(rest, b"\n---").map(|newline| newline + 1);
+    at_start.into_iter().chain(after_newlines).map(move |offset_in_rest| {
+        let from_separator = rest.get(offset_in_rest..).unwrap_or_default();
+        let line_len = memchr(b'\n', from_separator).map_or(from_separator.len(), |newline| newline + 1);
+        let line_start = start + offset_in_rest;
+        line_start..line_start + line_len
     })
 }
 
@@ -115,9 +116,13 @@ fn split_leading_json(text: &str) -> (Vec<Chunk>, usize) {
 /// Returns the offset at which YAML starts after a JSON object, skipping whitespace up to the start of the next line.
 /// `json_end` is 0 if the input does not start with JSON.
 fn yaml_start_offset(text: &str, json_end: usize) -> usize {
-    let rest = text.get(json_end..).unwrap_or_default();
-    let line = rest.split_inclusive('\n').next().unwrap_or_default();
-    if json_end == 0 { 0 } else { json_end + line.len() - line.trim_start().len() }
+    if json_end == 0 {
+        return 0;
+    }
+    let after_json = text.get(json_end..).unwrap_or_default();
+    let rest_of_line = after_json.split_inclusive('\n').next().unwrap_or_default();
+    let whitespace_len = rest_of_line.len() - rest_of_line.trim_start().len();
+    json_end + whitespace_len
 }
 
 #[cfg(test)]
@@ -126,6 +131,7 @@ mod tests {
 
     #[test]
     fn documents_are_split_at_separator_lines() {
+        // As in Kubernetes, a `---` line separates only after some content. Otherwise it is part of the next document.
         for (text, want) in [
             ("", &[][..]),
             ("a: 1\n", &["a: 1\n"]),

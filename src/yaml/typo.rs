@@ -59,19 +59,28 @@ pub(crate) fn is_lookalike(ch: char) -> bool {
 /// Rewrites a diagnostic to report the first look-alike or invisible character in its span, if there is one.
 pub(crate) fn as_lookalike_diagnostic(diagnostic: &Diagnostic, text: &str) -> Option<Diagnostic> {
     let Location { source, span } = diagnostic.location?;
-    let ParseError { range, message, help, .. } =
-        find_lookalike(text.get(span.range())?, |_, _| true)?.offset_by(span.range().start);
-    let span = Span::new(range.start, range.end);
-    Some(diagnostic.clone().with_message(*message).at(Location { source, span }).help(help))
+    let reported_text = text.get(span.range())?;
+    let error_in_span = find_lookalike(reported_text, |_, _| true)?;
+    let ParseError { range, message, help, .. } = error_in_span.offset_by(span.range().start);
+    let lookalike_location = Location { source, span: Span::new(range.start, range.end) };
+    Some(diagnostic.clone().with_message(*message).at(lookalike_location).help(help))
 }
 
 /// Reports the first look-alike character for which `is_typo` returns true. The arguments of `is_typo` are the
 /// preceding text and the intended ASCII character.
 fn find_lookalike(text: &str, is_typo: impl Fn(&str, char) -> bool) -> Option<ParseError> {
-    let (offset, ch, intended) = text.char_indices().find_map(|(offset, ch)| {
-        let intended = ascii_equivalent(ch)?;
-        is_typo(text.get(..offset)?, intended).then_some((offset, ch, intended))
-    })?;
+    for (offset, ch) in text.char_indices() {
+        let Some(intended) = ascii_equivalent(ch) else { continue };
+        let preceding_text = text.get(..offset).unwrap_or_default();
+        if is_typo(preceding_text, intended) {
+            return Some(lookalike_error(offset, ch, intended));
+        }
+    }
+    None
+}
+
+/// Returns the error for the character `ch` at `offset`, which was typed instead of the ASCII character `intended`.
+fn lookalike_error(offset: usize, ch: char, intended: char) -> ParseError {
     let code_point = u32::from(ch);
     let (message, help) = match intended {
         DELETE_MARKER => (msg!("unexpected invisible character U+{}", format!("{:04X}", code_point)), "remove it"),
@@ -85,7 +94,7 @@ fn find_lookalike(text: &str, is_typo: impl Fn(&str, char) -> bool) -> Option<Pa
             "retype the character with an English keyboard layout",
         ),
     };
-    Some(ParseError::new(offset..offset + ch.len_utf8(), message, help))
+    ParseError::new(offset..offset + ch.len_utf8(), message, help)
 }
 
 /// Returns help for a string that was probably meant as a list or mapping but lacks a space after `-` or `:`.
@@ -115,42 +124,63 @@ const CONFLICT_HELP: &str =
 /// Looks for a typo in the line where parsing failed and in the previous line, because the parser often fails one line
 /// late. `is_key_error` is true if the parser reported a missing or unexpected key.
 pub(super) fn find_typo_near(text: &str, position: usize, is_key_error: bool) -> Option<ParseError> {
-    let end = text.get(position..)?.find('\n').map_or(text.len(), |length| position + length);
-    // Walk backwards from the failing line. Each item is (start offset, line without its trailing comment).
-    let mut start = end + 1;
-    let lines = text.get(..end)?.rsplit('\n').map(|line| {
-        start -= line.len() + 1;
-        (start, line.split(" #").next().unwrap_or_default())
-    });
-    let mut lines = lines.filter(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#')).take(2);
-    let (start, line) = lines.next()?;
-    let line_up_to_error = line.get(..character_at(text, position).end - start).unwrap_or(line);
-    // Check the line where parsing failed. Look-alikes count only up to the error position.
-    let typo = detect_non_yaml_line(line)
-        .or_else(|| find_lookalike(line_up_to_error, would_be_yaml_syntax))
-        .or_else(|| is_key_error.then(|| detect_unspaced_dash(line))?);
-    if let Some(typo) = typo {
-        return Some(typo.offset_by(start));
+    let failing_line_end = text.get(position..)?.find('\n').map_or(text.len(), |length| position + length);
+    let mut lines = content_lines_backwards(text.get(..failing_line_end)?);
+
+    let (failing_start, failing_line) = lines.next()?;
+    let len_up_to_error = character_at(text, position).end - failing_start;
+    if let Some(typo) = find_typo_in_failing_line(failing_line, len_up_to_error, is_key_error) {
+        return Some(typo.offset_by(failing_start));
     }
-    // Check the previous line.
-    let (start, line) = lines.next()?;
-    let is_typo = |before: &str, intended| {
-        let closes_bracket = matches!(intended, ']' | '}') && before.contains(['[', '{']);
-        closes_bracket || (!has_key(line) && would_be_yaml_syntax(before, intended))
-    };
-    let missing_space = || is_key_error.then(|| detect_unspaced_dash(line).or_else(|| detect_malformed_key(line)))?;
+
+    let (previous_start, previous_line) = lines.next()?;
     // If a JSON file starts with a `//` comment, the parser fails only at the first key, so check line 1 too.
-    let first_line_comment = || detect_non_yaml_line(text.lines().next()?).filter(|_| line.trim() == "{");
-    first_line_comment().or_else(|| {
-        let typo = detect_non_yaml_line(line).or_else(|| find_lookalike(line, is_typo)).or_else(missing_space)?;
-        Some(typo.offset_by(start))
+    if previous_line.trim() == "{"
+        && let Some(typo) = text.lines().next().and_then(detect_non_yaml_line)
+    {
+        return Some(typo);
+    }
+    find_typo_in_previous_line(previous_line, is_key_error).map(|typo| typo.offset_by(previous_start))
+}
+
+/// Returns the lines of `text` from last to first, each as (start offset, line without its trailing comment).
+/// Skips blank lines and comment lines.
+fn content_lines_backwards(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    let mut start = text.len() + 1;
+    text.rsplit('\n').filter_map(move |line| {
+        start -= line.len() + 1;
+        let content = line.split(" #").next().unwrap_or_default();
+        let is_blank_or_comment = content.trim().is_empty() || content.trim_start().starts_with('#');
+        if is_blank_or_comment { None } else { Some((start, content)) }
     })
+}
+
+/// Looks for a typo in the line where parsing failed. Look-alikes count only in its first `len_up_to_error` bytes.
+fn find_typo_in_failing_line(line: &str, len_up_to_error: usize, is_key_error: bool) -> Option<ParseError> {
+    let line_up_to_error = line.get(..len_up_to_error).unwrap_or(line);
+    let typo = detect_non_yaml_line(line).or_else(|| find_lookalike(line_up_to_error, would_be_yaml_syntax));
+    if typo.is_none() && is_key_error { detect_unspaced_dash(line) } else { typo }
+}
+
+/// Looks for a typo that the parser accepted in this line, but that made the next line invalid.
+fn find_typo_in_previous_line(line: &str, is_key_error: bool) -> Option<ParseError> {
+    let lacks_key = !has_key(line);
+    let is_typo = |before: &str, intended: char| {
+        let closes_bracket = matches!(intended, ']' | '}') && before.contains(['[', '{']);
+        closes_bracket || (lacks_key && would_be_yaml_syntax(before, intended))
+    };
+    let typo = detect_non_yaml_line(line).or_else(|| find_lookalike(line, is_typo));
+    if typo.is_none() && is_key_error {
+        return detect_unspaced_dash(line).or_else(|| detect_malformed_key(line));
+    }
+    typo
 }
 
 /// Finds a typographic quote in the line where an unclosed quoted scalar starts.
 pub(super) fn find_typographic_quote(text: &str, position: usize) -> Option<ParseError> {
     let line = text.get(position..)?.lines().next()?;
-    Some(find_lookalike(line, |_, intended| matches!(intended, '"' | '\''))?.offset_by(position))
+    let error_in_line = find_lookalike(line, |_, intended| matches!(intended, '"' | '\''))?;
+    Some(error_in_line.offset_by(position))
 }
 
 fn detect_non_yaml_line(line: &str) -> Option<ParseError> {
@@ -188,11 +218,14 @@ fn detect_malformed_key(line: &str) -> Option<ParseError> {
 /// Returns true if YAML would read the ASCII character `intended` as syntax when it follows the text `before`.
 fn would_be_yaml_syntax(before: &str, intended: char) -> bool {
     let trimmed = before.trim_end_matches(|ch| is_invisible(ch) || ch == ' ');
-    let starts_token = trimmed.is_empty() || trimmed.ends_with([':', '[', '{', ',']) || trimmed.trim_start() == "-";
+    let follows_list_dash = trimmed.trim_start() == "-";
+    let starts_token = trimmed.is_empty() || trimmed.ends_with([':', '[', '{', ',']) || follows_list_dash;
+    let is_in_value = before.contains(": ");
+    let is_in_flow_collection = before.contains(['[', '{']);
     match intended {
         DELETE_MARKER | ' ' | '"' | '\'' | '-' | '#' => starts_token,
-        ':' => !before.contains(": "),
-        ',' | '[' | ']' | '{' | '}' => starts_token || before.contains(['[', '{']),
+        ':' => !is_in_value,
+        ',' | '[' | ']' | '{' | '}' => starts_token || is_in_flow_collection,
         _ => false,
     }
 }

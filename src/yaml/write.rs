@@ -101,7 +101,8 @@ pub(super) fn push_node(out: &mut String, node: &Node, indent: usize) {
 fn push_text(out: &mut String, text: &str, indent: usize) {
     // An unindented block scalar is unsafe: Kubernetes reads it as empty.
     let may_be_literal = indent > 0 && text.contains('\n');
-    match may_be_literal.then(|| literal_block_body(text)).flatten() {
+    let literal_body = if may_be_literal { literal_block_body(text) } else { None };
+    match literal_body {
         Some(body) => push_literal(out, text, body, indent),
         None => out.push_str(&scalar(text)),
     }

@@ -75,8 +75,10 @@ fn run_case(case: &Case, locale: &str) -> CommandOutput {
     Invocation::new(env!("CARGO_BIN_EXE_rmq"), args).current_dir(dir.path()).env("LC_ALL", locale).run()
 }
 
-/// Asserts that a command either fails without output or succeeds with output, prints help, and leaks no secret. A
-/// diagnostic about the content of `values.yaml` must also have a location.
+/// Asserts the properties that every case shares:
+/// - The command exits with 2 and prints nothing on stdout, or exits with 0 and prints its result.
+/// - Stderr has a `help:` line and no secret.
+/// - A diagnostic about the content of `values.yaml` has a location, except in `CASES_WITHOUT_LOCATION`.
 fn check_error_output(case: &Case, output: &CommandOutput) {
     let transcript = output.transcript();
     let is_all_or_nothing = if output.stdout.is_empty() { output.code == 2 } else { output.code == 0 };
@@ -85,7 +87,9 @@ fn check_error_output(case: &Case, output: &CommandOutput) {
     let command = &case.results[0];
     let is_about_content = command.ends_with(" -f values.yaml") && !case.text.is_empty();
     let has_location = output.stderr.contains("values.yaml:") || CASES_WITHOUT_LOCATION.contains(&case.name.as_str());
-    assert!(has_location || !is_about_content, "{}: {transcript}", case.name);
+    if is_about_content {
+        assert!(has_location, "{}: {transcript}", case.name);
+    }
 }
 
 /// Returns values whose broker config exceeds the 1 MiB size limit of a ConfigMap.

@@ -82,6 +82,7 @@ fn firewalld_opens_the_ports_in_use_on_each_node() {
     // Each node lists its name server port, then its broker port. The first node also has the Dashboard port, 28080.
     assert_eq!(ports(&by_name), ["29870", "30011", "28080", "29871", "30015", "29872", "30019"]);
     let by_address = rmq(["addresses", "-f", "examples/by-address.yaml", "-o", "firewalld"]).run().success();
+    // Each node lists its name server port, its broker port and the broker's VIP port.
     let with_vip = ["30001", "30011", "30009", "30002", "30015", "30013", "30003", "30019", "30017"];
     assert_eq!(ports(&by_address), with_vip);
     let nodes: Vec<&str> = by_address.lines().filter(|line| line.starts_with("# on ")).collect();
@@ -101,6 +102,10 @@ fn from_flag_prints_the_requirements_for_that_client_location() {
             && unreachable.contains("external.type: nodePort"),
         "{unreachable}"
     );
+}
+
+#[test]
+fn from_flag_rejects_csv_output_and_unknown_locations() {
     rmq(BASE_ARGS.iter().chain(&["--from", "outside", "-o", "csv"])).run().failure();
     rmq(BASE_ARGS.iter().chain(&["--from", "moon"])).run().failure();
 }

@@ -39,6 +39,10 @@ fn all_files_of_a_language_are_printed_with_a_header() {
             assert!(all.contains(&format!("==> {name} <==\n{file}\n")), "{language} {name}");
         }
     }
+}
+
+#[test]
+fn an_unknown_file_name_is_rejected_with_the_valid_names() {
     let stderr = client_command(&["--lang", "go", "--from", "outside", "--file", "main.c"]).run().failure();
     assert!(stderr.contains("go.mod, go.sum, main.go"), "{stderr}");
 }
@@ -105,6 +109,10 @@ fn an_unreachable_client_location_is_rejected_with_help() {
     let stderr = rmq(["client", "--lang", "java", "--from", "outside"]).run().failure();
     assert!(stderr.contains("RMQ060") && stderr.contains("external.type: nodePort"), "{stderr}");
     assert!(rmq(["client", "--lang", "java", "--from", "other-namespace"]).run().code == 0);
+}
+
+#[test]
+fn an_unknown_language_or_a_missing_flag_is_rejected() {
     for args in [&["--lang", "cobol", "--from", "same-namespace"][..], &["--lang", "go"], &["--from", "same-namespace"]]
     {
         client_command(args).run().failure();

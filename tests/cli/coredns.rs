@@ -67,6 +67,10 @@ fn values_that_advertise_no_names_are_rejected() {
 fn coredns_without_a_subcommand_lists_the_subcommands() {
     let output = rmq(["coredns"]).run();
     assert!(output.code == 2 && output.stdout.is_empty() && output.stderr.contains("  rewrite  "), "{}", output.stderr);
+}
+
+#[test]
+fn coredns_subcommands_have_suggestions_help_and_completion() {
     assert!(rmq(["coredns", "host"]).run().failure().contains("similar subcommand exists: 'hosts'"));
     assert!(rmq(["coredns", "zone", "--help"]).run().success().contains("rmq coredns zone -f values.yaml -n mq"));
     assert!(rmq(["__complete", "coredns", "zo"]).run().success().starts_with("zone\t"));

@@ -84,7 +84,8 @@ fn post_render_keeps_the_encoding() {
         assert_eq!(run(&[], UNRELATED_CONFIG_MAP), (0, encode(UNRELATED_CONFIG_MAP)));
         assert_eq!(run(&["--harden"], UNRELATED_CONFIG_MAP), (0, encode(UNRELATED_CONFIG_MAP)));
         let stream = |middle: &str| format!("{UNRELATED_CONFIG_MAP}---\n{middle}---\n{UNRELATED_CONFIG_MAP}");
-        assert_eq!(run(&[], &stream(CLUSTER_DOCUMENT)), (0, encode(&stream(expanded.strip_prefix("---\n").unwrap()))));
+        let expanded_in_stream = stream(expanded.strip_prefix("---\n").unwrap());
+        assert_eq!(run(&[], &stream(CLUSTER_DOCUMENT)), (0, encode(&expanded_in_stream)));
         // The byte order mark stays at the start even if the first document is replaced.
         assert_eq!(run(&[], CLUSTER_DOCUMENT), (0, encode(&expanded)));
         let mirrored = pod.replace("nginx:1", "registry.example:5000/nginx:1");
@@ -160,8 +161,13 @@ fn truncated_or_unsupported_encodings_are_rejected_with_a_location() {
             assert!(stderr.contains("RMQ006") && stderr.contains(expected), "{args:?}: {stderr}");
         }
     }
-    // PowerShell appends UTF-16 to a file of any encoding, and encodes a program's UTF-16 output a second time.
+}
+
+/// PowerShell appends UTF-16 to a file of any encoding, and encodes a program's UTF-16 output a second time.
+#[test]
+fn encodings_mixed_by_powershell_are_rejected_with_that_cause() {
     let append_utf16 = |first: &str, then: &str| [first.as_bytes(), &utf16_le(then)].concat();
+    // UTF-16LE bytes that were misread as Latin-1: `ÿþ` is the byte order mark, and a NUL follows each character.
     let double_encoded: String = "ÿþ".chars().chain(CLUSTER_DOCUMENT.chars().flat_map(|ch| [ch, '\0'])).collect();
     for (args, bytes, expected) in [
         (
@@ -180,7 +186,10 @@ fn truncated_or_unsupported_encodings_are_rejected_with_a_location() {
         let stderr = rmq(args).stdin(bytes).run().failure();
         assert!(stderr.contains(expected) && stderr.contains("as written by `>>` in PowerShell"), "{args:?}: {stderr}");
     }
-    // A truncated stream without RocketMQ objects passes through unchanged.
+}
+
+#[test]
+fn a_truncated_stream_without_rocketmq_objects_passes_through_unchanged() {
     let third_party = [utf16_le_with_bom(UNRELATED_CONFIG_MAP), vec![b'\n']].concat();
     assert_eq!(rmq(["post-render"]).stdin(third_party.clone()).run_bytes(), (0, third_party));
 }

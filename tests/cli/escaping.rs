@@ -53,10 +53,15 @@ fn names_cannot_inject_lines_control_sequences_or_commands() {
             for line in printed.lines().map(str::trim_start) {
                 assert!(!line.starts_with("::error::INJECTED"), "{args:?}: {printed}");
                 // A suggested `nc` command must quote an argument that contains `$`.
-                assert!(!line.starts_with("nc ") || !line.contains('$') || line.contains(" '"), "{args:?}: {line}");
+                if line.starts_with("nc ") && line.contains('$') {
+                    assert!(line.contains(" '"), "{args:?}: {line}");
+                }
             }
-            let is_safe = |line: &str| line.is_empty() || line.starts_with("# ") || line.starts_with("firewall-cmd --");
-            assert!(!args.contains(&"firewalld") || output.stdout.lines().all(is_safe), "{printed}");
+            if args.contains(&"firewalld") {
+                let is_safe =
+                    |line: &str| line.is_empty() || line.starts_with("# ") || line.starts_with("firewall-cmd --");
+                assert!(output.stdout.lines().all(is_safe), "{printed}");
+            }
         }
     }
 }

@@ -27,12 +27,12 @@ fn copy_targets_match_the_images_that_the_values_pull() {
     let values = "image: {repository: quay.io/a/rocketmq}\nconsole: {image: docker.io/b/console:1}\n";
     let dir =
         TempDir::new().with_file("values.yaml", values).with_file("at.yaml", "image: {registry: r.example/hub}\n");
-    let copied = ["images", "-f", "values.yaml", "--script", "skopeo", "--to", "r.example/hub/"];
-    let copied = rmq(copied).current_dir(dir.path()).run().success();
+    let script_args = ["images", "-f", "values.yaml", "--script", "skopeo", "--to", "r.example/hub/"];
+    let copy_script = rmq(script_args).current_dir(dir.path()).run().success();
     let pulled = rmq(["render", "-f", "values.yaml", "-f", "at.yaml"]).current_dir(dir.path()).run().success();
     let targets: Vec<&str> =
-        copied.lines().filter_map(|line| line.rsplit_once(" docker://")).map(|(_, target)| target).collect();
-    assert_eq!(targets, ["r.example/hub/a/rocketmq:5.5.0", "r.example/hub/b/console:1"], "{copied}");
+        copy_script.lines().filter_map(|line| line.rsplit_once(" docker://")).map(|(_, target)| target).collect();
+    assert_eq!(targets, ["r.example/hub/a/rocketmq:5.5.0", "r.example/hub/b/console:1"], "{copy_script}");
     for target in targets {
         assert!(pulled.contains(&format!("image: {target}\n")), "{target}: {pulled}");
     }
@@ -56,7 +56,7 @@ fn every_registry_option_rejects_an_invalid_registry_with_the_same_help() {
             &["init", "--registry", registry],
             &["post-render", "--config", "config.yaml"],
         ] {
-            let stderr = rmq(args.iter().copied()).current_dir(dir.path()).stdin("a: 1\n").run().failure();
+            let stderr = rmq(args.iter().copy_script()).current_dir(dir.path()).stdin("a: 1\n").run().failure();
             assert!(stderr.contains("RMQ013") && stderr.contains(help), "{args:?}: {stderr}");
         }
     }

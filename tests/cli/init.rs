@@ -25,8 +25,12 @@ fn init_writes_its_flags_into_the_values() {
 fn starter_values_render_without_findings() {
     let nodes = ["--node", "a=10.0.0.1", "--node", "b=10.0.0.2", "--node", "c=10.0.0.3"];
     // Try the default mode and every named mode, each without and with the nodes.
-    let modes = Mode::NAMES.iter().flat_map(|mode| [vec!["--mode", *mode], [&["--mode", *mode][..], &nodes].concat()]);
-    for args in [vec![], nodes.to_vec()].into_iter().chain(modes) {
+    let mut cases: Vec<Vec<&str>> = vec![Vec::new(), nodes.to_vec()];
+    for mode in Mode::NAMES {
+        cases.push(vec!["--mode", *mode]);
+        cases.push([&["--mode", *mode][..], &nodes].concat());
+    }
+    for args in cases {
         let values = rmq([&["init", "-q"][..], &args].concat()).run().success();
         let output = rmq(["render", "-q", "-f", "-"]).stdin(values.as_str()).run();
         assert_eq!((output.code, output.stderr.as_str()), (0, ""), "{args:?}\n{values}");

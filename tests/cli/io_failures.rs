@@ -74,12 +74,13 @@ fn a_killed_run_leaves_complete_files_and_the_next_run_cleans_up() {
     let inode = || fs::metadata(out.join("ServiceAccount-rocketmq.yaml")).map(|file| file.ino()).ok();
     let is_temporary = |name: &String| name.ends_with(".rmq-part");
     for round in 0..4 {
-        let (old_inode, kills_before_rename) = (inode(), round % 2 == 0);
+        let old_inode = inode();
+        // Even rounds are killed while they write the temporary files, and odd rounds while they rename them.
+        let kills_before_rename = round % 2 == 0;
         let args = [&SECOND_RENDER_ARGS[..], &["one"], &large_cluster_args].concat();
         let mut command = Command::new(env!("CARGO_BIN_EXE_rmq"));
         let mut run = command.args(args).current_dir(dir.path()).stderr(Stdio::null()).spawn().unwrap();
         while run.try_wait().unwrap().is_none() {
-            // Some runs are killed while they write the temporary files, and the others while they rename them.
             let should_kill =
                 if kills_before_rename { dir.list("one").iter().any(is_temporary) } else { inode() != old_inode };
             if should_kill {
@@ -161,14 +162,16 @@ fn an_overwritten_file_keeps_its_permissions_and_a_symlink_its_target() {
         rmq(["init", "-q", "--force", name]).current_dir(dir.path()).run().success();
     }
     let mode = fs::metadata(dir.path().join("values.yaml")).unwrap().permissions().mode();
-    let expected_header = "# rmq render -f link.yaml | ";
-    assert!(mode & 0o777 == 0o600 && dir.read("far.yaml").starts_with(expected_header), "{}", dir.read("far.yaml"));
+    assert_eq!(mode & 0o777, 0o600);
+    let link_target = dir.read("far.yaml");
+    assert!(link_target.starts_with("# rmq render -f link.yaml | "), "{link_target}");
     assert!(fs::symlink_metadata(dir.path().join("link.yaml")).unwrap().is_symlink());
 }
 
 /// Runs a shell script in which `rmq` is the binary under test. Returns the exit code and stderr.
 #[cfg(unix)]
 fn run_shell(dir: &Path, script: &str) -> (i32, String) {
+    // `sh -c` sets `$0` to the argument after the script, which is the path of the binary.
     let script = format!("rmq() {{ \"$0\" \"$@\"; }}; {script}");
     let mut command = Command::new("sh");
     let output = command.args(["-c", &script, env!("CARGO_BIN_EXE_rmq")]).current_dir(dir).output().unwrap();
@@ -188,6 +191,7 @@ fn a_partial_write_changes_no_file() {
         ("rmq init -q --force new.yaml", "new.yaml"),
         ("rmq init -q --force old.yaml", "old.yaml"),
     ] {
+        // `ulimit -f 1` limits files to one block. With SIGXFSZ ignored, the write fails instead of killing `rmq`.
         let (code, stderr) = run_shell(dir.path(), &format!("trap '' XFSZ; ulimit -f 1; {call}"));
         assert!(code == 2 && stderr.contains(&format!("cannot write `{name}")), "{call}: {code} {stderr}");
         assert!(read_files(&dir, "out") == before && dir.read("old.yaml") == "old", "{call}");

@@ -47,19 +47,17 @@ fn manifests_in_several_files_are_linted_together() {
     let dir = TempDir::new().with_file("values.yaml", "broker: {config: {fileReservedTime: 72}}\n");
     let render = ["render", "-f", "values.yaml", "--output-dir", "out"];
     rmq(render).current_dir(dir.path()).run().success();
-    let map = dir.path().join("out/ConfigMap-rocketmq-broker-config-controller-v2.yaml");
-    let text = std::fs::read_to_string(&map).unwrap();
-    std::fs::write(&map, text.replace("fileReservedTime=72", "fileReservedTime=3 days\n    aclSecret=s3cr3t")).unwrap();
-    let (map, stateful_set) =
-        ("out/ConfigMap-rocketmq-broker-config-controller-v2.yaml", "out/StatefulSet-rocketmq-broker.yaml");
-    let output = rmq(["lint", map, stateful_set]).current_dir(dir.path()).run();
+    let config_map = "out/ConfigMap-rocketmq-broker-config-controller-v2.yaml";
+    let stateful_set = "out/StatefulSet-rocketmq-broker.yaml";
+    // Inject an invalid value (RMQ303) and an unknown key (RMQ302) whose value is a secret.
+    let faulty = dir.read(config_map).replace("fileReservedTime=72", "fileReservedTime=3 days\n    aclSecret=s3cr3t");
+    std::fs::write(dir.path().join(config_map), faulty).unwrap();
+    let output = rmq(["lint", config_map, stateful_set]).current_dir(dir.path()).run();
     assert_eq!(output.code, 1, "{}", output.stderr);
     assert!(output.stdout.contains("fileReservedTime=3 days") && output.stdout.contains("RMQ302"), "{}", output.stdout);
     assert!(!output.stdout.contains("s3cr3t"), "{}", output.stdout);
-    assert!(
-        rmq(["lint", map]).current_dir(dir.path()).run().stdout.contains("RMQ303"),
-        "the ConfigMap alone is checked too"
-    );
+    let alone = rmq(["lint", config_map]).current_dir(dir.path()).run();
+    assert!(alone.stdout.contains("RMQ303"), "the ConfigMap alone is checked too");
 }
 
 #[test]
@@ -212,15 +210,11 @@ fn the_ci_examples_pass_a_healthy_cluster_and_fail_a_broken_one() {
         let (block, _) = blocks.next().unwrap().split_once("```").unwrap();
         let job: serde_json::Value = serde_yaml::from_str(block).unwrap();
         let (_, command) = job.pointer(pointer).unwrap().as_str().unwrap().split_once("rmq ").unwrap();
-        for (manifests, code) in [(healthy, 0), (&broken, 1)] {
+        for (manifests, code, has_finding) in [(healthy, 0, false), (&broken, 1, true)] {
             let dir = TempDir::new().with_file("deploy/mq.yaml", manifests);
             let output = rmq(command.split(' ')).current_dir(dir.path()).run();
-            assert_eq!(
-                (output.code, output.stdout.contains("RMQ510")),
-                (code, code == 1),
-                "{command}: {}",
-                output.transcript()
-            );
+            assert_eq!(output.code, code, "{command}: {}", output.transcript());
+            assert_eq!(output.stdout.contains("RMQ510"), has_finding, "{command}: {}", output.transcript());
         }
     }
 }
@@ -245,7 +239,11 @@ fn client_addresses_are_derived_from_manifests() {
         let output = rmq(args.to_vec()).run();
         assert!(output.code == 0 && output.stdout.contains(expected), "{args:?}: {}{}", output.stdout, output.stderr);
     }
-    let loopback = std::fs::read_to_string(inside).unwrap().replace("brokerId=0", "brokerIP1=127.0.0.1");
+}
+
+#[test]
+fn addresses_rejects_a_broker_that_advertises_the_loopback_address() {
+    let loopback = include_str!("../data/lint/healthy.yaml").replace("brokerId=0", "brokerIP1=127.0.0.1");
     let output = rmq(["addresses", "-f", "-"]).stdin(loopback).run();
     assert!(output.code == 2 && output.stderr.contains("connects to its own host"), "{}", output.stderr);
 }
@@ -265,8 +263,8 @@ fn an_external_client_needs_an_exposed_name_server_or_proxy() {
         .replace("{containerPort: 9876}", "{name: main, containerPort: 9876}");
     let with_broker_host_port = |number: u16| {
         let ports = format!("        ports: [{{containerPort: 30911, hostPort: {number}}}]\n        lifecycle:");
-        let inside = exposed.replace("  type: NodePort\n  selector: {app: mq-broker}", "  selector: {app: mq-broker}");
-        inside.replace(", nodePort: 30911", "").replacen("        lifecycle:", &ports, 1)
+        let private = exposed.replace("  type: NodePort\n  selector: {app: mq-broker}", "  selector: {app: mq-broker}");
+        private.replace(", nodePort: 30911", "").replacen("        lifecycle:", &ports, 1)
     };
     let host_network = unexposed.replace(
         "      containers:",

@@ -121,6 +121,7 @@ fn symbolic_links_are_followed_once() {
         (&[("..data", "..2026"), ("broker.conf", "..data/broker.conf")], 1, "deploy/broker.conf:2:1: error[RMQ510]"),
         (&[("a.yaml", "healthy.yaml")], 0, "already checked): deploy/a.yaml"),
         (&[("loop", ".")], 0, "inside a linked directory): deploy/loop/loop"),
+        // A dangling link is an error if its name suggests RocketMQ, and otherwise a warning.
         (&[("broker.yaml", "nowhere")], 1, "error[RMQ050] symbolic link `deploy/broker.yaml` was not checked"),
         (&[("app.yaml", "nowhere")], 0, "warning[RMQ050]"),
     ] {

@@ -74,23 +74,24 @@ fn plan_names_changed_free_text_fields_without_their_values() {
     for format in ["text", "markdown", "json"] {
         let manifests = run_without_leak(MANIFESTS, &["plan", "old", "new", "-o", format]);
         assert!(manifests.contains("~ containers[broker].env[ROCKETMQ_SK].value"), "{manifests}");
-        for old in ["new", "defaults"] {
-            let values = run_without_leak(&values_with_settings(), &["plan", old, "old", "-o", format]);
+        // The file `old` holds the given values. Here it is the target of the plan, not its baseline.
+        for baseline in ["new", "defaults"] {
+            let values = run_without_leak(&values_with_settings(), &["plan", baseline, "old", "-o", format]);
             assert!(values.contains("env[DB_LOGIN]"), "{values}");
         }
     }
 }
 
+/// `run_without_leak` checks for the passwords. The assertions only ensure that each command printed its report.
 #[test]
-fn other_reports_leak_no_password() {
+fn hardening_survives_addresses_and_show_values_leak_no_password() {
     // Hardening rewrites this command, so the report shows it.
     let command = r#"[sh, -c, "login -p MARKshell; sh mqnamesrv"]"#;
-    let hardened = include_str!("../data/lint/healthy.yaml").replace("[sh, mqnamesrv]", command);
+    let password_in_command = include_str!("../data/lint/healthy.yaml").replace("[sh, mqnamesrv]", command);
     for report_format in ["text", "json"] {
         let harden = ["post-render", "old", "--harden", "--report", "-", "--report-format", report_format];
-        assert!(run_without_leak(&hardened, &harden).contains("exec java"));
+        assert!(run_without_leak(&password_in_command, &harden).contains("exec java"));
         assert!(run_without_leak(&MANIFESTS.replace(":latest", ":5.3.0"), &harden).contains("RMQ302"));
-        // The length checks ensure that each command printed a report.
         for text in [MANIFESTS, VALUES] {
             assert!(run_without_leak(text, &["survives", "-f", "old", "-o", report_format]).len() > 200);
             assert!(run_without_leak(text, &["addresses", "-f", "old", "--message-format", report_format]).len() > 200);

@@ -49,9 +49,11 @@ fn input_that_may_be_an_object_passes_through() {
     }
 }
 
+/// Runs `rmq` with `args` followed by `file`, which names one of several files that contain no object.
+///
 /// `marked.yaml` has only a UTF-16 byte order mark. `off.yaml` is the output of a chart with every template disabled.
-#[test]
-fn an_empty_file_is_not_silently_treated_as_the_default_cluster() {
+/// `values.yaml` explicitly asks for the default cluster.
+fn run_with_empty_file(args: &[&str], file: &str) -> support::CommandOutput {
     let dir = TempDir::new()
         .with_file("empty.yaml", "")
         .with_file("marked.yaml", b"\xff\xfe")
@@ -59,24 +61,41 @@ fn an_empty_file_is_not_silently_treated_as_the_default_cluster() {
         .with_file("comments.yaml", "# broker: {groups: 2}\n---\n")
         .with_file("null.yaml", "null\n")
         .with_file("values.yaml", "{}");
-    let run = |args: &[&str], file: &str| rmq(args.iter().chain(&[file])).current_dir(dir.path()).run();
+    rmq(args.iter().chain(&[file])).current_dir(dir.path()).run()
+}
+
+#[test]
+fn lint_and_survives_reject_an_empty_file_but_accept_commented_out_values() {
     for args in [&["survives", "-f"][..], &["lint"], &["lint", "values.yaml"], &["lint", "-f"]] {
+        let run = |file: &str| run_with_empty_file(args, file);
         for (file, location) in [("empty.yaml", "1:1"), ("marked.yaml", "1:1"), ("off.yaml", "2:1")] {
-            let stderr = run(args, file).failure();
+            let stderr = run(file).failure();
             assert!(stderr.contains("error[RMQ028]: this file contains no objects"), "{args:?} {file}: {stderr}");
             assert!(stderr.contains(&format!("--> {file}:{location}\n")), "{args:?} {file}: {stderr}");
         }
-        assert_eq!(run(args, "comments.yaml").success(), run(args, "values.yaml").success());
+        assert_eq!(run("comments.yaml").success(), run("values.yaml").success());
     }
+}
+
+#[test]
+fn reports_warn_that_empty_values_describe_the_default_cluster() {
     let client = ["client", "--lang", "go", "--from", "same-namespace", "-f"];
     for args in [&["addresses", "-f"][..], &client, &["survives", "-f"], &["plan", "values.yaml"]] {
-        let is_warned = |file| run(args, file).stderr.contains("is empty, so the output describes the default");
-        assert!(is_warned("comments.yaml") && is_warned("null.yaml") && !is_warned("values.yaml"), "{args:?}");
+        let is_warned = |file: &str| {
+            run_with_empty_file(args, file).stderr.contains("is empty, so the output describes the default")
+        };
+        assert!(is_warned("comments.yaml") && is_warned("null.yaml"), "{args:?}");
+        assert!(!is_warned("values.yaml"), "{args:?}");
         // Only `addresses` and `client` warn about a zero-byte file. The other commands reject it.
         assert_eq!(is_warned("empty.yaml"), ["addresses", "client"].contains(&args[0]), "{args:?}");
     }
+}
+
+#[test]
+fn render_treats_an_empty_file_as_the_default_values() {
+    let render = |file: &str| run_with_empty_file(&["render", "-f"], file).success();
     for file in ["empty.yaml", "off.yaml", "comments.yaml"] {
-        assert_eq!(run(&["render", "-f"], file).success(), run(&["render", "-f"], "values.yaml").success());
+        assert_eq!(render(file), render("values.yaml"));
     }
 }
 

@@ -19,8 +19,9 @@ fn every_object_gets_a_file_and_nothing_else_is_touched() {
     let names = dir.list("out");
     let rendered: Vec<&String> = names.iter().filter(|name| name.contains("-rocketmq")).collect();
     let size: usize = rendered.iter().map(|name| dir.read(&format!("out/{name}")).len()).sum();
+    assert_eq!(size, stream.len(), "{names:?}");
     let unrelated_files = 2;
-    assert_eq!((size, rendered.len() + unrelated_files), (stream.len(), names.len()), "{names:?}");
+    assert_eq!(names.len(), rendered.len() + unrelated_files, "{names:?}");
     assert!(dir.read("out/StatefulSet-rocketmq-broker.yaml").starts_with("---\n# Source: rmq/templates/"));
     assert_eq!((dir.read("out/README.md"), dir.read("out/other.yaml")), ("mine".into(), "kind: Mine\n".into()));
 }

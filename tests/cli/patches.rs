@@ -58,11 +58,12 @@ fn patching_a_job_changes_its_name() {
     let unpatched = "topics: [{name: orders}]\n";
     let patch = "patches: [{target: {component: topics}, merge: {spec: {backoffLimit: 2}}}]\n";
     let args = ["render", "--only", "topics", "-o", "name"];
-    let names =
-        [run_with_values(&args, unpatched).success(), run_with_values(&args, &format!("{unpatched}{patch}")).success()];
-    assert_ne!(names[0], names[1]);
-    let text = run_with_values(&["render", "--only", "topics"], &format!("{unpatched}{patch}")).success();
-    let (_, name) = names[1].trim().rsplit_once('/').unwrap();
+    let patched = format!("{unpatched}{patch}");
+    let name_before = run_with_values(&args, unpatched).success();
+    let name_after = run_with_values(&args, &patched).success();
+    assert_ne!(name_before, name_after);
+    let text = run_with_values(&["render", "--only", "topics"], &patched).success();
+    let (_resource_type, name) = name_after.trim().rsplit_once('/').unwrap();
     assert!(text.contains(&format!("  name: {name}\n")), "{text}");
 }
 

@@ -50,24 +50,21 @@ fn a_third_party_stream_keeps_every_byte() {
 }
 
 #[test]
-fn expanding_a_cluster_leaves_other_documents_unchanged() {
+fn a_cluster_expands_as_in_render_and_other_documents_are_unchanged() {
     let (before, after) = (helm_stream(&[WEB_DEPLOYMENT]), helm_stream(&[WEB_DEPLOYMENT]));
     let text = rmq(["post-render"]).stdin(before.clone() + &helm_stream(&[CLUSTER_DOCUMENT]) + &after).run().success();
     let expanded_cluster = text.strip_prefix(&before).and_then(|text| text.strip_suffix(&after)).expect("both kept");
     let values = TempDir::new().with_file("values.yaml", "broker: {groups: 2}\n");
     let rendered = rmq(["render", "mq", "-n", "prod", "-f", "values.yaml"]).current_dir(values.path()).run().success();
     // Normalize the expected differences: the Helm labels, and the template names in the `# Source:` comments.
-    let actual: String = expanded_cluster
-        .lines()
-        .filter(|line| !line.contains("helm.sh/chart"))
-        .map(|line| line.replace("managed-by: Helm", "managed-by: rmq") + "\n")
-        .map(|line| if line.starts_with("# Source: ") { "# Source: mq/templates/x.yaml\n".to_owned() } else { line })
-        .collect();
-    let expected: String = rendered
-        .lines()
-        .map(|line| if line.starts_with("# Source: ") { "# Source: mq/templates/x.yaml" } else { line })
-        .map(|line| line.to_owned() + "\n")
-        .collect();
+    let normalize_line = |line: &str| {
+        let line = if line.starts_with("# Source: ") { "# Source: mq/templates/x.yaml" } else { line };
+        format!("{line}\n")
+    };
+    let managed_by_rmq = expanded_cluster.replace("managed-by: Helm", "managed-by: rmq");
+    let actual: String =
+        managed_by_rmq.lines().filter(|line| !line.contains("helm.sh/chart")).map(normalize_line).collect();
+    let expected: String = rendered.lines().map(normalize_line).collect();
     assert_eq!(actual, expected);
 }
 
@@ -112,15 +109,20 @@ fn in_helm_4_the_smoke_test_becomes_a_hook_unless_the_chart_has_one() {
     let hook = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: test\n  annotations:\n    helm.sh/hook: test\n    \
                 postrenderer.helm.sh/postrender-filename: mq/templates/tests/t.yaml\n";
     let count = |text: &str, needle: &str| text.matches(needle).count();
-    // Each pair below counts the smoke test Jobs and the test hooks. A subchart's hook does not replace the smoke test.
+    let jobs_and_hooks = |text: &str| (count(text, "kind: Job\n"), count(text, "helm.sh/hook: test\n"));
+
     let alone = rmq(["post-render"]).stdin(helm_stream(&[&annotated])).run().success();
-    assert_eq!((count(&alone, "kind: Job\n"), count(&alone, "helm.sh/hook: test\n")), (1, 1), "{alone}");
+    assert_eq!(jobs_and_hooks(&alone), (1, 1), "{alone}");
     assert_eq!(count(&alone, "postrender-filename: mq/templates/c.yaml\n"), count(&alone, "\nkind: "));
-    let with_hook = rmq(["post-render"]).stdin(helm_stream(&[hook, &annotated])).run().success();
-    assert_eq!((count(&with_hook, "kind: Job\n"), count(&with_hook, "helm.sh/hook: test\n")), (0, 1), "{with_hook}");
+
+    let with_chart_hook = rmq(["post-render"]).stdin(helm_stream(&[hook, &annotated])).run().success();
+    assert_eq!(jobs_and_hooks(&with_chart_hook), (0, 1), "{with_chart_hook}");
+
+    // A subchart's hook does not replace the smoke test.
     let subchart_hook = hook.replace("mq/templates/", "mq/charts/other/templates/");
-    let with_hook = rmq(["post-render"]).stdin(helm_stream(&[&subchart_hook, &annotated])).run().success();
-    assert_eq!((count(&with_hook, "kind: Job\n"), count(&with_hook, "helm.sh/hook: test\n")), (1, 2), "{with_hook}");
+    let with_subchart_hook = rmq(["post-render"]).stdin(helm_stream(&[&subchart_hook, &annotated])).run().success();
+    assert_eq!(jobs_and_hooks(&with_subchart_hook), (1, 2), "{with_subchart_hook}");
+
     let helm_3 = rmq(["post-render"]).stdin(helm_stream(&[CLUSTER_DOCUMENT])).run().success();
     assert_eq!(count(&helm_3, "kind: Job\n"), 0);
 }
@@ -223,6 +225,10 @@ fn config_errors_name_the_config_file() {
         let stderr = call.stdin(WEB_DEPLOYMENT).run().failure();
         assert!(stderr.contains(expected) && stderr.contains("config.yaml:1:"), "{config}: {stderr}");
     }
+}
+
+#[test]
+fn the_config_may_be_wrapped_in_a_post_render_config_object() {
     let wrapped = "apiVersion: rmq.dev/v1alpha1\nkind: PostRenderConfig\nspec: {images: {registry: mirror.local}}\n";
     let dir = TempDir::new().with_file("config.yaml", wrapped);
     let call = rmq(["post-render", "--config", "config.yaml"]).current_dir(dir.path());
@@ -292,17 +298,10 @@ fn two_clusters_cannot_share_a_name_or_a_node_port() {
         }
     }
     // Without node ports, a different name or a different namespace avoids the conflict.
-    rmq(["post-render"])
-        .stdin(from_template("a.yaml", CLUSTER_DOCUMENT) + &from_template("b.yaml", &renamed(CLUSTER_DOCUMENT)))
-        .run()
-        .success();
-    rmq(["post-render"])
-        .stdin(
-            from_template("a.yaml", CLUSTER_DOCUMENT)
-                + &from_template("b.yaml", &CLUSTER_DOCUMENT.replace("prod", "test")),
-        )
-        .run()
-        .success();
+    for second in [renamed(CLUSTER_DOCUMENT), CLUSTER_DOCUMENT.replace("prod", "test")] {
+        let stream = from_template("a.yaml", CLUSTER_DOCUMENT) + &from_template("b.yaml", &second);
+        rmq(["post-render"]).stdin(stream).run().success();
+    }
 }
 
 #[test]

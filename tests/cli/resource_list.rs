@@ -77,18 +77,15 @@ fn a_list_that_needs_no_change_keeps_every_byte() {
 #[test]
 fn expanding_a_cluster_leaves_other_items_unchanged() {
     let (text, results) = post_render(&resource_list(&[WEB_ITEM, CLUSTER_ITEM, SENTINEL_ITEM, LAST_ITEM]));
-    let inner =
-        text.strip_prefix(&resource_list(&[WEB_ITEM, "# about mq\n"])).and_then(|text| text.strip_suffix(LAST_ITEM));
-    let inner = inner.expect("both kept");
-    assert!(inner.starts_with("- apiVersion: v1\n  kind: ServiceAccount\n"), "{inner}");
-    let (objects, annotated) =
-        (inner.matches("\n  kind: ").count(), inner.matches("\n      example.com/team: a\n").count());
+    let after_first_item = text.strip_prefix(&resource_list(&[WEB_ITEM, "# about mq\n"])).expect("both kept");
+    let generated = after_first_item.strip_suffix(LAST_ITEM).expect("both kept");
+    assert!(generated.starts_with("- apiVersion: v1\n  kind: ServiceAccount\n"), "{generated}");
     // The cluster expands to 16 objects, and each inherits the user's annotation.
-    assert!(objects == 16 && annotated >= objects, "{inner}");
+    assert_eq!(generated.matches("\n  kind: ").count(), 16, "{generated}");
+    assert!(generated.matches("\n      example.com/team: a\n").count() >= 16, "{generated}");
+    assert!(!text.contains("RocketMQCluster"));
     // Generated objects must not inherit the kustomize ID and path annotations of the `RocketMQCluster` item.
-    assert!(
-        !text.contains("RocketMQCluster") && !inner.contains("config.k8s.io") && !inner.contains("kubernetes.io/path")
-    );
+    assert!(!generated.contains("config.k8s.io") && !generated.contains("kubernetes.io/path"));
     let expected = "- message: \"expanded: 16 objects: ServiceAccount/mq, ";
     assert!(results.starts_with(expected), "{results}");
     let reference = "  resourceRef:\n    apiVersion: rmq.dev/v1alpha1\n    kind: RocketMQCluster\n    name: mq\n  \
@@ -102,12 +99,12 @@ fn a_list_and_a_stream_expand_to_the_same_objects() {
     let cluster = "apiVersion: rmq.dev/v1alpha1\nkind: RocketMQCluster\nmetadata:\n  name: mq\n  annotations: \
                    {example.com/team: a}\nspec: {console: {enabled: false}}\n";
     let stream = rmq(["post-render"]).stdin(cluster).run().success();
-    let values = |text: &str| -> Vec<serde_json::Value> {
-        let parts = text.split("---\n").filter(|part| !part.trim().is_empty());
-        parts.map(|part| serde_yaml::from_str(part).unwrap()).collect()
+    let parse_documents = |yaml: &str| -> Vec<serde_json::Value> {
+        let documents = yaml.split("---\n").filter(|document| !document.trim().is_empty());
+        documents.map(|document| serde_yaml::from_str(document).unwrap()).collect()
     };
-    let items = values(&text).remove(0)["items"].clone();
-    assert_eq!(items, serde_json::Value::Array(values(&stream)));
+    let list = parse_documents(&text).remove(0);
+    assert_eq!(list["items"], serde_json::Value::Array(parse_documents(&stream)));
 }
 
 #[test]
@@ -152,11 +149,13 @@ fn hardening_treats_list_items_like_documents() {
         for text in ["changed by pass security", "skipped by pass", "PodDisruptionBudget"] {
             assert!(hardened.contains(text), "{name}: {text}: {hardened}");
         }
+        // `harden: true` in the `functionConfig` has the same effect as `--harden`.
         let config = FUNCTION_CONFIG.replace("{images: {registry: mirror.local}}", "{harden: true}");
         let configured = rmq(["post-render"]).stdin(input.clone() + &config).run().success();
         assert_eq!(configured.replace(&config, ""), hardened, "{name}");
-        let single_pass = FUNCTION_CONFIG.replace("{images: {registry: mirror.local}}", "{passes: [security]}");
-        let single_pass = rmq(["post-render"]).stdin(input + &single_pass).run().success();
+        // Only the `security` pass runs: it adds the seccomp profile, but no anti-affinity.
+        let security_config = FUNCTION_CONFIG.replace("{images: {registry: mirror.local}}", "{passes: [security]}");
+        let single_pass = rmq(["post-render"]).stdin(input + &security_config).run().success();
         assert!(
             single_pass.contains("seccompProfile") && !single_pass.contains("podAntiAffinity: {req"),
             "{name}: {single_pass}"
@@ -185,12 +184,14 @@ fn a_local_config_cluster_is_kept_and_its_objects_are_updated() {
         assert_eq!(twice, once);
         assert!(results.contains("expanded: 16 objects"), "{results}");
         // Simulate an object from an earlier run. kustomize or kpt adds the path annotation when it reads the file.
-        let (before, toolbox) = once.split_once("    name: mq-toolbox\n").unwrap();
-        let path = "    annotations:\n      config.kubernetes.io/path: t.yaml\n";
-        let old = [before, "    name: mq-toolbox\n", &toolbox.replacen("    annotations:\n", path, 1)].concat();
-        let old = old.replacen("    replicas: 1\n", "    replicas: 7\n", 1);
-        assert_ne!(old, once);
-        let (regenerated, _) = post_render(&old);
+        let toolbox_name = "    name: mq-toolbox\n";
+        let (before_name, after_name) = once.split_once(toolbox_name).unwrap();
+        let path_annotation = "    annotations:\n      config.kubernetes.io/path: t.yaml\n";
+        let annotated = [before_name, toolbox_name, &after_name.replacen("    annotations:\n", path_annotation, 1)];
+        // The next run must keep the annotation, but revert this edit.
+        let edited = annotated.concat().replacen("    replicas: 1\n", "    replicas: 7\n", 1);
+        assert_ne!(edited, once);
+        let (regenerated, _) = post_render(&edited);
         assert_eq!(regenerated.matches("name: mq-toolbox\n").count(), once.matches("name: mq-toolbox\n").count());
         assert!(
             regenerated.contains("config.kubernetes.io/path: t.yaml") && !regenerated.contains("replicas: 7"),
@@ -203,9 +204,10 @@ fn a_local_config_cluster_is_kept_and_its_objects_are_updated() {
 fn a_cluster_as_function_config_is_expanded_once() {
     let function_config = CLUSTER_ITEM.replace("# about mq\n- ", "functionConfig:\n  ");
     // One expansion has three StatefulSets: the name servers, the controllers and the brokers.
-    for (before, kept) in [(String::new(), ""), (LAST_ITEM.to_owned(), LAST_ITEM)] {
-        let (text, _) = post_render(&resource_list(&[&before, &function_config]));
-        assert!(text.starts_with(&resource_list(&[kept, "- apiVersion: v1\n  kind: ServiceAccount\n"])), "{text}");
+    for existing_items in ["", LAST_ITEM] {
+        let (text, _) = post_render(&resource_list(&[existing_items, &function_config]));
+        let expected_start = resource_list(&[existing_items, "- apiVersion: v1\n  kind: ServiceAccount\n"]);
+        assert!(text.starts_with(&expected_start), "{text}");
         assert_eq!(text.matches("\n  kind: StatefulSet\n").count(), 3, "{text}");
     }
     let (both, _) = post_render(&resource_list(&[CLUSTER_ITEM, &function_config]));
@@ -237,6 +239,10 @@ fn a_failure_returns_the_items_with_an_error_result() {
         assert!(results.contains(&format!("    code: {code}\n")), "{results}");
         assert!(field.is_empty() || results.contains(&format!("    path: {field}\n")), "{results}");
     }
+}
+
+#[test]
+fn a_list_with_invalid_yaml_is_rejected() {
     let broken = resource_list(&[CLUSTER_ITEM, "  - a: [\n"]);
     assert!(rmq(["post-render"]).stdin(broken).run().failure().contains("RMQ001"));
 }
@@ -268,9 +274,10 @@ fn a_config_file_must_match_the_function_config() {
 
 #[test]
 fn a_list_that_cannot_be_edited_in_place_is_reserialized_and_reported() {
-    let anchored =
-        WEB_ITEM.replace("containers: [{", "containers: [&web {") + &LAST_ITEM.replace("last}", "last}, x: *web");
-    let (text, results) = post_render(&resource_list(&[&anchored, FUNCTION_CONFIG]));
+    let with_anchor = WEB_ITEM.replace("containers: [{", "containers: [&web {");
+    let with_alias = LAST_ITEM.replace("last}", "last}, x: *web");
+    let (text, results) = post_render(&resource_list(&[&with_anchor, &with_alias, FUNCTION_CONFIG]));
+    // The container's image is mirrored. The alias `x` is expanded to a copy that keeps the original image.
     assert!(text.contains("image: mirror.local/nginx:1.27") && text.contains("image: nginx:1.27"), "{text}");
     assert!(
         results.contains("reformatted and its comments are lost: the field uses a YAML anchor or alias"),

@@ -52,6 +52,7 @@ fn retention_warning_starts_above_the_rate_stated_in_the_next_steps() {
     assert!(!is_warned("traffic.perSecond=52"));
     assert!(is_warned("traffic.perSecond=53"));
     assert!(!is_warned("traffic.perSecond=104,broker.groups=2"));
+
     let mut sources = rmq::Sources::new();
     let values = [rmq::Input::File(sources.add("values.yaml", "mode: controller"))];
     let manifests = rmq::pipeline::render(&sources, &values, &rmq::RequestedRelease::default(), &[]).value.unwrap();

@@ -196,8 +196,9 @@ fn no_error_message_leaks_a_secret() {
                 let output = rmq(with_stdin_args(&args, format)).stdin(format!("{VALUES}{suffix}")).run();
                 assert!(is_secret_hidden(&output), "{suffix}{}", output.transcript());
                 // The other commands need not detect every error.
-                let must_fail = args == ["render"];
-                assert!(output.code == 2 || !must_fail, "{suffix}{}", output.transcript());
+                if args == ["render"] {
+                    assert_eq!(output.code, 2, "{suffix}{}", output.transcript());
+                }
             }
         }
     }
@@ -228,6 +229,7 @@ fn no_error_in_a_set_expression_leaks_a_secret() {
 
 #[test]
 fn no_report_leaks_a_secret_of_third_party_manifests() {
+    // `post-render` must keep the secret in the manifests on stdout. `--report -` prints the report on stderr.
     for harden in [&[][..], &["--harden"]] {
         for report_format in ["text", "json"] {
             for format in MESSAGE_FORMATS {

@@ -96,10 +96,10 @@ fn colocated_or_unschedulable_pods_give_a_failing_verdict() {
     ] {
         assert_eq!(survives_verdict(values, ""), (1, OUTAGE_VERDICT.to_owned()), "{values}");
     }
-    assert_eq!(
-        survives_verdict(&patch("broker", "{affinity: null}"), ""),
-        (1, format!("{DATA_LOSS_VERDICT}{}", SPREAD_CONDITION.replace("holds only if", "assumes that")))
-    );
+    // Without anti-affinity, one node may hold all brokers. A failing verdict words its condition differently.
+    let condition = SPREAD_CONDITION.replace("holds only if", "assumes that");
+    let colocated_brokers = patch("broker", "{affinity: null}");
+    assert_eq!(survives_verdict(&colocated_brokers, ""), (1, format!("{DATA_LOSS_VERDICT}{condition}")));
     let (_, pinned_report) = run_survives(pinned, "");
     assert!(pinned_report.contains("The worst case is the failure of node1."));
     // Three brokers fit on three nodes. With only two nodes, the third broker is unschedulable.
@@ -122,8 +122,13 @@ fn an_unknown_name_in_the_without_flag_gives_a_conditional_verdict() {
     // Braces in a name must not be treated as a placeholder of the message template.
     let (_, report) = run_survives("{}", "a{}b");
     assert!(report.starts_with("If a{}b fails: producers resume"));
-    let json = rmq(["survives", "-o", "json", "--without", "eu-west-1a,rocketmq-namesrv-0"]).run().stdout;
-    let json: serde_json::Value = serde_json::from_str(&json).unwrap();
+}
+
+/// Each expected line is one assumption: its kind, its subjects, and whether it makes the verdict conditional.
+#[test]
+fn the_json_report_lists_the_assumptions_of_a_conditional_verdict() {
+    let stdout = rmq(["survives", "-o", "json", "--without", "eu-west-1a,rocketmq-namesrv-0"]).run().stdout;
+    let json: serde_json::Value = serde_json::from_str(&stdout).unwrap();
     assert_eq!((&json["conditional"], &json["pauseMeasured"]), (&true.into(), &true.into()));
     let assumptions = json["assumptions"].as_array().unwrap().iter();
     let assumptions: Vec<_> = assumptions
@@ -158,7 +163,10 @@ fn no_verdict_contradicts_a_finding_about_message_loss() {
         survives_verdict(accepted, "rocketmq-namesrv-0"),
         (0, "producers continue, and no broker fails.".to_owned())
     );
+}
 
+#[test]
+fn unsafe_settings_in_manifests_weaken_the_verdict_about_message_loss() {
     let edited = |from, to| include_str!("../data/golden/minimal.yaml").replace(from, to);
     let unclean =
         edited("    scanInactiveMasterInterval=", "    enableElectUncleanMaster=true\n    scanInactiveMasterInterval=");

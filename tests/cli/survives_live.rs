@@ -61,10 +61,12 @@ fn assert_report(input: &str, without: &str, code: i32, expected_texts: &[&str])
     );
 }
 
-/// The three strings place the name servers, controllers and brokers: each `a` is one Pod on `node-a`.
+/// Each letter is the node of one Pod: `abb` puts one Pod on `node-a` and two on `node-b`.
 #[test]
 fn a_node_failure_takes_down_the_pods_on_that_node() {
-    let live = |nodes| append_list(MINIMAL_MANIFESTS, &[pod_items(nodes)]);
+    let live = |[name_servers, controllers, brokers]: [&str; 3]| {
+        append_list(MINIMAL_MANIFESTS, &[pod_items([name_servers, controllers, brokers])])
+    };
     assert_report(&live(["abc", "abc", "abc"]), ANY_NODE, SURVIVES, &[&format!("one node fails: {RESUME_VERDICT}\n")]);
     assert_report(
         &live(["aaa", "abc", "abc"]),

@@ -92,7 +92,9 @@ fn only_a_required_constraint_that_selects_the_pods_spreads_them() {
         json!({"labelSelector": null}),
         json!({"labelSelector": {}}),
         json!({"labelSelector": {"matchLabels": {"app": "other"}}}),
+        // This selector counts the Pods of all components together, so one component may still fill a zone.
         json!({"labelSelector": {"matchLabels": {"app.kubernetes.io/name": "rocketmq"}}}),
+        // The Pod name is unique, so each Pod is counted alone.
         json!({"matchLabelKeys": ["statefulset.kubernetes.io/pod-name"]}),
         json!({"topologyKey": "kubernetes.io/hostname"}),
         json!({"maxSkew": 2}),

@@ -76,16 +76,16 @@ fn help_goes_to_stdout_and_ends_with_examples() {
     assert!(rmq(no_args).run().failure().contains("Usage: rmq"));
 }
 
-/// Flag descriptions follow the style of clap's built-in flags, such as `Print help` for `--help`.
+/// A description must have at least nine characters. The shortest is clap's own `Print help` for `--help`.
 #[test]
 fn every_flag_has_a_description_that_does_not_repeat_its_name() {
     for command in ["render", "init", "images", "completion", "version"] {
         let help = rmq([command, "--help"]).run().success();
         let options = help.split("Options:\n").nth(1).expect("options").split("\n\n").next().expect("a block");
         for line in options.lines() {
-            let (flag, description) = line.trim().rsplit_once("  ").expect("a flag and what it does");
-            let flag = flag.split(['<', ' ']).find(|token| token.starts_with("--")).expect("a long flag");
-            assert!(description.len() > 8 && !description.contains(flag), "{command}: {line}");
+            let (usage, description) = line.trim().rsplit_once("  ").expect("a flag and what it does");
+            let long_flag = usage.split(['<', ' ']).find(|token| token.starts_with("--")).expect("a long flag");
+            assert!(description.len() > 8 && !description.contains(long_flag), "{command}: {line}");
         }
     }
 }

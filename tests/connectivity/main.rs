@@ -42,13 +42,17 @@ fn analyze_connectivity(text: &str) -> Connectivity {
 }
 
 /// Returns three words, such as `yes may no`, for clients in the same namespace, in other namespaces and outside.
-/// Besides `yes` and `no`, a word is `may` (uncertain), `only` (some clients) or `names` (`Verdict::WorksWithNames`).
+/// - `yes`, `no`: clients can or cannot connect.
+/// - `only`: a NetworkPolicy allows only some clients.
+/// - `may`: the result is uncertain.
+/// - `names`: clients can connect once the advertised names resolve.
 fn verdict_summary(connectivity: &Connectivity) -> String {
     let verdict = |position| {
         let answer = connectivity.answer(position);
+        let is_restricted = rmq::output::reach::answer_json(&answer).contains("onlyFrom");
         match answer.reach.verdict {
             Verdict::Fails => "no",
-            _ if rmq::output::reach::answer_json(&answer).contains("onlyFrom") => "only",
+            _ if is_restricted => "only",
             _ if answer.reach.is_unsure => "may",
             Verdict::Works => "yes",
             Verdict::WorksWithNames => "names",

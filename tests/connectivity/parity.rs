@@ -41,8 +41,10 @@ const VALUES_OVERRIDES: &[&str] = &[
     "external: {advertise: name, domain: mq.example.com}",
 ];
 
-/// Each case is (patch, name of the example to patch, expected verdicts). A patch starts with the value of its `target`
-/// key. The three verdicts are for clients in the same namespace, in other namespaces and outside Kubernetes.
+/// Each case is (patch, name of the example to patch, expected verdicts).
+///
+/// The patch omits its leading `target: `, so it reads `TARGET, merge: FIELDS`. The three verdicts are for clients in
+/// the same namespace, in other namespaces and outside Kubernetes.
 const PATCH_CASES: &[(&str, &str, &str)] = &[
     ("{kind: Service, name: rocketmq-namesrv-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "no no no"),
     ("{kind: Service, name: rocketmq-broker-headless}, merge: {spec: {selector: {a: b}}}", "minimal", "no no no"),
@@ -132,11 +134,11 @@ fn comparable_results(connectivity: &Connectivity) -> Vec<String> {
         lines.push(format!("{position:?} {:?} {}", reach.verdict, reach.is_unsure));
         lines.extend(reach.name_servers);
         lines.extend(reach.connections.iter().chain(&reach.grpc).map(|route| format!("{}:{}", route.host, route.port)));
-        for language in ["java", "go", "python"]
-            .map(|name| code::language(name).unwrap())
-            .into_iter()
-            .filter(|_| has_brokers(connectivity))
-        {
+        if !has_brokers(connectivity) {
+            continue;
+        }
+        for name in ["java", "go", "python"] {
+            let language = code::language(name).unwrap();
             let files = code::program(connectivity, language, position).value;
             lines.push(format!("{} {}", language.word, files.is_some()));
         }
@@ -146,50 +148,62 @@ fn comparable_results(connectivity: &Connectivity) -> Vec<String> {
 
 /// Asserts that values and their manifests get the same connectivity result.
 /// Returns whether the values render. If they do not, nothing is compared.
-fn check_parity(values: &str) -> bool {
+fn assert_parity_if_renders(values: &str) -> bool {
     let Some(manifests) = render(values) else { return false };
     let (from_values, from_manifests) = (analyze_connectivity(values), analyze_connectivity(&manifests));
     let (expected, actual) = (comparable_results(&from_values), comparable_results(&from_manifests));
-    // Manifests omit some node and load balancer addresses. For those, only the port must match.
-    let is_placeholder = |line: &&String| line.starts_with("NODE:") || line.starts_with("LOAD-BALANCER:");
-    let name_server_ports: Vec<u32> = (from_values.access.endpoints.iter())
-        .filter_map(|endpoint| {
-            endpoint.outside.as_ref().filter(|_| endpoint.role == Role::NameServer).map(|outside| outside.port)
-        })
-        .collect();
-    // A node port is open on every node, so the two results may name different nodes for a name server.
-    let is_name_server_node_port = |line: &String| {
-        let mut nodes = from_values.access.nodes.iter();
-        nodes.any(|node| name_server_ports.iter().any(|port| *line == format!("{}:{port}", *node.address)))
-    };
     for (expected, actual) in expected.iter().zip(&actual) {
-        let has_same_port = (is_placeholder(&actual) || is_name_server_node_port(actual))
-            && expected.rsplit(':').next() == actual.rsplit(':').next();
-        assert!(expected == actual || has_same_port, "{values}\nvalues:    {expected}\nmanifests: {actual}");
+        let has_same_port = expected.rsplit(':').next() == actual.rsplit(':').next();
+        let differs_only_in_host = has_same_port && host_may_differ(actual, &from_values);
+        assert!(expected == actual || differs_only_in_host, "{values}\nvalues:    {expected}\nmanifests: {actual}");
     }
     assert_eq!(expected.len(), actual.len(), "{values}");
     // Generated clients embed external addresses even for a blocked route. Compare them only if the addresses match.
-    let external_addresses = |connectivity: &Connectivity| -> Vec<String> {
-        let endpoints = addresses(&connectivity.access).into_iter().filter(|address| address.component != "console");
-        endpoints.filter_map(|address| Some(address.node?.address)).collect()
-    };
-    let has_same_external_addresses = || external_addresses(&from_values) == external_addresses(&from_manifests);
-    if has_brokers(&from_values) && expected == actual && has_same_external_addresses() {
-        for position in CLIENT_LOCATIONS {
-            let java_client = |side| code::program(side, code::language("java").unwrap(), position).value;
-            assert_eq!(java_client(&from_values), java_client(&from_manifests), "{values}");
-        }
-        let hosts_lines = |side: &Connectivity| hosts::lines(&side.access, hosts::Os::Linux, hosts::Form::Lines).ok();
-        assert!(hosts_lines(&from_manifests).is_none_or(|text| Some(text) == hosts_lines(&from_values)), "{values}");
+    if has_brokers(&from_values)
+        && expected == actual
+        && external_node_addresses(&from_values) == external_node_addresses(&from_manifests)
+    {
+        assert_same_client_files(&from_values, &from_manifests, values);
     }
     true
+}
+
+/// Returns true if `address`, a `HOST:PORT` derived from manifests, may have another host than the values specify.
+fn host_may_differ(address: &str, from_values: &Connectivity) -> bool {
+    // Manifests omit some node and load balancer addresses, so the host is a placeholder.
+    if address.starts_with("NODE:") || address.starts_with("LOAD-BALANCER:") {
+        return true;
+    }
+    // A node port is open on every node, so the two results may name different nodes for a name server.
+    let access = &from_values.access;
+    let name_servers = access.endpoints.iter().filter(|endpoint| endpoint.role == Role::NameServer);
+    let mut ports = name_servers.filter_map(|endpoint| endpoint.outside.as_ref()).map(|outside| outside.port);
+    ports.any(|port| access.nodes.iter().any(|node| address == format!("{}:{port}", *node.address)))
+}
+
+/// Returns the node addresses at which external clients reach all components except RocketMQ Dashboard.
+fn external_node_addresses(connectivity: &Connectivity) -> Vec<String> {
+    let endpoints = addresses(&connectivity.access).into_iter().filter(|address| address.component != "console");
+    endpoints.filter_map(|endpoint| endpoint.node).map(|node| node.address).collect()
+}
+
+/// Asserts that both results generate the same Java clients, and the same hosts file if the manifests yield one.
+fn assert_same_client_files(from_values: &Connectivity, from_manifests: &Connectivity, values: &str) {
+    for position in CLIENT_LOCATIONS {
+        let java_client = |side: &Connectivity| code::program(side, code::language("java").unwrap(), position).value;
+        assert_eq!(java_client(from_values), java_client(from_manifests), "{values}");
+    }
+    let hosts_lines = |side: &Connectivity| hosts::lines(&side.access, hosts::Os::Linux, hosts::Form::Lines).ok();
+    if let Some(lines) = hosts_lines(from_manifests) {
+        assert_eq!(Some(lines), hosts_lines(from_values), "{values}");
+    }
 }
 
 #[test]
 fn examples_are_reachable_and_agree_with_their_manifests() {
     for example in read_examples() {
         for values in [example.clone(), apply_overrides(&example, &["networkPolicy: {enabled: true}"])] {
-            assert!(check_parity(&values), "{values}");
+            assert!(assert_parity_if_renders(&values), "{values}");
             let verdicts = verdict_summary(&analyze_connectivity(&values));
             assert!(verdicts.starts_with("yes") && !verdicts.contains("may"), "{verdicts}\n{values}");
         }
@@ -199,10 +213,12 @@ fn examples_are_reachable_and_agree_with_their_manifests() {
 #[test]
 fn values_and_manifests_agree_for_each_override() {
     for overlay in VALUES_OVERRIDES {
-        let rendered =
-            ["minimal", "by-address"].map(|name| check_parity(&apply_overrides(&read_example(name), &[overlay])));
+        let mut renders_in_any_example = false;
+        for example in ["minimal", "by-address"] {
+            renders_in_any_example |= assert_parity_if_renders(&apply_overrides(&read_example(example), &[overlay]));
+        }
         // `sourceRanges` is exempt: it applies only to load balancers, which neither example has.
-        assert!(rendered.contains(&true) || overlay.contains("sourceRanges"), "{overlay} never renders");
+        assert!(renders_in_any_example || overlay.contains("sourceRanges"), "{overlay} never renders");
     }
 }
 
@@ -210,15 +226,17 @@ fn values_and_manifests_agree_for_each_override() {
 fn patches_change_the_verdict_for_values() {
     for (patch, name, expected) in PATCH_CASES {
         let values = apply_overrides(&read_example(name), &[&values_with_patch(patch)]);
-        assert!(check_parity(&values), "{patch} does not render");
+        assert!(assert_parity_if_renders(&values), "{patch} does not render");
         assert_eq!(verdict_summary(&analyze_connectivity(&values)), *expected, "{patch}");
     }
-    // This patch moves the first name server to node port 31000. External clients must get the new port.
-    let (node_port_patch, ..) = *PATCH_CASES.iter().find(|(patch, ..)| patch.contains("31000")).unwrap();
+}
+
+#[test]
+fn external_clients_get_a_patched_node_port() {
+    let patch = "{kind: Service, name: rocketmq-namesrv-0}, merge: {spec: {ports: [{port: 9876, nodePort: 31000}]}}";
+    let values = apply_overrides(&read_example("by-address"), &[&values_with_patch(patch)]);
     let [.., outside] = CLIENT_LOCATIONS;
-    let answer =
-        analyze_connectivity(&apply_overrides(&read_example("by-address"), &[&values_with_patch(node_port_patch)]))
-            .answer(outside);
+    let answer = analyze_connectivity(&values).answer(outside);
     assert_eq!(answer.reach.name_servers, ["192.168.1.176:31000", "192.168.1.177:30002", "192.168.1.178:30003"]);
 }
 
@@ -226,7 +244,8 @@ fn patches_change_the_verdict_for_values() {
 fn values_and_manifests_agree_for_load_balancers_without_brokers() {
     let no_brokers = values_with_patch("{kind: StatefulSet, name: rocketmq-broker}, merge: {spec: {replicas: 0}}");
     for overlay in VALUES_OVERRIDES.iter().filter(|overlay| overlay.contains("type: loadBalancer")) {
-        assert!(check_parity(&apply_overrides(&read_example("host-network"), &[overlay, &no_brokers])), "{overlay}");
+        let values = apply_overrides(&read_example("host-network"), &[overlay, &no_brokers]);
+        assert!(assert_parity_if_renders(&values), "{overlay}");
     }
 }
 
@@ -250,6 +269,6 @@ proptest! {
         let patch = patched.map(|(text, ..)| values_with_patch(text));
         let mut overlays: Vec<&str> = overrides;
         overlays.extend(patch.as_deref());
-        check_parity(&apply_overrides(&example, &overlays));
+        assert_parity_if_renders(&apply_overrides(&example, &overlays));
     }
 }

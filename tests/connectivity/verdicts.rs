@@ -55,7 +55,9 @@ fn network_policy_ingress_rules_follow_kubernetes_semantics() {
             "[{from: [{podSelector: {matchLabels: {app: broker}}}, {podSelector: {matchLabels: {mq: user}}}]}]",
             "only no no",
         ),
+        // This rule allows some clients, but blocks the brokers from registering with the name server.
         ("[{from: [{podSelector: {matchLabels: {mq: user}}}]}]", "no no no"),
+        // The manifests do not show whether the next two rules match the cluster's own namespace or Pods.
         ("[{from: [{namespaceSelector: {matchLabels: {team: a}}}]}]", "may may no"),
         ("[{from: [{ipBlock: {cidr: 10.0.0.0/8}}]}]", "may may no"),
         ("[{ports: [{port: 9876}, {port: 10909, endPort: 10912}]}]", "yes yes no"),
@@ -93,9 +95,11 @@ fn network_policies_are_additive_and_apply_only_to_selected_pods() {
             "no no no",
         ),
         (network_policy("p", "{podSelector: {matchLabels: {apps.kubernetes.io/pod-index: '1'}}}"), "may may no"),
+        // Without `policyTypes`, a policy always applies to ingress too, and this one allows none.
         (network_policy("p", "{podSelector: {}, egress: [{}]}"), "no no no"),
         (egress("[{}]"), "yes yes no"),
         (egress("[]"), "no no no"),
+        // The Pods may reach each other, but they also need DNS on port 53.
         (egress("[{to: [{podSelector: {}}]}]"), "no no no"),
         (egress("[{to: [{podSelector: {}}]}, {ports: [{port: 53, protocol: UDP}]}]"), "yes yes no"),
         (
@@ -110,6 +114,7 @@ fn network_policies_are_additive_and_apply_only_to_selected_pods() {
 #[test]
 fn in_cluster_services_and_addresses_are_checked() {
     let cases = [
+        // The unchanged manifests.
         ("brokerId=0", "brokerId=0", "yes yes no"),
         ("  selector: {app: namesrv}", "  selector: {app: nameserver}", "no no no"),
         ("targetPort: 9876", "targetPort: 9877", "no no no"),
@@ -136,7 +141,7 @@ fn in_cluster_services_and_addresses_are_checked() {
     );
 }
 
-/// The three verdicts are for clients in the same namespace, in other namespaces and outside.
+/// Each case is `(old text, new text, verdicts for clients in the same namespace, in other namespaces and outside)`.
 /// The comments `# namesrv` and `# 0` mark the Services of the name server and of broker 0 in the manifests.
 #[test]
 fn routes_from_outside_are_checked() {
@@ -158,6 +163,12 @@ fn routes_from_outside_are_checked() {
     check_verdicts(cases.map(|(old, new, expected)| {
         (format!("{old} -> {new}"), apply_replacements(&exposed, &[(old, &new)]), expected)
     }));
+}
+
+/// Each case is `(ingress rules, verdicts for clients in the same namespace, in other namespaces and outside)`.
+#[test]
+fn network_policies_restrict_routes_through_node_ports() {
+    let exposed = node_port_manifests();
     let cases = [
         ("[{}]", "yes yes yes"),
         ("[{from: [{namespaceSelector: {}}]}]", "may may no"),

@@ -16,10 +16,12 @@ pub(crate) fn parse_to_json(text: &str) -> Value {
     }
 }
 
-/// Returns whether rmq's and CoreDNS' parsers agree. If CoreDNS imports files, rmq must find an `import` or fail.
+/// Returns whether rmq's and CoreDNS' parsers agree.
 pub(crate) fn parsers_agree(text: &str, rmq_result: &Value, coredns_result: &Value) -> bool {
+    // CoreDNS has no result without the imported files. `rmq` must then notice the `import`, or reject the Corefile.
     if coredns_result.as_str() == Some(NEEDS_IMPORTS_RESULT) {
-        return Corefile::parse(text).map_or(true, |corefile| !corefile.imports.is_empty());
+        let Ok(corefile) = Corefile::parse(text) else { return true };
+        return !corefile.imports.is_empty();
     }
     rmq_result == coredns_result
 }

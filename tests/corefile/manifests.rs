@@ -150,22 +150,27 @@ fn a_missing_or_ambiguous_corefile_error_lists_the_objects_found() {
             format!("{other}---\n{}", other.replace("name: other", "name: third")),
             "the input contains 2 Corefiles: ConfigMap kube-system/other; ConfigMap kube-system/third",
         ),
-        // Invalid YAML: any error will do.
-        ("apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: |\n    a\n   b\n".to_owned(), ""),
     ] {
         let errors = extract_corefile(&stream).unwrap_err();
         let first = errors.iter().next().unwrap();
-        assert!(
-            first.message.contains(expected) && (expected.is_empty() || first.help.is_some()),
-            "{stream}: {first:?}"
-        );
+        assert!(first.message.contains(expected) && first.help.is_some(), "{stream}: {first:?}");
     }
     let errors = extract_corefile(custom).unwrap_err();
     let first = errors.iter().next().unwrap();
     assert!(first.help.as_ref().unwrap().contains("rmq coredns custom --distribution aks"), "{first:?}");
     let range = first.location.unwrap().span.range();
     assert_eq!(custom.get(range), Some("coredns-custom"));
-    // Of two Corefiles, only the one in the `coredns` ConfigMap is replaced.
+}
+
+#[test]
+fn invalid_yaml_is_rejected() {
+    let errors = extract_corefile("apiVersion: v1\nkind: ConfigMap\ndata:\n  Corefile: |\n    a\n   b\n").unwrap_err();
+    assert!(errors.iter().next().is_some());
+}
+
+#[test]
+fn of_two_corefiles_only_the_one_in_the_coredns_config_map_is_replaced() {
+    let other = coredns_config_map(COREFILE_BLOCK_SCALAR).replace("name: coredns\n", "name: other\n");
     let stream = format!("{other}---\n{}", coredns_config_map(COREFILE_BLOCK_SCALAR));
     assert!(
         extract_corefile(&stream).unwrap().with("x").unwrap().starts_with(&other),

@@ -82,8 +82,8 @@ fn first_error(report: &Report<String>) -> Option<&Diagnostic> {
 /// Merges into the Corefile `text`. Returns the first error's code and the text at its location, or `None` on success.
 fn merge_error(text: &str, strategy: Strategy) -> Option<(u16, String)> {
     let report = run_merge(&cluster_access("one", "mq.example"), text, MergeAction::Put(strategy));
-    assert!(report.value.is_none() || first_error(&report).is_none());
     let error = first_error(&report)?;
+    assert!(report.value.is_none(), "{error:?}");
     assert!(error.help.is_some(), "{error:?}");
     let excerpt = error.location.and_then(|location| text.get(location.span.range())).unwrap_or_default();
     Some((error.code.number, excerpt.to_owned()))
@@ -156,7 +156,7 @@ fn text_that_is_not_a_corefile_is_quoted_in_the_error() {
 /// Each case is `(Corefile, strategy, code number, text at the error location)`. The codes are 32 `no-corefile`, 33
 /// `server-block-unclear`, 34 `corefile-unseen` (needs a variable) and 38 `strategy-unfit`.
 #[test]
-fn an_ambiguous_server_block_is_rejected() {
+fn a_corefile_without_one_suitable_server_block_is_rejected() {
     let two_ports =
         "a:1053 {\n errors\n}\n.:53 {\n kubernetes cluster.local\n}\n.:5353 {\n kubernetes cluster.local\n}\n";
     for (text, strategy, code, location) in [
@@ -173,7 +173,7 @@ fn an_ambiguous_server_block_is_rejected() {
     ] {
         assert_eq!(merge_error(text, strategy), Some((code, location.to_owned())), "{text}");
     }
-    // An explicit port selects one of the two `.` server blocks.
+    // An explicit port selects one of the two `.` server blocks: the managed block is inserted after `.:5353`.
     let report = merge::merge(
         &cluster_access("one", ""),
         two_ports,
@@ -240,6 +240,7 @@ fn a_missing_final_newline_is_preserved() {
             assert!(!merged.ends_with('\n') && remove_block(&cluster, &merged) == text, "{strategy:?} {merged:?}");
         }
     }
+    // The loop skips rejected merges, so check that a missing final newline is not a reason for rejection.
     assert!(merge_block(&cluster_access("one", ""), ".:53 {\n    errors\n}", Strategy::Zone).is_some());
     assert!(merge_block(&cluster_access("one", ""), ".:53\nerrors", Strategy::Hosts).is_some());
 }

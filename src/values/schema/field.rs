@@ -210,9 +210,9 @@ pub fn nested_fields_at(mut fields: Fields, path: &[impl AsRef<str>]) -> Option<
     while let Some(step) = steps.next() {
         let field = find(fields, step.as_ref())?;
         fields = field.kind.nested_fields()?;
-        // The step after a `Table` is a user-chosen key. Skip it; a path that ends before it has no fixed fields.
-        if matches!(field.kind, Kind::Table { .. }) && steps.next().is_none() {
-            return None;
+        if matches!(field.kind, Kind::Table { .. }) {
+            // The step after a `Table` is a user-chosen key. Skip it; a path that ends before it has no fixed fields.
+            let _user_key = steps.next()?;
         }
     }
     Some(fields)

@@ -9,10 +9,11 @@ use crate::yaml::{Entry, Mapping, Node, Value};
 /// A `null` in `overlay` replaces the old value and stays in the tree. The `defaults` module interprets it later.
 pub(crate) fn merge(base: &mut Mapping, overlay: Mapping) {
     for entry in overlay {
-        match (base.get_mut(&entry.key).map(|existing| &mut existing.value.value), entry.value.value) {
-            (Some(Value::Mapping(existing)), Value::Mapping(overlay)) => merge(existing, overlay),
-            // Insert the overlay's entry unchanged. It is reassembled because the `match` moved its value out.
-            (_, value) => base.insert(Entry { value: Node { value, ..entry.value }, ..entry }),
+        let Entry { key, key_location, value: Node { value: overlay_value, location } } = entry;
+        let base_value = base.get_mut(&key).map(|base_entry| &mut base_entry.value.value);
+        match (base_value, overlay_value) {
+            (Some(Value::Mapping(base_child)), Value::Mapping(overlay_child)) => merge(base_child, overlay_child),
+            (_, value) => base.insert(Entry { key, key_location, value: Node { value, location } }),
         }
     }
 }
@@ -24,19 +25,20 @@ pub(crate) fn empty_key_warnings(base: &Mapping, overlay: &Mapping, path: &str) 
     for entry in overlay {
         let Some(existing) = base.get(&entry.key) else { continue };
         let path = join(path, &entry.key);
-        match (&existing.value.value, &entry.value.value) {
-            (Value::Mapping(base), Value::Mapping(overlay)) => {
-                diagnostics.extend(empty_key_warnings(base, overlay, &path));
-            }
-            // An empty mapping has no values to lose.
-            (Value::Mapping(base), _) if base.is_empty() => {}
-            (base, _) if *base != Value::Null && entry.value.is_omitted() => {
-                let message = msg!("`{}` is empty, which unsets the values from earlier files", path);
-                let warning = Diagnostic::warning(code::CONTRADICTION, message).at(entry.key_location).path(path);
-                let help = "remove this line to keep those values, or set the key to `null` to unset them explicitly";
-                diagnostics.push(warning.label(existing.key_location, "these values are discarded").help(help));
-            }
-            _ => {}
+        let has_values_to_lose = match &existing.value.value {
+            Value::Null => false,
+            Value::Mapping(children) => !children.is_empty(),
+            _ => true,
+        };
+        if let Some(base_child) = existing.value.as_mapping()
+            && let Some(overlay_child) = entry.value.as_mapping()
+        {
+            diagnostics.extend(empty_key_warnings(base_child, overlay_child, &path));
+        } else if has_values_to_lose && entry.value.is_omitted() {
+            let message = msg!("`{}` is empty, which unsets the values from earlier files", path);
+            let warning = Diagnostic::warning(code::CONTRADICTION, message).at(entry.key_location).path(path);
+            let help = "remove this line to keep those values, or set the key to `null` to unset them explicitly";
+            diagnostics.push(warning.label(existing.key_location, "these values are discarded").help(help));
         }
     }
     diagnostics

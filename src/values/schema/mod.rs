@@ -36,10 +36,8 @@ pub fn read<T: DeserializeOwned>(fields: Fields, tree: &Node, sources: &Sources)
     let mut tree = tree.clone();
     unquote(fields, &mut tree);
     let diagnostics = validate::validate(fields, &tree, sources);
-    Report::ok(())
-        .prepend(diagnostics)
-        .fail_on_errors()
-        .try_map(|()| decode(&defaults::section_with_defaults(fields, Some(&tree))))
+    let validated = Report::ok(()).prepend(diagnostics).fail_on_errors();
+    validated.try_map(|()| decode(&defaults::section_with_defaults(fields, Some(&tree))))
 }
 
 /// Deserializes a tree that has been validated and filled in with defaults.

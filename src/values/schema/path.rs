@@ -43,7 +43,9 @@ pub(crate) fn walk<'a>(root: &'a Node, path: &str) -> PathLookup<'a> {
 /// Returns the child that a key or list index selects. For a mapping, also returns the child's entry.
 fn child_at_segment<'a>(node: &'a Node, segment: &str) -> Option<(&'a Node, Option<&'a Entry>)> {
     if let Some(items) = node.as_sequence() {
-        return Some((items.get(segment.parse::<usize>().ok()?)?, None));
+        let index: usize = segment.parse().ok()?;
+        let item = items.get(index)?;
+        return Some((item, None));
     }
     let entry = node.as_mapping()?.get(segment)?;
     Some((&entry.value, Some(entry)))

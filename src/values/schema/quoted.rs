@@ -12,15 +12,15 @@ pub(super) const BOOLEAN_PATTERN: &str =
 pub(super) const INTEGER_PATTERN: &str = "^(0|-?[1-9][0-9]{0,17})$";
 
 /// Converts quoted numbers and booleans to the types of their fields, recursively.
-pub(crate) fn unquote(fields: Fields, mapping: &mut Node) {
-    let Value::Mapping(mapping) = &mut mapping.value else { return };
+pub(crate) fn unquote(fields: Fields, section: &mut Node) {
+    let Value::Mapping(mapping) = &mut section.value else { return };
     for entry in mapping {
         let Some(field) = find(fields, &entry.key) else { continue };
         match (&field.kind, &mut entry.value.value) {
             (Kind::Section(nested), _) => unquote(nested, &mut entry.value),
             (Kind::Rows(nested), Value::Sequence(rows)) => rows.iter_mut().for_each(|row| unquote(nested, row)),
-            (Kind::Table { fields, .. }, Value::Mapping(rows)) => {
-                rows.iter_mut().for_each(|row| unquote(fields, &mut row.value));
+            (Kind::Table { fields: nested, .. }, Value::Mapping(rows)) => {
+                rows.iter_mut().for_each(|row| unquote(nested, &mut row.value));
             }
             (Kind::Object(fragment) | Kind::Objects(fragment), _) => {
                 schema::unquote(&mut entry.value, fragment.as_str());

@@ -103,9 +103,11 @@ impl Masker {
     fn mask_untyped_items(&mut self, items: &mut [Node]) {
         let mut follows_secret_option = false;
         for item in items {
-            let option = item.as_str().filter(|text| text.starts_with('-') && !text.contains('='));
-            let is_secret_option = option.is_some_and(is_secret_name);
-            if follows_secret_option && option.is_none() {
+            // An option such as `--password`, whose value, if any, is the next item.
+            let bare_option = item.as_str().filter(|text| text.starts_with('-') && !text.contains('='));
+            let is_secret_option = bare_option.is_some_and(is_secret_name);
+            let is_secret_argument = follows_secret_option && bare_option.is_none();
+            if is_secret_argument {
                 self.mask_all(item);
             } else {
                 self.mask_untyped(item);
@@ -114,7 +116,10 @@ impl Masker {
         }
     }
 
-    /// Masks the value of a mapping entry that has no field definition. The key decides how much of it is secret.
+    /// Masks the value of a mapping entry that has no field definition.
+    ///
+    /// If the key looks like a secret's name, the whole value is masked, unless it only refers to a Secret. A list of
+    /// name-value pairs, such as `env`, is masked like a secret field. Any other value is searched for nested secrets.
     fn mask_untyped_entry(&mut self, key: &str, node: &mut Node) {
         let is_secret = is_secret_name(key);
         match &mut node.value {
@@ -155,7 +160,8 @@ fn mask_free_text(node: &mut Node) {
         Value::Mapping(mapping) => mapping.iter_mut().for_each(|entry| mask_free_text(&mut entry.value)),
         Value::Sequence(items) => items.iter_mut().for_each(mask_free_text),
         Value::String(text) => {
-            *text = FreeTextMasker { public_words: Vec::new(), is_public_config_key: |_| false }.mask_text(text);
+            let strict_masker = FreeTextMasker { public_words: Vec::new(), is_public_config_key: |_| false };
+            *text = strict_masker.mask_text(text);
         }
         _ => {}
     }

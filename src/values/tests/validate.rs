@@ -25,9 +25,14 @@ pub(super) fn formatted_findings(text: &str) -> Vec<String> {
     let report = load(&sources, &inputs);
     assert_eq!(report.value.is_some(), !report.diagnostics.has_errors(), "{text}");
     let format_line = |diagnostic: &Diagnostic| {
-        let position =
-            diagnostic.location.and_then(|location| Some(sources.get(location.source)?.position(location.span.start)));
-        let position = position.map_or_else(|| "-".to_owned(), |start| format!("{}:{}", start.line, start.column));
+        let position = if let Some(location) = diagnostic.location
+            && let Some(source) = sources.get(location.source)
+        {
+            let start = source.position(location.span.start);
+            format!("{}:{}", start.line, start.column)
+        } else {
+            "-".to_owned()
+        };
         let help = diagnostic.help.as_deref().unwrap_or_else(|| panic!("no help: {}", diagnostic.message));
         format!("{} {position} {} | {help}", diagnostic.code, diagnostic.message)
     };
@@ -246,8 +251,8 @@ fn rocketmq_cluster_document_yields_metadata_and_values() {
     let diagnostics = formatted_findings(text);
     assert_eq!(diagnostics.len(), 1);
     assert!(diagnostics[0].starts_with("RMQ017 7:3 `metadata.uid` is ignored"), "{diagnostics:?}");
-    let wrong = formatted_findings(&text.replace("a: b", "a: 1"));
-    assert!(wrong[0].starts_with("RMQ011 6:15 `metadata.labels[a]` is an integer"), "{wrong:?}");
+    let integer_label = formatted_findings(&text.replace("a: b", "a: 1"));
+    assert!(integer_label[0].starts_with("RMQ011 6:15 `metadata.labels[a]` is an integer"), "{integer_label:?}");
 }
 
 #[test]
@@ -267,7 +272,7 @@ fn values_in_messages_are_truncated_and_escaped() {
 }
 
 #[test]
-fn values_have_source_locations() {
+fn loaded_values_know_their_locations_and_whether_they_are_set() {
     let mut sources = Sources::new();
     let file = sources.add("values.yaml", "broker:\n  config:\n    flushDiskType: X\nnodes:\n- name: a\n");
     let set = sources.add("--set[0]", "nodes[0].address=10.0.0.1,namesrv.port=null");
@@ -277,6 +282,7 @@ fn values_have_source_locations() {
     };
     assert_eq!(slice(loaded.location("broker.config.flushDiskType")).as_deref(), Some("X"));
     assert_eq!(slice(loaded.key_location("broker.config.flushDiskType")).as_deref(), Some("flushDiskType"));
+    // An unset key falls back to its nearest ancestor that is set.
     assert_eq!(slice(loaded.key_location("broker.config.absent")).as_deref(), Some("config"));
     assert_eq!(slice(loaded.location("nodes[0].address")).as_deref(), Some("10.0.0.1"));
     assert_eq!(loaded.location("nodes[0].address").map(|at| at.source), Some(set));

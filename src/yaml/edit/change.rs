@@ -53,7 +53,9 @@ impl Change {
     pub fn apply(&self, node: &mut Node) -> Result<(), CannotEdit> {
         match self {
             Self::Set(path, value) => {
-                path.steps().iter().try_fold(node, child_or_insert).map(|old| old.clone_from(value))
+                let target = path.steps().iter().try_fold(node, child_or_insert)?;
+                target.clone_from(value);
+                Ok(())
             }
             // The range that `splice` replaces is relative to the item at `path`: `0..0` is before it, `1..1` after it.
             Self::Insert(path, value) => splice(node, path, 0..0, std::slice::from_ref(value)),
@@ -88,7 +90,8 @@ pub(super) fn wrap_in_collection(step: Step, value: Node) -> Node {
     }
 }
 
-/// Returns the child at `step`, inserting null if it is missing.
+/// Returns the child at `step`, inserting null if it is missing. A null `node` first becomes an empty collection.
+/// Fails if `node` has another type, or if the index would leave a gap in the list.
 fn child_or_insert<'a>(node: &'a mut Node, step: &Step) -> Result<&'a mut Node, CannotEdit> {
     if node.value == Value::Null {
         node.value = match step {
@@ -117,26 +120,29 @@ fn child_or_insert<'a>(node: &'a mut Node, step: &Step) -> Result<&'a mut Node, 
 /// Replaces a range of list items with `items`. `path` ends with a list index, and `replaced` is relative to that
 /// index: `0..1` replaces the item, and `0..0` inserts before it.
 fn splice(node: &mut Node, path: &FieldPath, replaced: Range<usize>, items: &[Node]) -> Result<(), CannotEdit> {
-    let mut parent = path.clone();
-    let Some(Step::Index(index)) = parent.pop() else { return Err(CannotEdit::NoSuchPlace) };
-    match node.at_mut(&parent).map(|parent| &mut parent.value) {
-        Some(Value::Sequence(list)) if index.saturating_add(replaced.end) <= list.len() => {
-            list.splice(index + replaced.start..index + replaced.end, items.iter().cloned());
-            Ok(())
-        }
-        _ => Err(CannotEdit::NoSuchPlace),
+    let mut list_path = path.clone();
+    let Some(Step::Index(index)) = list_path.pop() else { return Err(CannotEdit::NoSuchPlace) };
+    let list_node = node.at_mut(&list_path).ok_or(CannotEdit::NoSuchPlace)?;
+    let Value::Sequence(list) = &mut list_node.value else { return Err(CannotEdit::NoSuchPlace) };
+    let end = index.saturating_add(replaced.end);
+    if end > list.len() {
+        return Err(CannotEdit::NoSuchPlace);
     }
+    list.splice(index + replaced.start..end, items.iter().cloned());
+    Ok(())
 }
 
 /// Removes the value at `path`, if it exists. The root cannot be removed, so it becomes null.
 fn remove(node: &mut Node, path: &FieldPath) {
-    let mut parent = path.clone();
-    let step = parent.pop();
-    let Some(parent) = node.at_mut(&parent) else { return };
+    let mut parent_path = path.clone();
+    let Some(step) = parent_path.pop() else {
+        node.value = Value::Null;
+        return;
+    };
+    let Some(parent) = node.at_mut(&parent_path) else { return };
     match (&mut parent.value, step) {
-        (Value::Mapping(mapping), Some(Step::Key(key))) => drop(mapping.remove(&key)),
-        (Value::Sequence(items), Some(Step::Index(index))) if index < items.len() => drop(items.remove(index)),
-        (value, None) => *value = Value::Null,
+        (Value::Mapping(mapping), Step::Key(key)) => drop(mapping.remove(&key)),
+        (Value::Sequence(items), Step::Index(index)) if index < items.len() => drop(items.remove(index)),
         _ => {}
     }
 }

@@ -10,11 +10,13 @@ pub fn diff(before: &Node, after: &Node) -> Vec<Change> {
     changes
 }
 
-/// Appends to `changes` what turns `before` into `after`, the values at `path`. Recurses into mappings, and into lists
-/// that did not shrink. Any other difference replaces the whole value.
+/// Appends to `changes` what turns `before` into `after`, the values at `path`. Recurses into mappings and lists.
+/// Replaces the whole value if its type changes, a mapping becomes empty, or a list was empty or shrinks.
 fn collect_changes(before: &Node, after: &Node, path: &FieldPath, changes: &mut Vec<Change>) {
+    if before.is_same(after) {
+        return;
+    }
     match (&before.value, &after.value) {
-        _ if before.is_same(after) => {}
         (Value::Mapping(old), Value::Mapping(new)) if !new.is_empty() => {
             for entry in old.iter().filter(|entry| new.get(&entry.key).is_none()) {
                 changes.push(Change::Remove(path.clone().key(&entry.key)));

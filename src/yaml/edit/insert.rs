@@ -15,8 +15,9 @@ pub(super) fn plan_insertion(
     let target = tree.resolve(parent_steps)?;
     let parent = target.node;
     let is_flow_root = parent.is_flow && parent_steps.is_empty();
+    let must_stay_flow = target.is_in_flow || is_flow_root;
     // An empty parent is rewritten in block style, unless the surrounding document uses flow style.
-    if parent.children.is_empty() && !target.is_in_flow && !is_flow_root {
+    if parent.children.is_empty() && !must_stay_flow {
         return set::replace_value(tree, &target, &change::wrap_in_collection(step.clone(), value.clone()));
     }
     // Lists have no keys, and scanning a long one for every appended item would take quadratic time.
@@ -33,7 +34,8 @@ pub(super) fn plan_insertion(
         return Ok(vec![flow_insertion_edit(parent, step, value, index)]);
     }
     let first_entry = tree.entry_position(parent, 0)?;
-    let (mut entry, indent) = (String::new(), " ".repeat(first_entry.column));
+    let indent = " ".repeat(first_entry.column);
+    let mut entry = String::new();
     match step {
         Step::Key(name) => write::push_entry(&mut entry, name, value, first_entry.column),
         Step::Index(_) => write::push_items(&mut entry, std::slice::from_ref(value), first_entry.column),
@@ -54,9 +56,14 @@ fn flow_insertion_edit(parent: &SyntaxNode, step: &Step, value: &Node, index: us
     }
     text.push_str(&write::flow(value));
     let after_bracket = parent.range.start + 1;
-    match index.checked_sub(1).and_then(|previous_index| parent.children.get(previous_index)) {
+    if parent.children.is_empty() {
+        // Replace any whitespace between the brackets.
+        let closing_bracket = parent.range.end.saturating_sub(1);
+        return (after_bracket..closing_bracket, text);
+    }
+    let previous_sibling = index.checked_sub(1).and_then(|previous_index| parent.children.get(previous_index));
+    match previous_sibling {
         Some(previous) => (previous.range.end..previous.range.end, format!(", {text}")),
-        None if parent.children.is_empty() => (after_bracket..parent.range.end.saturating_sub(1), text),
         None => (after_bracket..after_bracket, format!("{text}, ")),
     }
 }
@@ -78,7 +85,8 @@ pub(super) fn plan_splice(
     let target = tree.resolve(steps)?;
     let (parent, index) = target.parent.ok_or(CannotEdit::NoSuchPlace)?;
     if target.is_in_flow {
-        let (range, text) = (&target.node.range, items.iter().map(write::flow).collect::<Vec<_>>().join(", "));
+        let range = &target.node.range;
+        let text = items.iter().map(write::flow).collect::<Vec<_>>().join(", ");
         return Ok(vec![match mode {
             SpliceMode::Replace => (range.clone(), text),
             SpliceMode::InsertAfter => (range.end..range.end, format!(", {text}")),

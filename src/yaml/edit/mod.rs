@@ -78,13 +78,12 @@ pub fn plan(text: &str, change: &Change) -> Result<Vec<Edit>, CannotEdit> {
         return Ok(Vec::new());
     }
     let tree = SyntaxTree::read(text)?;
+    let round_trips = |edits: &[Edit]| parse_document(&apply(text, edits)).is_ok_and(|after| after.is_same(&expected));
     // `NotReadBack` means a failed round trip: the edited text does not parse to `expected`.
     let mut last_error = CannotEdit::NotReadBack;
     for strategy in [EditStrategy::Preferred, EditStrategy::Fallback] {
         match edits_for_change(&tree, change, &before, strategy) {
-            Ok(edits) if parse_document(&apply(text, &edits)).is_ok_and(|after| after.is_same(&expected)) => {
-                return Ok(edits);
-            }
+            Ok(edits) if round_trips(&edits) => return Ok(edits),
             Ok(_) => last_error = CannotEdit::NotReadBack,
             Err(error) => last_error = error,
         }
@@ -98,20 +97,24 @@ pub fn plan(text: &str, change: &Change) -> Result<Vec<Edit>, CannotEdit> {
 ///
 /// Fails at the first change that cannot be made in place. The caller must then reserialize the changed tree.
 pub fn apply_changes(text: &str, changes: &[Change]) -> Result<String, CannotEdit> {
-    let (first_half, second_half) = match changes {
-        [] => return Ok(text.to_owned()),
-        [change] => return Ok(apply(text, &plan(text, change)?)),
-        changes => changes.split_at(changes.len() / 2),
-    };
+    if changes.is_empty() {
+        return Ok(text.to_owned());
+    }
+    if let [change] = changes {
+        let edits = plan(text, change)?;
+        return Ok(apply(text, &edits));
+    }
     // First try to plan all changes against the original text: few changes depend on earlier ones.
     let before = parse_document(text)?;
     let mut expected = before.clone();
     changes.iter().try_for_each(|change| change.apply(&mut expected))?;
-    match plan_batch(text, &before, changes, &expected) {
-        Some(edits) => Ok(apply(text, &edits)),
-        // Some changes depend on earlier ones. Apply the two halves in turn.
-        None => apply_changes(&apply_changes(text, first_half)?, second_half),
+    if let Some(edits) = plan_batch(text, &before, changes, &expected) {
+        return Ok(apply(text, &edits));
     }
+    // Some changes depend on earlier ones. Apply the two halves in turn.
+    let (first_half, second_half) = changes.split_at(changes.len() / 2);
+    let after_first_half = apply_changes(text, first_half)?;
+    apply_changes(&after_first_half, second_half)
 }
 
 /// Returns the edits that apply all changes to a document. `before` is the parsed `text`, and `expected` is the tree
@@ -129,7 +132,8 @@ pub fn plan_all(text: &str, before: &Node, changes: &[Change], expected: &Node) 
     }
     // Some changes depend on earlier ones. Apply the two halves in turn, and return the overall difference as one edit.
     let (first_half, second_half) = changes.split_at(changes.len() / 2);
-    let after = apply_changes(&apply_changes(text, first_half)?, second_half)?;
+    let after_first_half = apply_changes(text, first_half)?;
+    let after = apply_changes(&after_first_half, second_half)?;
     if !parse_document(&after)?.is_same(expected) {
         return Err(CannotEdit::NotReadBack);
     }
@@ -141,17 +145,11 @@ pub fn plan_all(text: &str, before: &Node, changes: &[Change], expected: &Node) 
 /// The path of each `Set` is cut after its first missing key or index. If several `Set` changes then have the same
 /// path, they are merged.
 fn coalesce_changes(before: &Node, changes: &[Change], expected: &Node) -> Vec<Change> {
-    let make_independent = |change: &Change| match change {
-        Change::Set(path, value) => append_as_insert(before, path, value).unwrap_or_else(|| {
-            let (path, value) = hoist_to_missing_step(before, path, value);
-            Change::Set(path, value)
-        }),
-        _ => change.clone(),
-    };
     let mut merged: Vec<Change> = Vec::new();
     let mut index_by_path: BTreeMap<String, usize> = BTreeMap::new();
-    for change in changes.iter().map(make_independent) {
-        let earlier_change = index_by_path.get(&change.path().to_string()).and_then(|index| merged.get_mut(*index));
+    for change in changes.iter().map(|change| make_independent(before, change)) {
+        let path = change.path().to_string();
+        let earlier_change = index_by_path.get(&path).and_then(|index| merged.get_mut(*index));
         if matches!(change, Change::Set(..))
             && let Some(Change::Set(_, earlier_value)) = earlier_change
             && let Some(final_value) = expected.at(change.path())
@@ -159,72 +157,96 @@ fn coalesce_changes(before: &Node, changes: &[Change], expected: &Node) -> Vec<C
             // Two changes set the same path. Keep only the earlier one, and give it the final value.
             earlier_value.clone_from(final_value);
         } else {
-            index_by_path.insert(change.path().to_string(), merged.len());
+            index_by_path.insert(path, merged.len());
             merged.push(change);
         }
     }
     merged
 }
 
+/// Rewrites a `Set` so that it relies only on collections that exist in `before`. Other changes are returned unchanged.
+fn make_independent(before: &Node, change: &Change) -> Change {
+    let Change::Set(path, value) = change else { return change.clone() };
+    if let Some(insertion) = append_as_insert(before, path, value) {
+        return insertion;
+    }
+    let (target, nested_value) = hoist_to_missing_step(before, path, value);
+    Change::Set(target, nested_value)
+}
+
 /// Turns an append into an insertion at the list's original end, so that it does not depend on earlier appends. Returns
 /// `None` if setting `path` does not append to a list in `before`.
 fn append_as_insert(before: &Node, path: &FieldPath, value: &Node) -> Option<Change> {
-    let mut list = path.clone();
-    let Some(Step::Index(index)) = list.pop() else { return None };
-    let length = before.at(&list)?.as_sequence()?.len();
-    (index >= length).then(|| Change::Insert(list.index(length), value.clone()))
+    let mut list_path = path.clone();
+    let Some(Step::Index(index)) = list_path.pop() else { return None };
+    let original_len = before.at(&list_path)?.as_sequence()?.len();
+    if index < original_len {
+        return None;
+    }
+    Some(Change::Insert(list_path.index(original_len), value.clone()))
 }
 
 /// Plans all changes against the same text. Returns `None` if that fails or the result does not parse to `expected`.
 fn plan_batch(text: &str, before: &Node, changes: &[Change], expected: &Node) -> Option<Vec<Edit>> {
     let tree = SyntaxTree::read(text).ok()?;
     let mut edits_with_depth: Vec<(Edit, usize)> = Vec::new();
-    let has_effect = |change: &Change| match change {
-        Change::Set(path, value) => !before.at(path).is_some_and(|old| old.is_same(value)),
-        _ => true,
-    };
-    for change in coalesce_changes(before, changes, expected).into_iter().filter(has_effect) {
+    for change in coalesce_changes(before, changes, expected) {
+        if let Change::Set(path, value) = &change
+            && before.at(path).is_some_and(|old| old.is_same(value))
+        {
+            continue;
+        }
         let depth = change.path().steps().len();
-        edits_with_depth.extend(
-            edits_for_change(&tree, &change, before, EditStrategy::Preferred)
-                .ok()?
-                .into_iter()
-                .map(|edit| (edit, depth)),
-        );
+        let edits = edits_for_change(&tree, &change, before, EditStrategy::Preferred).ok()?;
+        edits_with_depth.extend(edits.into_iter().map(|edit| (edit, depth)));
     }
-    // At the same offset, an insertion into an inner collection precedes an insertion into an outer one.
+    let edits = sort_edits(&edits_with_depth);
+    if has_overlap(&edits) {
+        return None;
+    }
+    let after = parse_document(&apply(text, &edits)).ok()?;
+    after.is_same(expected).then_some(edits)
+}
+
+/// Sorts edits by range. Of two insertions at the same offset, the one into the more deeply nested collection is first.
+fn sort_edits(edits_with_depth: &[(Edit, usize)]) -> Vec<Edit> {
     let sort_keys = edits_with_depth.iter().map(|((range, _), depth)| [range.start, range.end, usize::MAX - depth]);
-    let edits: Vec<Edit> = sorted_indexes(sort_keys)
-        .into_iter()
-        .filter_map(|index| edits_with_depth.get(index))
-        .map(|(edit, _)| edit.clone())
-        .collect();
-    let is_disjoint = |pair: &[Edit]| match pair {
-        [(left, _), (right, _)] => left.end <= right.start && (left != right || left.is_empty()),
-        _ => true,
-    };
-    let round_trips = || parse_document(&apply(text, &edits)).is_ok_and(|after| after.is_same(expected));
-    (edits.windows(2).all(is_disjoint) && round_trips()).then_some(edits)
+    let sorted = sorted_indexes(sort_keys).into_iter().filter_map(|index| edits_with_depth.get(index));
+    sorted.map(|(edit, _depth)| edit.clone()).collect()
+}
+
+/// Returns true if two neighbouring edits replace the same text. Several insertions at one offset do not overlap.
+fn has_overlap(sorted_edits: &[Edit]) -> bool {
+    sorted_edits.windows(2).any(|pair| matches!(pair, [(left, _), (right, _)] if left.end > right.start))
 }
 
 /// Returns a single edit that turns `before` into `after`. It replaces the text between their common prefix and suffix.
 fn single_diff_edit(before: &str, after: &str) -> Edit {
-    let same = |(a, b): &(char, char)| a == b;
-    let prefix_len: usize = before.chars().zip(after.chars()).take_while(same).map(|(a, _)| a.len_utf8()).sum();
-    let (old, new) = (before.get(prefix_len..).unwrap_or_default(), after.get(prefix_len..).unwrap_or_default());
-    let suffix_len: usize = old.chars().rev().zip(new.chars().rev()).take_while(same).map(|(a, _)| a.len_utf8()).sum();
-    let new = new.get(..new.len() - suffix_len).unwrap_or_default();
-    (prefix_len..before.len() - suffix_len, new.to_owned())
+    let prefix_len = common_byte_len(before.chars(), after.chars());
+    let old_rest = before.get(prefix_len..).unwrap_or_default();
+    let new_rest = after.get(prefix_len..).unwrap_or_default();
+    let suffix_len = common_byte_len(old_rest.chars().rev(), new_rest.chars().rev());
+    let replacement = new_rest.get(..new_rest.len() - suffix_len).unwrap_or_default();
+    (prefix_len..before.len() - suffix_len, replacement.to_owned())
 }
 
-/// Applies edits to a text, skipping any edit that overlaps an earlier one.
+/// Returns the UTF-8 length of the leading characters that are equal in both sequences.
+fn common_byte_len(left: impl Iterator<Item = char>, right: impl Iterator<Item = char>) -> usize {
+    left.zip(right).take_while(|(a, b)| a == b).map(|(ch, _)| ch.len_utf8()).sum()
+}
+
+/// Applies edits to a text in range order. Skips an edit that is out of bounds or overlaps an earlier one.
 pub fn apply(text: &str, edits: &[Edit]) -> String {
     // Sort by range. `sorted_indexes` takes three sort keys; the third is unused.
     let order = sorted_indexes(edits.iter().map(|(range, _)| [range.start, range.end, 0]));
     let mut out = String::with_capacity(text.len() + edits.iter().map(|(_, new)| new.len()).sum::<usize>());
     let mut offset = 0;
     let sorted = order.into_iter().filter_map(|index| edits.get(index));
-    for (range, new) in sorted.filter(|(range, _)| range.end <= text.len()) {
+    for (range, new) in sorted {
+        if range.end > text.len() {
+            continue;
+        }
+        // If the edit overlaps the previous one, `range.start` is less than `offset` and there is no such slice.
         let Some(kept) = text.get(offset..range.start) else { continue };
         out.push_str(kept);
         out.push_str(new);
@@ -258,9 +280,13 @@ fn edits_for_change(
     let steps = change.path().steps();
     match change {
         Change::Set(path, value) => {
-            let (path, value) = hoist_to_missing_step(before, path, value);
-            let planner = if before.at(&path).is_some() { set::plan_replacement } else { insert::plan_insertion };
-            planner(tree, path.steps(), &value, strategy)
+            // If parents are missing, set the outermost missing one to a value that contains the rest of the path.
+            let (target, nested_value) = hoist_to_missing_step(before, path, value);
+            if before.at(&target).is_some() {
+                set::plan_replacement(tree, target.steps(), &nested_value, strategy)
+            } else {
+                insert::plan_insertion(tree, target.steps(), &nested_value, strategy)
+            }
         }
         Change::Insert(_, value) => insert::plan_insertion(tree, steps, value, strategy),
         Change::Replace(_, items) if !items.is_empty() => insert::plan_splice(tree, steps, items, SpliceMode::Replace),
@@ -278,10 +304,12 @@ fn hoist_to_missing_step(before: &Node, path: &FieldPath, value: &Node) -> (Fiel
     while before.at(&path).is_none() {
         let mut parent = path.clone();
         let Some(step) = parent.pop() else { break };
-        if before.at(&parent).is_some_and(|parent| change::can_hold_child(parent, &step)) {
+        let parent_can_hold_step = before.at(&parent).is_some_and(|node| change::can_hold_child(node, &step));
+        if parent_can_hold_step {
             break;
         }
-        (path, value) = (parent, change::wrap_in_collection(step, value));
+        path = parent;
+        value = change::wrap_in_collection(step, value);
     }
     (path, value)
 }

@@ -59,12 +59,16 @@ impl SyntaxTree<'_> {
     /// Finds the `-` of a list item, which is in the same column as the `-` of the first item.
     fn dash_position(&self, list: &SyntaxNode, index: usize) -> Result<EntryPosition, CannotEdit> {
         let column = self.line_prefix(list.range.start).len();
-        let start = match index.checked_sub(1) {
-            None => Some(list.range.start),
-            Some(previous) => self.find_dash(list.child(previous)?.range.end..list.child(index)?.range.start, column),
+        let start = if index == 0 {
+            list.range.start
+        } else {
+            let previous_end = list.child(index - 1)?.range.end;
+            let item_start = list.child(index)?.range.start;
+            self.find_dash(previous_end..item_start, column).ok_or(CannotEdit::UnusualLayout)?
         };
-        let start = start.filter(|start| self.text.as_bytes().get(*start) == Some(&b'-'));
-        let start = start.ok_or(CannotEdit::UnusualLayout)?;
+        if self.text.as_bytes().get(start) != Some(&b'-') {
+            return Err(CannotEdit::UnusualLayout);
+        }
         Ok(EntryPosition { start, indicator_end: start + 1, column, is_list_item: true })
     }
 
@@ -90,8 +94,10 @@ impl SyntaxTree<'_> {
     /// Returns the offset at which the line starts, excluding the document's byte order mark.
     pub(super) fn line_start(&self, offset: usize) -> usize {
         let bom_length = if self.text.starts_with('\u{feff}') { '\u{feff}'.len_utf8() } else { 0 };
-        let newline = self.text.get(..offset).and_then(|before| before.rfind('\n'));
-        newline.map_or(bom_length.min(offset), |newline| newline + 1)
+        match self.text.get(..offset).and_then(|before| before.rfind('\n')) {
+            Some(newline) => newline + 1,
+            None => bom_length.min(offset),
+        }
     }
 
     /// Returns the offset at which the line ends, excluding the line ending.
@@ -117,15 +123,18 @@ impl SyntaxTree<'_> {
     pub(super) fn attached_comments_start(&self, offset: usize) -> usize {
         let column = self.line_prefix(offset).len();
         let mut start = self.line_start(offset);
-        loop {
-            let above = self.line_start(start.saturating_sub(1));
-            let line = self.text.get(above..start).unwrap_or_default();
-            let is_attached = line.trim_start_matches(' ').starts_with('#') && line.find('#') == Some(column);
-            if above == start || !is_attached {
-                return start;
+        while start > 0 {
+            let previous_start = self.line_start(start - 1);
+            let previous_line = self.text.get(previous_start..start).unwrap_or_default();
+            let is_comment = previous_line.trim_start_matches(' ').starts_with('#');
+            // A comment is attached only if it starts in the entry's column.
+            let is_attached = is_comment && previous_line.find('#') == Some(column);
+            if !is_attached {
+                break;
             }
-            start = above;
+            start = previous_start;
         }
+        start
     }
 
     /// Builds an edit that uses the document's line endings.
@@ -133,6 +142,7 @@ impl SyntaxTree<'_> {
         let rest = self.text.get(range.start..).unwrap_or_default();
         // Text appended to a line uses that line's ending, which may differ from the first line's.
         let is_appended = text.starts_with('\n') && (rest.starts_with('\n') || rest.starts_with("\r\n"));
-        (range, with_line_ends_of(if is_appended { rest } else { self.text }, text.to_owned()))
+        let line_ending_sample = if is_appended { rest } else { self.text };
+        (range, with_line_ends_of(line_ending_sample, text.to_owned()))
     }
 }

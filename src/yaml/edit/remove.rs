@@ -23,11 +23,14 @@ pub(super) fn plan_removal(tree: &SyntaxTree<'_>, steps: &[Step]) -> Result<Vec<
         return Ok(vec![(range, String::new())]);
     }
     let (entry, end) = tree.entry_position_and_end(parent, index)?;
-    let range = if !tree.line_prefix(entry.start).trim_start().is_empty() {
-        // This key shares its line with a list dash, as in `- a: 1`. Keep the dash, and move the next entry up to it.
+    let follows_list_dash = !tree.line_prefix(entry.start).trim_start().is_empty();
+    let is_first_in_document = parent_steps.is_empty() && index == 0;
+    let range = if follows_list_dash {
+        // The key shares its line with a dash, as in `- a: 1`. Keep the dash, and move the next entry up to it.
         let rest = tree.text.get(end..).unwrap_or_default();
-        entry.start..end + rest.len() - rest.trim_start().len()
-    } else if parent_steps.is_empty() && index == 0 {
+        let next_entry_start = end + rest.len() - rest.trim_start().len();
+        entry.start..next_entry_start
+    } else if is_first_in_document {
         // Keep the comments above the first key: they are the document's header.
         tree.line_start(entry.start)..tree.next_line_start(end)
     } else {

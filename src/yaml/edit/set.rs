@@ -16,10 +16,13 @@ pub(super) fn plan_replacement(
     strategy: EditStrategy,
 ) -> Result<Vec<Edit>, CannotEdit> {
     let target = tree.resolve(steps)?;
-    match value.as_str().and_then(|text| edit_literal_block(tree, target.node.range.clone(), text)) {
-        Some(edit) if strategy == EditStrategy::Preferred => Ok(vec![edit]),
-        _ => replace_value(tree, &target, value),
+    if strategy == EditStrategy::Preferred
+        && let Some(text) = value.as_str()
+        && let Some(edit) = edit_literal_block(tree, target.node.range.clone(), text)
+    {
+        return Ok(vec![edit]);
     }
+    replace_value(tree, &target, value)
 }
 
 /// Edits only the changed lines of a literal (`|`) block scalar.
@@ -27,28 +30,40 @@ pub(super) fn plan_replacement(
 /// Trailing blank lines are left unchanged, so the caller must verify the result. Returns `None` if the old value is
 /// not a literal block scalar, or if no line differs.
 fn edit_literal_block(tree: &SyntaxTree<'_>, old_range: Range<usize>, text: &str) -> Option<Edit> {
-    // Trailing whitespace on the last line is part of the value.
-    let ends_with_newline = tree.text.get(..old_range.end)?.ends_with('\n');
-    let end = if ends_with_newline { old_range.end } else { tree.line_end(old_range.end) };
-    let source = tree.text.get(old_range.start..end)?.strip_prefix('|')?;
-    let (header, body) = source.split_once('\n')?;
-    let start = old_range.start + '|'.len_utf8() + header.len() + '\n'.len_utf8();
-    let lines = split_block_lines(body, start);
-    let first_line = lines.first()?.text;
-    let indent = first_line.get(..first_line.len() - first_line.trim_start_matches(' ').len())?;
+    let old_lines = literal_block_lines(tree, old_range)?;
+    let first_line = old_lines.first()?.text;
+    let indent_len = first_line.len() - first_line.trim_start_matches(' ').len();
+    let indent = first_line.get(..indent_len)?;
     let indented = |line: &str| if line.is_empty() { String::new() } else { indent.to_owned() + line };
     let new_lines: Vec<String> = text.trim_end_matches('\n').split('\n').map(indented).collect();
-    let is_same = |(old_line, new_line): &(&Line<'_>, &String)| {
-        let is_old_blank = old_line.text.trim_start_matches(' ').is_empty() && old_line.text.len() <= indent.len();
-        old_line.text == new_line.as_str() || (new_line.is_empty() && is_old_blank)
-    };
-    // `head` and `tail` count the unchanged lines at the start and at the end.
-    let head = lines.iter().zip(&new_lines).take_while(is_same).count();
-    let (removed, added) = (lines.get(head..)?, new_lines.get(head..)?);
-    let tail = removed.iter().rev().zip(added.iter().rev()).take_while(is_same).count();
-    let (removed, added) = (removed.get(..removed.len() - tail)?, added.get(..added.len() - tail)?);
-    let previous_line = head.checked_sub(1).and_then(|index| lines.get(index));
-    edit_lines(tree, previous_line, removed, lines.get(head + removed.len()), added)
+
+    let is_unchanged = |(old, new): &(&Line<'_>, &String)| is_same_block_line(old.text, new, indent_len);
+    let unchanged_at_start = old_lines.iter().zip(&new_lines).take_while(is_unchanged).count();
+    let old_rest = old_lines.get(unchanged_at_start..)?;
+    let new_rest = new_lines.get(unchanged_at_start..)?;
+    let unchanged_at_end = old_rest.iter().rev().zip(new_rest.iter().rev()).take_while(is_unchanged).count();
+    let removed = old_rest.get(..old_rest.len() - unchanged_at_end)?;
+    let added = new_rest.get(..new_rest.len() - unchanged_at_end)?;
+
+    let previous_line = unchanged_at_start.checked_sub(1).and_then(|index| old_lines.get(index));
+    let next_line = old_rest.get(removed.len());
+    edit_lines(tree, previous_line, removed, next_line, added)
+}
+
+/// Returns the lines after the `|` header of the scalar in `range`, or `None` if it is not a literal block scalar.
+fn literal_block_lines<'a>(tree: &'a SyntaxTree<'_>, range: Range<usize>) -> Option<Vec<Line<'a>>> {
+    // Trailing whitespace on the last line is part of the value.
+    let ends_with_newline = tree.text.get(..range.end)?.ends_with('\n');
+    let end = if ends_with_newline { range.end } else { tree.line_end(range.end) };
+    let after_indicator = tree.text.get(range.start..end)?.strip_prefix('|')?;
+    let (_header, body) = after_indicator.split_once('\n')?;
+    Some(split_block_lines(body, end - body.len()))
+}
+
+/// Returns true if two lines of a block scalar have the same value. A line with only indentation equals an empty line.
+fn is_same_block_line(old: &str, new: &str, indent_len: usize) -> bool {
+    let is_old_blank = old.trim_start_matches(' ').is_empty() && old.len() <= indent_len;
+    old == new || (new.is_empty() && is_old_blank)
 }
 
 /// Returns the edit that replaces the `removed` lines with `added`, or `None` if there is nothing to change.
@@ -60,35 +75,43 @@ fn edit_lines(
     next_line: Option<&Line<'_>>,
     added: &[String],
 ) -> Option<Edit> {
-    let first_and_last_removed = removed.first().zip(removed.last());
-    let (range, replacement) = match (first_and_last_removed, next_line, previous_line) {
-        // Replace lines.
-        (Some((first, last)), _, _) if !added.is_empty() => {
-            return Some(replace_lines(tree, first.start, last, &join_lines(tree, removed, added)));
-        }
-        // Delete lines before an unchanged line.
-        (Some((first, _)), Some(next), _) => (first.start..next.start, String::new()),
-        // Delete the last lines of the block.
-        (Some((first, last)), None, Some(previous)) => {
-            // The last line of a document may have no line ending. In that case, remove the previous line's ending.
-            let has_same_ending = ["", line_ending(tree, previous)].contains(&line_ending(tree, last));
-            let range = if has_same_ending {
-                line_end_offset(previous)..line_end_offset(last)
-            } else {
-                first.start..tree.next_line_start(last.start)
-            };
-            (range, String::new())
-        }
-        // Insert lines after an unchanged line.
-        (None, _, Some(previous)) if !added.is_empty() => {
-            let offset = line_end_offset(previous);
-            (offset..offset, format!("\n{}", added.join("\n")))
-        }
-        // Insert lines at the start of the block.
-        (None, Some(next), None) if !added.is_empty() => (next.start..next.start, added.join("\n") + "\n"),
-        _ => return None,
+    let (Some(first), Some(last)) = (removed.first(), removed.last()) else {
+        return insert_lines(tree, previous_line, next_line, added);
     };
-    Some(tree.build_edit(range, &replacement))
+    if !added.is_empty() {
+        return Some(replace_lines(tree, first.start, last, &join_lines(tree, removed, added)));
+    }
+    if let Some(next) = next_line {
+        return Some(tree.build_edit(first.start..next.start, ""));
+    }
+    // Delete the last lines of the block. The last line of a document may have no line ending. In that case, and if
+    // both endings are equal, remove the previous line's ending instead of the last line's.
+    let previous = previous_line?;
+    let last_ending = line_ending(tree, last);
+    let range = if last_ending.is_empty() || last_ending == line_ending(tree, previous) {
+        line_end_offset(previous)..line_end_offset(last)
+    } else {
+        first.start..tree.next_line_start(last.start)
+    };
+    Some(tree.build_edit(range, ""))
+}
+
+/// Returns the edit that inserts `added` after `previous_line`, or before `next_line` at the start of the block scalar.
+fn insert_lines(
+    tree: &SyntaxTree<'_>,
+    previous_line: Option<&Line<'_>>,
+    next_line: Option<&Line<'_>>,
+    added: &[String],
+) -> Option<Edit> {
+    if added.is_empty() {
+        return None;
+    }
+    if let Some(previous) = previous_line {
+        let offset = line_end_offset(previous);
+        return Some(tree.build_edit(offset..offset, &format!("\n{}", added.join("\n"))));
+    }
+    let next = next_line?;
+    Some(tree.build_edit(next.start..next.start, &(added.join("\n") + "\n")))
 }
 
 /// A line of a block scalar.
@@ -112,18 +135,23 @@ fn line_ending<'a>(tree: &SyntaxTree<'a>, line: &Line<'_>) -> &'a str {
 /// Joins the new lines. If the old lines mix LF and CRLF, each unchanged line keeps its line ending.
 fn join_lines(tree: &SyntaxTree<'_>, old_lines: &[Line<'_>], new_lines: &[String]) -> String {
     let document_ending = with_line_ends_of(tree.text, "\n".to_owned());
-    let default_ending =
-        old_lines.first().map(|line| line_ending(tree, line)).filter(|end| !end.is_empty()).unwrap_or(&document_ending);
-    let is_mixed = old_lines.iter().any(|line| line_ending(tree, line) != default_ending);
-    let (mut unmatched_old_lines, mut out) = (old_lines.iter(), String::new());
-    for line in new_lines {
-        // Search a clone of the iterator, so that old lines are consumed only if one of them matches.
-        let mut search = unmatched_old_lines.clone();
-        let old_ending = search.find(|old| is_mixed && old.text == line.as_str()).map(|old| line_ending(tree, old));
-        if old_ending.is_some() {
-            unmatched_old_lines = search;
+    // The last line of the document may have no ending.
+    let first_ending = old_lines.first().map_or("", |line| line_ending(tree, line));
+    let default_ending = if first_ending.is_empty() { document_ending.as_str() } else { first_ending };
+    let has_mixed_endings = old_lines.iter().any(|line| line_ending(tree, line) != default_ending);
+    let mut unmatched_old_lines = old_lines;
+    let mut out = String::new();
+    for new_line in new_lines {
+        let mut old_ending = "";
+        if has_mixed_endings
+            && let Some((index, old_line)) =
+                unmatched_old_lines.iter().enumerate().find(|(_, old_line)| old_line.text == new_line.as_str())
+        {
+            old_ending = line_ending(tree, old_line);
+            unmatched_old_lines = unmatched_old_lines.get(index + 1..).unwrap_or_default();
         }
-        out.extend([line, old_ending.filter(|end| !end.is_empty()).unwrap_or(default_ending)]);
+        out.push_str(new_line);
+        out.push_str(if old_ending.is_empty() { default_ending } else { old_ending });
     }
     out
 }
@@ -132,6 +160,7 @@ fn join_lines(tree: &SyntaxTree<'_>, old_lines: &[Line<'_>], new_lines: &[String
 fn replace_lines(tree: &SyntaxTree<'_>, start: usize, last_line: &Line<'_>, text: &str) -> Edit {
     let old_ending = line_ending(tree, last_line);
     let text_without_ending = if old_ending.is_empty() {
+        // The document has no final line ending, so drop the LF or CRLF of the new text.
         text.strip_suffix('\n').map(|text| text.strip_suffix('\r').unwrap_or(text))
     } else {
         text.strip_suffix(old_ending)
@@ -153,7 +182,9 @@ fn split_block_lines(body: &str, start: usize) -> Vec<Line<'_>> {
         offset += line.len();
     }
     let is_blank = |line: &Line<'_>| line.text.trim_start_matches(' ').is_empty();
-    lines.truncate(lines.iter().rposition(|line| !is_blank(line)).map_or(0, |last| last + 1));
+    while lines.last().is_some_and(is_blank) {
+        lines.pop();
+    }
     lines
 }
 
@@ -175,9 +206,11 @@ pub(super) fn replace_value(
 /// then precedes the colon, if there is one.
 fn replace_in_flow(tree: &SyntaxTree<'_>, old_range: Range<usize>, value: &Node) -> Edit {
     let rendered = write::flow(value);
+    if !old_range.is_empty() {
+        return (old_range, rendered);
+    }
     let rest = tree.text.get(old_range.start..).unwrap_or_default();
     match rest.trim_start_matches(' ').strip_prefix(':') {
-        _ if !old_range.is_empty() => (old_range, rendered),
         Some(after_colon) => {
             let offset = tree.text.len() - after_colon.len();
             (offset..offset, format!(" {rendered}"))
@@ -218,24 +251,29 @@ fn replace_in_block(
     }
     let (first_line, other_lines) = rendered.split_at(rendered.find('\n').unwrap_or(rendered.len()));
     let indicator_line_end = tree.line_end(entry.indicator_end);
-    // The old value starts on a later line than the `:` or `-`.
-    if old_range.start > indicator_line_end {
+    let old_starts_on_later_line = old_range.start > indicator_line_end;
+    if old_starts_on_later_line {
         // Fail if anything other than a comment follows the `:` or `-`.
         tree.line_end_after_value(entry.indicator_end)?;
-        let end = tree.line_end_after_value(old_range.end)?;
+        let last_line_end = tree.line_end_after_value(old_range.end)?;
         return Ok(vec![
             tree.build_edit(entry.indicator_end..entry.indicator_end, first_line),
-            tree.build_edit(indicator_line_end..end, other_lines),
+            tree.build_edit(indicator_line_end..last_line_end, other_lines),
         ]);
     }
-    let end = tree.line_end_after_value(old_range.end.max(entry.indicator_end))?;
-    // If the new value is one line and the old value is not omitted, keep the spacing before it.
-    if other_lines.is_empty()
-        && !old_range.is_empty()
+    let old_end = old_range.end.max(entry.indicator_end);
+    let last_line_end = tree.line_end_after_value(old_end)?;
+    let is_single_line = other_lines.is_empty();
+    let has_old_text = !old_range.is_empty();
+    // Replace only the old value's text, so that the spacing before it is kept.
+    if is_single_line
+        && has_old_text
         && let Some(text) = first_line.strip_prefix(' ')
     {
         return Ok(vec![tree.build_edit(old_range, text)]);
     }
-    let old_end = old_range.end.max(entry.indicator_end);
-    Ok(vec![tree.build_edit(entry.indicator_end..old_end, first_line), tree.build_edit(end..end, other_lines)])
+    Ok(vec![
+        tree.build_edit(entry.indicator_end..old_end, first_line),
+        tree.build_edit(last_line_end..last_line_end, other_lines),
+    ])
 }

@@ -89,7 +89,10 @@ impl SyntaxNode {
     }
 
     fn ensure_editable(&self) -> Result<&Self, CannotEdit> {
-        self.edit_error.map_or(Ok(self), Err)
+        match self.edit_error {
+            Some(error) => Err(error),
+            None => Ok(self),
+        }
     }
 
     /// Returns the index of the child at `step`. Fails if the key is missing or duplicated, or if a merge key or a key
@@ -119,10 +122,14 @@ struct Builder {
 impl Builder {
     /// Adds one parser event to the tree. Only a scalar can name a key, so other nodes are attached with an empty text.
     fn handle_event(&mut self, spanned: &SpannedEvent<'_>) {
-        // Anchor ID 0 means that the node has no anchor.
-        let is_aliased = spanned.anchor != 0 || matches!(spanned.event, Event::Alias(_));
-        let edit_error =
-            if spanned.tag.is_some() { Some(CannotEdit::Tagged) } else { is_aliased.then_some(CannotEdit::Aliased) };
+        let has_anchor = spanned.anchor != 0;
+        let edit_error = if spanned.tag.is_some() {
+            Some(CannotEdit::Tagged)
+        } else if has_anchor || matches!(spanned.event, Event::Alias(_)) {
+            Some(CannotEdit::Aliased)
+        } else {
+            None
+        };
         let node =
             SyntaxNode { range: spanned.range.clone(), is_flow: spanned.is_flow, edit_error, ..SyntaxNode::default() };
         match &spanned.event {
@@ -131,28 +138,31 @@ impl Builder {
             Event::SequenceStart => self.stack.push((node, None)),
             Event::MappingStart => self.stack.push((SyntaxNode { is_mapping: true, ..node }, None)),
             Event::End => {
-                let Some((mut node, _)) = self.stack.pop() else { return };
-                let last_child_end = node.children.last().map_or(node.range.start, |child| child.range.end);
-                node.range.end = if node.is_flow { spanned.range.end } else { last_child_end };
-                self.attach(node, "", true);
+                let Some((mut collection, _pending_key)) = self.stack.pop() else { return };
+                let last_child_end = collection.children.last().map_or(collection.range.start, |child| child.range.end);
+                collection.range.end = if collection.is_flow { spanned.range.end } else { last_child_end };
+                self.attach(collection, "", true);
             }
         }
     }
 
     /// Attaches a completed node to its parent. `text` is used only if the node is a key.
     fn attach(&mut self, node: SyntaxNode, text: &str, is_plain: bool) {
-        match self.stack.last_mut() {
-            // The mapping has no pending key, so this node is its next key.
-            Some((parent, key @ None)) if parent.is_mapping => {
-                let name = match node.edit_error {
-                    Some(_) => None,
-                    None if is_plain => scalar::key_to_string(scalar::resolve_plain(text)).ok(),
-                    None => Some(text.to_owned()),
-                };
-                *key = Some(Key { range: node.range, name, is_merge: text == "<<" });
-            }
-            Some((parent, key)) => parent.children.push(SyntaxNode { key: key.take(), ..node }),
-            None => self.root = node,
+        let Some((parent, pending_key)) = self.stack.last_mut() else {
+            self.root = node;
+            return;
+        };
+        let is_key = parent.is_mapping && pending_key.is_none();
+        if is_key {
+            let name = match node.edit_error {
+                // A key with a tag or an anchor, or an alias, cannot be looked up by name.
+                Some(_) => None,
+                None if is_plain => scalar::key_to_string(scalar::resolve_plain(text)).ok(),
+                None => Some(text.to_owned()),
+            };
+            *pending_key = Some(Key { range: node.range, name, is_merge: text == "<<" });
+        } else {
+            parent.children.push(SyntaxNode { key: pending_key.take(), ..node });
         }
     }
 }

@@ -45,9 +45,9 @@ fn parse_fault(dir: &Path, case: &str) -> Result<Fault> {
             }
             Some(("! ", finding)) => expected_findings.push(finding.to_owned()),
             Some(("? ", fixed)) => {
-                expected_findings.remove(
-                    expected_findings.iter().position(|finding| finding == fixed).ok_or_else(|| invalid(line))?,
-                );
+                let index = expected_findings.iter().position(|finding| finding == fixed);
+                let Some(index) = index else { return Err(invalid(line)) };
+                expected_findings.remove(index);
             }
             _ => return Err(invalid(line)),
         }
@@ -59,15 +59,27 @@ fn parse_fault(dir: &Path, case: &str) -> Result<Fault> {
 ///
 /// Removes the line if the replacement leaves it blank. Returns `None` if `old` is missing or ambiguous.
 fn replace_once(text: &mut String, old: &str, new: &str) -> Option<()> {
-    let (old, start) = match old.split_once(" | ") {
-        Some((old, anchor)) => (old, text.get(..text.rfind(anchor)?)?.rfind(old)?),
-        None => (old, text.find(old).filter(|first| text.rfind(old) == Some(*first))?),
-    };
-    text.replace_range(start..start + old.len(), new);
-    let line_start = text.get(..start)?.rfind('\n').map_or(0, |end| end + 1);
-    let line_end = text.get(start..)?.find('\n').map_or(text.len(), |end| start + end + 1);
-    if new.trim_matches('\n').is_empty() && text.get(line_start..line_end)?.trim().is_empty() {
+    let target = locate(text, old)?;
+    let start = target.start;
+    text.replace_range(target, new);
+    let line_start = text.get(..start)?.rfind('\n').map_or(0, |newline| newline + 1);
+    let line_end = text.get(start..)?.find('\n').map_or(text.len(), |newline| start + newline + 1);
+    let is_deletion = new.trim_matches('\n').is_empty();
+    let line = text.get(line_start..line_end)?;
+    if is_deletion && line.trim().is_empty() {
         text.replace_range(line_start..line_end, "");
     }
     Some(())
+}
+
+/// Returns the range of the only occurrence of `pattern`, or for `OLD | ANCHOR`, of the last `OLD` before `ANCHOR`.
+fn locate(text: &str, pattern: &str) -> Option<std::ops::Range<usize>> {
+    if let Some((old, anchor)) = pattern.split_once(" | ") {
+        let anchor_start = text.rfind(anchor)?;
+        let start = text.get(..anchor_start)?.rfind(old)?;
+        return Some(start..start + old.len());
+    }
+    let start = text.find(pattern)?;
+    let is_unique = text.rfind(pattern) == Some(start);
+    is_unique.then_some(start..start + pattern.len())
 }

@@ -83,7 +83,11 @@ pub fn assert_matches(path: &Path, cases: &[Case]) {
 /// Returns the first line and the text below it, both unescaped.
 fn split_section(encoded: &str) -> (String, String) {
     let Some((line, text)) = encoded.split_once('\n') else { return (unescape(encoded), String::new()) };
-    let text = text.strip_suffix(NO_FINAL_NEWLINE).map_or_else(|| format!("{text}\n"), str::to_owned);
+    let text = match text.strip_suffix(NO_FINAL_NEWLINE) {
+        Some(unterminated) => unterminated.to_owned(),
+        // Splitting the file into sections has removed the final newline.
+        None => format!("{text}\n"),
+    };
     (unescape(line), unescape(&text))
 }
 
@@ -96,17 +100,20 @@ fn escape_block(text: &str) -> String {
 
 /// Escapes invisible characters, long runs, and text that looks like the file's own syntax.
 fn escape(line: &str) -> String {
-    let (line, end) = line.strip_suffix('\n').map_or((line, ""), |line| (line, "\n"));
-    let is_syntax = ["== ", "=> ", "\\ "].iter().any(|prefix| line.starts_with(prefix));
-    let (mut escaped, mut rest) = (String::new(), line);
+    let content = line.strip_suffix('\n').unwrap_or(line);
+    let starts_like_syntax = ["== ", "=> ", "\\ "].iter().any(|prefix| content.starts_with(prefix));
+    let mut escaped = String::new();
+    let mut rest = content;
+    // Each iteration writes one run of equal characters.
     while let Some(ch) = rest.chars().next() {
         let after_run = rest.trim_start_matches(ch);
         let run = rest.strip_suffix(after_run).unwrap_or(rest);
         let code = u32::from(ch);
+        let is_first_run = rest.len() == content.len();
         let is_trailing_space = ch == ' ' && after_run.is_empty();
         let looks_like_escape = ch == '\\' && after_run.starts_with("u{");
-        let starts_syntax = is_syntax && rest.len() == line.len();
-        let needs_escape = is_invisible(ch) || is_trailing_space || looks_like_escape || starts_syntax;
+        let looks_like_syntax = starts_like_syntax && is_first_run;
+        let needs_escape = is_invisible(ch) || is_trailing_space || looks_like_escape || looks_like_syntax;
         let _ = match run.chars().count() {
             1 if needs_escape => write!(escaped, "\\u{{{code:x}}}"),
             count if needs_escape || count >= MIN_RUN_LENGTH => write!(escaped, "\\u{{{code:x}*{count}}}"),
@@ -114,7 +121,10 @@ fn escape(line: &str) -> String {
         };
         rest = after_run;
     }
-    escaped + end
+    if line.ends_with('\n') {
+        escaped.push('\n');
+    }
+    escaped
 }
 
 /// Returns true if Rust escapes the character in debug output, unless it is a quote or a backslash.
@@ -127,9 +137,12 @@ fn unescape(encoded: &str) -> String {
     let mut parts = encoded.split("\\u{");
     let mut unescaped = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        match part.split_once('}').and_then(|(code, rest)| Some((decode_escape(code)?, rest))) {
-            Some((chars, rest)) => unescaped.extend([chars.as_str(), rest]),
-            None => unescaped.extend(["\\u{", part]),
+        if let Some((code, after_escape)) = part.split_once('}')
+            && let Some(decoded) = decode_escape(code)
+        {
+            unescaped.extend([decoded.as_str(), after_escape]);
+        } else {
+            unescaped.extend(["\\u{", part]);
         }
     }
     unescaped

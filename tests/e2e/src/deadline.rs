@@ -18,7 +18,9 @@ impl Deadline {
         Self { remaining: timeout, last_sample: Instant::now() }
     }
 
-    /// Returns true if the timeout has expired. Each call samples the load, so call it often.
+    /// Deducts the time since the last call from the timeout, and returns true if no time remains.
+    ///
+    /// Time counts less while the machine is overloaded. Each call samples the load, so call this often.
     pub fn has_expired(&mut self) -> bool {
         let now = Instant::now();
         let scaled_elapsed = now.duration_since(self.last_sample).mul_f64(cpu_share(&read_loadavg(), cpu_count()));
@@ -39,8 +41,9 @@ fn read_loadavg() -> String {
 /// Returns the fraction of a CPU that one runnable process gets.
 /// `loadavg` is the content of /proc/loadavg: `0.00 0.01 0.05 RUNNING/ALL PID`.
 fn cpu_share(loadavg: &str, cpus: f64) -> f64 {
-    let running = loadavg.split(' ').nth(3).and_then(|counts| counts.split('/').next()?.parse().ok());
-    cpus / cpus.max(running.unwrap_or(0.0))
+    let process_counts = loadavg.split(' ').nth(3).unwrap_or_default();
+    let running: f64 = process_counts.split('/').next().unwrap_or_default().parse().unwrap_or(0.0);
+    if running > cpus { cpus / running } else { 1.0 }
 }
 
 #[cfg(test)]

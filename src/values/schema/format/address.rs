@@ -44,8 +44,9 @@ pub const CIDR: Format = Format {
 
 /// Validates a CIDR. The API server rejects one with host bits set, such as `10.0.0.1/24`.
 fn check_cidr(text: &str) -> Result<(), FormatError> {
-    let range = text.split_once('/').and_then(|(address, prefix)| Some((address.parse().ok()?, prefix.parse().ok()?)));
-    let (address, prefix_length): (IpAddr, u32) = range.ok_or(FormatError::Plain)?;
+    let (address_text, prefix_text) = text.split_once('/').ok_or(FormatError::Plain)?;
+    let address: IpAddr = address_text.parse().map_err(|_| FormatError::Plain)?;
+    let prefix_length: u32 = prefix_text.parse().map_err(|_| FormatError::Plain)?;
     let (address_bits, width) = match address {
         IpAddr::V4(address) => (u128::from(address.to_bits()), 32),
         IpAddr::V6(address) => (address.to_bits(), 128),
@@ -53,9 +54,9 @@ fn check_cidr(text: &str) -> Result<(), FormatError> {
     if prefix_length > width {
         return Err(FormatError::Plain);
     }
-    // The host bits are the lowest `width - prefix_length` bits.
-    let host_mask = u128::MAX.checked_shr(128 - width + prefix_length).unwrap_or(0);
-    if address_bits & host_mask != 0 {
+    let host_bit_count = width - prefix_length;
+    let has_host_bits = address_bits.trailing_zeros() < host_bit_count;
+    if has_host_bits {
         return Err(FormatError::Because("use the network address of the range: all host bits must be 0"));
     }
     Ok(())
@@ -64,16 +65,16 @@ fn check_cidr(text: &str) -> Result<(), FormatError> {
 /// Accepts an IPv4 address or a DNS name that other machines can connect to. Rejects loopback addresses, `0.0.0.0`,
 /// `localhost` and IPv6.
 fn check_address(text: &str) -> Result<(), FormatError> {
-    match text.parse::<Ipv4Addr>() {
-        Ok(address) if !address.is_loopback() && !address.is_unspecified() => return Ok(()),
-        // Not an IPv4 address: check it as a DNS name below.
-        Err(_) if text != "localhost" => {}
-        _ => {
-            return Err(FormatError::Because(
-                "use the address from `kubectl get nodes -o wide`: with this one, each client would connect to its \
-                 own machine",
-            ));
-        }
+    let ipv4 = text.parse::<Ipv4Addr>().ok();
+    let is_local = text == "localhost" || ipv4.is_some_and(|address| address.is_loopback() || address.is_unspecified());
+    if is_local {
+        return Err(FormatError::Because(
+            "use the address from `kubectl get nodes -o wide`: with this one, each client would connect to its \
+             own machine",
+        ));
+    }
+    if ipv4.is_some() {
+        return Ok(());
     }
     if text.trim_matches(['[', ']']).parse::<Ipv6Addr>().is_ok() {
         return Err(FormatError::Because("use an IPv4 address or a DNS name: `rmq` does not support IPv6 here"));

@@ -56,13 +56,21 @@ pub struct Reference<'a> {
 impl<'a> Reference<'a> {
     /// Parses a reference. Returns `None` if container runtimes would reject it.
     pub fn parse(text: &'a str) -> Option<Self> {
-        let (rest, digest) = text.split_once('@').map_or((text, None), |(rest, digest)| (rest, Some(digest)));
-        let tagged = rest.rsplit_once(':').filter(|(_, tag)| !tag.contains('/'));
-        let (name, tag) = tagged.map_or((rest, None), |(name, tag)| (name, Some(tag)));
-        let has_uppercase = |text: &str| text.bytes().any(|byte| byte.is_ascii_uppercase());
+        let (name_and_tag, digest) = match text.split_once('@') {
+            Some((name_and_tag, digest)) => (name_and_tag, Some(digest)),
+            None => (text, None),
+        };
+        // A colon before a slash belongs to the registry's port, not to a tag.
+        let (name, tag) = match name_and_tag.rsplit_once(':') {
+            Some((name, tag)) if !tag.contains('/') => (name, Some(tag)),
+            _ => (name_and_tag, None),
+        };
+        let has_uppercase = |component: &str| component.bytes().any(|byte| byte.is_ascii_uppercase());
         // A repository path must be lower-case, so a first component with upper-case letters can only be a host.
-        let with_registry = name.split_once('/').filter(|(first, _)| is_registry_host(first) || has_uppercase(first));
-        let (registry, path) = with_registry.map_or((None, name), |(registry, path)| (Some(registry), path));
+        let (registry, path) = match name.split_once('/') {
+            Some((first, rest)) if is_registry_host(first) || has_uppercase(first) => (Some(first), rest),
+            _ => (None, name),
+        };
         // Docker interprets 64 hexadecimal digits as the ID of a local image.
         let is_image_id = text.len() == 64 && text.bytes().all(is_lowercase_hex);
         let is_valid = registry.is_none_or(is_host_and_port)
@@ -96,31 +104,41 @@ fn parse_unambiguous(text: &str) -> Option<Reference<'_>> {
 
 /// Validates a registry of the form `HOST[:PORT][/PATH]`. Common mistakes get specific help.
 fn check_registry(text: &str) -> Result<(), FormatError> {
+    if text.contains("://") {
+        return Err(FormatError::Because(
+            "remove the scheme: use `registry.example:5000`, not `https://registry.example:5000`",
+        ));
+    }
+    if text.contains('@') {
+        return Err(FormatError::Because(
+            "remove the credentials: log in with the tool that copies the images, and use an image pull Secret for \
+             Pods",
+        ));
+    }
     let (host, path) = text.split_once('/').unwrap_or((text, ""));
     let is_valid_path = path.is_empty() || is_repository_path(path.strip_suffix('/').unwrap_or(path));
-    let help = match () {
-        () if text.contains("://") => {
-            "remove the scheme: use `registry.example:5000`, not `https://registry.example:5000`"
-        }
-        () if text.contains('@') => {
-            "remove the credentials: log in with the tool that copies the images, and use an image pull Secret for \
-             Pods"
-        }
-        () if !is_host_and_port(host) || !is_valid_path => return Err(FormatError::Plain),
-        () if is_registry_host(host) => return Ok(()),
-        () => "include a domain or port, such as `registry.example:5000`: a bare name is treated as a Docker Hub user",
-    };
-    Err(FormatError::Because(help))
+    require(is_host_and_port(host) && is_valid_path)?;
+    if is_registry_host(host) {
+        return Ok(());
+    }
+    Err(FormatError::Because(
+        "include a domain or port, such as `registry.example:5000`: a bare name is treated as a Docker Hub user",
+    ))
 }
 
 /// Returns true for a DNS name or a bracketed IPv6 address, with an optional `:PORT`.
 fn is_host_and_port(text: &str) -> bool {
-    // A valid bracketed IPv6 address is replaced by a placeholder that passes the DNS name check below.
-    let (host, port) = match text.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
-        Some((address, port)) if address.parse::<Ipv6Addr>().is_ok() => ("ipv6", port),
-        _ => text.find(':').and_then(|colon| text.split_at_checked(colon)).unwrap_or((text, "")),
+    if let Some(after_bracket) = text.strip_prefix('[')
+        && let Some((address, port_suffix)) = after_bracket.split_once(']')
+        && address.parse::<Ipv6Addr>().is_ok()
+    {
+        return port_suffix.is_empty() || port_suffix.strip_prefix(':').is_some_and(is_port);
+    }
+    let (host, port) = match text.split_once(':') {
+        Some((host, port)) => (host, Some(port)),
+        None => (text, None),
     };
-    is_dns_name(&host.to_ascii_lowercase()) && (port.is_empty() || port.strip_prefix(':').is_some_and(is_port))
+    is_dns_name(&host.to_ascii_lowercase()) && port.is_none_or(is_port)
 }
 
 fn is_repository_path(text: &str) -> bool {
@@ -130,9 +148,10 @@ fn is_repository_path(text: &str) -> bool {
 /// Returns true for one component of a repository path: groups of lower-case letters and digits. Between two groups,
 /// the separator is `.`, `_`, `__` or one or more `-`.
 fn is_path_component(text: &str) -> bool {
-    let is_alphanumeric = |ch: char| ch.is_ascii_lowercase() || ch.is_ascii_digit();
-    let is_separator = |part: &str| matches!(part, "." | "_" | "__") || part.bytes().all(|byte| byte == b'-');
-    has_alphanumeric_ends(text) && text.split(is_alphanumeric).all(is_separator)
+    let is_letter_or_digit = |ch: char| ch.is_ascii_lowercase() || ch.is_ascii_digit();
+    let mut separators = text.split(is_letter_or_digit).filter(|separator| !separator.is_empty());
+    has_alphanumeric_ends(text)
+        && separators.all(|separator| matches!(separator, "." | "_" | "__") || separator.bytes().all(|ch| ch == b'-'))
 }
 
 /// Returns true for an image tag: 1 to 128 letters, digits, `_`, `.` and `-`, not starting with `.` or `-`.

@@ -86,34 +86,36 @@ fn check_message_size(text: &str) -> Result<(), FormatError> {
         return Err(FormatError::Because("use the suffix `Ki` or `Mi`, such as `1Ki`; a bare number means bytes"));
     }
     check_quantity(text)?;
-    // `milli` counts thousandths of a byte, and `units` counts bytes.
-    let is_in_range = |size: Quantity| size.milli() >= 1000 && size.units() <= 1 << 30;
     // The suffix `m` means thousandths, and is a typo for `M` here.
-    require(!text.ends_with('m') && Quantity::parse(text).is_some_and(is_in_range))
+    if text.ends_with('m') {
+        return Err(FormatError::Plain);
+    }
+    let Some(size) = Quantity::parse(text) else { return Err(FormatError::Plain) };
+    let is_at_least_one_byte = size.milli() >= 1000;
+    let is_at_most_one_gibibyte = size.units() <= 1 << 30;
+    require(is_at_least_one_byte && is_at_most_one_gibibyte)
 }
 
 fn check_quantity(text: &str) -> Result<(), FormatError> {
     if Quantity::parse(text).is_some() {
         return Ok(());
     }
-    let lower = text.to_ascii_lowercase();
-    Err(match () {
-        () if text.starts_with('-') => FormatError::Because("use a non-negative quantity"),
-        () if lower.ends_with('b') => {
-            FormatError::Because("remove the `B`: Kubernetes uses `Gi` for 1024^3 bytes and `G` for 1000^3 bytes")
-        }
-        () if text.contains(char::is_whitespace) => {
-            FormatError::Because("remove the space between the number and the suffix")
-        }
-        () if has_wrong_case(text) => {
-            FormatError::Because("suffixes are case-sensitive: use `Ki`, `Mi`, `Gi`, `Ti`, `k` or `m`")
-        }
-        () => FormatError::Plain,
-    })
+    let help = if text.starts_with('-') {
+        "use a non-negative quantity"
+    } else if text.ends_with(['b', 'B']) {
+        "remove the `B`: Kubernetes uses `Gi` for 1024^3 bytes and `G` for 1000^3 bytes"
+    } else if text.contains(char::is_whitespace) {
+        "remove the space between the number and the suffix"
+    } else if has_known_suffix_ignoring_case(text) {
+        "suffixes are case-sensitive: use `Ki`, `Mi`, `Gi`, `Ti`, `k` or `m`"
+    } else {
+        return Err(FormatError::Plain);
+    };
+    Err(FormatError::Because(help))
 }
 
-/// Returns true if a quantity's suffix matches a known suffix when case is ignored, as in `2gi`.
-fn has_wrong_case(text: &str) -> bool {
+/// Returns true if the suffix of an invalid quantity matches a known suffix when case is ignored, as in `2gi`.
+fn has_known_suffix_ignoring_case(text: &str) -> bool {
     let number = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     let suffix = text.get(number.len()..).unwrap_or_default().to_ascii_lowercase();
     let valid_suffixes = ["Ki", "Mi", "Gi", "Ti", "Pi", "Ei", "k", "G", "T", "P"];

@@ -121,33 +121,30 @@ fn check_jvm_option(text: &str) -> Result<(), FormatError> {
     }
     let first_word = text.split(char::is_whitespace).next().unwrap_or_default();
     let has_space = first_word != text;
-    if has_space && first_word.starts_with("--") && !first_word.contains('=') {
+    let is_bare_long_option = first_word.starts_with("--") && !first_word.contains('=');
+    if has_space && is_bare_long_option {
         return Err(FormatError::Because(
             "replace the space with `=`, as in `--add-opens=java.base/java.nio=ALL-UNNAMED`",
         ));
     }
     let is_single_option = !has_space || option_allows_spaces(first_word);
-    require(
-        is_single_option
-            && text.starts_with('-')
-            && text.len() > 1
-            && has_no_control_chars(text)
-            && text.trim() == text,
-    )
+    let has_dash_and_name = text.starts_with('-') && text.len() > 1;
+    let is_trimmed = text.trim() == text;
+    require(is_single_option && has_dash_and_name && is_trimmed && has_no_control_chars(text))
 }
 
 /// Returns true if the JVM option takes a string value. Only such options may contain spaces: a space in another option
 /// stops the JVM from starting.
 fn option_allows_spaces(first_word: &str) -> bool {
-    match first_word.strip_prefix("-XX:") {
-        // An `-XX:NAME=VALUE` option takes a string unless its value is a number or a size, such as `512m`.
-        Some(flag) => flag.split_once('=').is_some_and(|(_, value)| {
-            let number = value.trim_end_matches(['k', 'K', 'm', 'M', 'g', 'G', 't', 'T']);
-            number.parse::<f64>().is_err()
-        }),
+    let Some(xx_option) = first_word.strip_prefix("-XX:") else {
         // System properties (`-D`) and options with a value, such as `-Xlog:gc`, take strings.
-        None => first_word.starts_with("-D") || first_word.contains([':', '=']),
-    }
+        return first_word.starts_with("-D") || first_word.contains([':', '=']);
+    };
+    // An `-XX:NAME=VALUE` option takes a string unless its value is a number or a size, such as `512m`.
+    let Some((_name, value)) = xx_option.split_once('=') else { return false };
+    let without_size_suffix = value.trim_end_matches(['k', 'K', 'm', 'M', 'g', 'G', 't', 'T']);
+    let is_numeric = without_size_suffix.parse::<f64>().is_ok();
+    !is_numeric
 }
 
 /// Returns true if the string contains a second option, which the JVM would read as part of the first.
@@ -182,8 +179,8 @@ pub const INTERVAL: Format = Format {
 
 /// Converts a [`DURATION`], such as `10m`, to seconds. Returns `None` if the text is not a valid duration.
 pub fn seconds(text: &str) -> Option<u32> {
-    let (number, unit) = text.split_at_checked(text.len().checked_sub(1)?)?;
-
+    let unit_start = text.len().checked_sub(1)?;
+    let (number, unit) = text.split_at_checked(unit_start)?;
     let unit_seconds = match unit {
         "s" => 1,
         "m" => 60,

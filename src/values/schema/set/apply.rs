@@ -45,13 +45,14 @@ fn merge_json_object(tree: &mut Mapping, text: &str, source: SourceId) -> Result
 fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result<(), Diagnostics> {
     let null = Node { value: Value::Null, location: value.location };
     let mut previous: Option<&Segment> = None;
-    for (position, segment @ (step, step_location)) in path.iter().enumerate() {
+    for (position, segment) in path.iter().enumerate() {
+        let (step, step_location) = segment;
         // Errors point at the key of the parent collection, or at this step if the parent has no key.
-        let (is_list_item, location) = match previous {
-            Some((Step::Key(_), key_location)) => (false, *key_location),
-            Some((Step::Index(_), _)) => (true, *step_location),
-            None => (false, *step_location),
+        let location = match previous {
+            Some((Step::Key(_), key_location)) => *key_location,
+            _ => *step_location,
         };
+        let is_list_item = matches!(previous, Some((Step::Index(_), _)));
         previous = Some(segment);
         let (empty_collection, expected) = match step {
             Step::Key(_) => (Value::Mapping(Mapping::new()), "a mapping"),
@@ -63,26 +64,40 @@ fn assign(mut node: &mut Node, Assignment { path, value }: Assignment) -> Result
             *node = Node { value: empty_collection, location };
         }
         let actual = node.value.type_name();
-        let child = match (step, &mut node.value) {
-            (Step::Key(key), Value::Mapping(mapping)) => {
-                let is_last_step = position + 1 == path.len();
-                if is_last_step || mapping.get(key).is_none_or(|entry| entry.value.value == Value::Null) {
-                    mapping.insert(Entry { key: key.clone(), key_location: *step_location, value: null.clone() });
-                }
-                mapping.get_mut(key).map(|entry| &mut entry.value)
-            }
-            (Step::Index(index), Value::Sequence(items)) => {
-                items.resize(items.len().max(index + 1), null.clone());
-                items.get_mut(*index)
-            }
-            _ => None,
-        };
-        node = child.ok_or_else(|| {
+        let is_last_step = position + 1 == path.len();
+        let Some(child) = child_to_assign(node, segment, is_last_step, &null) else {
             let message = msg!("the path expects {} here, but the existing value is {}", expected, actual);
             let help = "replace the whole value with `--set-json`, or edit the file that sets it";
-            Diagnostic::error(code::INVALID_SET, message).at(location).help(help)
-        })?;
+            return Err(Diagnostic::error(code::INVALID_SET, message).at(location).help(help).into());
+        };
+        node = child;
     }
     *node = value;
     Ok(())
+}
+
+/// Returns the child of `parent` at `segment`. A missing child, and any list item skipped before it, is set to `null`.
+/// Returns `None` if `parent` is not the kind of collection that `segment` needs.
+fn child_to_assign<'a>(
+    parent: &'a mut Node,
+    segment: &Segment,
+    is_last_step: bool,
+    null: &Node,
+) -> Option<&'a mut Node> {
+    let (step, step_location) = segment;
+    match (step, &mut parent.value) {
+        (Step::Key(key), Value::Mapping(mapping)) => {
+            let is_unset = mapping.get(key).is_none_or(|entry| entry.value.value == Value::Null);
+            // Replace the whole entry if this expression supplies its value, so that the key's location is updated too.
+            if is_last_step || is_unset {
+                mapping.insert(Entry { key: key.clone(), key_location: *step_location, value: null.clone() });
+            }
+            mapping.get_mut(key).map(|entry| &mut entry.value)
+        }
+        (Step::Index(index), Value::Sequence(items)) => {
+            items.resize(items.len().max(index + 1), null.clone());
+            items.get_mut(*index)
+        }
+        _ => None,
+    }
 }

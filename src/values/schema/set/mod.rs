@@ -140,13 +140,10 @@ impl Parser<'_> {
     /// Consumes the delimiter after a `]`, which must be `[`, `.` or `=`.
     fn consume_index_delimiter(&mut self) -> Result<Option<char>, Diagnostics> {
         let token = self.scanner.read_until(&['[', '.', '=']);
-        if token.text.is_empty() && token.delimiter.is_some() {
-            return Ok(token.delimiter);
-        }
-        let message = if token.text.is_empty() {
-            "a list index is not followed by a value"
-        } else {
-            "unexpected text after a list index"
+        let message = match (token.text.as_str(), token.delimiter) {
+            ("", Some(delimiter)) => return Ok(Some(delimiter)),
+            ("", None) => "a list index is not followed by a value",
+            _ => "unexpected text after a list index",
         };
         self.error(token.span, message, "use `list[0]=value` or `list[0].key=value`")
     }

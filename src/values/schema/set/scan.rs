@@ -43,7 +43,11 @@ impl<'a> Scanner<'a> {
 
     /// Consumes the next character if it is `expected`. Returns true if it was consumed.
     pub(super) fn consume(&mut self, expected: char) -> bool {
-        self.rest().starts_with(expected) && self.next().is_some()
+        let is_next = self.rest().starts_with(expected);
+        if is_next {
+            self.next();
+        }
+        is_next
     }
 
     fn next(&mut self) -> Option<char> {

@@ -62,19 +62,19 @@ impl Parser<'_> {
     }
 
     fn lookup_file_content(&self, contents: &[(String, String)], token: &Token) -> Result<Value, Diagnostics> {
-        let content = contents.iter().find(|(path, _)| *path == token.text);
-        content.map(|(_, content)| Value::from(content.as_str())).ok_or_else(|| {
-            Diagnostic::error(code::UNREADABLE_FILE, "cannot read the file passed to `--set-file`")
-                .at(self.locate(token.span))
-                .help("check that the file exists and is readable")
-                .into()
-        })
+        if let Some((_path, content)) = contents.iter().find(|(path, _)| *path == token.text) {
+            return Ok(Value::from(content.as_str()));
+        }
+        Err(Diagnostic::error(code::UNREADABLE_FILE, "cannot read the file passed to `--set-file`")
+            .at(self.locate(token.span))
+            .help("check that the file exists and is readable")
+            .into())
     }
 
     /// Parses one JSON value. An empty value is `null`.
     fn parse_json(&mut self) -> Result<Node, Diagnostics> {
-        let is_empty = self.skip_whitespace_and_comma();
-        if is_empty {
+        self.skip_whitespace();
+        if self.scanner.is_at_end() || self.scanner.consume(',') {
             let location = self.locate(Span::new(self.scanner.offset(), self.scanner.offset()));
             return Ok(Node { value: Value::Null, location });
         }
@@ -90,27 +90,30 @@ impl Parser<'_> {
         };
         self.scanner.skip(values.byte_offset());
         set_locations(&mut node, self.locate(Span::new(start, self.scanner.offset())));
-        self.skip_whitespace_and_comma();
+        self.skip_whitespace();
+        self.scanner.consume(',');
         Ok(node)
     }
 
-    /// Skips whitespace and one comma. Returns true if it reached a comma or the end of the expression.
-    fn skip_whitespace_and_comma(&mut self) -> bool {
+    fn skip_whitespace(&mut self) {
         let rest = self.scanner.rest();
         self.scanner.skip(rest.len() - rest.trim_start().len());
-        self.scanner.is_at_end() || self.scanner.consume(',')
     }
 }
 
 /// Infers the type as Helm does: fractions, and numbers with a leading zero, remain strings.
 fn infer_type(text: &str) -> Value {
-    match text {
-        _ if text.eq_ignore_ascii_case("true") => Value::Bool(true),
-        _ if text.eq_ignore_ascii_case("false") => Value::Bool(false),
-        _ if text.eq_ignore_ascii_case("null") => Value::Null,
-        "0" => Value::Int(0),
-        _ if text.starts_with('0') => Value::from(text),
-        _ => text.parse().map_or_else(|_| Value::from(text), Value::Int),
+    let has_leading_zero = text.starts_with('0') && text != "0";
+    if text.eq_ignore_ascii_case("true") {
+        Value::Bool(true)
+    } else if text.eq_ignore_ascii_case("false") {
+        Value::Bool(false)
+    } else if text.eq_ignore_ascii_case("null") {
+        Value::Null
+    } else if !has_leading_zero && let Ok(int) = text.parse::<i64>() {
+        Value::Int(int)
+    } else {
+        Value::from(text)
     }
 }
 

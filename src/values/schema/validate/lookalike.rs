@@ -16,14 +16,17 @@ impl Validator<'_> {
     /// Warns if a valid string starts or ends with an invisible character.
     pub(super) fn warn_if_invisible_ends(&mut self, target: FieldValue, text: &str) {
         if text.starts_with(is_invisible) || text.ends_with(is_invisible) {
-            // The message is empty because `as_lookalike_diagnostic` replaces it.
-            let diagnostic = target.attach_location(Diagnostic::warning(code::INVALID_VALUE, ""));
-            self.as_lookalike_diagnostic(&diagnostic).into_iter().for_each(|typo| self.report(typo));
+            // Only the code, severity and location matter: `as_lookalike_diagnostic` supplies the message.
+            let without_message = target.attach_location(Diagnostic::warning(code::INVALID_VALUE, ""));
+            if let Some(warning) = self.as_lookalike_diagnostic(&without_message) {
+                self.report(warning);
+            }
         }
     }
 
     /// Rewrites `diagnostic` to report the first look-alike character in its span. Returns `None` if there is none.
     fn as_lookalike_diagnostic(&self, diagnostic: &Diagnostic) -> Option<Diagnostic> {
-        typo::as_lookalike_diagnostic(diagnostic, self.sources.text(diagnostic.location?.source))
+        let location = diagnostic.location?;
+        typo::as_lookalike_diagnostic(diagnostic, self.sources.text(location.source))
     }
 }

@@ -81,11 +81,14 @@ impl Validator<'_> {
     /// Reports a key that `fields` does not define, or the look-alike character that made it unknown.
     fn report_unknown_key(&mut self, fields: Fields, entry: &Entry, path: &str) {
         let diagnostic = unknown::unknown_key_error(self.root_fields, fields, entry, path);
-        self.report_invalid(&entry.key, diagnostic, |corrected| {
+        // A leading look-alike, such as a typographic dash, is reported whatever follows it.
+        let starts_with_lookalike = entry.key.starts_with(is_lookalike);
+        let is_explained_by_lookalike = |corrected: &str| {
             // A look-alike dash or colon becomes part of the key, so strip the list and mapping syntax around it.
-            let key = corrected.trim_start_matches(['-', ' ']).split(':').next().unwrap_or_default();
-            entry.key.starts_with(is_lookalike) || find(fields, key).is_some()
-        });
+            let bare_key = corrected.trim_start_matches(['-', ' ']).split(':').next().unwrap_or_default();
+            starts_with_lookalike || find(fields, bare_key).is_some()
+        };
+        self.report_invalid(&entry.key, diagnostic, is_explained_by_lookalike);
     }
 
     fn check_required_fields(&mut self, fields: Fields, node: &Node, path: &str) {
@@ -103,10 +106,15 @@ impl Validator<'_> {
     fn check_field(&mut self, field: &Field, entry: &Entry, parent_path: &str) {
         let path = join(parent_path, &entry.key);
         let target = FieldValue { node: &entry.value, path: &path, is_secret: field.secret };
+        // `null` means unset, which is valid for every type.
+        if target.node.value == Value::Null {
+            return;
+        }
+        if !field.kind.matches_type(&target.node.value) {
+            self.report_type_mismatch(target, &field.kind);
+            return;
+        }
         match &field.kind {
-            // `null` means unset, which is valid for every type.
-            _ if target.node.value == Value::Null => {}
-            kind if !kind.matches_type(&target.node.value) => self.report_type_mismatch(target, kind),
             Kind::Section(fields) => self.check_section(fields, target.node, target.path),
             // These kinds have no constraint other than their type.
             Kind::Switch(_) | Kind::Tree | Kind::Any => {}
@@ -138,12 +146,16 @@ impl Validator<'_> {
     /// Reports a value of the wrong type, or the look-alike character that made YAML read the value as a string.
     fn report_type_mismatch(&mut self, target: FieldValue, kind: &Kind) {
         let diagnostic = wrong_type::wrong_type_error(self.sources, target, kind);
-        let Some(text) = target.node.as_str() else { return self.report(diagnostic) };
-        self.report_invalid(text, diagnostic, |corrected| {
-            // If a collection was parsed as a string, assume that the look-alike character broke its syntax.
-            let expects_collection = !matches!(kind, Kind::Number { .. } | Kind::Switch(_));
-            expects_collection || coerce(kind, &corrected.into()).is_some()
-        });
+        let Some(text) = target.node.as_str() else {
+            self.report(diagnostic);
+            return;
+        };
+        let is_valid_once_corrected = |corrected: &str| match kind {
+            Kind::Number { .. } | Kind::Switch(_) => coerce(kind, &corrected.into()).is_some(),
+            // A collection was parsed as a string. Assume that the look-alike character broke its syntax.
+            _ => true,
+        };
+        self.report_invalid(text, diagnostic, is_valid_once_corrected);
     }
 
     /// Validates the keys of a map against `key_format`, and its non-null values with `check_value`.

@@ -42,7 +42,9 @@ impl Validator<'_> {
     fn warn_if_octal(&mut self, target: FieldValue) {
         let Some(literal) = self.number_literal(target.node) else { return };
         let parsed = scalar_to_string(&target.node.value);
-        let Some(decimal) = literal.parse::<i128>().ok().map(|number| number.to_string()) else { return };
+        // Rust ignores leading zeros: it reads `010` as 10, whereas YAML reads 8.
+        let Ok(read_as_decimal) = literal.parse::<i128>() else { return };
+        let decimal = read_as_decimal.to_string();
         if decimal != parsed {
             let message = misread_number_message(target.path, &literal, &parsed);
             let diagnostic = target.attach_location(Diagnostic::warning(code::INVALID_VALUE, message));
@@ -79,21 +81,22 @@ impl Validator<'_> {
 
     /// Validates a value for a properties file. Rejects a number that YAML parsing changes, such as `1.10` to `1.1`.
     pub(super) fn check_config_value(&mut self, target: FieldValue) {
-        match &target.node.value {
-            Value::Sequence(_) | Value::Mapping(_) => {
-                self.report_type_mismatch(target, &Kind::Text { default: None, format: &CONFIG_VALUE });
-            }
-            value => {
-                let text = scalar_to_string(value);
-                // `04` may become `4`, except in a secret, where every character matters.
-                let is_preserved =
-                    |literal: &str| literal == text || (!target.is_secret && is_same_number(literal, &text));
-                match self.number_literal(target.node) {
-                    Some(literal) if !is_preserved(&literal) => self.report_misread_number(target, &literal, &text),
-                    _ => self.check_format(target, &CONFIG_VALUE, &text, None),
-                }
+        if matches!(target.node.value, Value::Sequence(_) | Value::Mapping(_)) {
+            self.report_type_mismatch(target, &Kind::Text { default: None, format: &CONFIG_VALUE });
+            return;
+        }
+        let text = scalar_to_string(&target.node.value);
+        if let Some(literal) = self.number_literal(target.node)
+            && literal != text
+        {
+            // `04` may become `4`, except in a secret, where every character matters.
+            let is_harmless = !target.is_secret && is_same_number(&literal, &text);
+            if !is_harmless {
+                self.report_misread_number(target, &literal, &text);
+                return;
             }
         }
+        self.check_format(target, &CONFIG_VALUE, &text, None);
     }
 
     /// Returns the source text of a number in a file, which may differ from its parsed value: `1.10`, `010`, `1_000`.
@@ -129,7 +132,10 @@ impl Validator<'_> {
     }
 
     pub(super) fn check_choice(&mut self, target: FieldValue, choices: &[&str]) {
-        let Some(text) = target.node.as_str().filter(|text| !choices.contains(text)) else { return };
+        let Some(text) = target.node.as_str() else { return };
+        if choices.contains(&text) {
+            return;
+        }
         let message = msg!("`{}` is {}, but {} is expected", target.path, quote(text), format_alternatives(choices));
         let case_insensitive_match = choices.iter().copied().find(|choice| choice.eq_ignore_ascii_case(text));
         let help = match case_insensitive_match.or_else(|| nearest(text, choices.iter().copied())) {
@@ -137,26 +143,32 @@ impl Validator<'_> {
             _ => msg!("use {}", format_alternatives(choices)),
         };
         let diagnostic = target.attach_location(Diagnostic::error(code::INVALID_VALUE, message)).help(help);
-        self.report_invalid(text, diagnostic, |text| choices.contains(&text));
+        self.report_invalid(text, diagnostic, |corrected| choices.contains(&corrected));
     }
 
     /// Reports `text` if it does not match `format`. The message omits a value that may be secret. The help suggests
     /// `default` if `text` is a prefix of it.
     fn check_format(&mut self, target: FieldValue, format: &Format, text: &str, default: Option<&str>) {
-        let Err(error) = (format.check)(text) else { return self.warn_if_invisible_ends(target, text) };
+        let Err(error) = (format.check)(text) else {
+            self.warn_if_invisible_ends(target, text);
+            return;
+        };
         // An invalid Secret name may be the secret itself, pasted by mistake.
-        let may_be_secret = format.expected == SECRET_NAME.expected;
-        let message = match (target.is_secret || may_be_secret, text.is_empty()) {
-            (true, _) => msg!("`{}` is not {}", target.path, format.expected),
-            (false, true) => msg!("`{}` is empty, but {} is expected", target.path, format.expected),
-            (false, false) => msg!("`{}` is `{}`, but {} is expected", target.path, clip(text), format.expected),
+        let is_secret_name_field = format.expected == SECRET_NAME.expected;
+        let message = if target.is_secret || is_secret_name_field {
+            msg!("`{}` is not {}", target.path, format.expected)
+        } else if text.is_empty() {
+            msg!("`{}` is empty, but {} is expected", target.path, format.expected)
+        } else {
+            msg!("`{}` is `{}`, but {} is expected", target.path, clip(text), format.expected)
         };
         let diagnostic = target.attach_location(Diagnostic::error(code::INVALID_VALUE, message));
         let help_text =
             default.and_then(|default| suggest_default(default, text)).unwrap_or_else(|| format_help(format, error));
-        let diagnostic = Diagnostic { secret: may_be_secret, ..diagnostic.help(help_text) };
+        let diagnostic = Diagnostic { secret: is_secret_name_field, ..diagnostic.help(help_text) };
         // A full-width comma joins several list items into one string, so check each corrected item.
-        self.report_invalid(text, diagnostic, |corrected| corrected.split(',').all(|item| format.accepts(item.trim())));
+        let is_valid_once_corrected = |corrected: &str| corrected.split(',').all(|item| format.accepts(item.trim()));
+        self.report_invalid(text, diagnostic, is_valid_once_corrected);
     }
 }
 

@@ -17,8 +17,8 @@ pub(super) fn unknown_key_error(root_fields: Fields, fields: Fields, entry: &Ent
         .path(path)
 }
 
-/// The number of unrelated top-level keys that indicates values for another Helm chart. A key is unrelated if it is
-/// neither a known field nor a typo of one. Most of the top-level keys must also be unrelated.
+/// Values with fewer unrelated top-level keys than this are never reported as written for another Helm chart.
+/// A key is unrelated if it is neither a known field nor a typo of one.
 const MIN_UNRELATED_KEYS: usize = 3;
 
 /// Returns a single diagnostic, instead of one per key, if the values were written for another Helm chart.
@@ -52,14 +52,18 @@ fn unknown_key_help(root_fields: Fields, fields: Fields, key: &str) -> Message {
     if let Some(missing_space_help) = typo::missing_space_help(key) {
         return missing_space_help.into();
     }
-    if let Some((parent, nested)) = key.split_once('.').filter(|(parent, _)| find(fields, parent).is_some()) {
+    if let Some((parent, nested)) = key.split_once('.')
+        && find(fields, parent).is_some()
+    {
         return msg!("nest the keys: use `{}:` with `{}:` indented below it", parent, clip(nested));
     }
     if let Some(suggestion) = nearest(key, iter_fields(fields).map(|field| field.name)) {
         return Message::suggestion(suggestion);
     }
     let synonym = OTHER_CHART_KEY_SYNONYMS.iter().find(|(other_key, _)| other_key.eq_ignore_ascii_case(key));
-    if let Some((_, equivalent)) = synonym.filter(|(_, equivalent)| find(fields, equivalent).is_some()) {
+    if let Some((_, equivalent)) = synonym
+        && find(fields, equivalent).is_some()
+    {
         return Message::suggestion(equivalent);
     }
     let sections = sections_with_key(root_fields, key);

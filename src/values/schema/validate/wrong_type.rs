@@ -60,23 +60,29 @@ fn extract_number(text: &str) -> Option<u64> {
 
 /// Returns help for a number or boolean in a string field. Quoting is suggested only if the result would be valid.
 fn string_help(sources: &Sources, target: FieldValue, default: Option<&str>, format: &Format) -> Message {
-    let key = target.path.rsplit_once('.').map_or(target.path, |(_, key)| key);
-    let literal = source_text(sources, target.node);
-    match target.node.location.and_then(|location| originating_cli_option(sources, location)) {
-        _ if target.is_secret => "quote the value".into(),
-        _ if !format.accepts(&literal) => default
-            .and_then(|default| suggest_default(default, &literal))
-            .map_or_else(|| format.help.into(), Message::from),
-        Some("--set") => "use `--set-string` instead of `--set`".into(),
-        _ => msg!("quote the value: `{}: \"{}\"`", key, literal),
+    if target.is_secret {
+        return "quote the value".into();
     }
+    let literal = source_text(sources, target.node);
+    if !format.accepts(&literal) {
+        return match default.and_then(|default| suggest_default(default, &literal)) {
+            Some(suggestion) => Message::from(suggestion),
+            None => format.help.into(),
+        };
+    }
+    let cli_option = target.node.location.and_then(|location| originating_cli_option(sources, location));
+    if cli_option == Some("--set") {
+        return "use `--set-string` instead of `--set`".into();
+    }
+    let key = target.path.rsplit_once('.').map_or(target.path, |(_, key)| key);
+    msg!("quote the value: `{}: \"{}\"`", key, literal)
 }
 
 /// Returns the command-line option that supplied a value, or `None` if it came from a file. The source of an option
 /// has a name such as `--set[0]`, which yields `--set`.
 fn originating_cli_option(sources: &Sources, location: Location) -> Option<&str> {
     let name = &sources.get(location.source)?.name;
-    name.starts_with("--").then(|| name.split_once('[').map_or(name.as_str(), |(option, _)| option))
+    if name.starts_with("--") { name.split('[').next() } else { None }
 }
 
 fn general_help(kind: &Kind) -> &'static str {

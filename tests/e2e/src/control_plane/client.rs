@@ -142,7 +142,11 @@ impl Client {
             if event_type == "ERROR" {
                 bail!("the watch of {kind} ended: {}", event["object"]["message"]);
             }
-            if event_type != "BOOKMARK" && !on_event(WatchEvent { kind: event_type, object: event["object"].take() }) {
+            if event_type == "BOOKMARK" {
+                continue;
+            }
+            let keeps_watching = on_event(WatchEvent { kind: event_type, object: event["object"].take() });
+            if !keeps_watching {
                 return Ok(());
             }
         }
@@ -171,17 +175,17 @@ impl Client {
 
     /// Sends a request and returns the raw response. `body` is the content type and the JSON content.
     fn send_request(&self, method: &Method, path: &str, body: Option<(&str, &Value)>) -> Result<Response<Body>> {
-        let request = Request::builder().method(method).uri(format!("{}{path}", self.base_url));
-        let request = request.header("Authorization", &self.authorization).header("Accept", "application/json");
-        let with_body = |bytes: Vec<u8>| request.body(bytes).context("a request that cannot be built");
-        let request = match body {
-            None => with_body(Vec::new())?,
-            Some((content_type, body)) => {
-                let mut request = with_body(body.to_string().into_bytes())?;
-                request.headers_mut().insert("Content-Type", content_type.parse()?);
-                request
-            }
-        };
+        let bytes = body.map(|(_, json)| json.to_string().into_bytes()).unwrap_or_default();
+        let mut request = Request::builder()
+            .method(method)
+            .uri(format!("{}{path}", self.base_url))
+            .header("Authorization", &self.authorization)
+            .header("Accept", "application/json")
+            .body(bytes)
+            .context("a request that cannot be built")?;
+        if let Some((content_type, _)) = body {
+            request.headers_mut().insert("Content-Type", content_type.parse()?);
+        }
         let request = self.agent.configure_request(request).timeout_connect(Some(Duration::from_secs(5))).build();
         self.agent.run(request).with_context(|| format!("{method} {path}"))
     }

@@ -39,9 +39,9 @@ pub fn collection_path(api_version: &str, kind: &str, namespace: Option<&str>) -
         entry.with_context(|| format!("e2e does not know the kind {kind}: add it to KINDS"))?;
     let has_api_group = api_version.contains('/');
     let root = if has_api_group { "/apis" } else { "/api" };
-    Ok(match namespace.filter(|_| *namespaced) {
-        Some(namespace) => format!("{root}/{api_version}/namespaces/{namespace}/{plural}"),
-        None => format!("{root}/{api_version}/{plural}"),
+    Ok(match namespace {
+        Some(namespace) if *namespaced => format!("{root}/{api_version}/namespaces/{namespace}/{plural}"),
+        _ => format!("{root}/{api_version}/{plural}"),
     })
 }
 

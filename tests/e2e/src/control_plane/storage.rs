@@ -63,7 +63,7 @@ fn provision_all(client: &Client, scratch: &ScratchDir) -> Result<()> {
     for pvc in client.list("v1", "PersistentVolumeClaim", None)? {
         let is_unbound = pvc["spec"]["volumeName"].is_null();
         let node = pvc["metadata"]["annotations"]["volume.kubernetes.io/selected-node"].as_str();
-        if let (true, Some(node)) = (is_unbound, node) {
+        if is_unbound && let Some(node) = node {
             provision_volume(client, scratch, &pvc, node)?;
         } else {
             expand_pvc(client, &pvc)?;
@@ -76,15 +76,20 @@ fn provision_all(client: &Client, scratch: &ScratchDir) -> Result<()> {
 fn expand_pvc(client: &Client, pvc: &Value) -> Result<()> {
     let (requested, capacity) = (&pvc["spec"]["resources"]["requests"], &pvc["status"]["capacity"]);
     let size = |quantities: &Value| quantities["storage"].as_str().map_or(Ok(0), parse_quantity);
-    if capacity.is_null() || capacity == requested || size(capacity)? >= size(requested)? {
+    let is_bound = !capacity.is_null();
+    if !is_bound || capacity == requested {
+        return Ok(());
+    }
+    let (current_bytes, requested_bytes) = (size(capacity)?, size(requested)?);
+    if current_bytes >= requested_bytes {
         return Ok(());
     }
     let volume =
         json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": pvc["spec"]["volumeName"]}});
     client.patch(&volume, "", &json!({"spec": {"capacity": requested}}))?;
     let metadata = json!({"name": pvc["metadata"]["name"], "namespace": pvc["metadata"]["namespace"]});
-    let pvc = json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata});
-    client.patch(&pvc, "/status", &json!({"status": {"capacity": requested}})).map(drop)
+    let pvc_reference = json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata});
+    client.patch(&pvc_reference, "/status", &json!({"status": {"capacity": requested}})).map(drop)
 }
 
 /// Creates the directory and the `PersistentVolume` for a PVC, unless that volume exists. `node` is the node that the

@@ -60,8 +60,9 @@ impl Container {
 
     /// Returns the exit code if the container has exited. After a fatal signal, it is 128 plus the signal number.
     pub fn exit_code_if_exited(&mut self) -> Result<Option<i32>> {
+        let Some(status) = self.child.try_wait()? else { return Ok(None) };
+        let code = exit_code(status);
         // `unshare` re-raises the signal that killed its child. After SIGKILL, it exits with 1 instead.
-        let Some(code) = self.child.try_wait()?.map(exit_code) else { return Ok(None) };
         let exited_on_sigkill = code == 1 && self.is_killed.load(Ordering::Relaxed);
         Ok(Some(if exited_on_sigkill { SIGKILL_EXIT_CODE } else { code }))
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
 
 use super::spec::{Container, EnvSource, KeyRef, Pod};
 use super::volumes::{DataByKey, KeySource};
@@ -51,9 +51,10 @@ pub fn command_line(container: &Container, variables: &[(String, String)]) -> Re
 /// Returns a key's value from the `data` of a ConfigMap or Secret. A missing key is `None` if optional, else an error.
 fn resolve_key_ref(data: Option<DataByKey>, key: &KeyRef) -> Result<Option<String>> {
     let bytes = data.and_then(|data| data.get(&key.key).cloned());
-    match bytes.map(String::from_utf8).transpose()? {
+    match bytes {
+        Some(bytes) => Ok(Some(String::from_utf8(bytes)?)),
         None if key.optional => Ok(None),
-        value => value.map(Some).with_context(|| format!("couldn't find key {} in {}", key.key, key.name)),
+        None => bail!("couldn't find key {} in {}", key.key, key.name),
     }
 }
 
@@ -87,11 +88,12 @@ pub fn expand_variables(text: &str, defined_variables: &BTreeMap<String, String>
     while let Some((before, after)) = rest.split_once('$') {
         out.push_str(before);
         let reference = after.strip_prefix('(').and_then(|rest_of_reference| rest_of_reference.split_once(')'));
-        let defined_reference = reference.and_then(|(name, tail)| Some((defined_variables.get(name)?, tail)));
         rest = if let Some(after_escape) = after.strip_prefix('$') {
             out.push('$');
             after_escape
-        } else if let Some((value, after_reference)) = defined_reference {
+        } else if let Some((name, after_reference)) = reference
+            && let Some(value) = defined_variables.get(name)
+        {
             out.push_str(value);
             after_reference
         } else {

@@ -44,7 +44,8 @@ impl Image {
         if UNRUNNABLE_IMAGES.contains(&image_name) {
             return Ok(Self::NotRunnable);
         }
-        let Some(jars) = tools.rocketmq.get(tag).filter(|_| image_name == "rocketmq") else {
+        let jars = if image_name == "rocketmq" { tools.rocketmq.get(tag) } else { None };
+        let Some(jars) = jars else {
             bail!("no judge stands for the image {reference}");
         };
         let home = Path::new("/home/rocketmq").join(format!("rocketmq-{tag}"));

@@ -125,10 +125,10 @@ impl Kubelet {
     pub fn set_unreachable(&self, node: &str, unreachable: bool) {
         let mut state = self.shared.state();
         if unreachable {
-            state.unreachable_nodes.insert(node.to_owned())
+            state.unreachable_nodes.insert(node.to_owned());
         } else {
-            state.unreachable_nodes.remove(node)
-        };
+            state.unreachable_nodes.remove(node);
+        }
     }
 
     /// Returns true while a node reports no status, because it is disconnected or powered off.
@@ -295,11 +295,14 @@ impl SharedState {
 
     /// Runs the Pod, or only observes it on a real node. An error is recorded as a failure of the test run.
     fn run_pod(self: Arc<Self>, handle: &Arc<PodHandle>, object: &Value) {
-        let result = match self.find_unrunnable_image(object) {
-            _ if self.tools.node_mode() == NodeMode::Real => observer::relay_signals_and_logs(&self, handle),
-            Ok(None) => PodWorker::new(Arc::clone(&self), Arc::clone(handle), object).and_then(PodWorker::run),
-            Ok(Some(image)) => self.keep_pending(handle, object, &image),
-            Err(error) => Err(error),
+        let result = if self.tools.node_mode() == NodeMode::Real {
+            observer::relay_signals_and_logs(&self, handle)
+        } else {
+            match self.find_unrunnable_image(object) {
+                Ok(None) => PodWorker::new(Arc::clone(&self), Arc::clone(handle), object).and_then(PodWorker::run),
+                Ok(Some(image)) => self.keep_pending(handle, object, &image),
+                Err(error) => Err(error),
+            }
         };
         if let Err(error) = result {
             self.record_failure(format!("{}/{}: {error:#}", handle.namespace, handle.name));

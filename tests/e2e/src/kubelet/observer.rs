@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{Read, Seek, SeekFrom, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering;
 use std::thread;
 use std::time::Duration;
@@ -41,9 +41,13 @@ pub(super) fn update_from_status(shared: &SharedState, handle: &PodHandle, pod: 
     // `containerID` has the form `containerd://ID`.
     let container_id = |container: &Value| Some(container["containerID"].as_str()?.rsplit('/').next()?.to_owned());
     handle.set_snapshot(snapshot, containers.iter().filter_map(container_id).collect());
+    if !handle.is_deleted() {
+        return;
+    }
     for container in containers {
-        if !handle.is_deleted() || shared.has_terminated(&handle.uid) {
-            continue;
+        // Record at most one termination for each Pod.
+        if shared.has_terminated(&handle.uid) {
+            break;
         }
         let code = container["state"]["terminated"]["exitCode"].as_i64().and_then(|code| i32::try_from(code).ok());
         if let (Some(name), Some(code)) = (container["name"].as_str(), code) {
@@ -54,20 +58,29 @@ pub(super) fn update_from_status(shared: &SharedState, handle: &PodHandle, pod: 
 
 /// Returns the directories of the Pod's emptyDir and local volumes.
 fn volume_directories(shared: &SharedState, handle: &PodHandle, pod: &Value) -> BTreeMap<String, PathBuf> {
-    let directory = |volume: &Value| {
-        let name = volume["name"].as_str()?;
-        let path = if let Some(pvc) = volume["persistentVolumeClaim"]["claimName"].as_str() {
-            let pvc = shared.client.get("v1", "PersistentVolumeClaim", Some(&handle.namespace), pvc).ok()?;
-            let bound = shared.client.get("v1", "PersistentVolume", None, pvc["spec"]["volumeName"].as_str()?).ok()?;
-            bound["spec"]["local"]["path"].as_str()?.to_owned()
+    let mut directories = BTreeMap::new();
+    for volume in pod["spec"]["volumes"].as_array().into_iter().flatten() {
+        let Some(name) = volume["name"].as_str() else { continue };
+        let path_on_node = if let Some(pvc_name) = volume["persistentVolumeClaim"]["claimName"].as_str() {
+            local_volume_path(shared, &handle.namespace, pvc_name)
+        } else if volume.get("emptyDir").is_some() {
+            Some(format!("/var/lib/kubelet/pods/{}/volumes/kubernetes.io~empty-dir/{name}", handle.uid))
         } else {
-            // Skip all other volume types.
-            volume.get("emptyDir")?;
-            format!("/var/lib/kubelet/pods/{}/volumes/kubernetes.io~empty-dir/{name}", handle.uid)
+            None
         };
-        Some((name.to_owned(), node_disk_path(&shared.scratch, &handle.node, &path)))
-    };
-    pod["spec"]["volumes"].as_array().into_iter().flatten().filter_map(directory).collect()
+        if let Some(path) = path_on_node {
+            directories.insert(name.to_owned(), node_disk_path(&shared.scratch, &handle.node, &path));
+        }
+    }
+    directories
+}
+
+/// Returns the path on its node of the volume that a PVC is bound to, or `None` unless that is a local volume.
+fn local_volume_path(shared: &SharedState, namespace: &str, pvc_name: &str) -> Option<String> {
+    let pvc = shared.client.get("v1", "PersistentVolumeClaim", Some(namespace), pvc_name).ok()?;
+    let volume_name = pvc["spec"]["volumeName"].as_str()?;
+    let volume = shared.client.get("v1", "PersistentVolume", None, volume_name).ok()?;
+    volume["spec"]["local"]["path"].as_str().map(str::to_owned)
 }
 
 /// Sends a scenario's requested signals to the Pod's containers and copies their logs, until the Pod is deleted.
@@ -96,12 +109,13 @@ pub(super) fn relay_signals_and_logs(shared: &SharedState, handle: &PodHandle) -
 
 /// Returns the PIDs in the containers with these IDs. `/proc` lists only this test run's PID namespace.
 pub fn container_pids(container_ids: &[String]) -> Vec<Pid> {
-    let process = |entry: fs::DirEntry| {
+    let pid_if_in_container = |entry: fs::DirEntry| {
         let pid = entry.file_name().to_str()?.parse().ok()?;
         let cgroups = fs::read_to_string(entry.path().join("cgroup")).ok()?;
         container_ids.iter().any(|id| cgroups.contains(id)).then(|| Pid::from_raw(pid))
     };
-    fs::read_dir("/proc").into_iter().flatten().flatten().filter_map(process).collect()
+    let Ok(entries) = fs::read_dir("/proc") else { return Vec::new() };
+    entries.flatten().filter_map(pid_if_in_container).collect()
 }
 
 /// Appends new lines of a Pod's CRI logs to the test's log directory, because the kubelet deletes them with the Pod.
@@ -109,27 +123,43 @@ pub fn container_pids(container_ids: &[String]) -> Vec<Pid> {
 fn copy_logs(shared: &SharedState, handle: &PodHandle, copied_offsets: &mut BTreeMap<PathBuf, u64>) -> Result<()> {
     let PodHandle { namespace, name, uid, node, .. } = handle;
     let list = |directory: PathBuf| fs::read_dir(directory).into_iter().flatten().flatten();
-    for container in list(node_disk_path(&shared.scratch, node, &format!("/var/log/pods/{namespace}_{name}_{uid}"))) {
-        for path in list(container.path()).map(|file| file.path()) {
-            let Ok(mut file) = File::open(&path) else { continue };
-            let (offset, mut bytes) = (copied_offsets.entry(path).or_default(), Vec::new());
-            file.seek(SeekFrom::Start(*offset))?;
-            file.read_to_end(&mut bytes)?;
-            // Copy only complete lines.
-            let Some(last_newline) = bytes.iter().rposition(|byte| *byte == b'\n') else { continue };
-            *offset += last_newline as u64 + 1;
-            let target = log_path(&shared.logs, namespace, name, &container.file_name().to_string_lossy());
-            let text = strip_cri_prefixes(&String::from_utf8_lossy(&bytes[..last_newline]));
-            File::options().append(true).create(true).open(target)?.write_all(text.as_bytes())?;
+    let pod_log_dir = node_disk_path(&shared.scratch, node, &format!("/var/log/pods/{namespace}_{name}_{uid}"));
+    for container_dir in list(pod_log_dir) {
+        let target = log_path(&shared.logs, namespace, name, &container_dir.file_name().to_string_lossy());
+        for log in list(container_dir.path()) {
+            let source = log.path();
+            let offset = copied_offsets.entry(source.clone()).or_default();
+            append_complete_lines(&source, offset, &target)?;
         }
     }
     Ok(())
 }
 
+/// Appends the complete lines after `offset` in the CRI log `source` to `target`, and advances `offset` past them.
+fn append_complete_lines(source: &Path, offset: &mut u64, target: &Path) -> Result<()> {
+    let Ok(mut file) = File::open(source) else { return Ok(()) };
+    let mut bytes = Vec::new();
+    file.seek(SeekFrom::Start(*offset))?;
+    file.read_to_end(&mut bytes)?;
+    let Some(last_newline) = bytes.iter().rposition(|byte| *byte == b'\n') else { return Ok(()) };
+    *offset += last_newline as u64 + 1;
+    let text = strip_cri_prefixes(&String::from_utf8_lossy(&bytes[..last_newline]));
+    File::options().append(true).create(true).open(target)?.write_all(text.as_bytes())?;
+    Ok(())
+}
+
 /// Removes time, stream and tag from each line of a CRI log. The tag `P` marks a partial line.
 fn strip_cri_prefixes(log: &str) -> String {
-    let records = log.lines().filter_map(|line| line.splitn(3, ' ').nth(2)?.split_once(' '));
-    records.flat_map(|(tag, text)| [text, if tag == "P" { "" } else { "\n" }]).collect()
+    let mut stripped = String::new();
+    for line in log.lines() {
+        let fields: Vec<&str> = line.splitn(4, ' ').collect();
+        let [_time, _stream, tag, text] = fields[..] else { continue };
+        stripped.push_str(text);
+        if tag != "P" {
+            stripped.push('\n');
+        }
+    }
+    stripped
 }
 
 #[cfg(test)]

@@ -58,7 +58,7 @@ impl Prober {
         let results = Arc::new(ProbeResults::default());
         let probes = Probes {
             startup: ProbeRunner::new(container.startup_probe.as_ref(), container)?
-                .map(ProbeRunner::with_unscaled_timeout),
+                .map(ProbeRunner::with_scaled_failure_threshold),
             liveness: ProbeRunner::new(container.liveness_probe.as_ref(), container)?,
             readiness: ProbeRunner::new(container.readiness_probe.as_ref(), container)?,
         };
@@ -83,6 +83,15 @@ struct Probes {
     startup: Option<ProbeRunner>,
     liveness: Option<ProbeRunner>,
     readiness: Option<ProbeRunner>,
+}
+
+/// Runs a probe if it is due, and returns whether it has passed. An absent probe always passes.
+/// Returns `None` if the probe was not due, or has not reached its success or failure threshold.
+fn run_optional_probe(runner: Option<&mut ProbeRunner>, target: &ProbeTarget) -> Option<bool> {
+    match runner {
+        Some(runner) => runner.run_if_due(target),
+        None => Some(true),
+    }
 }
 
 /// A probe with its counts of consecutive successes and failures.
@@ -113,7 +122,7 @@ impl ProbeRunner {
     }
 
     /// Multiplies the failure threshold by `PROBE_SPEEDUP_FACTOR`, to compensate for the shortened probe period.
-    fn with_unscaled_timeout(mut self) -> Self {
+    fn with_scaled_failure_threshold(mut self) -> Self {
         self.probe.failure_threshold = self.probe.failure_threshold.saturating_mul(PROBE_SPEEDUP_FACTOR);
         self
     }
@@ -129,10 +138,13 @@ impl ProbeRunner {
         let period = Duration::from_secs(self.probe.period_seconds.into());
         let is_tcp_probe = self.port.is_some();
         self.next_run_at = Instant::now() + if is_tcp_probe { period / PROBE_SPEEDUP_FACTOR } else { period };
-        (self.successes, self.failures) = if healthy { (self.successes + 1, 0) } else { (0, self.failures + 1) };
         if healthy {
+            self.successes += 1;
+            self.failures = 0;
             (self.successes >= self.probe.success_threshold).then_some(true)
         } else {
+            self.failures += 1;
+            self.successes = 0;
             (self.failures >= self.probe.failure_threshold).then_some(false)
         }
     }
@@ -174,8 +186,11 @@ impl Probes {
     /// failed.
     fn run_until_shutdown(mut self, target: &ProbeTarget, results: &ProbeResults) {
         let entered = File::open(&target.netns_path).is_ok_and(|file| setns(file, CloneFlags::CLONE_NEWNET).is_ok());
-        results.failed.store(!entered, Ordering::Relaxed);
-        while entered && !results.shutdown.load(Ordering::Relaxed) {
+        if !entered {
+            results.failed.store(true, Ordering::Relaxed);
+            return;
+        }
+        while !results.shutdown.load(Ordering::Relaxed) {
             self.run_once(target, results);
             thread::sleep(Duration::from_millis(50));
         }
@@ -185,18 +200,17 @@ impl Probes {
     /// absent probe counts as passed.
     fn run_once(&mut self, target: &ProbeTarget, results: &ProbeResults) {
         if !results.started.load(Ordering::Relaxed) {
-            match self.startup.as_mut().map_or(Some(true), |startup| startup.run_if_due(target)) {
-                None => return,
-                Some(passed) => record_startup_result(&results.started, &results.failed, passed),
-            }
+            let Some(passed) = run_optional_probe(self.startup.as_mut(), target) else { return };
+            record_startup_result(&results.started, &results.failed, passed);
             if !results.started.load(Ordering::Relaxed) {
                 return;
             }
         }
-        if let Some(ready) = self.readiness.as_mut().map_or(Some(true), |readiness| readiness.run_if_due(target)) {
+        if let Some(ready) = run_optional_probe(self.readiness.as_mut(), target) {
             results.ready.store(ready, Ordering::Relaxed);
         }
-        if self.liveness.as_mut().and_then(|liveness| liveness.run_if_due(target)) == Some(false) {
+        let has_failed_liveness = run_optional_probe(self.liveness.as_mut(), target) == Some(false);
+        if has_failed_liveness {
             results.failed.store(true, Ordering::Relaxed);
         }
     }

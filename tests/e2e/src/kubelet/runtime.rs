@@ -218,7 +218,9 @@ fn bind_writable(source: &Path, target: &Path) -> Result<()> {
     if source.is_dir() {
         create_directory(target)?;
     } else if !target.exists() {
-        target.parent().map_or(Ok(()), |parent| create_directory(parent).map(drop))?;
+        if let Some(parent) = target.parent() {
+            create_directory(parent)?;
+        }
         fs::write(target, "")?;
     }
     mount(Some(source), target, None::<&str>, MsFlags::MS_BIND, None::<&str>)

@@ -42,10 +42,13 @@ impl ContainerState {
 
     /// Returns true if the container has exited and the restart policy does not restart it.
     pub fn is_done(&self, policy: RestartPolicy) -> bool {
-        let (None, Some((code, _))) = (&self.running, &self.terminated) else { return false };
+        if self.running.is_some() {
+            return false;
+        }
+        let Some((exit_code, _finished_at)) = &self.terminated else { return false };
         match policy {
             RestartPolicy::Always => false,
-            RestartPolicy::OnFailure => *code == 0,
+            RestartPolicy::OnFailure => *exit_code == 0,
             RestartPolicy::Never => true,
         }
     }
@@ -55,7 +58,8 @@ impl ContainerState {
         self.terminated.as_ref().is_some_and(|(code, _)| *code == 0)
     }
 
-    /// Returns the container's status. With `is_finished`, an exited container is reported as terminated, not waiting.
+    /// Returns the container's `ContainerStatus`. `is_finished` means that the container will not be restarted: after
+    /// its exit, it is then reported as terminated instead of waiting.
     fn status_json(&self, is_finished: bool) -> Value {
         let started = self.running.as_ref().is_some_and(|(_, prober)| prober.results().started.load(Ordering::Relaxed));
         let terminated_state = self.terminated.as_ref().map(|(code, finished_at)| {

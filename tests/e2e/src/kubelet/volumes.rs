@@ -108,14 +108,20 @@ impl VolumeBuilder {
                 };
             }
         };
-        Ok(written?.map(|()| dir.to_owned()))
+        let written_or_wait_reason = written?;
+        Ok(written_or_wait_reason.map(|()| dir.to_owned()))
     }
 
     /// Writes a ConfigMap's keys as files. The inner `Err` is the reason why the Pod must wait.
     fn write_config_map(&self, source: &ConfigMapVolume, dir: &Path) -> Result<Result<(), String>> {
         let Some(data) = self.config_map(&source.name)? else {
             // A kubelet keeps a mounted volume's files after its ConfigMap is deleted, also across container restarts.
-            return Ok(if dir.is_dir() { Ok(()) } else { Err(format!("configmap \"{}\" not found", source.name)) });
+            let is_already_mounted = dir.is_dir();
+            if is_already_mounted {
+                return Ok(Ok(()));
+            }
+            let wait_reason = format!("configmap \"{}\" not found", source.name);
+            return Ok(Err(wait_reason));
         };
         write_keys_as_files(dir, &data, &source.items, source.default_mode)
     }
@@ -137,11 +143,13 @@ impl VolumeBuilder {
         Ok(Ok(()))
     }
 
-    /// Returns the host directory of a PVC's volume. The inner `Err` says that the directory does not exist.
+    /// Returns the host directory of a PVC's volume, after applying `fs_group` to the directory.
+    ///
+    /// The outer `Err` fails the test run. The inner `Err` only makes the Pod wait: the directory does not exist yet.
     fn pvc_directory(&self, pvc: &str, fs_group: Option<u32>) -> Result<Result<PathBuf, String>> {
-        let path = format!("/api/v1/namespaces/{}/persistentvolumeclaims/{pvc}", self.namespace);
+        let api_path = format!("/api/v1/namespaces/{}/persistentvolumeclaims/{pvc}", self.namespace);
         let pvc_object =
-            self.client.find(&path)?.with_context(|| format!("a scheduled Pod without its claim {pvc}"))?;
+            self.client.find(&api_path)?.with_context(|| format!("a scheduled Pod without its claim {pvc}"))?;
         let name = pvc_object["spec"]["volumeName"].as_str().context("a scheduled Pod whose claim is not bound")?;
         let volume = self.client.get("v1", "PersistentVolume", None, name)?;
         let text = |pointer: &str| volume.pointer(pointer).and_then(Value::as_str);
@@ -181,7 +189,10 @@ fn create_empty_dir(dir: &Path, source: &EmptyDir, fs_group: Option<u32>) -> Res
         mount_tmpfs(dir, &format!("size={}", parse_quantity(limit)?))?;
     }
     fs::set_permissions(dir, fs::Permissions::from_mode(0o777))?;
-    fs_group.map_or(Ok(()), |fs_group| apply_fs_group(dir, fs_group))
+    if let Some(fs_group) = fs_group {
+        apply_fs_group(dir, fs_group)?;
+    }
+    Ok(())
 }
 
 /// Parses a quantity such as `64Mi` into bytes.
@@ -217,9 +228,12 @@ fn write_keys_as_files(
     for (key, path, mode) in files {
         let Some(content) = data.get(key) else { return Ok(Err(format!("references non-existent config key: {key}"))) };
         let file = dir.join(path);
-        file.parent().map_or(Ok(()), |parent| create_directory(parent).map(drop))?;
+        if let Some(parent) = file.parent() {
+            create_directory(parent)?;
+        }
         // Rewriting an unchanged file would briefly truncate a jar that another container has open.
-        if !fs::read(&file).is_ok_and(|old| old == *content) {
+        let is_unchanged = fs::read(&file).is_ok_and(|old| old == *content);
+        if !is_unchanged {
             fs::write(&file, content)?;
         }
         fs::set_permissions(&file, fs::Permissions::from_mode(mode))?;
@@ -234,6 +248,7 @@ fn apply_fs_group(path: &Path, fs_group: u32) -> Result<()> {
         return Ok(());
     }
     chown(path, None, Some(fs_group))?;
+    // A directory gets setgid and `g+rwx`. A file gets `g+rw`.
     let bits = if metadata.is_dir() { 0o2070 } else { 0o060 };
     fs::set_permissions(path, fs::Permissions::from_mode(metadata.permissions().mode() | bits))?;
     if metadata.is_dir() {

@@ -138,15 +138,17 @@ impl PodWorker {
         self.update_handle();
     }
 
-    /// Records terminated containers, and stops running containers that have failed a startup or liveness probe.
+    /// Checks each running container. Stops it if its startup or liveness probe has failed, and checks its memory use.
+    /// If the container has exited, records its termination and delays the next start by the back-off.
     fn reap_containers(&mut self) -> Result<()> {
         for state in self.init.iter_mut().chain(&mut self.containers) {
             let Some((container, prober)) = &mut state.running else { continue };
             if prober.results().failed.swap(false, Ordering::Relaxed) {
                 self.shared.record_event(&format!("{}: a probe of {} has failed", self.handle.name, state.spec.name));
                 container.signal(Signal::SIGTERM);
-                let grace = state.spec.liveness_probe.as_ref().and_then(|probe| probe.termination_grace_period_seconds);
-                let grace = Duration::from_secs(grace.unwrap_or(self.pod.spec.termination_grace_period_seconds));
+                let liveness = state.spec.liveness_probe.as_ref();
+                let probe_grace = liveness.and_then(|probe| probe.termination_grace_period_seconds);
+                let grace = Duration::from_secs(probe_grace.unwrap_or(self.pod.spec.termination_grace_period_seconds));
                 state.kill_at.get_or_insert(Instant::now() + grace);
             }
             if state.kill_at.is_some_and(|deadline| Instant::now() >= deadline) {
@@ -177,11 +179,14 @@ impl PodWorker {
             self.sandbox = Some(PodSandbox::new(&self.shared, &self.handle, &self.pod, &self.dir)?);
         }
         let policy = self.pod.spec.restart_policy;
+        // An init container that has succeeded never restarts, even under `Always`.
         let init_policy = if policy == RestartPolicy::Always { RestartPolicy::OnFailure } else { policy };
         let is_complete = |state: &ContainerState| state.is_done(init_policy) && state.has_succeeded();
         if let Some(index) = self.init.iter().position(|state| !is_complete(state)) {
-            let is_running = self.init[index].running.is_some();
-            return if is_running { Ok(()) } else { self.start_container(ContainerKind::Init, index) };
+            if self.init[index].running.is_none() {
+                self.start_container(ContainerKind::Init, index)?;
+            }
+            return Ok(());
         }
         for index in 0..self.containers.len() {
             if self.containers[index].running.is_none() && !self.containers[index].is_done(policy) {
@@ -206,9 +211,10 @@ impl PodWorker {
                 return Ok(());
             }
         };
-        let name = format!("{}-{}", state.spec.name, state.restarts);
+        // Each restart gets a new root file system.
+        let root = format!("{}-{}", state.spec.name, state.restarts);
         let config =
-            create::container_config(&state.spec, &self.pod, sandbox, &dirs, &self.volumes, &self.shared.tools, &name);
+            create::container_config(&state.spec, &self.pod, sandbox, &dirs, &self.volumes, &self.shared.tools, &root);
         let config = match config {
             Ok(config) => config,
             Err(reason) => {
@@ -313,12 +319,10 @@ impl PodWorker {
         let is_wrongly_unready = self.handle.is_marked_unready() && !is_unready(&status);
         if status != self.reported_status || is_wrongly_unready {
             match self.shared.report_status(&self.handle, &status) {
+                Ok(()) => self.reported_status = status,
                 // Retry later if the API server is unavailable, as a real kubelet does.
                 Err(error) if is_unavailable(&error) => {}
-                result => {
-                    result?;
-                    self.reported_status = status;
-                }
+                Err(error) => return Err(error),
             }
         }
         Ok(())

@@ -162,7 +162,7 @@ mod tests {
     }
 
     /// Returns the only port, `p`, of a sample Service `mq/a`, with its endpoints from `slices`.
-    fn first_service_port(slices: &[Value]) -> ServicePort {
+    fn sample_service_port(slices: &[Value]) -> ServicePort {
         let ports = json!([{"name": "p", "port": 8080, "targetPort": "http", "protocol": "TCP"}]);
         let spec = json!({"type": "ClusterIP", "clusterIP": "10.96.1.1", "ports": ports});
         let service = json!({"metadata": {"namespace": "mq", "name": "a"}, "spec": spec});
@@ -187,7 +187,7 @@ mod tests {
     #[test]
     fn endpoints_of_all_slices_are_merged_by_port_name() {
         let slices = [endpoint_slice(&[("10.244.1.1", "n1", READY)]), endpoint_slice(&[("10.244.1.2", "n2", READY)])];
-        assert_eq!(addresses(&first_service_port(&slices).cluster_endpoints()), ["10.244.1.1:80", "10.244.1.2:80"]);
+        assert_eq!(addresses(&sample_service_port(&slices).cluster_endpoints()), ["10.244.1.1:80", "10.244.1.2:80"]);
     }
 
     #[test]
@@ -197,17 +197,17 @@ mod tests {
             ("10.244.1.2", "n2", TERMINATING),
             ("10.244.1.3", "n3", UNUSABLE),
         ]);
-        let port = first_service_port(&[mixed]);
+        let port = sample_service_port(&[mixed]);
         assert_eq!(addresses(&port.cluster_endpoints()), ["10.244.1.1:80"]);
         assert_eq!(addresses(&port.node_endpoints("n2")), ["10.244.1.2:80"], "nothing else is ready on that node");
         assert_eq!(addresses(&port.node_endpoints("n3")), [""; 0]);
     }
 
     #[test]
-    fn a_service_without_slices_has_no_endpoints() {
+    fn a_slice_of_another_service_adds_no_endpoints() {
         let mut other_slice = endpoint_slice(&[("10.244.1.1", "n1", READY)]);
         other_slice["metadata"]["labels"]["kubernetes.io/service-name"] = json!("b");
-        assert_eq!(addresses(&first_service_port(&[other_slice]).cluster_endpoints()), [""; 0]);
+        assert_eq!(addresses(&sample_service_port(&[other_slice]).cluster_endpoints()), [""; 0]);
     }
 
     #[test]

@@ -98,7 +98,8 @@ impl Host {
             setns(file, CloneFlags::CLONE_NEWNET).with_context(|| format!("cannot enter {path}"))?;
             Ok(action())
         };
-        thread::scope(|scope| scope.spawn(enter).join()).map_err(|_| anyhow!("a thread in {} panicked", self.name))?
+        let joined = thread::scope(|scope| scope.spawn(enter).join());
+        joined.unwrap_or_else(|_| Err(anyhow!("a thread in {} panicked", self.name)))
     }
 
     /// Silently drops all packets to and from this host.

@@ -85,10 +85,11 @@ impl Service {
     /// Parses a Service. Returns `None` for a headless Service and for the DNS Service, which need no nftables rules.
     pub fn parse(object: &Value) -> Result<Option<Self>> {
         let key = namespaced_name(object);
-        let load_balancer_ips = object["status"]["loadBalancer"]["ingress"].as_array().into_iter().flatten();
-        let load_balancer_ips = load_balancer_ips.filter_map(|ingress| ingress["ip"].as_str()?.parse().ok()).collect();
-        let parse_and_validate = || Self::from_spec(&key, deserialize_object(&object["spec"])?, load_balancer_ips);
-        parse_and_validate().with_context(|| format!("the network of e2e: Service {key}"))
+        let ingresses = object["status"]["loadBalancer"]["ingress"].as_array().into_iter().flatten();
+        let load_balancer_ips = ingresses.filter_map(|ingress| ingress["ip"].as_str()?.parse().ok()).collect();
+        deserialize_object::<ServiceSpec>(&object["spec"])
+            .and_then(|spec| Self::from_spec(&key, spec, load_balancer_ips))
+            .with_context(|| format!("the network of e2e: Service {key}"))
     }
 
     /// Validates a Service's `spec`. `key` is its `namespace/name`. Returns `None` for a headless or the DNS Service.
@@ -110,8 +111,11 @@ impl Service {
         for port in &spec.ports {
             ensure_supported("spec.ports[].protocol", Some(&port.protocol), &["TCP"])?;
         }
-        let timeout = spec.session_affinity_config.as_ref().map(|config| &config["clientIP"]["timeoutSeconds"]);
-        let timeout = timeout.and_then(Value::as_u64).map_or(Ok(DEFAULT_AFFINITY_SECONDS), u32::try_from)?;
+        let affinity_config = spec.session_affinity_config.unwrap_or_default();
+        let timeout = match affinity_config["clientIP"]["timeoutSeconds"].as_u64() {
+            Some(seconds) => u32::try_from(seconds)?,
+            None => DEFAULT_AFFINITY_SECONDS,
+        };
         Ok(Some(Self {
             key: key.to_owned(),
             address,
@@ -213,11 +217,8 @@ impl Node {
     pub fn parse(object: &Value) -> Result<Option<Self>> {
         let name = object["metadata"]["name"].as_str().context("a Node without a name")?.to_owned();
         let addresses = object["status"]["addresses"].as_array().into_iter().flatten();
-        let Some(address) =
-            addresses.filter(|address| address["type"] == "InternalIP").find_map(|a| a["address"].as_str())
-        else {
-            return Ok(None);
-        };
+        let mut internal_ips = addresses.filter(|entry| entry["type"] == "InternalIP");
+        let Some(address) = internal_ips.find_map(|entry| entry["address"].as_str()) else { return Ok(None) };
         let address = address.parse().with_context(|| format!("Node {name}: {address} is no IPv4 address"))?;
         Ok(Some(Self { name, address }))
     }

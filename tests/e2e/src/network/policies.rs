@@ -32,12 +32,9 @@ pub fn nft_chains(policies: &[Value], pods: &[Value]) -> Result<BTreeMap<String,
         let name = format!("policy/{}", objects::namespaced_name(pod));
         let mut rules = Vec::new();
         for policy in applicable {
-            let policy_rules = policy_nft_rules(policy, pods);
-            rules.extend(
-                policy_rules.with_context(|| {
-                    format!("the network of e2e: NetworkPolicy {}", objects::namespaced_name(policy))
-                })?,
-            );
+            let policy_rules = policy_nft_rules(policy, pods)
+                .with_context(|| format!("the network of e2e: NetworkPolicy {}", objects::namespaced_name(policy)))?;
+            rules.extend(policy_rules);
         }
         rules.push("counter drop".to_owned());
         chains.entry("policies".to_owned()).or_default().push(format!("ip daddr {address} goto {name}"));
@@ -52,14 +49,14 @@ fn policy_nft_rules(policy: &Value, pods: &[Value]) -> Result<Vec<String>> {
     let mut rules = Vec::new();
     for ingress in policy["spec"]["ingress"].as_array().into_iter().flatten() {
         let ports = ingress["ports"].as_array().context("a rule without ports is not supported")?;
-        let ports: Vec<String> = ports.iter().map(|port| port["port"].to_string()).collect();
-        let ports = format!("tcp dport {{ {} }}", ports.join(", "));
+        let numbers: Vec<String> = ports.iter().map(|port| port["port"].to_string()).collect();
+        let port_match = format!("tcp dport {{ {} }}", numbers.join(", "));
         match ingress["from"].as_array() {
-            None => rules.push(format!("{ports} accept")),
+            None => rules.push(format!("{port_match} accept")),
             Some(peers) => {
                 for peer in peers {
-                    let sources = peer_addresses(policy, peer, pods)?;
-                    rules.extend(sources.map(|sources| format!("ip saddr {sources} {ports} accept")));
+                    let Some(sources) = peer_addresses(policy, peer, pods)? else { continue };
+                    rules.push(format!("ip saddr {sources} {port_match} accept"));
                 }
             }
         }
@@ -90,6 +87,8 @@ fn selects_pod(selector: &Value, pod: &Value) -> bool {
 
 /// Returns the Pod IP, or `None` if the Pod has no IP yet or uses `hostNetwork`.
 fn pod_ip(pod: &Value) -> Option<Ipv4Addr> {
-    let has_pod_ip = pod["spec"]["hostNetwork"] != true;
-    pod["status"]["podIP"].as_str().filter(|_| has_pod_ip)?.parse().ok()
+    if pod["spec"]["hostNetwork"] == true {
+        return None;
+    }
+    pod["status"]["podIP"].as_str()?.parse().ok()
 }

@@ -67,9 +67,11 @@ impl ServiceProxy {
             for (kind, update) in std::iter::once(first).chain(updates.try_iter()) {
                 apply_update(cache.entry(kind).or_default(), update);
             }
-            self.sync(&WATCHED_KINDS.map(|(_, kind)| {
-                cache.get(kind).map(|objects| objects.values().cloned().collect::<Vec<_>>()).unwrap_or_default()
-            }))?;
+            let objects_by_kind: [Vec<Value>; 5] = WATCHED_KINDS.map(|(_api_version, kind)| match cache.get(kind) {
+                Some(cached) => cached.values().cloned().collect(),
+                None => Vec::new(),
+            });
+            self.sync(&objects_by_kind)?;
         }
         Ok(())
     }
@@ -86,16 +88,17 @@ enum Update {
     Event(WatchEvent),
 }
 
-fn apply_update(objects: &mut BTreeMap<String, Value>, update: Update) {
+/// Applies an update to the cached objects of one kind, which are keyed by `namespace/name`.
+fn apply_update(cache: &mut BTreeMap<String, Value>, update: Update) {
     match update {
         Update::Relist(list) => {
-            *objects = list.into_iter().map(|object| (objects::namespaced_name(&object), object)).collect();
+            *cache = list.into_iter().map(|object| (objects::namespaced_name(&object), object)).collect();
         }
-        Update::Event(WatchEvent { kind, object }) if kind == "DELETED" => {
-            objects.remove(&objects::namespaced_name(&object));
+        Update::Event(WatchEvent { kind: event_type, object }) if event_type == "DELETED" => {
+            cache.remove(&objects::namespaced_name(&object));
         }
         Update::Event(WatchEvent { object, .. }) => {
-            objects.insert(objects::namespaced_name(&object), object);
+            cache.insert(objects::namespaced_name(&object), object);
         }
     }
 }
@@ -129,7 +132,7 @@ impl ProxyHandle {
         }
     }
 
-    /// Records the first failure, which is the cause of any later ones.
+    /// Stores the error of `result`, if any. Only the first error is kept, because it causes the later ones.
     fn record_failure(&self, result: Result<()>) {
         if let (Err(error), Ok(mut failure)) = (result, self.failure.lock()) {
             failure.get_or_insert_with(|| format!("{error:#}"));

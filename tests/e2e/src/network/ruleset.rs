@@ -70,7 +70,11 @@ impl Ruleset {
             self.push_rule("services", format!("{cluster_ip} goto {chain}"));
         }
         self.add_load_balancer_rules(port, endpoints.is_empty());
-        let Some(node_port) = port.node_port.filter(|_| !nodes.is_empty()) else { return };
+        // An nftables set cannot be empty, so node port rules need at least one node.
+        if nodes.is_empty() {
+            return;
+        }
+        let Some(node_port) = port.node_port else { return };
         let all_nodes = format!("ip daddr {} tcp dport {node_port}", nft_set(nodes.iter().map(|node| node.address)));
         if endpoints.is_empty() {
             self.push_rule("refused", format!("{all_nodes} counter reject"));
